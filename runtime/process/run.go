@@ -62,6 +62,9 @@ type Run struct {
 	active  map[string]int64
 	resting int
 	since   time.Time
+	// latest is the begin of the latest step. Each step begins later, also if the clock stands still, because operators see
+	// the steps in this order.
+	latest int64
 	// changed is closed when the waits have to look again.
 	changed chan struct{}
 	// over is the reason why the run has ended, and closed is closed then. late is true if a step could not begin after that.
@@ -173,12 +176,13 @@ func (r *Run) exitIfOver() {
 	}
 }
 
-// begin returns the stored step with this name, or nil. If the step has not ended, it runs until end. After the end of the
-// run, begin ends the goroutine. So nothing begins in functions that the process has deferred.
-func (r *Run) begin(name string) *statev1.Step {
+// begin returns the stored step with this name, or nil, and the time at which the step begins. If the step has not ended, it
+// runs until end. After the end of the run, begin ends the goroutine. So nothing begins in functions that the process has
+// deferred.
+func (r *Run) begin(name string) (stored *statev1.Step, began int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	stored := r.steps[name]
+	stored = r.steps[name]
 	if r.over != nil || r.ctx.Err() != nil {
 		r.late = r.late || stored.GetEndedNanos() == 0
 		runtime.Goexit()
@@ -187,17 +191,17 @@ func (r *Run) begin(name string) *statev1.Step {
 		r.finishLocked(err)
 		runtime.Goexit()
 	}
-	r.used[name] = true
+	r.used[name], r.latest = true, max(r.latest, stored.GetBeganNanos())
 	if stored.GetEndedNanos() != 0 {
-		return stored
+		return stored, stored.GetBeganNanos()
 	}
 	if r.process.isDraining() {
 		r.finishLocked(errStopped)
 		runtime.Goexit()
 	}
-	r.active[name] = r.process.Clock.Now()
-	r.since = time.Now()
-	return stored
+	r.latest = max(r.latest+1, r.process.Clock.Now())
+	r.active[name], r.since = r.latest, time.Now()
+	return stored, r.latest
 }
 
 // checkName returns an error if no step with this name may begin now. r.mu is held.
@@ -244,10 +248,11 @@ func (r *Run) end(name string, s *statev1.Step) {
 
 // Step runs f beside the actor, and stores its result. The key is the same in all runs.
 func (r *Run) Step(name string, f func(ctx context.Context, key string) ([]byte, error)) ([]byte, error) {
-	if s := r.begin(name); s.GetEndedNanos() != 0 {
+	s, began := r.begin(name)
+	if s.GetEndedNanos() != 0 {
 		return resultOf(name, s)
 	}
-	s := &statev1.Step{Kind: statev1.Step_KIND_STEP, BeganNanos: r.process.Clock.Now()}
+	s = &statev1.Step{Kind: statev1.Step_KIND_STEP, BeganNanos: began}
 	value, err := r.call(name, f)
 	r.setResult(name, s, value, err)
 	r.store(name, s)
@@ -299,7 +304,7 @@ func (r *Run) setResult(name string, s *statev1.Step, value []byte, err error) {
 	case len(value) > MaxResult:
 		r.Exit(tooLarge(name, value))
 	}
-	s.Value, s.EndedNanos = value, r.process.Clock.Now()
+	s.Value, s.EndedNanos = value, max(s.GetBeganNanos(), r.process.Clock.Now())
 }
 
 func tooLarge(name string, value []byte) error {
@@ -309,11 +314,10 @@ func tooLarge(name string, value []byte) error {
 
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
 func (r *Run) Turn(name string, f func(ctx context.Context, actor any) ([]byte, error)) ([]byte, error) {
-	if s := r.begin(name); s.GetEndedNanos() != 0 {
+	s, began := r.begin(name)
+	if s.GetEndedNanos() != 0 {
 		return resultOf(name, s)
 	}
-	began := r.process.Clock.Now()
-	var s *statev1.Step
 	err := r.commit(name, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		if s = a.Step(r.process.number, name); s.GetEndedNanos() != 0 {
 			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
@@ -326,7 +330,7 @@ func (r *Run) Turn(name string, f func(ctx context.Context, actor any) ([]byte, 
 		if len(value) > MaxResult {
 			return nil, tooLarge(name, value)
 		}
-		s = &statev1.Step{Kind: statev1.Step_KIND_TURN, Value: value, BeganNanos: began, EndedNanos: r.process.Clock.Now()}
+		s = &statev1.Step{Kind: statev1.Step_KIND_TURN, Value: value, BeganNanos: began, EndedNanos: max(began, r.process.Clock.Now())}
 		return r.progress(a, row, name, s)
 	})
 	r.exitIfOver()

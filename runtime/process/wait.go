@@ -31,7 +31,10 @@ type wait struct {
 
 // step returns the step of a wait. It has not ended yet if ended is 0.
 func (w *wait) step(ended int64) *statev1.Step {
-	s := &statev1.Step{Kind: statev1.Step_KIND_WAIT, BeganNanos: w.began, DueNanos: w.due, EndedNanos: ended}
+	s := &statev1.Step{Kind: statev1.Step_KIND_WAIT, BeganNanos: w.began, DueNanos: w.due}
+	if ended != 0 {
+		s.EndedNanos = max(ended, w.began)
+	}
 	if w.check == nil {
 		s.Kind = statev1.Step_KIND_SLEEP
 	}
@@ -60,12 +63,11 @@ func (w *wait) look(a Actor, now int64) (s *statev1.Step, err error) {
 // Wait returns when check returns true, with the value. It returns false after the time atMost. check runs in a turn of the
 // actor, at first and after each change of the state, and must not change the actor. Without check, Wait only sleeps.
 func (r *Run) Wait(name string, atMost time.Duration, check func(actor any) ([]byte, bool, error)) ([]byte, bool) {
-	stored := r.begin(name)
+	stored, began := r.begin(name)
 	if stored.GetEndedNanos() != 0 {
 		return stored.GetValue(), !stored.GetElapsed()
 	}
-	now := r.process.Clock.Now()
-	w := &wait{name: name, check: check, began: now, due: now + int64(max(0, atMost))}
+	w := &wait{name: name, check: check, began: began, due: r.process.Clock.Now() + int64(max(0, atMost))}
 	if stored != nil {
 		w.began, w.due = stored.GetBeganNanos(), stored.GetDueNanos()
 	} else {
