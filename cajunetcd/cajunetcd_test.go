@@ -48,18 +48,22 @@ func TestNoEtcd(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+			defer cancel()
+			var starts sync.WaitGroup
+			defer starts.Wait()
 			for _, option := range []cajun.Option{With(c.cfg), Metadata(c.cfg),
 				cajun.Options(cajun.WithMetadata(memmeta.New()), State(c.cfg))} {
-				ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-				defer cancel()
-				node, err := cajun.Start(ctx, option)
-				if err == nil {
-					node.Close()
-					t.Fatal("started without an etcd")
-				}
-				if !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), c.cfg.Endpoints[0]) || !strings.Contains(err.Error(), c.reason) {
-					t.Errorf("%v, want the address and %q", err, c.reason)
-				}
+				starts.Go(func() {
+					node, err := cajun.Start(ctx, option)
+					if err == nil {
+						node.Close()
+						t.Error("started without an etcd")
+					} else if !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), c.cfg.Endpoints[0]) ||
+						!strings.Contains(err.Error(), c.reason) {
+						t.Errorf("%v, want the address and %q", err, c.reason)
+					}
+				})
 			}
 		})
 	}

@@ -13,6 +13,7 @@ import (
 // TestCampaign kills, stops and restarts random nodes under load. Afterwards it checks the delivery
 // guarantee of every call.
 func TestCampaign(t *testing.T) {
+	t.Parallel()
 	thorough.Only(t, "random faults take half a minute")
 	const nodes, ttl = 4, 2 * time.Second
 	length := 5 * time.Second

@@ -22,6 +22,7 @@ const (
 // TestFailover kills nodes of every role under load. Other nodes must host their actors before the
 // lease has expired.
 func TestFailover(t *testing.T) {
+	t.Parallel()
 	onEachStore(t, func(t *testing.T, s mortal) { testFailover(t, startOn(t, s.store, 5, failoverTTL)) })
 }
 

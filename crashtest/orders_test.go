@@ -133,6 +133,7 @@ func (s *outside) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // TestOrders kills and stops nodes while they run processes. The keys of a step never change, so the services see each order
 // once. Each turn counts once, and all orders end.
 func TestOrders(t *testing.T) {
+	t.Parallel()
 	thorough.Only(t, "random faults take half a minute")
 	onEachStore(t, func(t *testing.T, m mortal) {
 		const n = 100

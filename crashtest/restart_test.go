@@ -128,7 +128,10 @@ func (c *cluster) orphans() int {
 // TestStoreRestart kills the store of running nodes and restarts it with its data: at once, and after the TTL of the
 // leases. No lease can be renewed in the meantime. After its start, the store grants every lease its full TTL again. So
 // nodes suspend and resume, and no node loses its session.
-func TestStoreRestart(t *testing.T) { onEachStore(t, testStoreRestart) }
+func TestStoreRestart(t *testing.T) {
+	t.Parallel()
+	onEachStore(t, testStoreRestart)
+}
 
 func testStoreRestart(t *testing.T, s mortal) {
 	const ttl = 2 * time.Second

@@ -16,6 +16,7 @@ import (
 // nodes cannot detect the stop before the lease expires. The resumed node must not use its old
 // session.
 func TestStoppedOwner(t *testing.T) {
+	t.Parallel()
 	const ttl = 2 * time.Second
 	c := start(t, 3, ttl)
 	const stopped = 1

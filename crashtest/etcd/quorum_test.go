@@ -115,6 +115,7 @@ func (l *load) measure() time.Duration {
 
 // TestOneBadMember checks that every actor answers while one of three etcd members has a fault.
 func TestOneBadMember(t *testing.T) {
+	t.Parallel()
 	thorough.Only(t, "each fault takes 16 seconds")
 	for _, c := range []struct {
 		name             string

@@ -47,6 +47,7 @@ func shell(t *testing.T, endpoint, block string) {
 
 // TestRole checks that the role in docs/stores.md has all permissions that nodes need.
 func TestRole(t *testing.T) {
+	t.Parallel()
 	at := startEtcd(t).config().Endpoints[0]
 	blocks := commands(t)
 	shell(t, at, blocks[0])

@@ -236,11 +236,11 @@ func TestReplaceCertificates(t *testing.T) {
 	outdated.trust(before, after)
 	for by, want := range map[*authority]bool{after: true, before: false} {
 		outdated.identify(by)
-		client := start(outdated.files.Config(), cajun.WithClientOnly(), cajun.WithCallTimeout(5*time.Second))
-		ctx := t.Context()
+		ctx, timeout := t.Context(), time.Second // a refused call lasts until its timeout
 		if want {
-			ctx = cajun.WithLevel(ctx, guarantee.AtLeastOnce)
+			ctx, timeout = cajun.WithLevel(ctx, guarantee.AtLeastOnce), patience
 		}
+		client := start(outdated.files.Config(), cajun.WithClientOnly(), cajun.WithCallTimeout(timeout))
 		_, err := greeterv1cajun.NewGreeterPid(client, "new").Greet(ctx, &greeterv1.GreetRequest{})
 		if (err == nil) != want {
 			t.Errorf("a certificate of the authority %s: %v", by.certificate.Subject.CommonName, err)

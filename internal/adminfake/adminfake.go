@@ -225,7 +225,7 @@ func (s *Service) timers(kind, key string) []*adminv1.Timer {
 	defer s.mu.Unlock()
 	day := durationpb.New(24 * time.Hour)
 	return []*adminv1.Timer{
-		{Kind: kind, Key: key, Name: "interest", Method: "AddInterest", Due: s.at(25 * time.Hour), Interval: day,
+		{Kind: kind, Key: key, Name: "interest", Method: "AddInterest", Due: s.at(24*time.Hour + 30*time.Minute), Interval: day,
 			Paused: slices.Contains(s.paused, "interest")},
 		{Kind: kind, Key: key, Name: "statement", Method: "SendStatement", Due: s.at(10 * time.Hour), Interval: day,
 			Calendar: "0 2 * * MON-FRI Europe/Berlin", Paused: slices.Contains(s.paused, "statement")},

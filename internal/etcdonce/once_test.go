@@ -71,6 +71,7 @@ func serve(t *testing.T, f *forgetful) clientv3.KV {
 
 // TestLostTransaction checks that a lost transaction ends long before its deadline.
 func TestLostTransaction(t *testing.T) {
+	t.Parallel()
 	kv := serve(t, &forgetful{elects: true})
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
@@ -83,6 +84,7 @@ func TestLostTransaction(t *testing.T) {
 // TestSlowTransaction checks that the client waits for a slow transaction if the leader does not
 // change.
 func TestSlowTransaction(t *testing.T) {
+	t.Parallel()
 	f := &forgetful{}
 	kv := serve(t, f)
 	ctx, cancel := context.WithCancel(t.Context())

@@ -14,9 +14,8 @@ import (
 )
 
 // TestOneConnectionFails closes or freezes one of the two connections of a stream. Both nodes must report the peer, and
-// all goroutines of the stream must end.
+// all goroutines of the stream must end. No other test runs meanwhile, because this one looks at all goroutines.
 func TestOneConnectionFails(t *testing.T) {
-	t.Parallel()
 	for _, test := range []struct {
 		name string
 		fail func(*proxy, int)

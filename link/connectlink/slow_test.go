@@ -16,6 +16,7 @@ const briefSilence = 4 * time.Second
 // TestSlowIsNotSilent sends large messages in both directions over slow connections. The stream must not time out,
 // because some data arrives all the time.
 func TestSlowIsNotSilent(t *testing.T) {
+	t.Parallel()
 	for name, config := range map[string]*tls.Config{"plain": nil, "TLS": mutualTLS(t)} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

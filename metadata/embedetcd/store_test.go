@@ -40,6 +40,7 @@ func client(t *testing.T, cfg clientv3.Config) *clientv3.Client {
 }
 
 func TestConformance(t *testing.T) {
+	t.Parallel()
 	t.Run("Open", func(t *testing.T) {
 		t.Parallel()
 		server := start(t, "")

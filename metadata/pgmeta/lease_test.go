@@ -135,6 +135,7 @@ func TestRenewalsNeverWait(t *testing.T) {
 // TestClockSteps changes the time of the previous upkeep, shortly before a lease ends. For the store, that looks like
 // an outage, like a step of the server's clock, or like a failover to a server with another clock.
 func TestClockSteps(t *testing.T) {
+	t.Parallel()
 	const ttl = 4 * time.Second
 	for name, c := range map[string]struct{ step, least time.Duration }{
 		"an outage, or a clock that is ahead": {-time.Hour, ttl - 500*time.Millisecond},

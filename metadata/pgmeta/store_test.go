@@ -53,6 +53,7 @@ update {schema}.metadata_revision set compacted = $1 - 1`), revision)
 
 // TestConformance runs the suite with settings that change how statements are sent or which data they see.
 func TestConformance(t *testing.T) {
+	t.Parallel()
 	for name, adjust := range map[string]func(*pgxpool.Config){
 		"default": func(*pgxpool.Config) {},
 		"serializable, nothing prepared": func(c *pgxpool.Config) {

@@ -67,7 +67,7 @@ type verdict struct {
 
 // newModel starts nodes that host actors, and then a client.
 func newModel(t *testing.T, nodes int) *model {
-	m := &model{t: t, stage: newStage(), c: cajuntest.Start(t, 0), actors: 12, told: make(map[string]map[string]verdict)}
+	m := &model{t: t, stage: newStage(), c: cajuntest.Start(t, 0), actors: 36, told: make(map[string]map[string]verdict)}
 	for range nodes {
 		m.c.Add(m.stage.options())
 	}

@@ -45,175 +45,180 @@ func change(t *testing.T, c *cajuntest.Cluster, status adminv1.Process_Status, t
 // TestCancel cancels a process that runs, one that waits, and one that waits for its turn. Their code does not run any more,
 // also not to undo something, and the next process of the method begins.
 func TestCancel(t *testing.T) {
-	t.Parallel()
-	for _, replay := range []bool{false, true} {
-		s, ended := newServices(), make(chan error, 1)
-		call := func(p *process, name string) {
-			_ = p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
-		}
-		c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
-			switch r.GetValue() {
-			case 4200:
-				call(p, "flight")
-				defer call(p, "undo")
-				if err := p.Step("hotel", func(ctx context.Context, _ string) error {
-					<-ctx.Done()
-					ended <- context.Cause(ctx)
-					return cajun.Final(ctx.Err())
-				}); err != nil {
-					call(p, "undo")
-				}
-			case 1:
-				cajun.Wait(p, "approval", 30*day, approved)
-				call(p, "late")
-			case 3:
-				return setEnd(p, 3)
+	fakeTime(t, func(t *testing.T) {
+		for _, replay := range []bool{false, true} {
+			s, ended := newServices(), make(chan error, 1)
+			call := func(p *process, name string) {
+				_ = p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
 			}
-			call(p, fmt.Sprint("end of ", r.GetValue()))
-			return nil
-		}, cajun.WithProcessReplay(replay))
-		for n := range int64(3) {
-			begin(t, pid, n+1)
-		}
-		until(t, "the hotel is booked", func() bool { return strings.Contains(shown(t, c, pid), "hotel…") })
-		for _, status := range []adminv1.Process_Status{adminv1.Process_STATUS_RUNNING, adminv1.Process_STATUS_WAITING} {
-			if err := change(t, c, status, adminv1.ProcessChange_PROCESS_CHANGE_CANCEL); err != nil {
+			c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
+				switch r.GetValue() {
+				case 4200:
+					call(p, "flight")
+					defer call(p, "undo")
+					if err := p.Step("hotel", func(ctx context.Context, _ string) error {
+						<-ctx.Done()
+						ended <- context.Cause(ctx)
+						return cajun.Final(ctx.Err())
+					}); err != nil {
+						call(p, "undo")
+					}
+				case 1:
+					cajun.Wait(p, "approval", 30*day, approved)
+					call(p, "late")
+				case 3:
+					return setEnd(p, 3)
+				}
+				call(p, fmt.Sprint("end of ", r.GetValue()))
+				return nil
+			}, cajun.WithProcessReplay(replay))
+			for n := range int64(3) {
+				begin(t, pid, n+1)
+			}
+			until(t, "the hotel is booked", func() bool { return strings.Contains(shown(t, c, pid), "hotel…") })
+			for _, status := range []adminv1.Process_Status{adminv1.Process_STATUS_RUNNING, adminv1.Process_STATUS_WAITING} {
+				if err := change(t, c, status, adminv1.ProcessChange_PROCESS_CHANGE_CANCEL); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := <-ended; err == nil || !strings.Contains(err.Error(), "cancelled") {
+				t.Errorf("the context of the step has ended because of %v", err)
+			}
+			await(t, pid, "end")
+			if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
 				t.Fatal(err)
 			}
+			until(t, "four records", func() bool {
+				return shown(t, c, pid) == "CANCELLED: flight, hotel…; CANCELLED: approval…; ENDED: end of 2; ENDED: end"
+			})
+			if s.count("undo")+s.count("late")+s.count("end of 1")+s.count("end of 4200") > 0 {
+				t.Errorf("a cancelled process has continued: %v", s.calls)
+			}
 		}
-		if err := <-ended; err == nil || !strings.Contains(err.Error(), "cancelled") {
-			t.Errorf("the context of the step has ended because of %v", err)
-		}
-		await(t, pid, "end")
-		if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
-			t.Fatal(err)
-		}
-		until(t, "four records", func() bool {
-			return shown(t, c, pid) == "CANCELLED: flight, hotel…; CANCELLED: approval…; ENDED: end of 2; ENDED: end"
-		})
-		if s.count("undo")+s.count("late")+s.count("end of 1")+s.count("end of 4200") > 0 {
-			t.Errorf("a cancelled process has continued: %v", s.calls)
-		}
-	}
+	})
 }
 
 // TestRetryNow brings the next run of a failed process forward.
 func TestRetryNow(t *testing.T) {
-	t.Parallel()
-	s := newServices()
-	kind := cajun.Kind{Name: orders.Name, Delivery: orders.Delivery}
-	slow := cajun.NewOneWay[*wrapperspb.Int64Value](&kind, "Fulfil", cajun.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: day, MaxBackoff: day}})
-	c := cajuntest.Start(t, 2, cajun.HostWithState(&kind, newOrder, cajun.Handle(status, (*order).Status),
-		cajun.HandleProcess(slow, func(p *process, _ *wrapperspb.Int64Value) error {
-			if err := p.Step("charge", func(_ context.Context, key string) error {
-				if s.call("charge", key) == 1 {
-					return errors.New("away")
+	fakeTime(t, func(t *testing.T) {
+		s := newServices()
+		kind := cajun.Kind{Name: orders.Name, Delivery: orders.Delivery}
+		slow := cajun.NewOneWay[*wrapperspb.Int64Value](&kind, "Fulfil", cajun.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: day, MaxBackoff: day}})
+		c := cajuntest.Start(t, 2, cajun.HostWithState(&kind, newOrder, cajun.Handle(status, (*order).Status),
+			cajun.HandleProcess(slow, func(p *process, _ *wrapperspb.Int64Value) error {
+				if err := p.Step("charge", func(_ context.Context, key string) error {
+					if s.call("charge", key) == 1 {
+						return errors.New("away")
+					}
+					return nil
+				}); err != nil {
+					return err
 				}
-				return nil
-			}); err != nil {
-				return err
-			}
-			cajun.Wait(p, "approval", 30*day, approved)
-			return setEnd(p, 1)
-		})))
-	pid := cajun.NewPid(c.Client(), &kind, "17")
-	if err := slow.Send(t.Context(), pid, wrapperspb.Int64(1)); err != nil {
-		t.Fatal(err)
-	}
-	if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
-		t.Fatal(err)
-	}
-	err := change(t, c, adminv1.Process_STATUS_WAITING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY)
-	if connect.CodeOf(err) != connect.CodeFailedPrecondition || s.count("charge") != 2 || len(s.effects) != 1 {
-		t.Errorf("a retry of a waiting process returns %v, and the effects are %v", err, s.effects)
-	}
+				cajun.Wait(p, "approval", 30*day, approved)
+				return setEnd(p, 1)
+			})))
+		pid := cajun.NewPid(c.Client(), &kind, "17")
+		if err := slow.Send(t.Context(), pid, wrapperspb.Int64(1)); err != nil {
+			t.Fatal(err)
+		}
+		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
+			t.Fatal(err)
+		}
+		err := change(t, c, adminv1.Process_STATUS_WAITING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY)
+		if connect.CodeOf(err) != connect.CodeFailedPrecondition || s.count("charge") != 2 || len(s.effects) != 1 {
+			t.Errorf("a retry of a waiting process returns %v, and the effects are %v", err, s.effects)
+		}
+	})
 }
 
 // TestSkipWait ends waits before their time. Only test clusters allow that.
 func TestSkipWait(t *testing.T) {
-	t.Parallel()
-	const skip = adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT
-	code := func(p *process, _ *wrapperspb.Int64Value) error {
-		p.Sleep("night", 8*time.Hour)
-		_, answered := cajun.Wait(p, "approval", 30*day, approved)
-		return setEnd(p, answered)
-	}
-	c, pid := start(t, code)
-	for _, step := range []string{"night…", "approval…"} {
-		until(t, step, func() bool {
-			return strings.HasPrefix(shown(t, c, pid), "WAITING") && strings.HasSuffix(shown(t, c, pid), step)
-		})
-		if err := change(t, c, adminv1.Process_STATUS_WAITING, skip); err != nil {
-			t.Fatal(err)
+	fakeTime(t, func(t *testing.T) {
+		const skip = adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT
+		code := func(p *process, _ *wrapperspb.Int64Value) error {
+			p.Sleep("night", 8*time.Hour)
+			_, answered := cajun.Wait(p, "approval", 30*day, approved)
+			return setEnd(p, answered)
 		}
-	}
-	if await(t, pid, "end").GetBoolValue() {
-		t.Error("the skipped wait has got an answer")
-	}
-	c, _ = start(t, code, cajun.WithWaitSkipping(false))
-	err := change(t, c, adminv1.Process_STATUS_WAITING, skip)
-	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "WithWaitSkipping") {
-		t.Errorf("in another cluster, the change returns %v", err)
-	}
+		c, pid := start(t, code)
+		for _, step := range []string{"night…", "approval…"} {
+			until(t, step, func() bool {
+				return strings.HasPrefix(shown(t, c, pid), "WAITING") && strings.HasSuffix(shown(t, c, pid), step)
+			})
+			if err := change(t, c, adminv1.Process_STATUS_WAITING, skip); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if await(t, pid, "end").GetBoolValue() {
+			t.Error("the skipped wait has got an answer")
+		}
+		c, _ = start(t, code, cajun.WithWaitSkipping(false))
+		err := change(t, c, adminv1.Process_STATUS_WAITING, skip)
+		if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "WithWaitSkipping") {
+			t.Errorf("in another cluster, the change returns %v", err)
+		}
+	})
 }
 
 // TestSlowStep lists a step that has run for more than a minute, but no wait.
 func TestSlowStep(t *testing.T) {
-	t.Parallel()
-	end := make(chan bool)
-	c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-		var all sync.WaitGroup
-		all.Go(func() { p.Sleep("night", 8*time.Hour) })
-		all.Go(func() { _ = p.Step("charge", func(context.Context, string) error { <-end; return nil }) })
-		all.Wait()
-		return nil
-	}, cajun.WithProcessReplay(false))
-	defer close(end)
-	until(t, "both steps run", func() bool { return strings.Count(shown(t, c, pid), "…") == 2 })
-	slow := func() []*adminv1.SlowStep {
-		r, err := c.Client().Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
-		if err != nil {
+	fakeTime(t, func(t *testing.T) {
+		end := make(chan bool)
+		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
+			var all sync.WaitGroup
+			all.Go(func() { p.Sleep("night", 8*time.Hour) })
+			all.Go(func() { _ = p.Step("charge", func(context.Context, string) error { <-end; return nil }) })
+			all.Wait()
+			return nil
+		}, cajun.WithProcessReplay(false))
+		defer close(end)
+		until(t, "both steps run", func() bool { return strings.Count(shown(t, c, pid), "…") == 2 })
+		slow := func() []*adminv1.SlowStep {
+			r, err := c.Client().Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+			if err != nil {
+				t.Fatal(err)
+			}
+			return r.GetSlowSteps()
+		}
+		if all := slow(); len(all) > 0 {
+			t.Errorf("after less than a minute, the slow steps are %v", all)
+		}
+		clock := c.Node(c.Owner(pid)).Runtime().Actors().Clock
+		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(2*time.Minute)); err != nil {
 			t.Fatal(err)
 		}
-		return r.GetSlowSteps()
-	}
-	if all := slow(); len(all) > 0 {
-		t.Errorf("after less than a minute, the slow steps are %v", all)
-	}
-	clock := c.Node(c.Owner(pid)).Runtime().Actors().Clock
-	if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(2*time.Minute)); err != nil {
-		t.Fatal(err)
-	}
-	if all := slow(); len(all) != 1 || all[0].GetStep() != "charge" || all[0].GetKey() != "17" || all[0].GetMethod() != "Fulfil" {
-		t.Errorf("the slow steps are %v", all)
-	}
+		if all := slow(); len(all) != 1 || all[0].GetStep() != "charge" || all[0].GetKey() != "17" || all[0].GetMethod() != "Fulfil" {
+			t.Errorf("the slow steps are %v", all)
+		}
+	})
 }
 
 // TestDeadProcessShown shows the steps of a process that is a dead letter. It can be retried and cancelled like others.
 func TestDeadProcessShown(t *testing.T) {
-	t.Parallel()
-	s := newServices()
-	c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-		call := func(name string, works bool) error {
-			return p.Step(name, func(_ context.Context, key string) error {
-				if s.call(name, key); works {
-					return nil
-				}
-				return cajun.Final(errors.New("declined"))
-			})
+	fakeTime(t, func(t *testing.T) {
+		s := newServices()
+		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
+			call := func(name string, works bool) error {
+				return p.Step(name, func(_ context.Context, key string) error {
+					if s.call(name, key); works {
+						return nil
+					}
+					return cajun.Final(errors.New("declined"))
+				})
+			}
+			return errors.Join(call("flight", true), call("charge", false))
+		})
+		for range 2 {
+			until(t, "a dead letter", func() bool { return shown(t, c, pid) == "DEAD: flight, charge!" })
+			if err := change(t, c, adminv1.Process_STATUS_DEAD, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
+				t.Fatal(err)
+			}
 		}
-		return errors.Join(call("flight", true), call("charge", false))
-	})
-	for range 2 {
-		until(t, "a dead letter", func() bool { return shown(t, c, pid) == "DEAD: flight, charge!" })
-		if err := change(t, c, adminv1.Process_STATUS_DEAD, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
+		if err := change(t, c, adminv1.Process_STATUS_DEAD, adminv1.ProcessChange_PROCESS_CHANGE_CANCEL); err != nil {
 			t.Fatal(err)
 		}
-	}
-	if err := change(t, c, adminv1.Process_STATUS_DEAD, adminv1.ProcessChange_PROCESS_CHANGE_CANCEL); err != nil {
-		t.Fatal(err)
-	}
-	if got := shown(t, c, pid); got != "CANCELLED: flight, charge!" || s.count("flight") != 1 || s.count("charge") != 3 {
-		t.Errorf("the actor has %s, and the calls were %v", got, s.calls)
-	}
+		if got := shown(t, c, pid); got != "CANCELLED: flight, charge!" || s.count("flight") != 1 || s.count("charge") != 3 {
+			t.Errorf("the actor has %s, and the calls were %v", got, s.calls)
+		}
+	})
 }

@@ -110,8 +110,9 @@ func (g *program) step(p *process, name string) error {
 // commits. Each turn counts once, no result and no
 // key changes, and all processes end.
 func TestModel(t *testing.T) {
+	t.Parallel()
 	for seed := range uint64(thorough.Rounds(2, 15)) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { testModel(t, seed) })
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { fakeTime(t, func(t *testing.T) { testModel(t, seed) }) })
 	}
 }
 

@@ -3,6 +3,7 @@ package process_test
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/thorough"
 )
 
 const day = 24 * time.Hour
@@ -80,6 +83,15 @@ func host(f code) cajun.Option {
 		cajun.Handle(signal, (*order).Signal))
 }
 
+func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
+
+// fakeTime runs a test in a bubble of fake time, beside other tests.
+func fakeTime(t *testing.T, test func(*testing.T)) {
+	t.Helper()
+	t.Parallel()
+	bubble.Test(t, test)
+}
+
 // start starts a cluster, and a process of order 17.
 func start(t *testing.T, f code, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
 	t.Helper()
@@ -110,10 +122,10 @@ func stateOf(t *testing.T, pid cajun.Pid) *structpb.Struct {
 	return s
 }
 
-// until polls until the condition is true.
+// until polls until the condition is true. The pauses grow, because a minute of fake time would be many polls.
 func until(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	for began := time.Now(); !holds(); time.Sleep(5 * time.Millisecond) {
+	for began := time.Now(); !holds(); time.Sleep(max(5*time.Millisecond, time.Since(began)/16)) {
 		if time.Since(began) > time.Minute {
 			t.Fatalf("not after a minute: %s", what)
 		}

@@ -27,56 +27,57 @@ import (
 // TestStartWaitsForUpdate starts a process while a node of release a5b0225 is in the cluster. That node could not load the
 // actor, so the call fails, and says what to do. Nothing is stored before.
 func TestStartWaitsForUpdate(t *testing.T) {
-	t.Parallel()
-	meta, records := memmeta.New(), memstate.New()
-	defer meta.Close()
-	defer records.Close()
-	space, err := metadata.NewSpace(cajun.DefaultCluster)
-	if err != nil {
-		t.Fatal(err)
-	}
-	lease, err := meta.Grant(t.Context(), time.Hour)
-	if err != nil {
-		t.Fatal(err)
-	}
-	join := func(m *statev1.Member, lease metadata.LeaseID) {
-		t.Helper()
-		m.Process, m.Phase = "p", statev1.MemberPhase_MEMBER_PHASE_UP
-		old, err := proto.Marshal(m)
+	fakeTime(t, func(t *testing.T) {
+		meta, records := memmeta.New(), memstate.New()
+		defer meta.Close()
+		defer records.Close()
+		space, err := metadata.NewSpace(cajun.DefaultCluster)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member(m.GetSession()), old, lease)}}); err != nil {
+		lease, err := meta.Grant(t.Context(), time.Hour)
+		if err != nil {
 			t.Fatal(err)
 		}
-	}
-	join(&statev1.Member{Session: "s", Name: "old", Kinds: []*statev1.HostedKind{{Identity: orders.Name}}}, lease.ID)
-	join(&statev1.Member{Session: "c", Name: "client", ClientOnly: true}, 0) // loads no actors
-	join(&statev1.Member{Session: "o", Name: "other", Kinds: []*statev1.HostedKind{{Identity: "shop.v1.Other"}}}, 0)
-	node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
-		cajun.WithTransport(memlink.NewNetwork().Transport()),
-		host(func(p *process, _ *wrapperspb.Int64Value) error { return setEnd(p, 1) }))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer node.Close()
-	pid := cajun.NewPid(node, orders, "17")
-	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-	defer cancel()
-	err = fulfil.Send(ctx, pid, wrapperspb.Int64(1))
-	if err == nil || !strings.Contains(err.Error(), "update all nodes") || cajun.OutcomeOf(err).String() != "NotExecuted" {
-		t.Errorf("the start returns %v: %v", connect.CodeOf(err), err)
-	}
-	if err := meta.Revoke(t.Context(), lease.ID); err != nil {
-		t.Fatal(err)
-	}
-	begin(t, pid, 1)
-	await(t, pid, "end")
-	for _, k := range storedKinds(t, meta, space, records) {
-		if !strings.HasPrefix(k.GetHash(), "xxhash64 and with processes") {
-			t.Errorf("a node of release a5b0225 would host the kind %v", k)
+		join := func(m *statev1.Member, lease metadata.LeaseID) {
+			t.Helper()
+			m.Process, m.Phase = "p", statev1.MemberPhase_MEMBER_PHASE_UP
+			old, err := proto.Marshal(m)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if _, err := meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member(m.GetSession()), old, lease)}}); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
+		join(&statev1.Member{Session: "s", Name: "old", Kinds: []*statev1.HostedKind{{Identity: orders.Name}}}, lease.ID)
+		join(&statev1.Member{Session: "c", Name: "client", ClientOnly: true}, 0) // loads no actors
+		join(&statev1.Member{Session: "o", Name: "other", Kinds: []*statev1.HostedKind{{Identity: "shop.v1.Other"}}}, 0)
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
+			cajun.WithTransport(memlink.NewNetwork().Transport()),
+			host(func(p *process, _ *wrapperspb.Int64Value) error { return setEnd(p, 1) }))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer node.Close()
+		pid := cajun.NewPid(node, orders, "17")
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		err = fulfil.Send(ctx, pid, wrapperspb.Int64(1))
+		if err == nil || !strings.Contains(err.Error(), "update all nodes") || cajun.OutcomeOf(err).String() != "NotExecuted" {
+			t.Errorf("the start returns %v: %v", connect.CodeOf(err), err)
+		}
+		if err := meta.Revoke(t.Context(), lease.ID); err != nil {
+			t.Fatal(err)
+		}
+		begin(t, pid, 1)
+		await(t, pid, "end")
+		for _, k := range storedKinds(t, meta, space, records) {
+			if !strings.HasPrefix(k.GetHash(), "xxhash64 and with processes") {
+				t.Errorf("a node of release a5b0225 would host the kind %v", k)
+			}
+		}
+	})
 }
 
 // storedKinds returns the records of orders in both stores.
@@ -102,90 +103,92 @@ func storedKinds(t *testing.T, meta metadata.Store, space metadata.Space, record
 
 // TestPause starts the nodes of a cluster again with WithPause. Its processes wait until an operator ends the pause.
 func TestPause(t *testing.T) {
-	t.Parallel()
-	meta, records := memmeta.New(), memstate.New()
-	defer meta.Close()
-	defer records.Close()
-	ran := make(chan bool, 10)
-	begin := func(opts ...cajun.Option) (*cajun.Node, cajun.Pid) {
-		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
-			cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, r *wrapperspb.Int64Value) error {
-				ran <- true
-				return waitsForApproval(p, r)
-			}), cajun.Options(opts...))
-		if err != nil {
+	fakeTime(t, func(t *testing.T) {
+		meta, records := memmeta.New(), memstate.New()
+		defer meta.Close()
+		defer records.Close()
+		ran := make(chan bool, 10)
+		begin := func(opts ...cajun.Option) (*cajun.Node, cajun.Pid) {
+			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
+				cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, r *wrapperspb.Int64Value) error {
+					ran <- true
+					return waitsForApproval(p, r)
+				}), cajun.Options(opts...))
+			if err != nil {
+				t.Fatal(err)
+			}
+			return node, cajun.NewPid(node, orders, "17")
+		}
+		node, pid := begin()
+		if err := fulfil.Send(t.Context(), pid, wrapperspb.Int64(1)); err != nil {
 			t.Fatal(err)
 		}
-		return node, cajun.NewPid(node, orders, "17")
-	}
-	node, pid := begin()
-	if err := fulfil.Send(t.Context(), pid, wrapperspb.Int64(1)); err != nil {
-		t.Fatal(err)
-	}
-	<-ran
-	if err := node.Close(); err != nil {
-		t.Fatal(err)
-	}
-	node, pid = begin(cajun.WithPause())
-	defer node.Close()
-	if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
-		t.Fatal(err)
-	}
-	select {
-	case <-ran:
-		t.Fatal("the process runs during the pause")
-	case <-time.After(300 * time.Millisecond):
-	}
-	if _, err := node.Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
-		t.Fatal(err)
-	}
-	await(t, pid, "end")
+		<-ran
+		if err := node.Close(); err != nil {
+			t.Fatal(err)
+		}
+		node, pid = begin(cajun.WithPause())
+		defer node.Close()
+		if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
+			t.Fatal(err)
+		}
+		select {
+		case <-ran:
+			t.Fatal("the process runs during the pause")
+		case <-time.After(300 * time.Millisecond):
+		}
+		if _, err := node.Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
+			t.Fatal(err)
+		}
+		await(t, pid, "end")
+	})
 }
 
 // TestKeysAfterRestore loses the metadata store while a step fails. The step keeps its key. The next process gets another one,
 // although its actor, its method and its step have the same names.
 func TestKeysAfterRestore(t *testing.T) {
-	t.Parallel()
-	keys, works, records := make(chan string, 1000), make(chan bool), memstate.New()
-	defer records.Close()
-	run := func(opts ...cajun.Option) (*cajun.Node, error) {
-		return cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(records),
-			cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, _ *wrapperspb.Int64Value) error {
-				return p.Step("charge", func(_ context.Context, key string) error {
-					keys <- key
-					select {
-					case <-works:
-						return nil
-					default:
-						return errors.New("away")
-					}
-				})
-			}), cajun.Options(opts...))
-	}
-	node, err := run()
-	if err != nil {
-		t.Fatal(err)
-	}
-	begin(t, cajun.NewPid(node, orders, "17"), 1)
-	first := <-keys
-	if err := node.Close(); err != nil {
-		t.Fatal(err)
-	}
-	for len(keys) > 0 {
-		<-keys
-	}
-	_, err = run()
-	if !errors.Is(err, cajun.ErrMetadataLost) {
-		t.Fatal(err)
-	}
-	if node, err = run(cajun.WithRecovery(regexp.MustCompile(`WithRecovery\("(.+?)"\)`).FindStringSubmatch(err.Error())[1])); err != nil {
-		t.Fatal(err)
-	}
-	defer node.Close()
-	if again := <-keys; again != first {
-		t.Errorf("the key was %s, and is %s after the restore", first, again)
-	}
-	close(works)
-	begin(t, cajun.NewPid(node, orders, "17"), 1)
-	until(t, "another key", func() bool { return <-keys != first })
+	fakeTime(t, func(t *testing.T) {
+		keys, works, records := make(chan string, 1000), make(chan bool), memstate.New()
+		defer records.Close()
+		run := func(opts ...cajun.Option) (*cajun.Node, error) {
+			return cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(records),
+				cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, _ *wrapperspb.Int64Value) error {
+					return p.Step("charge", func(_ context.Context, key string) error {
+						keys <- key
+						select {
+						case <-works:
+							return nil
+						default:
+							return errors.New("away")
+						}
+					})
+				}), cajun.Options(opts...))
+		}
+		node, err := run()
+		if err != nil {
+			t.Fatal(err)
+		}
+		begin(t, cajun.NewPid(node, orders, "17"), 1)
+		first := <-keys
+		if err := node.Close(); err != nil {
+			t.Fatal(err)
+		}
+		for len(keys) > 0 {
+			<-keys
+		}
+		_, err = run()
+		if !errors.Is(err, cajun.ErrMetadataLost) {
+			t.Fatal(err)
+		}
+		if node, err = run(cajun.WithRecovery(regexp.MustCompile(`WithRecovery\("(.+?)"\)`).FindStringSubmatch(err.Error())[1])); err != nil {
+			t.Fatal(err)
+		}
+		defer node.Close()
+		if again := <-keys; again != first {
+			t.Errorf("the key was %s, and is %s after the restore", first, again)
+		}
+		close(works)
+		begin(t, cajun.NewPid(node, orders, "17"), 1)
+		until(t, "another key", func() bool { return <-keys != first })
+	})
 }

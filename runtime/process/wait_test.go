@@ -28,44 +28,46 @@ func waitsForApproval(p *process, _ *wrapperspb.Int64Value) error {
 // TestWaitSeesTransactions changes the state of an actor in the transaction of another one. The process must notice that,
 // while it runs, and also after its actor has left memory.
 func TestWaitSeesTransactions(t *testing.T) {
-	t.Parallel()
-	for _, rests := range []bool{false, true} {
-		c, pid := start(t, waitsForApproval)
-		if rests {
-			sleeps(t, c, pid)
-			c.Kill(c.Owner(pid))
-		}
-		err := cajun.Atomically(t.Context(), c.Client(), func(ctx context.Context) error {
-			if _, err := approve.Call(ctx, cajun.NewPid(c.Client(), orders, "18"), wrapperspb.Bool(true)); err != nil {
-				return err
+	fakeTime(t, func(t *testing.T) {
+		for _, rests := range []bool{false, true} {
+			c, pid := start(t, waitsForApproval)
+			if rests {
+				sleeps(t, c, pid)
+				c.Kill(c.Owner(pid))
 			}
-			_, err := approve.Call(ctx, pid, wrapperspb.Bool(true))
-			return err
-		})
-		if err != nil {
-			t.Fatal(err)
+			err := cajun.Atomically(t.Context(), c.Client(), func(ctx context.Context) error {
+				if _, err := approve.Call(ctx, cajun.NewPid(c.Client(), orders, "18"), wrapperspb.Bool(true)); err != nil {
+					return err
+				}
+				_, err := approve.Call(ctx, pid, wrapperspb.Bool(true))
+				return err
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := await(t, pid, "end").GetStringValue(); got != "true, true" {
+				t.Errorf("the wait ends with %s", got)
+			}
 		}
-		if got := await(t, pid, "end").GetStringValue(); got != "true, true" {
-			t.Errorf("the wait ends with %s", got)
-		}
-	}
+	})
 }
 
 // TestWakeUpSurvivesKill kills the owner as soon as it has answered the call for which the process waits. The next owner
 // must continue, although nobody calls the actor.
 func TestWakeUpSurvivesKill(t *testing.T) {
-	t.Parallel()
-	for range thorough.Rounds(3, 30) {
-		c, pid := start(t, waitsForApproval)
-		sleeps(t, c, pid)
-		if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
-			t.Fatal(err)
+	fakeTime(t, func(t *testing.T) {
+		for range thorough.Rounds(3, 30) {
+			c, pid := start(t, waitsForApproval)
+			sleeps(t, c, pid)
+			if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
+				t.Fatal(err)
+			}
+			c.Kill(c.Owner(pid))
+			if got := await(t, pid, "end").GetStringValue(); got != "true, true" {
+				t.Errorf("the wait ends with %s", got)
+			}
 		}
-		c.Kill(c.Owner(pid))
-		if got := await(t, pid, "end").GetStringValue(); got != "true, true" {
-			t.Errorf("the wait ends with %s", got)
-		}
-	}
+	})
 }
 
 // TestWaitingProcessesNeedNoMemory starts many processes that wait for a month. They need no goroutines, and their actors
@@ -131,55 +133,57 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 // TestWaitBesideSteps has a goroutine that waits for days, while another one makes steps with failures and pauses between
 // them. Neither may hold the other up.
 func TestWaitBesideSteps(t *testing.T) {
-	t.Parallel()
-	s := newServices()
-	c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-		var all sync.WaitGroup
-		var yes bool
-		all.Go(func() { yes, _ = cajun.Wait(p, "approval", 30*day, approved) })
-		all.Go(func() {
-			for i := range 3 {
-				_ = p.Step(fmt.Sprint("step ", i), func(_ context.Context, key string) error {
-					if s.call(fmt.Sprint("step ", i), key) < 3 {
-						return errors.New("not yet")
-					}
-					return nil
-				})
-				time.Sleep(300 * time.Millisecond) // longer than a run stays in memory while it waits
-			}
-			_ = p.Turn("steps", func(_ context.Context, o *order) error { return o.set("steps", 1) })
-		})
-		all.Wait()
-		return setEnd(p, yes)
-	}, cajun.WithProcessReplay(false))
-	await(t, pid, "steps")
-	c.Advance(29 * day)
-	if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
-		t.Fatal(err)
-	}
-	if !await(t, pid, "end").GetBoolValue() {
-		t.Error("the wait has missed the answer")
-	}
+	fakeTime(t, func(t *testing.T) {
+		s := newServices()
+		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
+			var all sync.WaitGroup
+			var yes bool
+			all.Go(func() { yes, _ = cajun.Wait(p, "approval", 30*day, approved) })
+			all.Go(func() {
+				for i := range 3 {
+					_ = p.Step(fmt.Sprint("step ", i), func(_ context.Context, key string) error {
+						if s.call(fmt.Sprint("step ", i), key) < 3 {
+							return errors.New("not yet")
+						}
+						return nil
+					})
+					time.Sleep(300 * time.Millisecond) // longer than a run stays in memory while it waits
+				}
+				_ = p.Turn("steps", func(_ context.Context, o *order) error { return o.set("steps", 1) })
+			})
+			all.Wait()
+			return setEnd(p, yes)
+		}, cajun.WithProcessReplay(false))
+		await(t, pid, "steps")
+		c.Advance(29 * day)
+		if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
+			t.Fatal(err)
+		}
+		if !await(t, pid, "end").GetBoolValue() {
+			t.Error("the wait has missed the answer")
+		}
+	})
 }
 
 // TestSleep sleeps between steps, and for long.
 func TestSleep(t *testing.T) {
-	t.Parallel()
-	c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-		for i := range 5 {
-			p.Sleep(fmt.Sprint("pause ", i), time.Millisecond)
+	fakeTime(t, func(t *testing.T) {
+		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
+			for i := range 5 {
+				p.Sleep(fmt.Sprint("pause ", i), time.Millisecond)
+			}
+			if err := p.Turn("short", func(_ context.Context, o *order) error { return o.set("short", 1) }); err != nil {
+				return err
+			}
+			p.Sleep("night", 8*time.Hour)
+			return setEnd(p, 1)
+		})
+		await(t, pid, "short")
+		c.Advance(7 * time.Hour) // also waits for everything that is due
+		if stateOf(t, pid).GetFields()["end"] != nil {
+			t.Fatal("the process has slept too short")
 		}
-		if err := p.Turn("short", func(_ context.Context, o *order) error { return o.set("short", 1) }); err != nil {
-			return err
-		}
-		p.Sleep("night", 8*time.Hour)
-		return setEnd(p, 1)
+		c.Advance(2 * time.Hour)
+		await(t, pid, "end")
 	})
-	await(t, pid, "short")
-	c.Advance(7 * time.Hour) // also waits for everything that is due
-	if stateOf(t, pid).GetFields()["end"] != nil {
-		t.Fatal("the process has slept too short")
-	}
-	c.Advance(2 * time.Hour)
-	await(t, pid, "end")
 }

@@ -73,6 +73,7 @@ func TestKilledChildrenAreRestarted(t *testing.T) {
 
 // TestFailedStartsAreLimited checks that the supervisor gives up after too many failed starts.
 func TestFailedStartsAreLimited(t *testing.T) {
+	t.Parallel()
 	s := take(t, "bad", nil)
 	if _, err := s.AwaitReady(t.Context()); err == nil || !strings.Contains(err.Error(), "does not start again") {
 		t.Errorf("the error is %v", err)
@@ -85,6 +86,7 @@ func TestFailedStartsAreLimited(t *testing.T) {
 
 // TestCrashesAreCounted checks that only panics and signals count as crashes.
 func TestCrashesAreCounted(t *testing.T) {
+	t.Parallel()
 	for behaviour, want := range map[string]int{"crashing": maxFailedStarts + 1, "bad": 0} {
 		s := take(t, behaviour, nil)
 		_, _ = s.AwaitReady(t.Context())

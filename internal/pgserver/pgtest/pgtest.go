@@ -162,13 +162,11 @@ func (c *Conn) Number(sql string, args ...any) int {
 	return n
 }
 
-// Until polls a condition.
+// Until polls a condition. The pauses grow, because each poll may be a query.
 func Until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(30 * time.Second); !holds(); <-tick.C {
-		if time.Now().After(end) {
+	for began := time.Now(); !holds(); <-time.After(min(2*time.Millisecond+time.Since(began)/16, 50*time.Millisecond)) {
+		if time.Since(began) > 30*time.Second {
 			t.Fatalf("timed out waiting until %s", what)
 		}
 	}

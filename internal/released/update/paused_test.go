@@ -24,6 +24,7 @@ import (
 // TestReleaseWithoutProcesses starts a process. Then nodes of the newest release must not host its kind, because they cannot load
 // the actor. They can still host other kinds.
 func TestReleaseWithoutProcesses(t *testing.T) {
+	t.Parallel()
 	thorough.Only(t, "it compiles the newest release")
 	released := compile(t, newest(t))
 	quiet := slog.New(slog.DiscardHandler)
@@ -63,6 +64,7 @@ func TestReleaseWithoutProcesses(t *testing.T) {
 
 // TestPausedCluster pauses a cluster of the newest release. Its nodes do not know the pause, so they must not start.
 func TestPausedCluster(t *testing.T) {
+	t.Parallel()
 	thorough.Only(t, "it compiles the newest release")
 	released := compile(t, newest(t))
 	quiet := slog.New(slog.DiscardHandler)

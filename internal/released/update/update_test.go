@@ -33,6 +33,7 @@ import (
 // released version, and updates them again. Clients of both versions make calls all the time. No call may fail, and
 // each one must have its effect once.
 func TestRollingUpdate(t *testing.T) {
+	t.Parallel()
 	thorough.Only(t, "it compiles the newest release, and updates two clusters for half a minute each")
 	released, current := compile(t, newest(t)), compile(t, "")
 	t.Run("etcd", func(t *testing.T) {

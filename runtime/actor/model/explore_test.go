@@ -87,8 +87,8 @@ func (m model) trace(s state, way [][2]uint64, key func(s *state) [2]uint64) (ev
 }
 
 // TestHandOverModel checks that no order of events stores a transaction partly or twice, shows what is not stored, or
-// blocks an actor for ever. The numbers of crashes and of shards taken from live owners are those of the quick test. All
-// tests together search one crash more, and with CAJUN_ROUNDS=2 one crash and one such shard in each scene.
+// blocks an actor for ever. The numbers of crashes and of shards taken from live owners are those of the quick test.
+// CAJUN_TESTS=all searches one crash in their place, and with CAJUN_ROUNDS=2 one crash and one such shard in each scene.
 func TestHandOverModel(t *testing.T) {
 	for name, c := range map[string]scene{
 		"two payers, one shop":                 {calls: "0,1/2,1", takes: 1},
@@ -118,7 +118,7 @@ func TestHandOverModel(t *testing.T) {
 			case rounds > 1:
 				c.crashes, c.takes = 1, 1
 			case rounds == 1:
-				c.crashes = 1
+				c.crashes, c.takes = 1, 0
 			}
 			c.search(t)
 		})
