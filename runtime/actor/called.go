@@ -46,12 +46,22 @@ func hasStill(d *durable, read transaction.Version) bool {
 	return read.Number == d.journal.Check().Version && d.journal.Waiting() == 0
 }
 
-// splitParts separates the parts of actors on this node from those whose commits the root has to store.
-func splitParts(parts []transaction.Part) (remote []transaction.Part, called []group.Part) {
-	for _, p := range parts {
+// remoteParts returns the parts whose commits the root has to store, because their actors are not handed over with it.
+func remoteParts(parts []transaction.Part) (remote []transaction.Part) {
+	for i := range parts {
+		if parts[i].Local == nil {
+			remote = append(remote, parts[i])
+		}
+	}
+	return remote
+}
+
+// calledParts returns the parts of the actors that are handed over with the root.
+func calledParts(parts []transaction.Part) (called []group.Part) {
+	for i := range parts {
+		p := &parts[i]
 		c, ok := p.Local.(*calledActor)
 		if !ok {
-			remote = append(remote, p)
 			continue
 		}
 		part := group.Part{Member: c.member, Position: c.position, IsLocked: c.lock != nil}
@@ -61,7 +71,7 @@ func splitParts(parts []transaction.Part) (remote []transaction.Part, called []g
 		}
 		called = append(called, part)
 	}
-	return remote, called
+	return called
 }
 
 // staged notes that the latest write belongs to the transaction. The caller holds the lock of the group.

@@ -98,6 +98,13 @@ func (ts *transactions) calls(id transaction.ID, session string) {
 	m.called[session] = struct{}{}
 }
 
+// knows registers that a node needs no decision, because it has stored the transaction.
+func (ts *transactions) knows(id transaction.ID, session string) {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	delete(ts.get(id).called, session)
+}
+
 // hasEnded reports whether a transaction has ended.
 func (ts *transactions) hasEnded(id transaction.ID) bool {
 	ts.mu.Lock()

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/deadline"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/group"
@@ -174,29 +175,39 @@ func leaveToStorer(d *durable, c *call, reply proto.Message, fail *rpc.Failure, 
 	w.after = c.turn.span.Commit(c.turn.takeAfterCommit(d.afterTurn(c, e)))
 	l.writes, l.present, l.isSent, l.root = append(l.writes, w), 1, true, &remoteRoot{call: c}
 	d.base = state
-	a.shard.node.askStorer(s, append(parts, transaction.Part{ID: w.id, Commit: p.Commit}))
+	a.shard.node.workers.run(&storing{scope: s, parts: append(parts, transaction.Part{ID: w.id, Commit: p.Commit})})
 	return r
 }
 
-// askStorer asks the node that has kept the changes of an actor to store the transaction, and tells everybody the
-// decision.
-func (n *node) askStorer(s *Scope, parts []transaction.Part) {
+// storing is a transaction on its way to the node that has kept the changes of an actor. It is a job of the workers, because
+// that actor is locked meanwhile, and a new goroutine would first have to grow its stack.
+type storing struct {
+	jobLink
+	scope *Scope
+	parts []transaction.Part
+}
+
+// link implements job.
+func (st *storing) link() *jobLink { return &st.jobLink }
+
+// run asks the node to store the transaction, and tells everybody the decision.
+func (st *storing) run() {
+	s, n, parts := st.scope, st.scope.node, st.parts
 	kept := slices.IndexFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
 	parts[0], parts[kept] = parts[kept], parts[0]
-	n.Tasks.Go(func() {
-		ctx, cancel := context.WithTimeout(n.Context, storeTimeout)
-		defer cancel()
-		end := transaction.Decision{}
-		switch fail := n.storeParts(ctx, s.Info, guarantee.AtMostOnce, parts); {
-		case fail == nil:
-			end = decisionOf(parts)
-		case fail.Outcome == guarantee.MaybeExecuted:
-			end.Unknown = true
-		case fail.Code != connect.CodeAborted: // for example, the transaction is too large
-			_ = s.storeItself(fail.Message)
-		}
-		n.Decide(s.ID, end)
-	})
+	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
+	defer ctx.Release()
+	end := transaction.Decision{}
+	switch fail := n.storeParts(ctx, s.Info, guarantee.AtMostOnce, parts); {
+	case fail == nil:
+		end = decisionOf(parts)
+		n.transactions.knows(s.ID, parts[0].Commit.Fence.Session)
+	case fail.Outcome == guarantee.MaybeExecuted:
+		end.Unknown = true
+	case fail.Code != connect.CodeAborted: // for example, the transaction is too large
+		_ = s.storeItself(fail.Message)
+	}
+	n.Decide(s.ID, end)
 }
 
 // storeTimeout is how long the node of a root waits for the node that stores its transaction. After that, it finds out the

@@ -44,7 +44,7 @@ type workers struct {
 	timer          *time.Timer
 }
 
-// job is what a worker runs: an activation.
+// job is what a worker runs: mostly an activation.
 type job interface {
 	run()
 	// link returns the part of the job that belongs to the workers.
