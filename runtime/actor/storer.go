@@ -29,19 +29,17 @@ import (
 //	  | locked until the decision           |
 //	  |-- the changes of all other actors ->| the actor is handed over with them, and is free
 //	  |<-- stored --------------------------|
+//
+// A function of Atomically takes the place of the root's handler. Only one actor of a transaction is kept, and none after a
+// call on the root's node, because that call may have seen changes that are not stored.
 
 // maxKept is the number of attempts of a call in which another node may store its transaction.
 const maxKept = 8
 
-// mayBeKept reports whether the node of the first actor that the handler calls may store the transaction. Other actors of
-// the transaction have no changes yet.
-func (s *Scope) mayBeKept() bool {
-	if s.root == nil || s.turn == nil {
-		return false
-	}
-	c := s.turn.call
+// mayBeKept reports whether the node of a called actor may store the transaction that the call begins.
+func (c *call) mayBeKept() bool {
 	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
-		c.durable != nil && !c.storesItself && c.attempt < maxKept && allMayKeep(s.node.View)
+		c.durable != nil && !c.storesItself && c.attempt < maxKept && allMayKeep(c.activation.shard.node.View)
 }
 
 // storeItself makes the next attempt of the turn store its transaction on this node.
@@ -193,8 +191,6 @@ func (st *storing) link() *jobLink { return &st.jobLink }
 // run asks the node to store the transaction, and tells everybody the decision.
 func (st *storing) run() {
 	s, n, parts := st.scope, st.scope.node, st.parts
-	kept := slices.IndexFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
-	parts[0], parts[kept] = parts[kept], parts[0]
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
 	end := transaction.Decision{}
@@ -214,11 +210,15 @@ func (st *storing) run() {
 // result in the state store.
 const storeTimeout = 5 * time.Second
 
-// storeParts asks the first changed actor to store the whole transaction. At EXACTLY_ONCE, retries return the result of the
-// first successful attempt. At AT_MOST_ONCE, the result may be unknown.
+// storeParts asks an actor to store the whole transaction: the kept one, or the first changed one. It moves the part of this
+// actor to the front. At EXACTLY_ONCE, retries return the result of the first successful attempt.
+// At AT_MOST_ONCE, the result may be unknown.
 func (n *node) storeParts(ctx context.Context, info transaction.Info, level guarantee.Level,
 	parts []transaction.Part, statements ...state.Statement) *rpc.Failure {
-	first := max(0, slices.IndexFunc(parts, func(p transaction.Part) bool { return p.Writes() }))
+	first := slices.IndexFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
+	if first < 0 {
+		first = max(0, slices.IndexFunc(parts, func(p transaction.Part) bool { return p.Writes() }))
+	}
 	parts[0], parts[first] = parts[first], parts[0]
 	payload, err := transaction.EncodeReply(transaction.Reply{Parts: parts, Statements: statements}, nil)
 	if err == nil {

@@ -1,10 +1,14 @@
 package engine_test
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -43,12 +47,21 @@ func newPayers(t *testing.T, opts ...cajun.Option) *payers {
 // pay makes each payer pay n times, and returns how long that took.
 func (p *payers) pay(t *testing.T, n int) time.Duration {
 	t.Helper()
+	return p.each(t, n, func(payer probev1cajun.CounterPid) error {
+		_, err := payer.AddOnce(testContext(t), &probev1.AddRequest{Amount: -1, Script: "pay"})
+		return err
+	})
+}
+
+// each calls f n times for each payer, and returns how long that took.
+func (p *payers) each(t *testing.T, n int, f func(probev1cajun.CounterPid) error) time.Duration {
+	t.Helper()
 	began := time.Now()
 	var all sync.WaitGroup
 	for _, payer := range p.all {
 		all.Go(func() {
 			for range n {
-				if _, err := payer.AddOnce(testContext(t), &probev1.AddRequest{Amount: -1, Script: "pay"}); err != nil {
+				if err := f(payer); err != nil {
 					t.Error(err)
 				}
 			}
@@ -76,6 +89,103 @@ func TestNodeOfBusyActorStores(t *testing.T) {
 	})
 }
 
+// TestBusyActorOfAnyTransaction is TestNodeOfBusyActorStores for the other ways in which transactions call a busy actor.
+func TestBusyActorOfAnyTransaction(t *testing.T) {
+	t.Parallel()
+	add := func(ctx context.Context, from cajun.Caller, key string, amount int64, script string) error {
+		_, err := counterFrom(from, key).AddOnce(ctx, &probev1.AddRequest{Amount: amount, Script: script})
+		return err
+	}
+	inProgram := func(node int) func(context.Context, *payers, string) error {
+		return func(ctx context.Context, p *payers, payer string) error {
+			return cajun.Atomically(ctx, p.Node(node), func(ctx context.Context) error {
+				return errors.Join(add(ctx, p.Node(node), payer, -1, ""), add(ctx, p.Node(node), key(p.shop), 1, ""))
+			})
+		}
+	}
+	inHandler := func(script string) func(context.Context, *payers, string) error {
+		return func(ctx context.Context, p *payers, payer string) error {
+			return add(ctx, p.Node(1), payer, -1, script)
+		}
+	}
+	const n = 10
+	for name, c := range map[string]struct {
+		pay func(ctx context.Context, p *payers, payer string) error
+		sum int64
+	}{
+		"Atomically on its node":     {inProgram(0), 6 * n},
+		"Atomically on another node": {inProgram(1), 6 * n},
+		"after another call":         {inHandler("log and pay"), 6 * n},
+		"with an idempotency key":    {inHandler("pay with key"), 6 * n},
+		"it deletes itself":          {inHandler("pay and delete"), 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			bubble.Test(t, func(t *testing.T) {
+				p, logs := newPayers(t), make(map[string]string)
+				for _, payer := range p.all {
+					logs[key(payer)] = key(p.counterOn(0, 0, "log of "+key(payer)))
+				}
+				p.on("log and pay", func(ctx context.Context, self *cajun.Self) error {
+					return errors.Join(add(ctx, self, logs[self.Key()], 1, ""), add(ctx, self, key(p.shop), 1, ""))
+				})
+				p.on("pay with key", func(ctx context.Context, self *cajun.Self) error {
+					call, _ := cajun.CallFrom(ctx)
+					return add(cajun.WithIdempotencyKey(ctx, call.ID), self, key(p.shop), 1, "")
+				})
+				p.on("delete", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })
+				p.chain("pay and delete", step{p.shop, &probev1.AddRequest{Amount: 1, Script: "delete"}})
+				took := p.each(t, n, func(payer probev1cajun.CounterPid) error { return c.pay(testContext(t), p, key(payer)) })
+				if t.Logf("%d payments in %v", n*len(p.all), took); took > time.Duration(n*len(p.all))*5*time.Millisecond {
+					t.Errorf("%d payments took %v, although a commit takes 10ms", n*len(p.all), took)
+				}
+				p.sumOf(t, p.shop, c.sum)
+				for _, payer := range p.all {
+					p.sumOf(t, payer, -n)
+				}
+			})
+		})
+	}
+}
+
+// TestAtomicallyKeepsUnstoredStateInside lets a function of Atomically see a change that is being stored. Neither its error nor
+// a call outside of the transaction may pass that on before the commit.
+func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
+	t.Parallel()
+	for _, way := range []string{"error", "call"} {
+		t.Run(way, func(t *testing.T) {
+			t.Parallel()
+			bubble.Test(t, func(t *testing.T) {
+				w := newWorld(t, 1, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+				ctx, shop, told := testContext(t), w.counterOn(0, 0, "shop"), make(chan struct{}, 10)
+				w.on("listen", func(context.Context, *cajun.Self) error { told <- struct{}{}; return nil })
+				change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 7}) })
+				synctest.Wait() // the change is on its way to the store
+				runs := 0
+				done := async(func() (any, error) {
+					return nil, cajun.Atomically(ctx, w.Node(0), func(ctx context.Context) error {
+						runs++
+						r, err := shop.AddOnce(ctx, &probev1.AddRequest{Amount: 1})
+						if err != nil || way == "error" {
+							return fmt.Errorf("the sum is %d, %v", r.GetSum(), err)
+						}
+						_, err = probev1cajun.NewEchoPid(w.Node(0), "listener").Echo(ctx, &probev1.EchoRequest{Text: "listen"})
+						return err
+					})
+				})
+				during(900 * time.Millisecond)
+				if len(change)+len(done)+len(told) > 0 {
+					t.Error("somebody has learned about the change before it was stored")
+				}
+				if got := receive(t, "the end", done).err; way == "call" && got != nil ||
+					way == "error" && (got == nil || got.Error() != "the sum is 8, <nil>") || runs != 2 {
+					t.Errorf("after %d runs, the result is %v", runs, got)
+				}
+			})
+		})
+	}
+}
+
 // TestBusyActorBesideOldNode checks that no node keeps changes while the cluster has a node of release a5b0225.
 func TestBusyActorBesideOldNode(t *testing.T) {
 	t.Parallel()
@@ -100,10 +210,16 @@ func TestBusyActorBesideOldNode(t *testing.T) {
 		}
 		p := newPayers(t, cajun.WithMetadata(meta))
 		const n = 5
-		if took := p.pay(t, n); took < time.Duration(n*len(p.all))*10*time.Millisecond {
+		took := min(p.pay(t, n), p.each(t, n, func(probev1cajun.CounterPid) error {
+			return cajun.Atomically(testContext(t), p.Node(0), func(ctx context.Context) error {
+				_, err := p.shop.AddOnce(ctx, &probev1.AddRequest{Amount: 1})
+				return err
+			})
+		}))
+		if took < time.Duration(n*len(p.all))*10*time.Millisecond {
 			t.Errorf("%d payments took %v, less than one commit for each", n*len(p.all), took)
 		}
-		p.sumOf(t, p.shop, int64(n*len(p.all)))
+		p.sumOf(t, p.shop, int64(2*n*len(p.all)))
 	})
 }
 
@@ -146,13 +262,18 @@ func drawBusy(rnd *rand.Rand, pause time.Duration) program {
 	}
 	p := program{Actor: root, Writes: rnd.IntN(6) > 0, Level: levels[rnd.IntN(3)], Fails: rnd.IntN(12) == 0, Calls: []program{pay},
 		Pause: time.Duration(rnd.Int64N(int64(pause)))}
-	switch rnd.IntN(6) {
+	switch rnd.IntN(7) {
+	case 3:
+		p.Calls = append([]program{draw(rnd, []int{root}, false, pause)}, p.Calls...)
 	case 0:
 		p.Calls = append(p.Calls, draw(rnd, []int{root}, false, pause))
 	case 1:
 		p.Calls = append(p.Calls, pay)
 	case 2:
 		p.Calls = append([]program{draw(rnd, []int{root}, true, pause)}, p.Calls...)
+	}
+	if rnd.IntN(3) == 0 { // a program makes the same calls
+		p.Actor, p.Writes, p.Level = atomically, false, guarantee.ExactlyOnce
 	}
 	return p
 }

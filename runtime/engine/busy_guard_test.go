@@ -229,6 +229,50 @@ func TestUnknownCommitOfRoot(t *testing.T) {
 	})
 }
 
+// fickleStore is a state store that needs a second for the first commit after a call of begin, and refuses the next one
+// because of another actor.
+type fickleStore struct {
+	state.Store
+	left atomic.Int32
+}
+
+func (s *fickleStore) begin() { s.left.Store(2) }
+
+func (s *fickleStore) Commit(ctx context.Context, commits []state.Commit) error {
+	switch s.left.Add(-1) {
+	case 1:
+		during(time.Second)
+	case 0:
+		return &state.ConflictError{Actor: state.Actor{Key: "another"}}
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+// TestRepeatOfAtomicallyBehindRefusal repeats the request to store a transaction of Atomically. The repeat waits for a later
+// commit of the actor, which is refused. The function must not run again, because its transaction is stored.
+func TestRepeatOfAtomicallyBehindRefusal(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		store := &fickleStore{Store: memstate.New()}
+		w := newWorld(t, 2, cajun.WithState(store))
+		ctx, shop, runs := testContext(t), w.counterOn(0, 1, "shop"), 0
+		store.begin()
+		later := async(func() (*probev1.AddReply, error) {
+			during(100 * time.Millisecond)
+			return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 10})
+		})
+		err := cajun.Atomically(ctx, w.Node(0), func(ctx context.Context) error {
+			runs++
+			_, err := shop.AddOnce(ctx, &probev1.AddRequest{Amount: 1})
+			return err
+		})
+		if err = errors.Join(err, receive(t, "the later change", later).err); runs != 1 || err != nil {
+			t.Errorf("the function has run %d times, and the result is %v", runs, err)
+		}
+		w.sumOf(t, shop, 11)
+	})
+}
+
 // TestBusyRootLetsOlderPass checks that an older transaction soon gets an actor that many turns of one root change. These turns
 // share a transaction, which must not go on with the next turn.
 func TestBusyRootLetsOlderPass(t *testing.T) {

@@ -1,14 +1,17 @@
 package engine_test
 
 import (
+	"context"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/link"
 	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -38,5 +41,42 @@ func TestBusyRootOfRemoteActor(t *testing.T) {
 			t.Errorf("%d transactions took %v, want at least two in each commit of %v", callers*n, took, commit)
 		}
 		w.sumOf(t, ledger, callers*n)
+	})
+}
+
+// TestBusyRootOfBusyActor checks a busy root whose turns share a transaction, because they call an actor of another node. If
+// a later turn calls a busy actor, its node must not store only a part of that transaction.
+func TestBusyRootOfBusyActor(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+		ctx := testContext(t)
+		root, ledger, shop := w.counterOn(0, 0, "root"), w.counterOn(0, 1, "ledger"), w.counterOn(0, 1, "shop")
+		w.chain("book", step{ledger, &probev1.AddRequest{Amount: 1}})
+		runs := 0
+		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
+			runs++
+			_, err := counterFrom(self, key(shop)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
+			return err
+		})
+		var all sync.WaitGroup
+		add := func(to probev1cajun.CounterPid, script string) {
+			all.Go(func() {
+				if _, err := to.Add(ctx, &probev1.AddRequest{Amount: 1, Script: script}); err != nil {
+					t.Error(err)
+				}
+			})
+			synctest.Wait()
+		}
+		add(shop, "") // the later turns of both wait for these commits
+		add(root, "")
+		add(root, "book")
+		add(root, "pay")
+		if all.Wait(); runs != 1 {
+			t.Errorf("the turn has run %d times", runs)
+		}
+		w.sumOf(t, root, 3)
+		w.sumOf(t, ledger, 1)
+		w.sumOf(t, shop, 2)
 	})
 }

@@ -73,6 +73,10 @@ func (m *model) begins(s *state, t int, try try) {
 						x.before.add(o)
 					}
 				}
+				if p.program && p.busy > 0 { // no node stores the transaction yet
+					x.step, x.node = 0, outside
+					return
+				}
 				x.sees(root, e.changes)
 				x.relies.add(root)
 				u.memory[n][root].lock = uint8(t + 1)
@@ -100,11 +104,13 @@ func (m *model) continues(s *state, t int, try try) {
 			known = s.store[c.actor]
 		}
 		repeats := c.key && known != (changes{})
-		local := n == int(x.node) && (m.storer || !p.program)
-		// The node of the first changed actor becomes the one that stores the transaction.
-		moves := m.storer && !local && x.step == 1 && !c.reads && !repeats && !p.program
+		// If another node than the root's stores the transaction, it frees only the busy actor at the hand-over.
+		local := n == int(x.node) && (x.node == x.home || m.storer && c.actor == p.calls[p.busy].actor)
+		// The node of the busy actor becomes the one that stores the transaction, unless the root's node has changes of it.
+		moves := m.storer && x.node == x.home && !local && int(x.step) == p.busy && !c.reads && !repeats &&
+			(x.relies&^only(p.root()) == 0 || m.omits(storerIsAlone))
 		local = local || moves
-		if !e.loaded || e.failed || e.lock > 0 && (int(e.lock) != t+1 || e.orphan) ||
+		if !e.loaded || e.failed || moves && e.changes[t] > 0 && p.program || e.lock > 0 && (int(e.lock) != t+1 || e.orphan) ||
 			!local && e.group+e.write > 0 && !m.omits(othersSeeStored) ||
 			!m.omits(callsSeeOneState) && (x.hasCalled(c.actor) && x.saw[c.actor] != e.changes.by() ||
 				m.hasChanged(x, p, c.actor) && int(e.lock) != t+1) {

@@ -42,6 +42,7 @@ const (
 	unknownIsTold                     // actors on other nodes are told that a result is unknown
 	othersSeeStored                   // a call from a transaction that another node stores sees stored state only
 	rootIsStored                      // earlier turns of the root are stored before another node stores its transaction
+	storerIsAlone                     // no other node stores a transaction that has called actors on the node of its root
 	rootAwaitsStorer                  // the root is locked while another node stores its transaction
 	keysFindStaged                    // a call with an idempotency key finds replies that are not stored yet
 	messagesWait                      // messages and timers begin after the commit
@@ -55,7 +56,7 @@ type scene struct {
 	calls string
 	// away places actor 2 on node 1. All others are on node 0.
 	away bool
-	// storer makes the node of the first changed actor store the transaction. Otherwise, the root's node does.
+	// storer makes the node of a busy actor store the transaction. Otherwise, the root's node does.
 	storer bool
 	// reader adds a reader of actor 1 who takes no part in a transaction.
 	reader         bool
@@ -87,8 +88,10 @@ func (c changes) by() (s set) {
 // plan is what a transaction does.
 type plan struct {
 	calls []call
-	// program is true for Atomically: the transaction has no root actor, and its first changed actor stores the reply.
+	// program is true for Atomically: the transaction has no root actor, and the actor of the call busy stores the reply.
 	program bool
+	// busy is the number of the call whose node stores the transaction in a scene with storer.
+	busy int
 	// by is the transaction whose message begins this one, counted from 1, or 0. sender is the actor that sends it.
 	by, sender int
 	actors     set
@@ -179,18 +182,24 @@ type model struct {
 func (m *model) omits(r rule) bool { return m.without == r }
 
 // parse returns the plans of a scene. Transactions are separated by "/" and calls by ",". A call is the number of its
-// actor, with letters before it: r only reads, k uses an idempotency key, and d deletes the actor. A transaction that
+// actor, with letters before it: r only reads, k uses an idempotency key, d deletes the actor, and ! marks the busy actor,
+// which otherwise is the first called one. A transaction that
 // begins with * belongs to a program. One that begins with > is begun by a message or a timer, which the last actor of
 // the transaction before it has stored.
 func parse(calls string) (plans []plan) {
 	for i, text := range strings.Split(calls, "/") {
 		p := plan{program: text[0] == '*'}
+		if !p.program {
+			p.busy = 1
+		}
 		if text[0] == '>' {
 			p.by, p.sender = i, plans[i-1].calls[len(plans[i-1].calls)-1].actor
 		}
 		for _, c := range strings.Split(strings.TrimLeft(text, "*>"), ",") {
 			a := int(c[len(c)-1] - '0')
-			p.actors.add(a)
+			if p.actors.add(a); strings.Contains(c, "!") {
+				p.busy = len(p.calls)
+			}
 			p.calls = append(p.calls, call{a, strings.Contains(c, "r"), strings.Contains(c, "k"), strings.Contains(c, "d")})
 		}
 		plans = append(plans, p)
@@ -198,7 +207,13 @@ func parse(calls string) (plans []plan) {
 	return plans
 }
 
-func (p *plan) root() int { return p.calls[0].actor }
+// root returns the actor that stores the reply.
+func (p *plan) root() int {
+	if p.program {
+		return p.calls[p.busy].actor
+	}
+	return p.calls[0].actor
+}
 
 // changesOf returns how often the transaction changes an actor if no key has been used before.
 func (p *plan) changesOf(actor int) (n uint8) {
