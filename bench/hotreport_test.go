@@ -13,6 +13,7 @@ func hotTable(f figures) string {
 	rows := [][]string{{"transfers/s, 100 callers", "state, nodes", "× SQL", "× own even load"}, {"---", "---", "---:", "---:"}}
 	for _, c := range [][2]string{
 		{"cajun-postgres", "PostgreSQL, one node"}, {"cajun-three-nodes", "PostgreSQL, three nodes"}, {"cajun-etcd", "etcd, one node"},
+		{"cajun-etcd-three-nodes", "etcd, three nodes"},
 	} {
 		for _, s := range skews() {
 			ratio := f.ratio(hotCase(s, c[0]), hotCase(s, "sql"), "calls/s")
