@@ -71,7 +71,7 @@ var rules = []struct {
 	{"runtime/group", []string{"guarantee", "journal"}},
 	{"runtime/timer", []string{"internal/calendar", "journal", "link", "gen"}},
 	{"runtime/process", []string{"internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
-	{"runtime/actor", []string{"runtime/process", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
+	{"runtime/actor", []string{"runtime/process", "internal/deadline", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
 	{"runtime/peer", []string{"internal/deadline", "internal/tasks", "guarantee", "link", "member", "detector", "transaction", "runtime/rpc", "runtime/stream", "gen"}},
 	{"runtime/dispatch", []string{"internal/calendar", "internal/protocol", "internal/deadline", "internal/tasks", "guarantee", "metadata", "state", "link", "member", "placement", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "runtime/peer", "gen"}},
 	{"runtime/query", []string{"state", "index", "journal", "runtime/rpc", "runtime/dispatch"}},

@@ -111,20 +111,18 @@ func (r *ring[T]) newestFirst(yield func(*T) bool) {
 	}
 }
 
-// add records the answer to a call.
-func (h *history) add(c *call, took time.Duration, fail *rpc.Failure) {
+// add records the answer to a call in a shard. It sets the other fields of r.
+func (h *history) add(id state.Shard, r *record, began time.Time, fail *rpc.Failure) {
 	if h == nil {
 		return
 	}
-	id := c.activation.shard.id
-	r := record{method: c.method, key: c.activation.self.key, began: c.began.Sub(h.started), took: took,
-		waited: c.turn.timing.waited, shard: id.Number, id: c.CallID}
+	r.shard, r.began = id.Number, began.Sub(h.started)
 	if fail != nil {
 		r.code, r.text = fail.Code, strings.Clone(rpc.CutText(fail.Message, maxPastError))
-		past := h.pastCall(id, &r)
+		past := h.pastCall(id, r)
 		h.failures.add(&past, maxFailures)
 	}
-	h.parts[id.Number%historyParts].add(&r, partCalls)
+	h.parts[id.Number%historyParts].add(r, partCalls)
 }
 
 // pastCall returns the call of a record.

@@ -172,8 +172,6 @@ func (s *Shard) keepUpInSlot(key string) {
 }
 
 const (
-	// agendaPage is how many entries one read of an agenda returns.
-	agendaPage = 1000
 	// maxLoads bounds how many actors a node loads at the same time without a call.
 	maxLoads = 256
 	// maxReaders bounds how many agendas a node reads at the same time. A node that takes over many

@@ -93,21 +93,6 @@ func addReturned(s *Scope, o *rpc.Call, statements []state.Statement) *rpc.Failu
 	return fail
 }
 
-// canReturn refuses to return statements, or the value of a unique field, to a node of an earlier release, which would store the
-// transaction without them.
-func canReturn(c *call, e *effects) *rpc.Failure {
-	if len(e.statements) == 0 && c.activation.shard.kind.unique == 0 || c.peer == nil {
-		return nil
-	}
-	if m, ok := c.activation.shard.node.View.Get(c.peer.Session()); ok && m.Protocol >= protocol.V3 {
-		return nil
-	}
-	f := rpc.Unavailable("the call is undone, because the calling node runs an older release of Cajun, which cannot store its " +
-		"statements and unique fields: update all nodes, and try again")
-	f.Outcome = guarantee.NotCommitted
-	return f
-}
-
 // takeStatements returns the statements that a function of Atomically has to store with these parts.
 func takeStatements(s *Scope, err error, parts []transaction.Part) ([]state.Statement, *rpc.Failure) {
 	s.mu.Lock()

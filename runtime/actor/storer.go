@@ -37,7 +37,7 @@ import (
 const maxKept = 8
 
 // mayBeKept reports whether the node of a called actor may store the transaction that the call begins.
-func (c *call) mayBeKept() bool {
+func mayBeKept(c *call) bool {
 	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
 		c.durable != nil && !c.storesItself && c.attempt < maxKept && allMayKeep(c.activation.shard.node.View)
 }

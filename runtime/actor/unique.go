@@ -12,17 +12,23 @@ import (
 )
 
 // uniqueFields tells a journal what it has to know about the unique fields of all kinds.
-func uniqueFields(c Config) journal.Unique {
+func uniqueFields(n *node) journal.Unique {
 	var may atomic.Bool
 	return journal.Unique{
+		Admit: func(ctx context.Context, kind string) error {
+			if fail := n.excludeOlderHosts(ctx, kind, aUniqueValue); fail != nil {
+				return fail.Err()
+			}
+			return nil
+		},
 		MayClaim: func() bool {
-			if !may.Load() && c.View.Snapshot().Protocol() >= protocol.V3 {
+			if !may.Load() && n.View.Snapshot().Protocol() >= protocol.V3 {
 				may.Store(true)
 			}
 			return may.Load()
 		},
 		Field: func(kind, index string) string {
-			if k := c.Kinds[kind]; k != nil {
+			if k := n.Kinds[kind]; k != nil {
 				for _, x := range k.spec.Indexes {
 					if x.Name == index {
 						return x.Fields

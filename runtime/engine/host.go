@@ -1,13 +1,11 @@
 package engine
 
 import (
-	"context"
 	"fmt"
 	"log/slog"
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/process"
@@ -47,10 +45,7 @@ func (s Self) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }
 // on returns the host for actors on a node.
 func (h Host) on(n *Node) actor.Host {
 	h.Host.Spawn = func(s *actor.Self, state proto.Message) (any, error) { return h.Spawn(Self{s, n.dispatcher}, state) }
-	first := func(ctx context.Context, kind string) error {
-		return placement.AddProcesses(ctx, n.config.Metadata, n.space, n.config.State, kind)
-	}
-	h.Host.Processes = process.Options{First: first, Replay: n.config.Replay, SkipsWaits: n.config.SkipsWaits,
+	h.Host.Processes = process.Options{Replay: n.config.Replay, SkipsWaits: n.config.SkipsWaits,
 		KeepsPast: n.config.Telemetry.ProcessHistory}
 	return h.Host
 }

@@ -3,9 +3,9 @@ package process_test
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -23,6 +24,8 @@ import (
 type program struct {
 	seed  uint64
 	model *model
+	// version is the number of the code. Each version has a step that the others lack.
+	version int
 }
 
 // model remembers what the runs of all processes have seen.
@@ -49,11 +52,14 @@ func (m *model) same(known map[string]string, what, name, value string) {
 }
 
 // run takes random steps: calls, turns, waits for a change of the actor, sleeps, and parallel steps.
-func (g *program) run(p *process, r *wrapperspb.Int64Value) error {
+func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 	random := rand.New(rand.NewPCG(g.seed, uint64(r.GetValue())))
 	turns := 0
 	for i := range 20 + random.IntN(60) {
 		name := fmt.Sprint(p.Key(), "/", i)
+		if i == 3*g.version%20 {
+			_ = g.step(p, fmt.Sprint(name, " of version ", g.version))
+		}
 		switch random.IntN(6) {
 		case 0, 1:
 			if err := g.step(p, name); err != nil {
@@ -89,7 +95,7 @@ func (g *program) run(p *process, r *wrapperspb.Int64Value) error {
 	return setEnd(p, turns)
 }
 
-func (g *program) step(p *process, name string) error {
+func (g program) step(p *process, name string) error {
 	result, err := cajun.Step(p, name, func(ctx context.Context, key string) (string, error) {
 		g.model.same(g.model.keys, "key", name, key)
 		g.model.same(g.model.owners, "step", key, name)
@@ -106,9 +112,14 @@ func (g *program) step(p *process, name string) error {
 	return nil // the process goes on after a final error
 }
 
-// TestModel runs random programs while nodes are killed, paused, drained and started again, and while the store loses and repeats
-// commits. Each turn counts once, no result and no
-// key changes, and all processes end.
+// processes is the number of processes in a run of TestModel.
+var processes = flag.Int("model.processes", 30, "number of processes at the same time in each run of TestModel")
+
+// TestModel runs random programs while nodes are killed, paused, drained and replaced by nodes with changed code, and while
+// the store loses and repeats commits. Each turn counts once, no result and no key changes, and all processes end. For 10,000
+// processes:
+//
+//	go test ./runtime/process -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(thorough.Rounds(2, 15)) {
@@ -116,9 +127,43 @@ func TestModel(t *testing.T) {
 	}
 }
 
+// fleet is a cluster with three machines that have faults, and one that has none.
+type fleet struct {
+	*cajuntest.Cluster
+	program
+	machines [3]int
+	faults   map[string]int
+}
+
+// disturb causes a fault at a random machine, and ends it.
+func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
+	i := &f.machines[random.IntN(len(f.machines))]
+	switch f.faults[fault]++; fault {
+	case "kill":
+		f.Kill(*i)
+		f.Restart(*i)
+	case "drain":
+		_ = f.Node(*i).Drain(ctx)
+	case "pause":
+		f.Pause(*i)
+		time.Sleep(time.Duration(random.IntN(7000)) * time.Millisecond)
+		f.Resume(*i)
+		time.Sleep(time.Second) // the node notices if it was removed from the members
+	case "deployment":
+		_ = f.Node(*i).Drain(ctx)
+		f.Kill(*i)
+		f.version++
+		*i = f.Add(host(f.program.run))
+	}
+	for _, i := range f.machines {
+		if f.Node(i).Err() != nil {
+			f.Kill(i)
+			f.Restart(i)
+		}
+	}
+}
+
 func testModel(t *testing.T, seed uint64) {
-	const actors = 30
-	g := &program{seed, newModel()}
 	random := rand.New(rand.NewPCG(seed, 0))
 	lossy := statetest.Random(seed, 0.02)
 	store := statetest.NewUnreliable(memstate.New(), func(w statetest.Write) statetest.Fate {
@@ -127,60 +172,34 @@ func testModel(t *testing.T, seed uint64) {
 		}
 		return lossy(w)
 	})
-	c := cajuntest.Start(t, 4, host(g.run), cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second),
-		cajun.WithState(store))
-	pids := make([]cajun.Pid, actors)
-	for a := range pids {
-		pids[a] = cajun.NewPid(c.Client(), orders, fmt.Sprint(a))
-		begin(t, pids[a], int64(a))
+	f := &fleet{program: program{seed: seed, model: newModel()}, machines: [3]int{1, 2, 3}, faults: make(map[string]int),
+		Cluster: cajuntest.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store))}
+	for range 1 + len(f.machines) {
+		f.Add(host(f.program.run))
 	}
-	stop := make(chan struct{})
-	var faults sync.WaitGroup
-	n := 0
-	faults.Go(func() {
-		for {
-			select {
-			case <-stop:
-				return
-			case <-time.After(time.Duration(30+random.IntN(100)) * time.Millisecond):
-			}
-			n++
-			i := random.IntN(3)
-			dead := []int{i}
-			switch random.IntN(8) {
-			default:
-			case 0, 1:
-				_ = c.Node(i).Drain(context.WithoutCancel(t.Context()))
-			case 2:
-				c.Pause(i)
-				time.Sleep(time.Duration(random.IntN(7000)) * time.Millisecond)
-				c.Resume(i)
-				dead = nil
-			}
-			for other := range c.Size() {
-				if c.Node(other).Err() != nil && !slices.Contains(dead, other) { // it was removed from the members
-					dead = append(dead, other)
-				}
-			}
-			for _, i := range dead {
-				c.Kill(i)
-			}
-			for _, i := range dead {
-				c.Restart(i)
-			}
-		}
-	})
+	pids := make([]cajun.Pid, *processes)
 	var signals sync.WaitGroup
-	for _, pid := range pids {
+	for a := range pids {
+		pids[a] = cajun.NewPid(f.Client(), orders, fmt.Sprint(a))
 		signals.Go(func() {
-			for range 3 {
+			err := fulfil.Send(t.Context(), pids[a], wrapperspb.Int64(int64(a)))
+			for i := 0; i < 3 && err == nil; i++ {
 				time.Sleep(time.Duration(rand.IntN(300)) * time.Millisecond)
-				if _, err := signal.Call(t.Context(), pid, new(wrapperspb.BoolValue)); err != nil {
-					t.Error(err)
-				}
+				_, err = signal.Call(t.Context(), pids[a], new(wrapperspb.BoolValue))
+			}
+			if err != nil {
+				t.Error(err)
 			}
 		})
 	}
+	running, stop := context.WithCancel(t.Context())
+	var faults sync.WaitGroup
+	faults.Go(func() {
+		order := []string{"kill", "deployment", "drain", "kill", "deployment", "kill", "pause"}
+		for n := int(seed); sleep.For(running, time.Duration(30+random.IntN(100))*time.Millisecond); n++ {
+			f.disturb(t.Context(), order[n%len(order)], random)
+		}
+	})
 	for a, pid := range pids {
 		end := await(t, pid, "end").GetNumberValue()
 		if s := stateOf(t, pid).GetFields(); s["turns"].GetNumberValue() != end {
@@ -188,10 +207,10 @@ func testModel(t *testing.T, seed uint64) {
 		}
 	}
 	signals.Wait()
-	close(stop)
+	stop()
 	faults.Wait()
-	t.Logf("%d faults, %d steps", n, len(g.model.keys))
-	for _, w := range g.model.wrong {
+	t.Logf("%d processes, %d steps, faults: %v", len(pids), len(f.model.keys), f.faults)
+	for _, w := range f.model.wrong {
 		t.Error(w)
 	}
 }

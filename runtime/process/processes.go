@@ -36,8 +36,6 @@ type Config struct {
 
 // Options are the settings of a node for its processes.
 type Options struct {
-	// First is called before the node stores the first process of a kind, and again after an error.
-	First func(ctx context.Context, kind string) error
 	// Replay makes each process run again from its top after each step, as after a crash. So tests find code that relies on
 	// the memory of a run.
 	Replay bool

@@ -21,12 +21,52 @@ import (
 	record "github.com/cajun-go/cajun/pause"
 )
 
-// TestReleaseWithoutProcesses starts a process. Then nodes of the newest release must not host its kind, because they cannot load
-// the actor. They can still host other kinds.
-func TestReleaseWithoutProcesses(t *testing.T) {
+// TestReleaseWithoutNewData starts a process, or stores the value of a unique field. Then nodes of the newest release must not
+// host the kind, because they cannot load the actor, or would not free the value. They can still host other kinds.
+func TestReleaseWithoutNewData(t *testing.T) {
 	t.Parallel()
 	thorough.Only(t, "it compiles the newest release")
 	released := compile(t, newest(t))
+	t.Run("process", func(t *testing.T) { refusesAfter(t, released, startProcess) })
+	t.Run("unique field", func(t *testing.T) { refusesAfter(t, released, takeUniqueValue) })
+}
+
+func startProcess(t *testing.T, kind *cajun.Kind, cluster cajun.Option) {
+	ran := make(chan bool)
+	begin := cajun.NewOneWay[*wrapperspb.BoolValue](kind, "Begin", cajun.MethodOptions{})
+	node, err := cajun.Start(t.Context(), cluster, cajun.HostWithState(kind,
+		func(*cajun.Self, *bankv1.AccountState) (bool, error) { return true, nil },
+		cajun.HandleProcess(begin, func(*cajun.Process[bool], *wrapperspb.BoolValue) error { close(ran); return nil })))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	if err := begin.Send(t.Context(), cajun.NewPid(node, kind, "a"), wrapperspb.Bool(true)); err != nil {
+		t.Fatal(err)
+	}
+	<-ran
+}
+
+func takeUniqueValue(t *testing.T, kind *cajun.Kind, cluster cajun.Option) {
+	kind.Indexes = []cajun.Index{{Name: "!2:int", Fields: "cents"}}
+	take := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](kind, "Take", cajun.MethodOptions{})
+	node, err := cajun.Start(t.Context(), cluster, cajun.HostWithState(kind,
+		func(_ *cajun.Self, s *bankv1.AccountState) (*bankv1.AccountState, error) { return s, nil },
+		cajun.Handle(take, func(s *bankv1.AccountState, _ context.Context, r *wrapperspb.BoolValue) (*wrapperspb.BoolValue, error) {
+			s.Cents = 7
+			return r, nil
+		})))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	if _, err := take.Call(t.Context(), cajun.NewPid(node, kind, "a"), wrapperspb.Bool(true)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// refusesAfter checks that a released node hosts its kinds after another kind was used, and not after one of its own was.
+func refusesAfter(t *testing.T, released string, use func(*testing.T, *cajun.Kind, cajun.Option)) {
 	quiet := slog.New(slog.DiscardHandler)
 	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
 	if err != nil {
@@ -37,19 +77,7 @@ func TestReleaseWithoutProcesses(t *testing.T) {
 	launch(t, released, "released", "-etcd", address, "-name", "released").terminate()
 	for _, name := range []string{"shop.v1.Other", bankv1cajun.AccountKind} {
 		kind := &cajun.Kind{Name: name, Delivery: guarantee.ExactlyOnce, Shards: 64}
-		ran := make(chan bool)
-		begin := cajun.NewOneWay[*wrapperspb.BoolValue](kind, "Begin", cajun.MethodOptions{})
-		node, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet), cajun.HostWithState(kind,
-			func(*cajun.Self, *bankv1.AccountState) (bool, error) { return true, nil },
-			cajun.HandleProcess(begin, func(*cajun.Process[bool], *wrapperspb.BoolValue) error { close(ran); return nil })))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := begin.Send(t.Context(), cajun.NewPid(node, kind, "a"), wrapperspb.Bool(true)); err != nil {
-			t.Fatal(err)
-		}
-		<-ran
-		node.Close()
+		use(t, kind, cajun.Options(cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet)))
 		if name != bankv1cajun.AccountKind {
 			launch(t, released, "beside", "-etcd", address, "-name", "beside").terminate()
 		}
@@ -57,7 +85,7 @@ func TestReleaseWithoutProcesses(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, released, "-etcd", address, "-name", "late").CombinedOutput()
-	if err == nil || !strings.Contains(string(out), "with processes (this release of Cajun cannot load them: use a newer one)") {
+	if err == nil || !strings.Contains(string(out), "with processes or unique fields (this release of Cajun does not know them") {
 		t.Errorf("the released node has ended with %v:\n%s", err, out)
 	}
 }

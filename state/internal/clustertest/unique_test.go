@@ -1,27 +1,37 @@
-package cajunpg
+package clustertest
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/etcdstate"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
@@ -98,12 +108,31 @@ func call(c *cajuntest.Cluster, m *cajun.Method[*greeterv1.GreetRequest, *greete
 	return err
 }
 
-// eachStore runs a test with the state in memory and in PostgreSQL.
+// eachStore runs a test with the state in memory, in PostgreSQL and in etcd.
 func eachStore(t *testing.T, test func(t *testing.T, store state.Store)) {
 	t.Parallel()
 	t.Run("memory", func(t *testing.T) { test(t, memstate.New()) })
 	t.Run("postgres", func(t *testing.T) {
 		store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { store.Close() })
+		test(t, store)
+	})
+	t.Run("etcd", func(t *testing.T) {
+		thorough.Only(t, "a third store takes long")
+		server, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(slog.New(slog.DiscardHandler)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { server.Close() })
+		client, err := clientv3.New(server.Config())
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { client.Close() })
+		store, err := etcdstate.New(client, "/unique/")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -226,15 +255,11 @@ func TestUniqueWithKills(t *testing.T) {
 				}
 			})
 		}
-		ended := make(chan struct{})
-		go func() { all.Wait(); close(ended) }()
-		for n := 0; !isClosed(ended); n++ {
-			select {
-			case <-ended:
-			case <-time.After(300 * time.Millisecond):
-				c.Kill(n % 3)
-				c.Restart(n % 3)
-			}
+		running, end := context.WithCancel(t.Context())
+		go func() { all.Wait(); end() }()
+		for n := 0; sleep.For(running, 300*time.Millisecond); n++ {
+			c.Kill(n % 3)
+			c.Restart(n % 3)
 		}
 		t.Log(changed.Load(), "changes, and", taken.Load(), "were refused")
 		owners := make(map[string]string)
@@ -293,4 +318,64 @@ func TestUniqueForExistingActors(t *testing.T) {
 			t.Errorf("another %s: %v", name, err)
 		}
 	}
+}
+
+// TestUniqueBesideOlderRoot lets a node of release a5b0225 begin a transaction that gives a name to a user, directly or through
+// another actor. That node would store the name without a claim.
+func TestUniqueBesideOlderRoot(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		u, meta := newUsers(true), memmeta.New()
+		t.Cleanup(func() { meta.Close() })
+		relay := func(name string, to *users) (*users, cajun.Option) {
+			r := &users{kind: &cajun.Kind{Name: name, Delivery: guarantee.ExactlyOnce}}
+			r.rename = cajun.NewMethod[*greeterv1.GreetRequest, *greeterv1.GreetResponse](r.kind, "Rename", cajun.MethodOptions{})
+			return r, cajun.Host(r.kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil }, cajun.Handle(r.rename,
+				func(self *cajun.Self, ctx context.Context, req *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error) {
+					return to.rename.Call(ctx, cajun.NewPid(self, to.kind, self.Key()), req)
+				}))
+		}
+		between, hostBetween := relay("test.v1.Between", u)
+		direct, hostDirect := relay("test.v1.Direct", u)
+		indirect, hostIndirect := relay("test.v1.Indirect", between)
+		c := cajuntest.Start(t, 0, cajun.WithMetadata(meta))
+		c.Add(u.host(), hostBetween)
+		old := c.Node(c.Add(hostDirect, hostIndirect))
+		register := func(root *users, key string) error {
+			_, err := root.rename.Call(t.Context(), cajun.NewPid(c.Node(0), root.kind, key), &greeterv1.GreetRequest{Name: key})
+			return err
+		}
+		if err := register(indirect, "ann"); err != nil {
+			t.Fatal(err)
+		}
+		makeOlder(t, meta, old)
+		for _, root := range []*users{direct, indirect} {
+			if err := register(root, "bob"); err == nil || !strings.Contains(err.Error(), "older release") {
+				t.Errorf("%s: %v", root.kind.Name, err)
+			}
+		}
+	})
+}
+
+// makeOlder changes the member record of a node to one of release a5b0225.
+func makeOlder(t *testing.T, meta metadata.Store, node *cajun.Node) {
+	t.Helper()
+	space, err := metadata.NewSpace(cajun.DefaultCluster)
+	if err != nil {
+		t.Fatal(err)
+	}
+	record := new(statev1.Member)
+	e, _, err := meta.Get(t.Context(), space.Member(node.ID()))
+	if err = errors.Join(err, proto.Unmarshal(e.Value, record)); err != nil {
+		t.Fatal(err)
+	}
+	record.Protocol = 0
+	value, err := proto.Marshal(record)
+	if err == nil {
+		_, err = meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(e.Key, value, e.Lease)}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	synctest.Wait()
 }

@@ -1,6 +1,4 @@
-// Package restoretest restores clusters with metadata in etcd and state in PostgreSQL. The tests have their own folder, so
-// that importers of pgstate do not need the modules of the etcd server.
-package restoretest
+package clustertest
 
 import (
 	"context"
@@ -26,8 +24,6 @@ import (
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
-
-func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 
 // number is the type of the requests, replies and states of the counters below.
 type number = wrapperspb.Int64Value

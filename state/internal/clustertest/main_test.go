@@ -1,0 +1,12 @@
+// Package clustertest tests whole clusters on both real stores: restores, and unique fields. The tests have their own folder, so
+// that importers of pgstate do not need the modules of the etcd server.
+package clustertest
+
+import (
+	"os"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
+)
+
+func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
