@@ -144,22 +144,20 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 		f.Restart(*i)
 	case "drain":
 		_ = f.Node(*i).Drain(ctx)
+		f.Restart(*i)
 	case "pause":
 		f.Pause(*i)
 		time.Sleep(time.Duration(random.IntN(7000)) * time.Millisecond)
 		f.Resume(*i)
-		time.Sleep(time.Second) // the node notices if it was removed from the members
+		if time.Sleep(2 * time.Second); f.Node(*i).Err() != nil { // it has noticed that it was removed from the members
+			f.Kill(*i)
+			f.Restart(*i)
+		}
 	case "deployment":
 		_ = f.Node(*i).Drain(ctx)
 		f.Kill(*i)
 		f.version++
 		*i = f.Add(host(f.program.run))
-	}
-	for _, i := range f.machines {
-		if f.Node(i).Err() != nil {
-			f.Kill(i)
-			f.Restart(i)
-		}
 	}
 }
 
