@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 
 	"github.com/cajun-go/cajun/examples/internal/progress"
 )
@@ -19,8 +20,15 @@ func delegate(ctx context.Context, args []string) int {
 		return 2
 	}
 	progress.Say("Compiling the example with the clients of brokers and databases …")
-	// Unlike "go run", "go tool" passes on signals and the exit code.
-	cmd := exec.CommandContext(ctx, "go", append([]string{"tool", "greeter"}, args...)...)
+	// "go tool -n" compiles the program and prints its path. As a child of the go command, it could miss a signal.
+	compile := exec.CommandContext(ctx, "go", "tool", "-n", "greeter")
+	compile.Dir, compile.Stderr = module, os.Stderr
+	program, err := compile.Output()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "greeter: compiling examples/adapters:", err)
+		return 1
+	}
+	cmd := exec.CommandContext(ctx, strings.TrimSpace(string(program)), args...)
 	cmd.Dir, cmd.Stdin, cmd.Stdout, cmd.Stderr = module, os.Stdin, os.Stdout, os.Stderr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	if err := cmd.Run(); cmd.ProcessState == nil {
