@@ -1,4 +1,6 @@
-// Package detector is the failure detector of the cluster. Each node watches a few other members: it checks whether it
+// Package detector is a part of the engine, and programs use package cajun instead.
+//
+// It is the failure detector of the cluster. Each node watches a few other members: it checks whether it
 // can connect to them. It stores in the metadata store which of them it cannot reach. All decisions are based on the
 // reports of several nodes, because a single node cannot know whether its own network has the fault:
 //

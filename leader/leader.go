@@ -1,4 +1,6 @@
-// Package leader implements the work that only one node of a cluster does at a time. The leader moves shards when
+// Package leader is a part of the engine, and programs use package cajun instead.
+//
+// It implements the work that only one node of a cluster does at a time. The leader moves shards when
 // members join, leave, drain or become unreachable.
 //
 // The cluster also works without a leader, because any node may claim a shard that has no owner. The leader only keeps

@@ -66,14 +66,14 @@ var rules = []struct {
 	{"internal/deadline", nil},
 	{"runtime/rpc", []string{"internal/ended", "guarantee", "link", "state", "transaction", "gen"}},
 	{"runtime/telemetry", []string{"guarantee", "gen"}},
-	{"runtime/outbox", []string{"guarantee", "state", "journal", "runtime/telemetry", "gen"}},
+	{"runtime/outbox", []string{"guarantee", "runtime/rpc", "state", "journal", "runtime/telemetry", "gen"}},
 	{"runtime/stream", []string{"guarantee", "link", "runtime/rpc", "gen"}},
 	{"runtime/group", []string{"guarantee", "journal"}},
 	{"runtime/timer", []string{"internal/calendar", "journal", "link", "gen"}},
 	{"runtime/process", []string{"internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
 	{"runtime/actor", []string{"runtime/process", "internal/deadline", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
 	{"runtime/peer", []string{"internal/deadline", "internal/tasks", "guarantee", "link", "member", "detector", "transaction", "runtime/rpc", "runtime/stream", "gen"}},
-	{"runtime/dispatch", []string{"internal/calendar", "internal/protocol", "internal/deadline", "internal/tasks", "guarantee", "metadata", "state", "link", "member", "placement", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "runtime/peer", "gen"}},
+	{"runtime/dispatch", []string{"runtime/actor", "internal/calendar", "internal/protocol", "internal/deadline", "internal/tasks", "guarantee", "metadata", "state", "link", "member", "placement", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "runtime/peer", "gen"}},
 	{"runtime/query", []string{"state", "index", "journal", "runtime/rpc", "runtime/dispatch"}},
 	{"runtime/schema", []string{"internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
 	{"runtime/refresh", []string{"gen", "member", "placement", "state", "features", "runtime/actor"}},
@@ -183,6 +183,27 @@ func permits(allowed, target string) bool {
 		return within(target, allowed)
 	}
 	return target == allowed
+}
+
+// TestEngineSaysSo checks that the first sentence of each package of the engine leads its reader to package cajun.
+func TestEngineSaysSo(t *testing.T) {
+	cmd := exec.Command("go", "list", "-f", "{{.ImportPath}} {{.Doc}}", "./runtime/...", "./clustertime", "./detector", "./features",
+		"./index", "./journal", "./leader", "./member", "./pause", "./placement", "./transaction")
+	cmd.Dir = "../.."
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(out)) {
+		name, sentence, _ := strings.Cut(line, " ")
+		path, _ := folder(name)
+		if path == "runtime" || within(path, "runtime/internal") || path == "runtime/actor/model" { // old names, and tests
+			continue
+		}
+		if !strings.Contains(sentence, "programs use package cajun instead") {
+			t.Errorf("the comment of package %s begins with %q", path, sentence)
+		}
+	}
 }
 
 // TestStoresNeedNoServer checks that neither the stores nor their tests link the etcd server. `go mod tidy` in a user's

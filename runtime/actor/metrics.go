@@ -61,7 +61,7 @@ func observe(sys *System) {
 	sys.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
 		&scheduled, &overdue, &streamsSent}, func(yield func(telemetry.Sample)) {
 		for _, h := range sys.hosted {
-			h.load().collect(h.spec.Name, yield)
+			h.count().collect(h.spec.Name, yield)
 		}
 		yield(telemetry.Sample{Metric: &streamsSent, Value: float64(sys.Streams())})
 	})
@@ -81,8 +81,8 @@ func (l Load) collect(kind string, yield func(telemetry.Sample)) {
 	add(&overdue, l.overdue.Seconds())
 }
 
-// load returns the number of actors in the agenda, and how late the first one is.
-func (g *agenda) load() (actors int, late time.Duration) {
+// count returns the number of actors in the agenda, and how late the first one is.
+func (g *agenda) count() (actors int, late time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if len(g.queue) > 0 && !g.stopped {

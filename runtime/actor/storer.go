@@ -127,7 +127,7 @@ func remoteRootOf(c *call) *remoteRoot {
 	return nil
 }
 
-// leaveToStorer is durable.commit for a turn whose transaction another node stores. The actor is locked until the decision.
+// leaveToStorer is durable.endTurn for a turn whose transaction another node stores. The actor is locked until the decision.
 func leaveToStorer(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *effects) rpc.Result {
 	a, s := d.activation, c.turn.scope()
 	parts := s.close(false)

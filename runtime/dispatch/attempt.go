@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/peer"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/transaction"
@@ -73,7 +74,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing, req proto.Message) (p
 }
 
 // callLocal makes an attempt at an actor of this node.
-func (s *sender) callLocal(ctx context.Context, o *outgoing, to Shard, req proto.Message) (proto.Message,
+func (s *sender) callLocal(ctx context.Context, o *outgoing, to *actor.Shard, req proto.Message) (proto.Message,
 	*rpc.Failure) {
 	o.prepareAttempt()
 	r := to.Call(ctx, &o.Call, req, o.events)

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/deadline"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/outbox"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/stream"
@@ -86,10 +87,10 @@ type ownerSearch struct {
 // joinedCall is the part that an outgoing call has in a transaction.
 type joinedCall struct {
 	// turn is the handler that makes the call, or nil.
-	turn Turn
+	turn *actor.Turn
 	// joined is the transaction that the call belongs to, or nil. The fields parts and statements have what
 	// the called actor has returned for it.
-	joined     Transaction
+	joined     *actor.Scope
 	parts      []transaction.Part
 	statements []state.Statement
 }
@@ -107,11 +108,9 @@ type interception struct {
 func (o *outgoing) prepareAttempt() {
 	o.Repeat = (o.tries > 0 || o.maybeSent) && o.Level > guarantee.AtMostOnce
 	if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
-		o.Watermark, o.Open = o.sequencer.Watermark(o.actor())
+		o.Watermark, o.Open = o.sequencer.Watermark(o.Actor)
 	}
 }
-
-func (o *outgoing) actor() outbox.Actor { return outbox.Actor(o.Actor) }
 
 // isStored reports whether the call is a message that the commit of a turn stores.
 func (o *outgoing) isStored() bool { return o.Task.Kind != link.TaskCall && o.turn != nil }

@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/peer"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
@@ -21,7 +22,7 @@ type router struct {
 // route is the destination of an attempt: a shard of this node, or another member. With claim, the
 // member has to claim the shard first.
 type route struct {
-	local Shard
+	local *actor.Shard
 	to    *member.Member
 	peer  *peer.Peer // nil with claim
 	epoch uint64
@@ -133,12 +134,12 @@ func (rt *router) methodMissing(o *outgoing, name string) *rpc.Failure {
 }
 
 // localShard returns the shard of the called actor if this node serves it, and otherwise nil.
-func (rt *router) localShard(o *outgoing) Shard {
-	var k Kind
+func (rt *router) localShard(o *outgoing) *actor.Shard {
+	var k *actor.Hosted
 	if o.target != nil {
 		k = o.target.local
 	} else {
-		k = rt.Actors.Kind(o.Kind)
+		k = rt.Actors.Hosted(o.Kind)
 	}
 	if k == nil {
 		return nil

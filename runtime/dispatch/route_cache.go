@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 )
@@ -25,7 +26,7 @@ type routeCache struct {
 type target struct {
 	identity string
 	shards   int
-	local    Kind // nil unless this node hosts the kind
+	local    *actor.Hosted // nil unless this node hosts the kind
 	metrics  *telemetry.Caller
 	// routes holds the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
@@ -68,7 +69,7 @@ func (rt *router) target(spec *rpc.Method) *target {
 	if !ok {
 		return nil
 	}
-	t := &target{identity: kind.Identity, shards: kind.Shards, local: rt.Actors.Kind(kind.Identity),
+	t := &target{identity: kind.Identity, shards: kind.Shards, local: rt.Actors.Hosted(kind.Identity),
 		metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
 		routes:  make([]atomic.Pointer[cachedRoute], kind.Shards)}
 	cache.mu.Lock()

@@ -9,13 +9,9 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
-
-// noActors is a node that hosts no actors.
-type noActors struct{ Actors }
-
-func (noActors) Kind(string) Kind { return nil }
 
 // TestCachedRoutesExpire checks that a cached route is no longer used after the owner of a shard or the members have
 // changed.
@@ -44,7 +40,7 @@ func TestCachedRoutesExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer table.Close()
-	d := New(Config{View: view, Table: table, Actors: noActors{}})
+	d := New(Config{View: view, Table: table, Actors: new(actor.System)})
 	method := &rpc.Method{Kind: &rpc.Kind{Name: "test.Echo"}, Name: "Echo"}
 	to := d.target(method)
 	const shard = 1

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 )
 
@@ -17,7 +18,7 @@ func traced(ctx context.Context, d *Dispatcher, o *outgoing, req proto.Message) 
 	}
 	options := callOptionsFrom(ctx)
 	s := telemetry.Subject{Kind: o.Method.Kind.Name, Method: o.Method.Name, Key: o.Key, OneWay: o.Method.OneWay}
-	ctx, headers, span := d.Tracer.StartCall(ctx, s, options.headers, d.Actors.Turn(ctx) != nil)
+	ctx, headers, span := d.Tracer.StartCall(ctx, s, options.headers, actor.IsInside(ctx))
 	if span == nil {
 		return d.untraced(ctx, o, req)
 	}

@@ -1,5 +1,7 @@
-// Package engine is the engine of package cajun. It joins the parts of a node, and starts and stops them. Programs use
-// package cajun. Packages that extend the framework, such as gateways, also use this one.
+// Package engine is the center of the engine, and programs use package cajun instead.
+//
+// It joins the parts of a node, and starts and stops them. Packages that extend the framework, such as gateways, also
+// use this one.
 //
 // A call passes these packages:
 //

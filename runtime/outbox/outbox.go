@@ -1,4 +1,6 @@
-// Package outbox delivers the durable messages of actors to other actors.
+// Package outbox is a part of the engine, and programs use package cajun instead.
+//
+// It delivers the durable messages of actors to other actors.
 //
 // The commit of a turn stores the messages that its handler has sent. Then the Outbox of the sender's shard
 // delivers each message until the receiver has handled it, and removes the stored row. The messages of one
@@ -15,6 +17,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 	"github.com/cajun-go/cajun/state"
 )
@@ -22,7 +25,7 @@ import (
 // Shard connects an outbox to the shard whose actors send the messages.
 type Shard interface {
 	// Receiver returns the actor that a message is for. It returns false if the cluster does not know the kind.
-	Receiver(m *statev1.Message) (Actor, bool)
+	Receiver(m *statev1.Message) (rpc.Actor, bool)
 	// Delivers reports whether this node delivers messages of the shard now. A shard that moves to another
 	// node delivers only awaited messages: a running turn waits for them.
 	Delivers(awaited bool) bool

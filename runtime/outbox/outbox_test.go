@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -21,8 +22,8 @@ type fakeShard struct {
 	handle func(d *Delivery) *Failure
 }
 
-func (s *fakeShard) Receiver(m *statev1.Message) (Actor, bool) {
-	return Actor{m.GetKind(), m.GetKey()}, true
+func (s *fakeShard) Receiver(m *statev1.Message) (rpc.Actor, bool) {
+	return rpc.Actor{Kind: m.GetKind(), Key: m.GetKey()}, true
 }
 func (s *fakeShard) Delivers(bool) bool        { return true }
 func (s *fakeShard) IsPaused() bool            { return false }
@@ -65,7 +66,7 @@ func send(o *Outbox, key string, n int) (sequences []uint64) {
 	var messages []journal.Outgoing
 	for range n {
 		m := &statev1.Message{Kind: "receiver", Key: key, Level: uint32(guarantee.ExactlyOnce)}
-		r := o.Sequencer.Reserve(Actor{"receiver", key})
+		r := o.Sequencer.Reserve(rpc.Actor{Kind: "receiver", Key: key})
 		sequences = append(sequences, r.Sequence)
 		messages = append(messages, journal.Outgoing{Sequence: r.Sequence, Row: &statev1.StoredTask{Message: m}})
 	}
@@ -115,7 +116,7 @@ func TestDeadLetterBlocksNoMessages(t *testing.T) {
 		if !slices.Equal(got, sent[1:]) {
 			t.Errorf("the receiver has got %v, want %v", got, sent[1:])
 		}
-		watermark, open := o.Sequencer.Watermark(Actor{"receiver", "a"})
+		watermark, open := o.Sequencer.Watermark(rpc.Actor{Kind: "receiver", Key: "a"})
 		if watermark <= sent[2] || !slices.Equal(open, sent[:1]) {
 			t.Errorf("the receiver forgets what is below %d except for %v, want %v", watermark, open, sent[:1])
 		}

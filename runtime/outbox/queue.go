@@ -8,6 +8,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // fullBackoff is the backoff of a message that its receiver has no room to remember. This state
@@ -21,7 +22,7 @@ var deliveryBackoff = guarantee.RetryPolicy{InitialBackoff: 100 * time.Milliseco
 // own, so that it blocks no other message.
 type queueID struct {
 	sender     string
-	receiver   Actor
+	receiver   rpc.Actor
 	deadLetter uint64
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Sequencer numbers the calls and messages of one caller, and knows which of them each actor may still receive.
@@ -17,19 +18,12 @@ type Sequencer struct {
 	last atomic.Uint64
 	mu   sync.Mutex
 	// windows has the receivers of EXACTLY_ONCE calls and of messages.
-	windows map[Actor]*window
-}
-
-// Actor names an actor in the whole cluster.
-type Actor struct {
-	// Kind is the identity of the actor's kind, which does not change when the kind is renamed.
-	Kind string
-	Key  string
+	windows map[rpc.Actor]*window
 }
 
 // Reservation is the number of a message that may or may not be stored.
 type Reservation struct {
-	To       Actor
+	To       rpc.Actor
 	Sequence uint64
 }
 
@@ -62,11 +56,11 @@ func (s *Sequencer) Next() uint64 { return s.last.Add(1) }
 func (s *Sequencer) Last() uint64 { return s.last.Load() }
 
 // window returns the window of an actor, and creates it if necessary. s.mu is held.
-func (s *Sequencer) window(to Actor) *window {
+func (s *Sequencer) window(to rpc.Actor) *window {
 	w, ok := s.windows[to]
 	if !ok {
 		if s.windows == nil {
-			s.windows = make(map[Actor]*window)
+			s.windows = make(map[rpc.Actor]*window)
 		}
 		w = new(window)
 		s.windows[to] = w
@@ -76,7 +70,7 @@ func (s *Sequencer) window(to Actor) *window {
 
 // Begin returns the number of an EXACTLY_ONCE call. It blocks while the caller has guarantee.MaxOutstanding
 // calls to the actor in progress. It returns ctx.Err() if ctx ends first.
-func (s *Sequencer) Begin(ctx context.Context, to Actor) (uint64, error) {
+func (s *Sequencer) Begin(ctx context.Context, to rpc.Actor) (uint64, error) {
 	for {
 		s.mu.Lock()
 		w := s.window(to)
@@ -106,21 +100,21 @@ func (s *Sequencer) append(w *window) uint64 {
 }
 
 // Reserve returns the number of a message that will be stored first and sent later.
-func (s *Sequencer) Reserve(to Actor) Reservation {
+func (s *Sequencer) Reserve(to rpc.Actor) Reservation {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return Reservation{to, s.append(s.window(to))}
 }
 
 // track makes a stored message outstanding.
-func (s *Sequencer) track(to Actor, sequence uint64) {
+func (s *Sequencer) track(to rpc.Actor, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.window(to).put(call{sequence: sequence})
 }
 
 // except lets the watermark pass a dead letter, which may be sent again later.
-func (s *Sequencer) except(to Actor, sequence uint64) {
+func (s *Sequencer) except(to rpc.Actor, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.window(to)
@@ -138,7 +132,7 @@ func (w *window) put(c call) {
 }
 
 // canExcept reports whether the watermark of an actor may pass one more dead letter.
-func (s *Sequencer) canExcept(to Actor) bool {
+func (s *Sequencer) canExcept(to rpc.Actor) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	n := 0
@@ -152,7 +146,7 @@ func (s *Sequencer) canExcept(to Actor) bool {
 
 // hasRoom reports whether the actor has room to remember the answer to a call: the call must be among the first
 // guarantee.MaxOutstanding calls in its window.
-func (s *Sequencer) hasRoom(to Actor, sequence uint64) bool {
+func (s *Sequencer) hasRoom(to rpc.Actor, sequence uint64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	before := 0
@@ -169,7 +163,7 @@ func (s *Sequencer) hasRoom(to Actor, sequence uint64) bool {
 
 // Watermark returns the number below which the actor will receive no more calls, except for the calls in open.
 // It returns 0 if the actor has to remember no call.
-func (s *Sequencer) Watermark(to Actor) (watermark uint64, open []uint64) {
+func (s *Sequencer) Watermark(to rpc.Actor) (watermark uint64, open []uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w, ok := s.windows[to]
@@ -186,7 +180,7 @@ func (s *Sequencer) Watermark(to Actor) (watermark uint64, open []uint64) {
 }
 
 // Finish notes that a call will not be sent again: it was answered or given up.
-func (s *Sequencer) Finish(to Actor, sequence uint64) {
+func (s *Sequencer) Finish(to rpc.Actor, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if w, ok := s.windows[to]; ok {
@@ -198,7 +192,7 @@ func (s *Sequencer) Finish(to Actor, sequence uint64) {
 }
 
 // trim removes the finished calls that the watermark passes. s.mu is held.
-func (s *Sequencer) trim(to Actor, w *window) {
+func (s *Sequencer) trim(to rpc.Actor, w *window) {
 	before := len(w.calls)
 	passed := true
 	w.calls = slices.DeleteFunc(w.calls, func(c call) bool {

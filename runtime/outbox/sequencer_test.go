@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // TestWatermarkPassesDeadLetters checks that dead letters neither hold back the watermark nor take the room of
 // other messages.
 func TestWatermarkPassesDeadLetters(t *testing.T) {
 	var s Sequencer
-	to := Actor{"kind", "key"}
+	to := rpc.Actor{Kind: "kind", Key: "key"}
 	reserve := func(n int) (sequences []uint64) {
 		for range n {
 			sequences = append(sequences, s.Reserve(to).Sequence)

@@ -1,11 +1,13 @@
 package outbox
 
+import "github.com/cajun-go/cajun/runtime/rpc"
+
 // Wait is the wait of a call until earlier messages from its caller to its receiver are handled.
 type Wait struct{ q *queue }
 
 // Wait returns a wait for the messages from one actor to another. It returns nil if a call need not wait.
 // Otherwise the next attempt to deliver the messages begins at once. Call End after the wait.
-func (o *Outbox) Wait(sender string, receiver Actor) *Wait {
+func (o *Outbox) Wait(sender string, receiver rpc.Actor) *Wait {
 	if o.undelivered.Load() == 0 || o.Shard.IsPaused() {
 		return nil
 	}

@@ -1,4 +1,6 @@
-// Package peer exchanges requests and responses with the other nodes.
+// Package peer is a part of the engine, and programs use package cajun instead.
+//
+// It exchanges requests and responses with the other nodes.
 //
 // Peers sends a request through the link, and its waiter gets the response. The link may lose frames, so each wait has
 // a deadline. A node that takes long gets some requests again, and recognises the repeats by their IDs.

@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/transaction"
 )
 
-// Actor identifies an actor by the identity of its kind and its key.
+// Actor identifies an actor by its key and the identity of its kind, which does not change when the kind is renamed.
 type Actor struct{ Kind, Key string }
 
 // Path returns the name of the actor in call chains and error messages.
