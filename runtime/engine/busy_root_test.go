@@ -68,7 +68,10 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 			})
 			synctest.Wait()
 		}
-		add(shop, "") // the later turns of both wait for these commits
+		// The later turns of both wait for these commits. That of the shop ends first, because the end of the root's commit
+		// interrupts a turn that still waits for the shop.
+		add(shop, "")
+		during(time.Second / 2)
 		add(root, "")
 		add(root, "book")
 		add(root, "pay")
