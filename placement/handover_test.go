@@ -221,6 +221,7 @@ func TestShardLostWhileDraining(t *testing.T) {
 		synctest.Wait()
 		a.took()
 		rec, _ := c.record(shard(1))
+		b.table.Close() // or it could serve the shard before a drops it, because this claim has not waited for a
 		c.put(shard(1), rec.Claimed(b.session.ID(), 0))
 		if calls := a.took(); !slices.Equal(calls, []string{"1 drop 1"}) {
 			t.Errorf("the host was told %q, want to drop at once", calls)
