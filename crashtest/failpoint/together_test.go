@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync"
 
 	"github.com/cajun-go/cajun"
@@ -130,19 +131,24 @@ func (j *job) callsTo(scribes []string, from *cajun.Node, chainFirst bool) []fun
 var errGivenUp = errors.New("given up after the calls")
 
 // look reads several scribes in one transaction. It must see every entry that was acknowledged before, and all or
-// nothing of each other transaction.
+// nothing of each other transaction. The first scribe that it reads checks its version in memory, and would notice each
+// change of the trio. So half of the transactions begin with a scribe that nobody changes.
 func (l *load) look(j *job) {
 	scribes := j.trio()
+	rand.Shuffle(len(scribes), func(i, k int) { scribes[i], scribes[k] = scribes[k], scribes[i] })
+	if rand.IntN(2) == 0 {
+		scribes = slices.Insert(scribes, 0, j.place+"-aside")
+	}
 	states := make(map[string]*failpointv1.ScribeState)
 	acknowledged := l.acknowledged(scribes)
 	if l.loosely(func(ctx context.Context, from *cajun.Node) error {
 		return cajun.Atomically(ctx, from, func(ctx context.Context) error {
-			for _, i := range rand.Perm(len(scribes)) {
-				s, err := scribeFor(from, scribes[i]).Read(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &failpointv1.ReadRequest{})
+			for _, scribe := range scribes {
+				s, err := scribeFor(from, scribe).Read(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &failpointv1.ReadRequest{})
 				if err != nil {
 					return err
 				}
-				states[scribes[i]] = s
+				states[scribe] = s
 			}
 			return nil
 		})
