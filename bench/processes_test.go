@@ -170,7 +170,11 @@ func processTable(f figures) string {
 		row := []string{fmt.Sprint(n)}
 		for _, unit := range []string{"calls/s", "ms/step"} {
 			for _, s := range []string{"cajun", "dbos"} {
-				row = append(row, fmt.Sprintf("%.3g", median(f[[2]string{prefix + s, unit}])))
+				format := "%.1f"
+				if unit == "calls/s" {
+					format = "%.0f"
+				}
+				row = append(row, fmt.Sprintf(format, median(f[[2]string{prefix + s, unit}])))
 			}
 		}
 		ratio := f.ratio(prefix+"cajun", prefix+"dbos", "calls/s")
