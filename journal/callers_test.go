@@ -32,8 +32,8 @@ func (c *fakeSessions) end(session string) {
 }
 
 // of returns the turn of a session's call.
-func of(session string, sequence, watermark uint64) journal.Turn {
-	return journal.Turn{State: []byte("state"), Method: "M", Watermark: watermark,
+func of(session string, sequence, watermark uint64) journal.Delta {
+	return journal.Delta{State: []byte("state"), Method: "M", Watermark: watermark,
 		Call:  guarantee.CallID{Session: session, Sequence: sequence},
 		Reply: &statev1.Reply{Sequence: sequence, Payload: make([]byte, 100)}}
 }
@@ -51,7 +51,7 @@ func (b *fixture) kept() (names []string, bytes int) {
 	return names, bytes
 }
 
-func (b *fixture) commit(a *journal.Actor, t journal.Turn) {
+func (b *fixture) commit(a *journal.Actor, t journal.Delta) {
 	b.t.Helper()
 	if err := a.Commit(b.t.Context(), t); err != nil {
 		b.t.Fatal(err)
@@ -123,7 +123,7 @@ func TestManyEndAtOnce(t *testing.T) {
 		if n%3 == 0 {
 			a = b.load("a", mine)
 		}
-		b.commit(a, journal.Turn{State: []byte("state")})
+		b.commit(a, journal.Delta{State: []byte("state")})
 		names, _ := b.kept()
 		if gone := left - len(names); gone < 1 || gone > 16 {
 			t.Fatalf("commit %d took %d of %d rows away: %s", n, gone, left, strings.Join(names, " "))
@@ -135,7 +135,7 @@ func TestManyEndAtOnce(t *testing.T) {
 	if names, _ := b.kept(); len(names) != 1 {
 		t.Errorf("rows %q", names)
 	}
-	b.commit(b.load("a", mine), journal.Turn{State: []byte("state")})
+	b.commit(b.load("a", mine), journal.Delta{State: []byte("state")})
 	if names, _ := b.kept(); len(names) != 0 {
 		t.Errorf("rows %q", names)
 	}

@@ -3,7 +3,7 @@ package journal
 import "context"
 
 // Add stages a turn. It returns false if the next commit has no room for it.
-func (a *Actor) Add(t Turn) bool {
+func (a *Actor) Add(t Delta) bool {
 	hasRoom := a.HasRoom(a.Size(t))
 	if hasRoom {
 		a.Stage(t)
@@ -27,7 +27,7 @@ func (a *Actor) Flush(ctx context.Context) error {
 }
 
 // Commit writes a single turn.
-func (a *Actor) Commit(ctx context.Context, t Turn) error {
+func (a *Actor) Commit(ctx context.Context, t Delta) error {
 	a.Add(t)
 	return a.Flush(ctx)
 }

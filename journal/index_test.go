@@ -80,7 +80,7 @@ func TestNewIndex(t *testing.T) {
 	if a.IsIndexed() {
 		t.Error("an actor without entries is indexed")
 	}
-	if err := a.Commit(t.Context(), journal.Turn{State: a.State()}); err != nil {
+	if err := a.Commit(t.Context(), journal.Delta{State: a.State()}); err != nil {
 		t.Fatal(err)
 	}
 	if !a.IsIndexed() || !b.loadIndexed("a", byContent).IsIndexed() {
@@ -97,8 +97,8 @@ func TestIndexOfPreparedTurns(t *testing.T) {
 	if err := a.Commit(t.Context(), turn(1, "old")); err != nil {
 		t.Fatal(err)
 	}
-	first, err1 := a.Prepare(journal.Turn{State: []byte("first")})
-	_, err2 := a.Prepare(journal.Turn{State: []byte("second")})
+	first, err1 := a.Prepare(journal.Delta{State: []byte("first")})
+	_, err2 := a.Prepare(journal.Delta{State: []byte("second")})
 	if err1 != nil || err2 != nil {
 		t.Fatal(err1, err2)
 	}
@@ -123,10 +123,10 @@ func TestClear(t *testing.T) {
 	for _, prepared := range []bool{false, true} {
 		b := newFixture(t)
 		a := b.loadIndexed("a", byContent)
-		if err := a.Commit(t.Context(), journal.Turn{State: []byte("old"), Changes: items}); err != nil {
+		if err := a.Commit(t.Context(), journal.Delta{State: []byte("old"), Changes: items}); err != nil {
 			t.Fatal(err)
 		}
-		turns := []journal.Turn{
+		turns := []journal.Delta{
 			{State: []byte("old"), Changes: []journal.Change{journal.PutTimer("z", task), journal.RemoveTimer("y")}},
 			{Clear: true},
 			{State: []byte("new"), Changes: []journal.Change{journal.PutTimer("x", task)}},
@@ -161,7 +161,7 @@ func TestClear(t *testing.T) {
 }
 
 // prepareAll prepares turns, and returns the last commit.
-func prepareAll(t *testing.T, a *journal.Actor, turns []journal.Turn) (last journal.Prepared) {
+func prepareAll(t *testing.T, a *journal.Actor, turns []journal.Delta) (last journal.Prepared) {
 	t.Helper()
 	for _, turn := range turns {
 		var err error

@@ -71,8 +71,8 @@ func (b *fixture) load(key string, f state.Fence) *journal.Actor {
 }
 
 // turn returns a turn that answers call n of a session.
-func turn(n uint64, content string) journal.Turn {
-	return journal.Turn{State: []byte(content), Call: guarantee.CallID{Session: "s", Sequence: n}, Method: "M",
+func turn(n uint64, content string) journal.Delta {
+	return journal.Delta{State: []byte(content), Call: guarantee.CallID{Session: "s", Sequence: n}, Method: "M",
 		Reply: &statev1.Reply{Sequence: n, Payload: []byte("reply to " + content)}}
 }
 
@@ -397,10 +397,10 @@ func TestKeysAreBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
 		a := b.load("a", mine)
-		byKey := func(key string, reply []byte) journal.Turn {
-			return journal.Turn{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: reply}}
+		byKey := func(key string, reply []byte) journal.Delta {
+			return journal.Delta{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: reply}}
 		}
-		commit := func(turns ...journal.Turn) {
+		commit := func(turns ...journal.Delta) {
 			t.Helper()
 			for _, turn := range turns {
 				for !a.Add(turn) {
@@ -450,8 +450,8 @@ func TestKeys(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
 		a := b.load("a", mine)
-		byKey := func(key string) journal.Turn {
-			return journal.Turn{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: []byte(key)}}
+		byKey := func(key string) journal.Delta {
+			return journal.Delta{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: []byte(key)}}
 		}
 		commit := func(a *journal.Actor, key string) {
 			t.Helper()

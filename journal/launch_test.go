@@ -45,7 +45,7 @@ func TestLaunchTogether(t *testing.T) {
 						for n := uint64(1); n <= 3; n++ {
 							content := fmt.Sprint("state ", n)
 							a.Add(turn(n, content))
-							b.Add(journal.Turn{State: []byte(content)})
+							b.Add(journal.Delta{State: []byte(content)})
 							f.store.SetPlan(statetest.CommitScript(first, second, third))
 							if err := errors.Join(store(t, a, b)...); err != nil {
 								t.Fatal(err)
@@ -69,7 +69,7 @@ func TestLaunchWithoutPrepared(t *testing.T) {
 		t.Run(fmt.Sprint("adopts ", adopts), func(t *testing.T) {
 			f := newFixture(t)
 			a := f.load("a", mine)
-			a.Add(journal.Turn{State: []byte("own"), Changes: []journal.Change{journal.PutTimer("own", new(statev1.StoredTask))}})
+			a.Add(journal.Delta{State: []byte("own"), Changes: []journal.Change{journal.PutTimer("own", new(statev1.StoredTask))}})
 			before := a.Position()
 			p := prepare(t, a, "kept", journal.PutTimer("kept", new(statev1.StoredTask)), journal.RemoveTimer("own"))
 			prepare(t, a, "undone", journal.PutTimer("undone", new(statev1.StoredTask)),
@@ -125,27 +125,27 @@ func TestLaunchWithoutPrepared(t *testing.T) {
 func TestActorOncePerLaunch(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		turn   func(f *fixture, b, other *journal.Actor) journal.Turn
+		turn   func(f *fixture, b, other *journal.Actor) journal.Delta
 		stored bool
 	}{
-		"read before its own turn": {func(_ *fixture, b, _ *journal.Actor) journal.Turn {
-			return journal.Turn{Reads: []state.Commit{b.Check()}}
+		"read before its own turn": {func(_ *fixture, b, _ *journal.Actor) journal.Delta {
+			return journal.Delta{Reads: []state.Commit{b.Check()}}
 		}, true},
-		"read by another node": {func(_ *fixture, b, _ *journal.Actor) journal.Turn {
-			return journal.Turn{With: []state.Commit{b.Check()}}
+		"read by another node": {func(_ *fixture, b, _ *journal.Actor) journal.Delta {
+			return journal.Delta{With: []state.Commit{b.Check()}}
 		}, false},
-		"changed by another node": {func(f *fixture, b, _ *journal.Actor) journal.Turn {
-			return journal.Turn{With: []state.Commit{prepare(f.t, b, "new").Commit}}
+		"changed by another node": {func(f *fixture, b, _ *journal.Actor) journal.Delta {
+			return journal.Delta{With: []state.Commit{prepare(f.t, b, "new").Commit}}
 		}, false},
-		"read and changed by other nodes": {func(f *fixture, _, other *journal.Actor) journal.Turn {
-			return journal.Turn{With: []state.Commit{prepare(f.t, other, "new").Commit}, Reads: []state.Commit{other.Check()}}
+		"read and changed by other nodes": {func(f *fixture, _, other *journal.Actor) journal.Delta {
+			return journal.Delta{With: []state.Commit{prepare(f.t, other, "new").Commit}, Reads: []state.Commit{other.Check()}}
 		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
 			a, b, other := f.load("a", mine), f.load("b", mine), f.load("c", mine)
 			a.Add(c.turn(f, b, other))
-			b.Add(journal.Turn{State: []byte("new")})
+			b.Add(journal.Delta{State: []byte("new")})
 			for _, err := range store(t, a, b) {
 				refused := new(journal.Error)
 				if c.stored && err != nil || !c.stored && (!errors.As(err, &refused) || !refused.Outdated) {
@@ -162,8 +162,8 @@ func TestUnstorableTurnOfAnotherActor(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	a, b := f.load("a", mine), f.load("b", mine)
-	a.Add(journal.Turn{State: []byte("new")})
-	b.Add(journal.Turn{State: make([]byte, journal.MaxTurn+1)})
+	a.Add(journal.Delta{State: []byte("new")})
+	b.Add(journal.Delta{State: make([]byte, journal.MaxTurn+1)})
 	errs := store(t, a, b)
 	innocent, guilty := new(journal.Error), new(journal.Error)
 	if !errors.As(errs[0], &innocent) || !innocent.Outdated || !errors.As(errs[1], &guilty) || guilty.Outdated {

@@ -57,12 +57,12 @@ func TestLifetimeWithoutState(t *testing.T) {
 			t.Error("an actor with a state ends")
 		}
 		task := &statev1.StoredTask{Message: &statev1.Message{Method: "M"}, DueNanos: 1}
-		b.commit(a, journal.Turn{Changes: []journal.Change{journal.PutTimer("t", task), journal.PutInbox(1, task)}})
+		b.commit(a, journal.Delta{Changes: []journal.Change{journal.PutTimer("t", task), journal.PutInbox(1, task)}})
 		time.Sleep(100 * journal.Retention)
 		if a.Lifetime() != journal.Lives || journal.IsUpkeep(b.due("a")) {
 			t.Error("an actor with a timer and a message ends")
 		}
-		b.commit(a, journal.Turn{Clear: true, Changes: []journal.Change{journal.RemoveInbox(1)}})
+		b.commit(a, journal.Delta{Clear: true, Changes: []journal.Change{journal.RemoveInbox(1)}})
 		time.Sleep(30 * time.Minute)
 		keyed := turn(2, "")
 		keyed.Call = guarantee.CallID{Key: "k"}
@@ -108,7 +108,7 @@ func TestRemoveWithFaults(t *testing.T) {
 					b := newFixture(t)
 					a := b.load("a", mine)
 					b.commit(a, turn(1, "x"))
-					b.commit(a, journal.Turn{})
+					b.commit(a, journal.Delta{})
 					for removed := false; !removed; {
 						time.Sleep(journal.Retention + 2*time.Hour)
 						b.store.Flush()
@@ -145,12 +145,12 @@ func TestLifetimeWithTTL(t *testing.T) {
 		if a.ExpireAfter(ttl); a.IsIndexed() {
 			t.Error("the next commit would not store the time of use")
 		}
-		b.commit(a, journal.Turn{State: a.State(), Unused: true})
+		b.commit(a, journal.Delta{State: a.State(), Unused: true})
 		stored := 0
 		for range 100 {
 			time.Sleep(10 * time.Minute)
 			if a.MustStoreUse(a.State()) {
-				b.commit(a, journal.Turn{State: a.State()})
+				b.commit(a, journal.Delta{State: a.State()})
 				stored++
 			}
 		}
@@ -163,7 +163,7 @@ func TestLifetimeWithTTL(t *testing.T) {
 				t.Fatalf("the actor has expired after %v", time.Since(last))
 			}
 			time.Sleep(10 * time.Minute)
-			b.commit(a, journal.Turn{State: a.State(), Unused: true})
+			b.commit(a, journal.Delta{State: a.State(), Unused: true})
 		}
 		time.Sleep(2 * time.Hour)
 		if due := time.UnixMilli(b.due("a").Due); a.Lifetime() != journal.Expired || !journal.IsUpkeep(b.due("a")) || due.After(time.Now()) {

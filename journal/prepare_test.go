@@ -25,7 +25,7 @@ import (
 
 func prepare(t *testing.T, a *journal.Actor, content string, changes ...journal.Change) journal.Prepared {
 	t.Helper()
-	p, err := a.Prepare(journal.Turn{State: []byte(content), Changes: changes})
+	p, err := a.Prepare(journal.Delta{State: []byte(content), Changes: changes})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func prepare(t *testing.T, a *journal.Actor, content string, changes ...journal.
 }
 
 // with returns a turn that also writes the commits of other actors.
-func with(n uint64, content string, commits ...state.Commit) journal.Turn {
+func with(n uint64, content string, commits ...state.Commit) journal.Delta {
 	t := turn(n, content)
 	t.With = commits
 	return t
@@ -150,7 +150,7 @@ func TestResolve(t *testing.T) {
 	}
 }
 
-// TestRefusedTogether checks that a turn is not stored if an actor in Turn.With has changed or moved. The error must
+// TestRefusedTogether checks that a turn is not stored if an actor in Delta.With has changed or moved. The error must
 // distinguish that from the loss of the actor's own shard.
 func TestRefusedTogether(t *testing.T) {
 	t.Parallel()
@@ -321,7 +321,7 @@ func TestLimitsTogether(t *testing.T) {
 	}
 	large := prepare(t, b.load("c", mine), strings.Repeat("x", 700<<10)).Commit
 	for name, c := range map[string]struct {
-		turn journal.Turn
+		turn journal.Delta
 		fits bool
 	}{
 		"as many actors":  {with(1, "x", checks...), true},
@@ -330,13 +330,13 @@ func TestLimitsTogether(t *testing.T) {
 		"too many bytes":  {with(1, strings.Repeat("x", 300<<10), large), false},
 		"alone it is all": {with(1, strings.Repeat("x", 300<<10)), true},
 	} {
-		if err := root.Fit(c.turn); (err == nil) != c.fits || err != nil && !errors.Is(err, state.ErrTooLarge) {
+		if err := root.CheckSize(c.turn); (err == nil) != c.fits || err != nil && !errors.Is(err, state.ErrTooLarge) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	a := b.load("d", mine)
 	p := prepare(t, a, "fits")
-	if _, err := a.Prepare(journal.Turn{State: make([]byte, journal.MaxTurn)}); !errors.Is(err, state.ErrTooLarge) {
+	if _, err := a.Prepare(journal.Delta{State: make([]byte, journal.MaxTurn)}); !errors.Is(err, state.ErrTooLarge) {
 		t.Errorf("a prepared turn that is too large: %v", err)
 	}
 	if got, ok := a.Restore(p.ID); !ok || string(got) != "fits" {

@@ -13,7 +13,7 @@ func TestTimersSetAgain(t *testing.T) {
 	a := b.load("a", mine)
 	set := func(name string, due int64) {
 		t.Helper()
-		if err := a.Commit(t.Context(), journal.Turn{State: []byte("x"), Changes: []journal.Change{journal.PutTimer(name, &statev1.StoredTask{DueNanos: due})}}); err != nil {
+		if err := a.Commit(t.Context(), journal.Delta{State: []byte("x"), Changes: []journal.Change{journal.PutTimer(name, &statev1.StoredTask{DueNanos: due})}}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -27,7 +27,7 @@ func TestTimersSetAgain(t *testing.T) {
 	if name, _, _ := a.Timer(2); name != "first" {
 		t.Errorf("the timer that is due is %q", name)
 	}
-	if err := a.Commit(t.Context(), journal.Turn{State: []byte("x"), Changes: []journal.Change{journal.RemoveTimer("first")}}); err != nil {
+	if err := a.Commit(t.Context(), journal.Delta{State: []byte("x"), Changes: []journal.Change{journal.RemoveTimer("first")}}); err != nil {
 		t.Fatal(err)
 	}
 	if _, _, wait := a.Timer(2); wait != 1_000_999 {

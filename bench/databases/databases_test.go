@@ -180,7 +180,7 @@ func commitAll(b *testing.B, store state.Store, actors int) float64 {
 	for _, a := range loaded {
 		writers.Go(func() {
 			for left.Add(-1) >= 0 {
-				a.Stage(journal.Turn{State: make([]byte, 100)})
+				a.Stage(journal.Delta{State: make([]byte, 100)})
 				commit, err := journal.Launch([]*journal.Actor{a})
 				if err == nil {
 					err = commit.Write([]context.Context{b.Context()})

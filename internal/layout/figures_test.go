@@ -8,9 +8,12 @@ import (
 	"go/types"
 	"io"
 	"maps"
+	"math"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -23,12 +26,11 @@ type figures struct {
 	fields, files int
 	// circle is how many files refer to each other, directly or through others, of all files.
 	circle, all int
-	widest      string // the struct with the most fields
-	scattered   string // the type whose methods are in the most files
+	// back is how many references between files lead up, if the files are ordered so that most lead down.
+	back      int
+	widest    string // the struct with the most fields
+	scattered string // the type whose methods are in the most files
 }
-
-// bounds contains the present maximum of each package that misses the aim. Reduce a value after an improvement.
-var bounds = map[string]figures{}
 
 // TestFigures measures structs, methods and references between files in all packages.
 func TestFigures(t *testing.T) {
@@ -41,10 +43,11 @@ func TestFigures(t *testing.T) {
 			continue
 		}
 		f := measure(t, fset, imports, p)
-		t.Logf("%-40s %2d fields (%s), methods in %d files (%s), %d of %d files in a circle", path, f.fields, f.widest, f.files, f.scattered, f.circle, f.all)
-		most, ok := bounds[path]
-		if !ok {
-			most = figures{fields: 20, files: 3, circle: f.all / 2}
+		t.Logf("%-40s %2d fields (%s), methods in %d files (%s), %d of %d files in a circle, %d references back",
+			path, f.fields, f.widest, f.files, f.scattered, f.circle, f.all, f.back)
+		most := figures{fields: 20, files: 3, circle: f.all / 2, back: 19}
+		if f.back > most.back {
+			t.Errorf("%s: %d references between files lead back, and at most %d are good", path, f.back, most.back)
 		}
 		if f.fields > most.fields {
 			t.Errorf("%s.%s has %d fields, and at most %d are good", path, f.widest, f.fields, most.fields)
@@ -117,7 +120,8 @@ func measure(t *testing.T, fset *token.FileSet, imports types.Importer, p source
 			f.files, f.scattered = len(in), name
 		}
 	}
-	f.all, f.circle = len(files), largestCircle(references(fset, files, pkg, info))
+	refer := references(fset, files, pkg, info)
+	f.all, f.circle, f.back = len(files), largestCircle(refer), leadingBack(refer)
 	return f
 }
 
@@ -166,4 +170,70 @@ func largestCircle(refer map[string]map[string]bool) (largest int) {
 		largest = max(largest, circle)
 	}
 	return largest
+}
+
+// leadingBack orders the files so that few references lead to an earlier file, and returns their number. It moves each file to
+// its best place again and again, so a better order may exist.
+func leadingBack(refer map[string]map[string]bool) int {
+	random := rand.New(rand.NewPCG(1, 1))
+	order, least := slices.Sorted(maps.Keys(refer)), math.MaxInt
+	for moves := 200 * len(order); moves > 0 && least > 0; moves-- {
+		i := random.IntN(len(order))
+		file := order[i]
+		order = slices.Delete(order, i, i+1)
+		cost, lowest, place := 0, 0, 0
+		for j, other := range order { // cost is the change if file moves behind other
+			if refer[file][other] {
+				cost++
+			}
+			if refer[other][file] {
+				cost--
+			}
+			if cost < lowest || cost == lowest && random.IntN(3) == 0 {
+				lowest, place = cost, j+1
+			}
+		}
+		if order = slices.Insert(order, place, file); moves%len(order) == 0 {
+			least = min(least, countBack(refer, order))
+		}
+	}
+	return least
+}
+
+func countBack(refer map[string]map[string]bool, order []string) (back int) {
+	for i, file := range order {
+		for _, earlier := range order[:i] {
+			if refer[file][earlier] {
+				back++
+			}
+		}
+	}
+	return back
+}
+
+// TestStagesExist checks that the lists of stages in the comment of package actor name functions and files that it has.
+func TestStagesExist(t *testing.T) {
+	const dir = "../../runtime/actor/"
+	doc, err := os.ReadFile(dir + "doc.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, _ := filepath.Glob(dir + "*.go")
+	var code []byte
+	for _, name := range files {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		code = append(code, text...)
+	}
+	for _, name := range regexp.MustCompile(`\b\w+\.\w+|\b[a-z]+[A-Z]\w+`).FindAllString(string(doc), -1) {
+		declared := `func ` + name + `\(`
+		if receiver, method, ok := strings.Cut(name, "."); ok {
+			declared = `func \(\w+ \*?` + receiver + `\) ` + method + `\(`
+		}
+		if !slices.Contains(files, dir+name) && !regexp.MustCompile(declared).Match(code) {
+			t.Errorf("doc.go names %s, which package actor does not have", name)
+		}
+	}
 }

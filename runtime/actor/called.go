@@ -1,8 +1,10 @@
 package actor
 
 import (
+	"math"
+	"slices"
+
 	"github.com/cajun-go/cajun/runtime/group"
-	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/transaction"
 )
 
@@ -77,30 +79,35 @@ func calledParts(parts []transaction.Part) (called []group.Part) {
 // staged notes that the latest write belongs to the transaction. The caller holds the lock of the group.
 func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write }
 
-// storeSeen stores all changes that the handler may have seen, because a call that does not belong to its transaction can
-// depend on them.
-func (s *Scope) storeSeen() *rpc.Failure {
-	seen := s.callers
-	s.mu.Lock()
-	isKept := false
-	for _, v := range s.view.Versions() {
-		isKept = isKept || v.IsKept() && !(s.turn != nil && s.turn.call.activation.stateActor() == v.Actor)
-		if c, ok := v.Local.(*calledActor); ok {
-			seen = append(seen[:len(seen):len(seen)], c.durable)
-		}
+// readParts returns the version of an actor that the call has read and not changed. It returns nil
+// if the caller knows the version already, or if the actor has no stored state.
+func readParts(c *call) []transaction.Part {
+	a := c.activation
+	if _, known := c.transaction.Version(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
+		return nil
 	}
-	s.mu.Unlock()
-	if isKept {
-		fail := s.storeItself("it has seen changes of another node that may not be stored")
-		s.abort(fail)
-		return fail
+	d := a.durable
+	d.member.Lock()
+	p := transaction.Part{Commit: d.journal.Check()}
+	if d.member.IsUnstored() {
+		p.Commit.Version = math.MaxInt64 // another node must not take a later state with the same number for this one
 	}
-	for _, d := range seen {
-		if d.member.Settle() != nil {
-			fail := retryTransaction("an actor that it has called could not be stored")
-			s.abort(fail)
-			return fail
-		}
+	d.member.Unlock()
+	if c.isLocal() {
+		p.Local = newCalledActor(d)
 	}
-	return nil
+	return []transaction.Part{p}
+}
+
+// mustStore reports whether a turn with these parts must be stored although its own actor has not
+// changed. This is necessary if another actor has changed, or if the turn has read several actors, or a change that is
+// not stored.
+// The version of a single actor that was only read needs no check, because the root cannot have
+// changed meanwhile. The caller must handle one exception: earlier turns that still wait for their
+// commit.
+func mustStore(parts []transaction.Part) bool {
+	return len(parts) > 1 || slices.ContainsFunc(parts, func(p transaction.Part) bool {
+		c, ok := p.Local.(*calledActor)
+		return p.Writes() || ok && c.isUnstored
+	})
 }

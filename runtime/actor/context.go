@@ -7,9 +7,14 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/runtime/process"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/stream"
 	"github.com/cajun-go/cajun/runtime/telemetry"
+	"github.com/cajun-go/cajun/state"
 )
 
 // Turn is the context of a turn. It has the caller's deadline and cancellation, but not its
@@ -44,11 +49,23 @@ type innerContext struct {
 	stop context.CancelCauseFunc
 }
 
-type turnKey struct{}
+// insideKey is the context key of a *Turn, or of the *Scope of a function of Atomically.
+type insideKey struct{}
+
+// Inside returns the turn that ctx belongs to, or the transaction of a function of Atomically. Both are nil for other contexts.
+func Inside(ctx context.Context) (t *Turn, s *Scope) {
+	inside := ctx.Value(insideKey{})
+	t, _ = inside.(*Turn)
+	s, _ = inside.(*Scope)
+	return t, s
+}
+
+// IsInside reports whether ctx belongs to a handler or to a function of Atomically.
+func IsInside(ctx context.Context) bool { return ctx.Value(insideKey{}) != nil }
 
 // TurnFrom returns the turn that ctx belongs to, or nil.
 func TurnFrom(ctx context.Context) *Turn {
-	t, _ := ctx.Value(turnKey{}).(*Turn)
+	t, _ := ctx.Value(insideKey{}).(*Turn)
 	return t
 }
 
@@ -65,7 +82,7 @@ func (t *Turn) Deadline() (time.Time, bool) { return t.deadline, !t.deadline.IsZ
 
 // Value implements context.Context.
 func (t *Turn) Value(key any) any {
-	if _, ok := key.(turnKey); ok {
+	if _, ok := key.(insideKey); ok {
 		return t
 	}
 	return nil
@@ -81,7 +98,7 @@ func (t *Turn) Err() error {
 			return nil
 		}
 		if t.caller != nil && t.caller.Err() != nil {
-			t.end(rpc.CauseOf(t.caller)) // at once, because context.AfterFunc has a delay
+			t.cancel(rpc.CauseOf(t.caller)) // at once, because context.AfterFunc has a delay
 		}
 	}
 	err := t.real().Err()
@@ -125,29 +142,19 @@ func (t *Turn) makeInner() *innerContext {
 		ctx, cancel = context.WithDeadline(ctx, t.deadline)
 	}
 	if t.caller != nil {
-		release = context.AfterFunc(t.caller, func() { t.end(rpc.CauseOf(t.caller)) })
+		release = context.AfterFunc(t.caller, func() { t.cancel(rpc.CauseOf(t.caller)) })
 	}
 	return &innerContext{ctx, func(cause error) { release(); stop(cause); cancel() }}
 }
 
-// end cancels the context. The first cause is kept.
-func (t *Turn) end(cause error) {
+// cancel cancels the context. The first cause is kept.
+func (t *Turn) cancel(cause error) {
 	t.mu.Lock()
-	t.endLocked(cause)
+	t.cancelLocked(cause)
 }
 
-// endRunning is end for a turn whose handler has not returned. It has no effect on other turns.
-func (t *Turn) endRunning(cause error) {
-	t.mu.Lock()
-	if t.ended {
-		t.mu.Unlock()
-		return
-	}
-	t.endLocked(cause)
-}
-
-// endLocked cancels the context and unlocks t.mu, which the caller has locked.
-func (t *Turn) endLocked(cause error) {
+// cancelLocked cancels the context and unlocks t.mu, which the caller has locked.
+func (t *Turn) cancelLocked(cause error) {
 	if t.cause == nil {
 		t.cause = cause
 	}
@@ -190,9 +197,15 @@ func (t *Turn) interruptionAt(now time.Time) error {
 	return nil
 }
 
-// retry cancels the turn's context. The turn is undone and runs again. retry has no effect after
-// the handler has returned.
-func (t *Turn) retry(why *rpc.Failure) { t.endRunning(retryCause{why}) }
+// retry cancels the turn's context. The turn is undone and runs again. retry has no effect after the handler has returned.
+func (t *Turn) retry(why *rpc.Failure) {
+	t.mu.Lock()
+	if t.ended {
+		t.mu.Unlock()
+		return
+	}
+	t.cancelLocked(retryCause{why})
+}
 
 // retried returns the reason why the turn must run again, or nil.
 func (t *Turn) retried() *rpc.Failure {
@@ -228,4 +241,146 @@ func (t *Turn) startStream(fail *rpc.Failure) bool {
 	t.producer = nil
 	t.mu.Unlock()
 	return p != nil && p.Start(fail)
+}
+
+// deletion is what a turn does to delete its actor. The turn stores an empty state, and removes the timers and dead
+// letters in the same commit. The messages of the actor stay until they are delivered. Replies to calls stay as long as
+// a caller can repeat its call, see journal.Actor.Remove.
+type deletion struct {
+	// wanted is true if the commit of the turn deletes the actor.
+	wanted bool
+	// numbers has the numbers of the deleted dead letters that their receivers may still remember.
+	numbers []outbox.Reservation
+	// processes has the numbers of the deleted processes. Their code may still run.
+	processes []uint64
+}
+
+// errDeleted ends the processes of a deleted actor.
+var errDeleted = errors.New("the actor was deleted")
+
+// stored releases the numbers of the deleted dead letters after the commit, and ends the processes.
+func (del *deletion) stored(out *outbox.Outbox, processes *process.Processes, key string) {
+	for _, r := range del.numbers {
+		out.Sequencer.Finish(r.To, r.Sequence)
+	}
+	processes.End(key, errDeleted, del.processes...)
+}
+
+// effects collects the messages, timers and calls to other actors of a turn. They are stored with
+// the turn, or not at all. A handler may use several goroutines.
+type effects struct {
+	mu     group.Mutex // also held during reads of the state store
+	closed bool
+	// durable is the actor's stored part. An actor without state loads it when the handler first needs
+	// it.
+	durable *durable
+	// reserved has the numbers of the messages to other actors, and outbox has the messages. changes
+	// also contains their rows.
+	reserved []outbox.Reservation
+	outbox   []journal.Outgoing
+	changes  []journal.Change
+	// statements run on the program's tables in the commit of the transaction.
+	statements []state.Statement
+	// scope is the transaction of the handler's calls, or nil without such calls.
+	scope atomic.Pointer[Scope]
+	// deletion is set if the turn deletes the actor.
+	deletion deletion
+}
+
+// effects returns the effects of the turn, or nil after its end.
+func (t *Turn) effects() *effects {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.effect == nil && !t.ended {
+		t.call.method.inline.exclude() // the turn may wait for the state store
+		t.effect = &effects{durable: t.call.durable}
+	}
+	if t.ended {
+		return nil
+	}
+	return t.effect
+}
+
+// end is called when the handler has returned. After that, the turn accepts no more effects. It returns them, or nil if there
+// are none, and the reason if the turn must run again.
+func (t *Turn) end() (e *effects, retry *rpc.Failure) {
+	t.mu.Lock()
+	e, t.ended = t.effect, true
+	cause, _ := t.cause.(retryCause)
+	t.mu.Unlock()
+	if e != nil {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		e.closed = true
+	}
+	return e, cause.why
+}
+
+// cancel drops the effects of a turn that is not stored, and releases the numbers of its messages.
+func (e *effects) cancel(out *outbox.Outbox) {
+	if e == nil {
+		return
+	}
+	for _, r := range e.reserved {
+		out.Sequencer.Finish(r.To, r.Sequence)
+	}
+	e.reserved, e.outbox, e.changes, e.statements = nil, nil, nil, nil
+}
+
+// lose releases the numbers of the messages after a commit that has failed with err.
+func (e *effects) lose(a *activation, err error) {
+	if out := a.shard.outbox; errors.Is(err, errNotHandedOver) {
+		e.cancel(out)
+	} else if e != nil {
+		out.Unconfirmed(a.self.key, e.reserved)
+	}
+}
+
+// deletes reports whether the turn deletes its actor, unless its handler fails.
+func (e *effects) deletes() bool { return e != nil && e.deletion.wanted }
+
+// AfterCommit calls f after the changes of the handler that ctx belongs to are stored. f must
+// return quickly. If the handler fails, f is never called. Outside of handlers, AfterCommit calls f
+// at once. It returns an error if the handler has returned already.
+func AfterCommit(ctx context.Context, f func()) error {
+	t := TurnFrom(ctx)
+	if t == nil {
+		f()
+		return nil
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.ended {
+		return turnHasEnded().Err()
+	}
+	t.afterCommit = append(t.afterCommit, f)
+	return nil
+}
+
+// takeAfterCommit removes the functions of AfterCommit from an ended turn. It returns a function for the result of the
+// commit that calls after and then them.
+func (t *Turn) takeAfterCommit(after func(error)) func(error) {
+	functions := t.afterCommit
+	t.afterCommit = nil
+	return func(err error) {
+		if after != nil {
+			after(err)
+		}
+		if err != nil {
+			return
+		}
+		for _, f := range functions {
+			f()
+		}
+	}
+}
+
+// scope returns the transaction of the handler's calls, or nil before the first such call.
+func (t *Turn) scope() *Scope {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.effect == nil {
+		return nil
+	}
+	return t.effect.scope.Load()
 }

@@ -143,3 +143,40 @@ func noRoomBeside(misfit *rpc.Failure) *rpc.Failure {
 	f.Retryable = misfit.Retryable
 	return f
 }
+
+// errNotHandedOver is the error of a turn that never reaches the store.
+var errNotHandedOver = errors.New("the turn was not handed over")
+
+// undoneBy returns the failure of a turn that is undone because of an earlier one.
+func undoneBy(err error) *rpc.Failure {
+	if isOutdated(err) {
+		return earlierTurnConflicted()
+	}
+	return earlierTurnFailed()
+}
+
+// isOutdated reports whether the turns of a commit must run again, because another actor has changed or moved.
+func isOutdated(err error) bool {
+	refused := new(journal.Error)
+	return errors.As(err, &refused) && refused.Outcome == guarantee.NotCommitted && refused.Outdated
+}
+
+// callNotMade returns the failure of a call that a handler makes after a turn that could not be stored.
+func callNotMade() *rpc.Failure {
+	f := earlierTurnFailed()
+	f.Outcome, f.Retryable = guarantee.NotExecuted, false
+	f.Message = "the call was not made, because an earlier turn of the calling actor could not be stored"
+	return f
+}
+
+// errTooOld is the reason why a transaction that is too old runs again.
+var errTooOld = fmt.Errorf("the transaction has lasted longer than %v", guarantee.MaxCallTime)
+
+var (
+	// errNotStored is the error of a root that must run again.
+	errNotStored error = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
+		Err: errors.New("another node has not stored the transaction")}
+	// errNotKnown is the error of a root that has left memory before the decision.
+	errNotKnown error = &journal.Error{Outcome: guarantee.MaybeExecuted,
+		Err: errors.New("another node may have stored the transaction")}
+)

@@ -11,27 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/features"
-	"github.com/cajun-go/cajun/journal"
 )
-
-// Features returns the features that this program gives to each actor of the kind that it stores, sorted. The last one
-// is the schema of the state. Kinds without stored state have no features.
-func (k *Kind) Features() []string { return k.features() }
-
-func (k *Kind) listFeatures() []string {
-	if k.newState == nil {
-		return nil
-	}
-	list := []string{features.IndexFeature(journal.Directory)}
-	if k.ttl > 0 {
-		list = append(list, features.IndexFeature(expiry))
-	}
-	for _, index := range k.spec.Indexes {
-		list = append(list, features.IndexFeature(index.Name))
-	}
-	slices.Sort(list)
-	return append(list, schemaFeature(k.newState().ProtoReflect().Descriptor()))
-}
 
 // expiry is the name under which the time of the latest use is a feature, like an index. So actors that were stored
 // before their kind got a ttl expire, too.

@@ -124,13 +124,10 @@ func (u *unfinishedTurn) changes(d *durable, task storedTask, fail *rpc.Failure)
 	return changes
 }
 
-// failed is activation.taskFailed for the call of an unfinished turn. After several runs, the failure becomes the turn's result.
+// failed is taskFailed for the call of an unfinished turn. After several runs, the failure becomes the turn's result.
 func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	a := c.activation
-	if a.durable != nil && a.durable.hasFailed() {
-		a.dropFailed()
-	}
-	if a.load() != nil {
+	if loadAgain(a) != nil {
 		return false
 	}
 	d := a.durable
@@ -154,19 +151,19 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 		"what it has changed at other actors stays", about(a, "method", u.GetMethod(), "error", fail.Message)...)
 	answer := *fail
 	answer.Outcome = guarantee.Answered
-	turn := journal.Turn{State: d.base, UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
-	if c.remembered() {
+	turn := journal.Delta{State: d.base, UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
+	if isRemembered(c) {
 		if addReply(&turn, c, nil, &answer) != nil {
 			return false
 		}
 		turn.Method = u.GetMethod()
 	}
-	return a.stageUpkeep(turn)
+	return stageUpkeep(a, turn)
 }
 
 // earlierReply returns the result of a call that the turn has made before its node was killed. If known is false, the
 // call had no effect yet, and must be made.
-func (u *unfinishedTurn) earlierReply(ctx context.Context, a *activation, o *rpc.Call, req proto.Message) (
+func (u *unfinishedTurn) earlierReply(ctx context.Context, a *activation, o *rpc.Call) (
 	reply proto.Message, known bool, fail *rpc.Failure) {
 	if o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
 		return nil, false, nil
@@ -183,7 +180,7 @@ func (u *unfinishedTurn) earlierReply(ctx context.Context, a *activation, o *rpc
 	case stored == nil:
 		return nil, false, nil
 	}
-	hash, err := journal.RequestHash(o.Method.Name, req)
+	hash, err := journal.RequestHash(o.Method.Name, o.Request)
 	if err != nil || !bytes.Equal(hash, stored.GetRequestHash()) {
 		return nil, true, rpc.FailedPrecondition("the handler has called %s with another request before its node was killed",
 			o.Method.Path())

@@ -44,11 +44,8 @@ func (n *node) excludeOlderHosts(ctx context.Context, kind, what string) *rpc.Fa
 }
 
 // refuseOlderCaller refuses to return statements, or values of unique fields, to an older node, which would store the
-// transaction without them. from is nil for a caller on this node.
+// transaction without them.
 func (n *node) refuseOlderCaller(from Peer) *rpc.Failure {
-	if from == nil {
-		return nil
-	}
 	if m := n.View.Find(from.Session()); m != nil && m.Protocol >= protocol.V3 {
 		return nil
 	}

@@ -2,13 +2,11 @@ package actor
 
 import (
 	"context"
-	"slices"
 
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/protocol"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/transaction"
@@ -32,13 +30,13 @@ func Execute(ctx context.Context, s state.Statement) error {
 		return rpc.FailedPrecondition("the statement was not run, because it belongs to the commit of a handler: use the context " +
 			"that a handler gets, or a connection of your own").Err()
 	}
-	if fail := execute(t, s); fail != nil {
+	if fail := addToTurn(t, s); fail != nil {
 		return fail.Err()
 	}
 	return nil
 }
 
-func execute(t *Turn, statements ...state.Statement) *rpc.Failure {
+func addToTurn(t *Turn, statements ...state.Statement) *rpc.Failure {
 	n := t.call.activation.shard.node
 	if n.journal == nil || n.State.Limits().Statements == 0 {
 		return rpc.FailedPrecondition("the statement was not run, because the state of the actors is not in one PostgreSQL " +
@@ -80,7 +78,7 @@ func addReturned(s *Scope, o *rpc.Call, statements []state.Statement) *rpc.Failu
 	}
 	var fail *rpc.Failure
 	if s.turn != nil {
-		fail = execute(s.turn, statements...)
+		fail = addToTurn(s.turn, statements...)
 	} else {
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -111,42 +109,4 @@ func takeStatements(s *Scope, err error, parts []transaction.Part) ([]state.Stat
 	}
 	refused.Outcome = guarantee.NotCommitted
 	return nil, refused
-}
-
-// mayBeRefused reports whether the store may refuse a turn with these parts because of its contents: it has statements, an actor
-// takes the value of a unique field, or the store has just refused a commit that may have contained the turn.
-func mayBeRefused(d *durable, t journal.Turn, parts []transaction.Part) bool {
-	takes := func(of *durable, isTaken func(*journal.Actor) bool) bool {
-		if of.activation.shard.kind.unique == 0 {
-			return false
-		}
-		of.member.Lock()
-		defer of.member.Unlock()
-		return isTaken(of.journal)
-	}
-	return len(t.Statements) > 0 || d.activation.unsharedTurns.Load() > 0 || takes(d, func(j *journal.Actor) bool { return j.Takes(t.State) }) ||
-		slices.ContainsFunc(parts, func(p transaction.Part) bool {
-			if c, ok := p.Local.(*calledActor); ok {
-				return p.Writes() && takes(c.durable, (*journal.Actor).TakesPrepared)
-			}
-			return slices.ContainsFunc(p.Commit.PutIndex, state.IndexEntry.IsUnique)
-		})
-}
-
-// stageAlone is stageResult. If the store may refuse the turn because of its contents, it also waits until the turn is stored or
-// refused. What earlier turns of the actors have changed is stored before.
-func stageAlone(d *durable, t journal.Turn, r rpc.Result, after func(error), s *Scope, parts []transaction.Part) rpc.Result {
-	if t.Alone = mayBeRefused(d, t, parts); !t.Alone {
-		return d.stageResult(t, r, after, s, parts)
-	}
-	d.activation.shard.node.workers.yield(d.activation)
-	_ = d.member.Settle() // the hand-over returns the error
-	for _, p := range parts {
-		if c, ok := p.Local.(*calledActor); ok {
-			_ = c.member.Settle()
-		}
-	}
-	r = d.stageResult(t, r, after, s, parts)
-	_ = d.member.Settle() // the reply gets the error
-	return r
 }

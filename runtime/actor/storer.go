@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -11,9 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/deadline"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/group"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/transaction"
@@ -36,145 +33,52 @@ import (
 // maxKept is the number of attempts of a call in which another node may store its transaction.
 const maxKept = 8
 
+// mayLeave reports whether an attempt may leave its transaction to the node of a called actor. storesItself is true if an
+// earlier attempt has found a reason against that.
+func mayLeave(n *node, attempt int, storesItself bool) bool {
+	return !storesItself && attempt < maxKept && allMayKeep(n.View)
+}
+
 // mayBeKept reports whether the node of a called actor may store the transaction that the call begins.
 func mayBeKept(c *call) bool {
 	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
-		c.durable != nil && !c.storesItself && c.attempt < maxKept && allMayKeep(c.activation.shard.node.View)
+		c.durable != nil && mayLeave(c.activation.shard.node, c.attempt, c.storesItself)
 }
 
-// storeItself makes the next attempt of the turn store its transaction on this node.
-func (s *Scope) storeItself(why string) *rpc.Failure {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.storesItself = true
-	return retryTransaction("%s", why)
-}
-
-// mustStoreItself reports whether the next attempt of the turn has to store its transaction on this node.
-func (s *Scope) mustStoreItself() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.storesItself
-}
-
-// isLeft reports whether another node stores the transaction, because it has kept the changes of an actor.
-func (s *Scope) isLeft() bool {
-	if s == nil {
-		return false
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.isKept
-}
-
-// isKept reports whether this node keeps what a joined call prepares. All calls of one actor in a transaction have the same
-// answer.
-func isKept(c *call) bool {
-	a := c.activation
-	if a.lock != nil {
-		return a.lock.isKept
-	}
-	return c.transaction.MayKeep && !c.isLocal() && a.durable != nil && (a.hasQueuedCalls() || a.durable.hasPending())
-}
-
-// storeRead stores the changes that a kept call has seen, unless the call has changed the actor itself. The root's node
-// must check the version that is stored.
-func storeRead(c *call, r rpc.Result) rpc.Result {
-	a := c.activation
-	if a.lock != nil && a.lock.isKept || r.Fail != nil && r.Fail.RetryTransaction {
-		return r
-	}
-	if a.durable.flush() != nil {
-		return rpc.Result{Fail: retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())}
-	}
-	for i := range r.Parts {
-		if p := &r.Parts[i]; p.Commit.Actor == a.stateActor() && a.durable != nil {
-			a.durable.member.Lock()
-			p.Commit = a.durable.journal.Check()
-			a.durable.member.Unlock()
-		}
-	}
-	return r
-}
-
-// remoteRoot is the call of a root whose transaction another node stores. Its result waits for the decision.
-type remoteRoot struct {
-	call   *call
-	answer func(group.Result)
-}
-
-var (
-	// errNotStored is the error of a root that must run again.
-	errNotStored error = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
-		Err: errors.New("another node has not stored the transaction")}
-	// errNotKnown is the error of a root that has left memory before the decision.
-	errNotKnown error = &journal.Error{Outcome: guarantee.MaybeExecuted,
-		Err: errors.New("another node may have stored the transaction")}
-)
-
-// end sends the result, or runs the root again.
-func (r *remoteRoot) end(err error) {
-	if r != nil {
-		r.answer(group.Result{Err: err})
-	}
-}
-
-// remoteRootOf returns nil unless the result of the call has to wait for another node.
-func remoteRootOf(c *call) *remoteRoot {
-	if l := c.activation.lock; l != nil && l.root != nil && l.root.call == c {
-		return l.root
-	}
-	return nil
-}
-
-// leaveToStorer is durable.endTurn for a turn whose transaction another node stores. The actor is locked until the decision.
+// leaveToStorer is stageTurn for a turn whose transaction another node stores. The actor is locked until the decision.
 func leaveToStorer(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *effects) rpc.Result {
-	a, s := d.activation, c.turn.scope()
+	a, s := d.activation, e.scope.Load()
 	parts := s.close(false)
 	undo := func(why *rpc.Failure) rpc.Result {
-		e.cancel(a.shard.outbox)
-		if a.durable != nil && a.durable.rollback() != nil {
-			a.forget()
-		}
-		return rpc.Result{Fail: why}
+		undoTurn(a, e)
+		return rpc.Failed(why)
 	}
-	if fail != nil || e.deletes() || len(e.statements) > 0 || s.root.isTooOld() {
+	if fail != nil || e.deletion.wanted || len(e.statements) > 0 || s.root.isTooOld() {
 		return undo(s.storeItself("only the node of its first actor can store this result"))
 	}
-	state, _, unstorable := d.stateAfter(c, nil, false)
-	if unstorable != nil {
-		return undo(s.storeItself(unstorable.Message))
-	}
-	if a.durable.flush() != nil { // the other node must not store turns that may still fail
-		return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
-	}
-	turn, r := journal.Turn{State: state, Changes: d.turnChanges(c, e, nil)}, rpc.Result{Message: reply}
-	if c.remembered() {
-		if unstorable = addReply(&turn, c, reply, nil); unstorable == nil {
-			r = storedResult(turn.Reply)
-		}
-	}
+	delta, _, unstorable := encodeTurn(d, c, reply, nil, e)
 	if unstorable == nil {
-		unstorable = d.fits(turn)
+		if flush(d) != nil { // the other node must not store turns that may still fail
+			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
+		}
+		unstorable = d.checkSize(delta)
 	}
 	if unstorable != nil {
 		return undo(s.storeItself(unstorable.Message))
 	}
-	d.member.Lock()
-	p, err := d.journal.Prepare(turn)
-	if err == nil {
-		s.isStaged, s.root.running = true, nil
-	}
-	d.member.Unlock()
+	l, own, err := lockWith(d, s.Info, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
 	if err != nil {
 		return undo(s.storeItself(err.Error()))
 	}
-	l, w := lockFor(a, s.Info), preparedWrite{id: transaction.CommitID(p.ID), effect: e, state: state}
-	w.after = c.turn.span.Commit(c.turn.takeAfterCommit(d.afterTurn(c, e)))
-	l.writes, l.present, l.isSent, l.root = append(l.writes, w), 1, true, &remoteRoot{call: c}
-	d.base = state
-	a.shard.node.workers.run(&storing{scope: s, parts: append(parts, transaction.Part{ID: w.id, Commit: p.Commit})})
-	return r
+	d.member.Lock()
+	s.isStaged, s.root.running = true, nil
+	d.member.Unlock()
+	l.isSent, l.root = true, &remoteRoot{call: c}
+	a.shard.node.workers.run(&storing{scope: s, parts: append(parts, own)})
+	if delta.Reply != nil {
+		return storedResult(delta.Reply)
+	}
+	return rpc.Result{Message: reply}
 }
 
 // storing is a transaction on its way to the node that has kept the changes of an actor. It is a job of the workers, because

@@ -45,7 +45,7 @@ var errOlderNode = errors.New("a node of the cluster runs an older release of Ca
 
 // claimAll stores a turn of the upkeep, which also claims the values of all unique fields. What earlier turns have changed is
 // stored before. The error names the other actor if two have the same value.
-func claimAll(d *durable, t journal.Turn) (err error) {
+func claimAll(d *durable, t journal.Delta) (err error) {
 	n := d.activation.shard.node
 	n.workers.yield(d.activation)
 	_ = d.member.Settle() // the hand-over returns the error

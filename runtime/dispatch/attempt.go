@@ -27,21 +27,21 @@ type sender struct {
 }
 
 // attempt makes one attempt of a call.
-func (s *sender) attempt(ctx context.Context, o *outgoing, req proto.Message) (proto.Message, *rpc.Failure) {
+func (s *sender) attempt(ctx context.Context, o *outgoing) (proto.Message, *rpc.Failure) {
 	r, fail := s.route(o)
 	if fail != nil {
 		return nil, fail
 	}
 	switch {
 	case r.local != nil && o.visit != nil:
-		return nil, o.visit(ctx, s.View.Find(s.id()))
+		return nil, o.visit(ctx, s.View.Find(s.session))
 	case r.local != nil:
-		return s.callLocal(ctx, o, r.local, req)
+		return s.callLocal(ctx, o, r.local)
 	case r.isMoving:
 		return nil, s.waitForMove(ctx, o)
 	case !r.hasMethod && !o.canRunOn(r.to):
 		return nil, s.methodMissing(o, r.to.Name)
-	case r.claim && r.to.Session == s.id():
+	case r.claim && r.to.Session == s.session:
 		return nil, s.claimHere(ctx, o)
 	case r.claim:
 		fail = s.claimThere(ctx, o, r.to)
@@ -51,7 +51,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing, req proto.Message) (p
 		}
 	default:
 		var reply proto.Message
-		if reply, fail = s.callRemote(ctx, o, r, req); fail == nil {
+		if reply, fail = s.callRemote(ctx, o, r); fail == nil {
 			return reply, nil
 		}
 	}
@@ -74,10 +74,9 @@ func (s *sender) attempt(ctx context.Context, o *outgoing, req proto.Message) (p
 }
 
 // callLocal makes an attempt at an actor of this node.
-func (s *sender) callLocal(ctx context.Context, o *outgoing, to *actor.Shard, req proto.Message) (proto.Message,
-	*rpc.Failure) {
+func (s *sender) callLocal(ctx context.Context, o *outgoing, to *actor.Shard) (proto.Message, *rpc.Failure) {
 	o.prepareAttempt()
-	r := to.Call(ctx, &o.Call, req, o.events)
+	r := to.Call(ctx, &o.Call, o.events)
 	if r.Fail != nil && r.Fail.MethodMissing {
 		return nil, s.methodMissing(o, s.Node)
 	}
@@ -85,8 +84,7 @@ func (s *sender) callLocal(ctx context.Context, o *outgoing, to *actor.Shard, re
 }
 
 // callRemote makes an attempt at an actor of another node.
-func (s *sender) callRemote(ctx context.Context, o *outgoing, r route, req proto.Message) (proto.Message,
-	*rpc.Failure) {
+func (s *sender) callRemote(ctx context.Context, o *outgoing, r route) (proto.Message, *rpc.Failure) {
 	o.prepareAttempt()
 	o.sent = true
 	frame := s.requests.Get().(*link.Request)
@@ -102,7 +100,7 @@ func (s *sender) callRemote(ctx context.Context, o *outgoing, r route, req proto
 		task := o.Task
 		frame.Task = &task
 	}
-	if o.CallID.Session == s.id() {
+	if o.CallID.Session == s.session {
 		frame.CallID.Session = "" // the receiver knows the sender's session
 	}
 	for _, open := range o.Open {
@@ -110,7 +108,7 @@ func (s *sender) callRemote(ctx context.Context, o *outgoing, r route, req proto
 	}
 	buffer := s.buffers.Get().(*[]byte)
 	defer s.buffers.Put(buffer)
-	payload, err := o.AppendRequest((*buffer)[:0], req)
+	payload, err := o.AppendRequest((*buffer)[:0])
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}

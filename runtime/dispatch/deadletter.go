@@ -109,7 +109,7 @@ func Change(ctx context.Context, from Caller, kind, key string, task link.Task) 
 
 func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task) (*statev1.DeadList, error) {
 	k := &rpc.Kind{Name: kind}
-	reply, err := InvokeTask(ctx, NewPid(from, k, key), rpc.TaskMethod(k), new(statev1.Message), task)
+	reply, err := invokeTask(ctx, NewPid(from, k, key), rpc.TaskMethod(k), new(statev1.Message), task)
 	if err != nil {
 		return nil, err
 	}

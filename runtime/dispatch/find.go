@@ -98,7 +98,7 @@ func findElsewhere(ctx context.Context, d *Dispatcher, r state.Range) ([]state.F
 	var hosts, others []*member.Member
 	for m := range d.View.Snapshot().All() {
 		switch {
-		case m.Session == d.id() || m.ClientOnly:
+		case m.Session == d.session || m.ClientOnly:
 		case m.Hosts(r.Kind):
 			hosts = append(hosts, m)
 		default:

@@ -13,11 +13,11 @@ import (
 
 // intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of
 // the interceptors.
-func (d *Dispatcher) intercept(ctx context.Context, o *outgoing, req proto.Message) (proto.Message, error) {
+func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (proto.Message, error) {
 	ctx = o.withDeadline(ctx)
 	o.OwnDeadline = false
 	reply, err := d.outbound(ctx, rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
-		Peer: d.id(), Values: o.Headers, Origin: o}, req)
+		Peer: d.session, Values: o.Headers, Origin: o}, o.Request)
 	switch {
 	case err != nil && (o.returnedErr == nil || !errors.Is(err, o.returnedErr)):
 		// The error comes from an interceptor, perhaps from another call of it. Such an error does not
@@ -55,7 +55,7 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 	if fail := rpc.CheckKeyField(o.Method, o.Key, req); fail != nil {
 		return fail
 	}
-	o.HasWaited = true
+	o.Request, o.HasWaited = req, true
 	if d, bounded := ctx.Deadline(); !bounded {
 		o.OwnDeadline = true
 	} else if d.Before(o.Deadline) {
@@ -72,7 +72,7 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 	fail := o.revalidate(ctx, req)
 	if fail == nil {
 		var reply proto.Message
-		if reply, fail = d.dispatch(ctx, o, req); fail == nil {
+		if reply, fail = d.send(ctx, o); fail == nil {
 			return reply, nil
 		}
 	}

@@ -4,8 +4,11 @@ import (
 	"context"
 	"iter"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/stream"
 )
@@ -21,20 +24,32 @@ func Open(ctx context.Context, p Pid, m *rpc.Method, req proto.Message) (iter.Se
 
 // openStream calls a method that replies with a stream, and returns its reader.
 func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
-	if capture, ok := ctx.Value(captureKey{}).(*capture); ok {
-		return nil, capture.take(p, spec, req)
-	}
-	d, o, err := p.outgoing(spec)
+	d, o, err := p.newCall(ctx, spec, req, link.Task{})
 	if err != nil {
 		return nil, err
 	}
 	defer d.recycle(o)
 	o.openCtx = ctx
-	if _, err := d.call(ctx, o, req); err != nil {
+	if _, err := d.call(ctx, o); err != nil {
 		if o.events != nil { // an interceptor has returned an error although the stream is open
 			o.events.Close()
 		}
 		return nil, err
 	}
 	return o.events, nil
+}
+
+// sendOpening is Dispatcher.send for a call that opens a stream.
+func sendOpening(ctx context.Context, d *Dispatcher, o *outgoing) *rpc.Failure {
+	if o.events != nil {
+		o.events.Close() // an interceptor repeats the call
+	}
+	o.events = stream.NewReader(o.openCtx, d.Context, o.Method)
+	_, fail := d.callWithRetries(ctx, o)
+	if fail == nil && !o.events.IsOpen() {
+		fail = rpc.Refuse(connect.CodeUnimplemented,
+			"the actor's node returned one reply to %s instead of a stream: it runs another version of the service", o.Method.Path())
+		fail.Outcome = guarantee.MaybeExecuted
+	}
+	return fail
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
@@ -33,6 +34,9 @@ type outgoing struct {
 	target *target // nil for a message that was stored
 	// sequencer numbers the calls of the caller, which is the node, or a shard for a stored message.
 	sequencer *outbox.Sequencer
+	options   callOptions
+	// outstanding is true if the sequencer has to learn the end of the call.
+	outstanding bool
 	// replayed is true if the reply was stored for an earlier call with the same idempotency key.
 	replayed bool
 	// grace is how much longer than the deadline the caller waits. So the actor's node can still
@@ -112,6 +116,33 @@ func (o *outgoing) prepareAttempt() {
 	}
 }
 
+// applyOptions sets the headers, the delivery level and the idempotency key that the caller's context asks for. It refuses
+// combinations that are not allowed.
+func (o *outgoing) applyOptions() *rpc.Failure {
+	o.Headers = o.options.headers
+	if fail := checkHeaders(o.Headers); fail != nil {
+		return fail
+	}
+	asked, key := o.options.level, o.options.key
+	if key != nil {
+		asked = guarantee.ExactlyOnce
+	}
+	switch o.Level = max(o.Level, asked); {
+	case !asked.Valid():
+		return rpc.Refuse(connect.CodeInvalidArgument, "%v is not a delivery level", asked)
+	case o.Level > guarantee.AtMostOnce && o.Method.Streams:
+		return rpc.Refuse(connect.CodeInvalidArgument, "%s replies with a stream, which is always AT_MOST_ONCE: "+
+			"open it without WithLevel and WithIdempotencyKey, and open it again if it ends early", o.Method.Path())
+	case o.Level == guarantee.ExactlyOnce && o.Method.Options.NoSideEffects:
+		return rpc.Refuse(connect.CodeInvalidArgument,
+			"%s has no side effects that EXACTLY_ONCE could deduplicate: call it AT_LEAST_ONCE", o.Method.Path())
+	case key == nil:
+		return nil
+	}
+	o.CallID = guarantee.CallID{Key: key.key}
+	return key.bind(o.Path() + "/" + o.Method.Name)
+}
+
 // isStored reports whether the call is a message that the commit of a turn stores.
 func (o *outgoing) isStored() bool { return o.Task.Kind != link.TaskCall && o.turn != nil }
 
@@ -134,16 +165,6 @@ func (o *outgoing) resendPause() time.Duration { return min(firstResend<<min(o.t
 func (o *outgoing) take(r rpc.Result) (proto.Message, *rpc.Failure) {
 	o.replayed, o.parts, o.statements = r.Replayed, r.Parts, r.Statements
 	return r.Message, r.Fail
-}
-
-// noteReplay sets the variable of NoteReplay, if ctx has one.
-func (o *outgoing) noteReplay(ctx context.Context) {
-	if !o.replayed {
-		return
-	}
-	if note, ok := ctx.Value(replayedKey{}).(*bool); ok {
-		*note = true
-	}
 }
 
 // mayRetry reports whether the call may be repeated after a failed attempt.

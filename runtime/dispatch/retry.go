@@ -25,7 +25,7 @@ const (
 
 // callWithRetries finds the owner of the actor and sends the call to it. It retries as far as the
 // delivery level allows.
-func (s *sender) callWithRetries(ctx context.Context, o *outgoing, req proto.Message) (proto.Message, *rpc.Failure) {
+func (s *sender) callWithRetries(ctx context.Context, o *outgoing) (proto.Message, *rpc.Failure) {
 	o.passedOn = true
 	waiting := false
 	defer func() {
@@ -37,7 +37,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing, req proto.Mes
 	// that is missed costs only a short pause.
 	var changed <-chan struct{}
 	for attempt := 1; ; attempt++ {
-		reply, fail := s.attempt(ctx, o, req)
+		reply, fail := s.attempt(ctx, o)
 		if fail == nil {
 			return reply, nil
 		}

@@ -16,7 +16,8 @@ import (
 // router finds the owners of actors.
 type router struct {
 	Config
-	routes routeCache
+	session string // of this node
+	routes  routeCache
 }
 
 // route is the destination of an attempt: a shard of this node, or another member. With claim, the
@@ -59,7 +60,7 @@ func (rt *router) route(o *outgoing) (route, *rpc.Failure) {
 		}
 	} else if found {
 		if to := rt.View.Find(rec.Owner); to != nil {
-			if wait == rec.Epoch || rec.Owner == rt.id() {
+			if wait == rec.Epoch || rec.Owner == rt.session {
 				return route{to: to, epoch: rec.Epoch, claim: true}, nil
 			}
 			r := rt.routeTo(to, rec.Epoch)

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/rpc"
@@ -22,11 +23,12 @@ type routeCache struct {
 	targets atomic.Pointer[map[*rpc.Method]*target]
 }
 
-// target is the kind of a called method.
+// target is what all calls of a method have in common.
 type target struct {
 	identity string
 	shards   int
-	local    *actor.Hosted // nil unless this node hosts the kind
+	level    guarantee.Level // as declared
+	local    *actor.Hosted   // nil unless this node hosts the kind
 	metrics  *telemetry.Caller
 	// routes holds the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
@@ -39,13 +41,13 @@ type cachedRoute struct {
 	records, members <-chan struct{}
 }
 
-// setShard sets the identity of the called kind, and the shard of the actor. It returns false if the cluster does not
-// know the kind. Requests that name no method are rare, so the cache does not have them.
-func (rt *router) setShard(o *outgoing) bool {
+// resolve sets the identity of the called kind, the shard of the actor, and the level that the method declares. It returns
+// false if the cluster does not know the kind. Requests that name no method are rare, so the cache does not have them.
+func (rt *router) resolve(o *outgoing) bool {
 	if !o.Task.Kind.NamesMethod() {
 		kind, ok := rt.kindInfo(o.Method.Kind)
 		if ok {
-			o.Kind, o.Shard = kind.Identity, placement.ShardOf(o.Key, kind.Shards)
+			o.Kind, o.Shard, o.Level = kind.Identity, placement.ShardOf(o.Key, kind.Shards), o.Method.Declared(rt.Delivery)
 		}
 		return ok
 	}
@@ -53,11 +55,11 @@ func (rt *router) setShard(o *outgoing) bool {
 	if t == nil {
 		return false
 	}
-	o.target, o.Kind, o.Shard = t, t.identity, placement.ShardOf(o.Key, t.shards)
+	o.target, o.Kind, o.Shard, o.Level = t, t.identity, placement.ShardOf(o.Key, t.shards), t.level
 	return true
 }
 
-// target returns the kind of a method, or nil if the cluster does not know the kind.
+// target returns the target of a method, or nil if the cluster does not know the kind.
 func (rt *router) target(spec *rpc.Method) *target {
 	cache := &rt.routes
 	if known := cache.targets.Load(); known != nil {
@@ -70,8 +72,8 @@ func (rt *router) target(spec *rpc.Method) *target {
 		return nil
 	}
 	t := &target{identity: kind.Identity, shards: kind.Shards, local: rt.Actors.Hosted(kind.Identity),
-		metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
-		routes:  make([]atomic.Pointer[cachedRoute], kind.Shards)}
+		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
+		routes: make([]atomic.Pointer[cachedRoute], kind.Shards)}
 	cache.mu.Lock()
 	defer cache.mu.Unlock()
 	changed := map[*rpc.Method]*target{spec: t}

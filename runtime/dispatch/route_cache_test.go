@@ -40,7 +40,7 @@ func TestCachedRoutesExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer table.Close()
-	d := New(Config{View: view, Table: table, Actors: new(actor.System)})
+	d := &router{Config: Config{View: view, Table: table, Actors: new(actor.System)}}
 	method := &rpc.Method{Kind: &rpc.Kind{Name: "test.Echo"}, Name: "Echo"}
 	to := d.target(method)
 	const shard = 1

@@ -4,34 +4,29 @@ import (
 	"context"
 	"maps"
 
-	"google.golang.org/protobuf/proto"
-
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 )
 
-// traced makes a call with a span, if its trace is sampled.
-func traced(ctx context.Context, d *Dispatcher, o *outgoing, req proto.Message) (proto.Message, error) {
+// startSpan gives a call a span if its trace is sampled. The returned context and the headers of the call then name the span.
+func startSpan(ctx context.Context, tracer *telemetry.Tracer, o *outgoing) context.Context {
 	if telemetry.IsUnsampled(ctx) {
-		return d.untraced(ctx, o, req)
+		return ctx
 	}
-	options := callOptionsFrom(ctx)
 	s := telemetry.Subject{Kind: o.Method.Kind.Name, Method: o.Method.Name, Key: o.Key, OneWay: o.Method.OneWay}
-	ctx, headers, span := d.Tracer.StartCall(ctx, s, options.headers, actor.IsInside(ctx))
+	ctx, headers, span := tracer.StartCall(ctx, s, o.options.headers, actor.IsInside(ctx))
 	if span == nil {
-		return d.untraced(ctx, o, req)
+		return ctx
 	}
-	if len(options.headers) > 0 {
-		all := maps.Clone(options.headers)
+	if len(o.options.headers) > 0 {
+		all := maps.Clone(o.options.headers)
 		maps.Copy(all, headers)
 		headers = all
 	}
 	if len(headers) <= link.MaxHeaders {
-		options.headers = headers
+		o.options.headers, o.options.isSet = headers, true
 	}
 	o.span = span
-	reply, err := d.untraced(context.WithValue(ctx, callOptionsKey{}, &options), o, req)
-	span.EndWith(err)
-	return reply, err
+	return o.options.in(ctx)
 }

@@ -294,7 +294,7 @@ func (s *unaryStream) options() context.Context {
 		headers[name] = value
 	}
 	o.headers = headers
-	return context.WithValue(s.ctx, callOptionsKey{}, &o)
+	return o.in(s.ctx)
 }
 
 // eventStream is one call that replies with a stream. The call is made when the client has sent its

@@ -177,7 +177,7 @@ func (a *actor) becomes(content string) group.Part {
 	p := a.sees()
 	a.Lock()
 	defer a.Unlock()
-	prepared, err := a.Journal.Prepare(journal.Turn{State: []byte(content)})
+	prepared, err := a.Journal.Prepare(journal.Delta{State: []byte(content)})
 	if err != nil {
 		a.world.t.Fatal(err)
 	}
@@ -189,7 +189,7 @@ func (a *actor) becomes(content string) group.Part {
 func (a *actor) hand(content string, called ...group.Part) (result chan error) {
 	a.world.t.Helper()
 	result = make(chan error, 1)
-	if err := a.HandOver(journal.Turn{State: []byte(content)}, called, nil, func(err error) { result <- err }, nil); err != nil {
+	if err := a.HandOver(journal.Delta{State: []byte(content)}, called, nil, func(err error) { result <- err }, nil); err != nil {
 		a.world.t.Fatalf("the hand-over of %s failed: %v", a.key, err)
 	}
 	return result
@@ -276,7 +276,7 @@ func TestOutdatedReads(t *testing.T) {
 		c.Unlock()
 		d.Leave()
 		for what, p := range map[string]group.Part{"changed": read, "undone": changed, "gone": gone} {
-			if err := a.HandOver(journal.Turn{State: []byte("1")}, []group.Part{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+			if err := a.HandOver(journal.Delta{State: []byte("1")}, []group.Part{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
 				t.Errorf("after an actor was %s, the hand-over returned %v, want ErrOutdated", what, err)
 			}
 		}
@@ -421,7 +421,7 @@ func TestLeave(t *testing.T) {
 		commit.deliver()
 		w.wantResult(result, "stored")
 		<-left
-		if err := b.HandOver(journal.Turn{State: []byte("1")}, []group.Part{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+		if err := b.HandOver(journal.Delta{State: []byte("1")}, []group.Part{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
 			t.Errorf("the hand-over with an actor that has left returned %v", err)
 		}
 	})
@@ -508,7 +508,7 @@ func TestLostTurnsAreToldFirst(t *testing.T) {
 			}
 		}
 		hand := func(after func(error), called ...group.Part) {
-			if err := a.HandOver(journal.Turn{State: []byte("1")}, called, nil, after, nil); err != nil {
+			if err := a.HandOver(journal.Delta{State: []byte("1")}, called, nil, after, nil); err != nil {
 				t.Fatal(err)
 			}
 			a.Close()

@@ -26,7 +26,7 @@ type Part struct {
 // Joiner is a transaction that several turns of an actor share.
 type Joiner interface {
 	// Join adds the commits of other nodes to the turn. An error ends the hand-over.
-	Join(*journal.Turn) error
+	Join(*journal.Delta) error
 	// Staged is called when the turn was staged.
 	Staged()
 }
@@ -40,7 +40,7 @@ var ErrOutdated = errors.New("an actor was changed after the transaction had cal
 //
 // HandOver returns ErrOutdated, the error of Join, or that of Err if the actor must be loaded again. Then it has staged
 // nothing.
-func (m *Member) HandOver(t journal.Turn, called []Part, shared Joiner, after func(error), reply *Reply) error {
+func (m *Member) HandOver(t journal.Delta, called []Part, shared Joiner, after func(error), reply *Reply) error {
 	for {
 		groups := lockGroups(m, called)
 		ahead, err := m.handOver(t, called, shared)
@@ -61,7 +61,7 @@ func (m *Member) HandOver(t journal.Turn, called []Part, shared Joiner, after fu
 }
 
 // handOver is HandOver for a caller that has locked all groups. It returns the flight to wait for if there is no room.
-func (m *Member) handOver(t journal.Turn, called []Part, shared Joiner) (ahead *flight, err error) {
+func (m *Member) handOver(t journal.Delta, called []Part, shared Joiner) (ahead *flight, err error) {
 	if m.failed != nil {
 		return nil, m.failed
 	}

@@ -2,7 +2,6 @@ package outbox
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -29,12 +28,13 @@ type Reservation struct {
 
 // window has the calls to one actor in ascending order. Finished calls at its beginning are removed.
 type window struct {
-	calls []call
+	calls []numbered
 	// room is nil, or closed when there is room for another call.
 	room chan struct{}
 }
 
-type call struct {
+// numbered is the number of a call in a window.
+type numbered struct {
 	sequence uint64
 	status   callStatus
 }
@@ -68,34 +68,25 @@ func (s *Sequencer) window(to rpc.Actor) *window {
 	return w
 }
 
-// Begin returns the number of an EXACTLY_ONCE call. It blocks while the caller has guarantee.MaxOutstanding
-// calls to the actor in progress. It returns ctx.Err() if ctx ends first.
-func (s *Sequencer) Begin(ctx context.Context, to rpc.Actor) (uint64, error) {
-	for {
-		s.mu.Lock()
-		w := s.window(to)
-		if len(w.calls) < guarantee.MaxOutstanding {
-			sequence := s.append(w)
-			s.mu.Unlock()
-			return sequence, nil
-		}
-		if w.room == nil {
-			w.room = make(chan struct{})
-		}
-		room := w.room
-		s.mu.Unlock()
-		select {
-		case <-room:
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		}
+// Begin returns the number of an EXACTLY_ONCE call. While the caller has guarantee.MaxOutstanding calls to the actor in
+// progress, it returns a channel instead. Call Begin again when that is closed.
+func (s *Sequencer) Begin(to rpc.Actor) (sequence uint64, room <-chan struct{}) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	w := s.window(to)
+	if len(w.calls) < guarantee.MaxOutstanding {
+		return s.append(w), nil
 	}
+	if w.room == nil {
+		w.room = make(chan struct{})
+	}
+	return 0, w.room
 }
 
 // append adds a call to a window. s.mu is held, so that the numbers in the window ascend.
 func (s *Sequencer) append(w *window) uint64 {
 	sequence := s.last.Add(1)
-	w.calls = append(w.calls, call{sequence: sequence})
+	w.calls = append(w.calls, numbered{sequence: sequence})
 	return sequence
 }
 
@@ -110,7 +101,7 @@ func (s *Sequencer) Reserve(to rpc.Actor) Reservation {
 func (s *Sequencer) track(to rpc.Actor, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.window(to).put(call{sequence: sequence})
+	s.window(to).put(numbered{sequence: sequence})
 }
 
 // except lets the watermark pass a dead letter, which may be sent again later.
@@ -118,11 +109,11 @@ func (s *Sequencer) except(to rpc.Actor, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.window(to)
-	w.put(call{sequence, excepted})
+	w.put(numbered{sequence, excepted})
 	s.trim(to, w)
 }
 
-func (w *window) put(c call) {
+func (w *window) put(c numbered) {
 	i, found := w.find(c.sequence)
 	if !found {
 		w.calls = slices.Insert(w.calls, i, c)
@@ -195,7 +186,7 @@ func (s *Sequencer) Finish(to rpc.Actor, sequence uint64) {
 func (s *Sequencer) trim(to rpc.Actor, w *window) {
 	before := len(w.calls)
 	passed := true
-	w.calls = slices.DeleteFunc(w.calls, func(c call) bool {
+	w.calls = slices.DeleteFunc(w.calls, func(c numbered) bool {
 		passed = passed && c.status != outstanding
 		return passed && c.status == finished
 	})
@@ -209,5 +200,5 @@ func (s *Sequencer) trim(to rpc.Actor, w *window) {
 }
 
 func (w *window) find(sequence uint64) (int, bool) {
-	return slices.BinarySearchFunc(w.calls, sequence, func(c call, s uint64) int { return cmp.Compare(c.sequence, s) })
+	return slices.BinarySearchFunc(w.calls, sequence, func(c numbered, s uint64) int { return cmp.Compare(c.sequence, s) })
 }

@@ -157,7 +157,10 @@ func (r *Request) setDeadline(w *waiter, now time.Time) (short time.Time) {
 	if end.Sub(now) < minSharedTimer {
 		return end
 	}
-	w.deadline, w.resendAfter = end, r.Resend
+	w.deadline = end
+	if again := now.Add(r.Resend); r.Resend > 0 && again.Before(end) {
+		w.deadline, w.resends = again, true
+	}
 	return time.Time{}
 }
 

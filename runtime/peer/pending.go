@@ -46,8 +46,8 @@ func (p *pending) add(w *waiter) uint64 {
 	defer p.mu.Unlock()
 	p.lastID++
 	p.waiters[p.lastID] = w
-	if !w.deadline.IsZero() {
-		p.watchDeadline(w)
+	if !w.deadline.IsZero() && !p.timerSet {
+		p.watchDeadlines()
 	}
 	return p.lastID
 }
@@ -87,23 +87,13 @@ func (p *pending) fail(why string) {
 	}
 }
 
-// watchDeadline sets the timer for the deadline of w. The caller holds p.mu.
-func (p *pending) watchDeadline(w *waiter) {
-	if !p.timerSet {
-		p.timerSet = true
-		if p.timer == nil {
-			p.timer = time.AfterFunc(overdueScan, p.failOverdue)
-		} else {
-			p.timer.Reset(overdueScan)
-		}
-	}
-	if w.resendAfter == 0 {
-		return
-	}
-	if end := time.Now().Add(w.resendAfter); end.Before(w.deadline) {
-		w.deadline = end
+// watchDeadlines starts the timer. The caller holds p.mu.
+func (p *pending) watchDeadlines() {
+	p.timerSet = true
+	if p.timer == nil {
+		p.timer = time.AfterFunc(overdueScan, p.failOverdue)
 	} else {
-		w.resendAfter = 0
+		p.timer.Reset(overdueScan)
 	}
 }
 
@@ -129,7 +119,7 @@ func (p *pending) failOverdue() {
 	}
 	p.mu.Unlock()
 	for _, w := range over {
-		if w.resendAfter > 0 {
+		if w.resends {
 			w.deliver(rpc.Failed(rpc.Lost("node %s did not answer yet", w.node)))
 		} else {
 			w.deliver(rpc.Failed(w.abandoned(context.DeadlineExceeded)))

@@ -8,12 +8,14 @@ import (
 	"github.com/cajun-go/cajun/runtime/stream"
 )
 
-// receiveRequest handles a request. It never blocks.
-func (p *Peer) receiveRequest(r *link.Request) {
+// receiveRequest handles a request that has arrived now, which may be zero. It never blocks.
+func (p *Peer) receiveRequest(r *link.Request, now time.Time) {
 	if !p.admit(r.ID) {
 		return
 	}
-	now := time.Now()
+	if now.IsZero() {
+		now = time.Now()
+	}
 	var fail *rpc.Failure
 	if p.shared.Session.CheckAt(now) != nil || p.Context.Err() != nil {
 		// The node may continue later. Without an answer, callers that cannot repeat their calls

@@ -30,10 +30,10 @@ type waiter struct {
 	joined bool
 	// sending bounds the time in which the link sends the request.
 	sending deadline.Context
-	// deadline is when the peer ends the wait. It is zero if another timer does that. resendAfter is
-	// set if the request is sent again after that time without an answer.
-	deadline    time.Time
-	resendAfter time.Duration
+	// deadline is when the peer ends the wait. It is zero if another timer does that. resends is true if the
+	// request is sent again then.
+	deadline time.Time
+	resends  bool
 }
 
 func newWaiter() any { return &waiter{ready: make(chan struct{}, 1)} }

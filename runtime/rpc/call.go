@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/link"
@@ -30,7 +31,8 @@ type Call struct {
 	// Task is the task of the actor's owner, if that is not just to run the method and to reply.
 	Task link.Task
 	Timing
-	// Payload is the encoded request of a stored message. Other calls have a proto.Message instead.
+	// Request is the request. It is nil for a stored message, whose encoded request is Payload.
+	Request proto.Message
 	Payload []byte
 	// Repeat is true if an earlier attempt of the call may have run.
 	Repeat bool
@@ -61,20 +63,27 @@ func IsMessage(task link.TaskKind, id guarantee.CallID) bool {
 	return task != link.TaskCall && guarantee.IsShardCaller(id.Session)
 }
 
-// RequestSize returns the size of the encoded request. req is nil if Payload is the request.
-func (c *Call) RequestSize(req proto.Message) int {
-	if req == nil {
-		return len(c.Payload)
-	}
-	return proto.Size(req)
+// RequestSize returns the size of the encoded request.
+func (c *Call) RequestSize() int { return len(c.Payload) + proto.Size(c.Request) }
+
+// AppendRequest appends the encoded request to b.
+func (c *Call) AppendRequest(b []byte) ([]byte, error) {
+	return proto.MarshalOptions{}.MarshalAppend(append(b, c.Payload...), c.Request)
 }
 
-// AppendRequest appends the encoded request to b. req is nil if Payload is the request.
-func (c *Call) AppendRequest(b []byte, req proto.Message) ([]byte, error) {
-	if req == nil {
-		return append(b, c.Payload...), nil
+// BindKey is CheckKeyField for the request of a call. If the key field is required and empty, the call gets a copy with the
+// key, because protobuf could not encode the request otherwise.
+func (c *Call) BindKey() *Failure {
+	if fail := CheckKeyField(c.Method, c.Key, c.Request); fail != nil || c.Method.Options.KeyField == 0 {
+		return fail
 	}
-	return proto.MarshalOptions{}.MarshalAppend(b, req)
+	m := c.Request.ProtoReflect()
+	field := m.Descriptor().Fields().ByNumber(c.Method.Options.KeyField)
+	if field.Cardinality() == protoreflect.Required && !m.Has(field) {
+		c.Request = proto.Clone(c.Request) // the caller owns the request
+		FillKeyField(c.Method, c.Key, c.Request)
+	}
+	return nil
 }
 
 // ForwardTrace copies the headers of W3C Trace Context to a nested call, so that a trace contains

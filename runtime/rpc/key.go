@@ -77,22 +77,6 @@ func FillKeyField(spec *Method, key string, req proto.Message) {
 	}
 }
 
-// WithKey returns the request with its key if the key field is required and empty. Otherwise
-// protobuf could not encode the request. The request of the caller is not changed.
-func WithKey(spec *Method, key string, req proto.Message) proto.Message {
-	if spec.Options.KeyField == 0 {
-		return req
-	}
-	m := req.ProtoReflect()
-	field := m.Descriptor().Fields().ByNumber(spec.Options.KeyField)
-	if field.Cardinality() != protoreflect.Required || m.Has(field) {
-		return req
-	}
-	req = proto.Clone(req) // the caller owns the request
-	FillKeyField(spec, key, req)
-	return req
-}
-
 // keyText returns the value of a key field as the actor's key.
 func keyText(field protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	if field.Kind() == protoreflect.EnumKind {

@@ -1,0 +1,241 @@
+package actor
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/stream"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// This file takes the calls of this node and of other nodes.
+
+// Call makes an attempt of a call by a caller on this node. It copies the request and the reply unless the method is
+// immutable, so that local and remote actors behave alike. The parameter events
+// reads the stream that the call opens, or is nil.
+func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rpc.Result {
+	m := s.kind.methods[o.Method.Name]
+	if m == nil || m.spec != o.Method || o.Task.Kind != link.TaskCall { // the caller may have another version of the service
+		var fail *rpc.Failure
+		if m, fail = s.kind.methodFor(o.Method.Kind.Name, o.Method.Name, o.Method.Shape(), o.Task.Kind); fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
+	if size := o.RequestSize(); size > s.node.MaxMessage {
+		return rpc.Failed(rpc.RequestTooLarge(o.Method, size, s.node.MaxMessage))
+	}
+	c := &call{method: m, Envelope: o.Envelope, repeat: o.Repeat, nested: o.Nested,
+		began: o.Now(), callExtras: noExtras}
+	if o.Task.Kind != link.TaskCall {
+		c.setTask(o.Task)
+		c.awaited = o.Awaited
+	}
+	if fail := takeRequest(c, o); fail != nil {
+		return rpc.Failed(fail)
+	}
+	c.turn.deadline = o.Deadline
+	if events != nil {
+		c.extras().stream = &streamRequest{events, events.Deadline()}
+	}
+	if o.Watermark > 0 {
+		c.extras().watermark, c.open = o.Watermark, o.Open
+	}
+	if o.Transaction != nil {
+		c.extras().transaction = o.Transaction
+		s.node.transactions.calls(o.Transaction.ID, s.node.id)
+	}
+	if o.IsOneWay() {
+		return rpc.Failed(deliver(s, o.Key, c))
+	}
+	if events == nil && !c.isMessage { // see callerLeft
+		c.turn.caller = ctx // the reader of a stream watches ctx itself
+	}
+	return s.await(ctx, o, c)
+}
+
+// takeRequest gives the call a request that it may keep. That is a copy, unless the method is
+// immutable. If the caller uses other message types than the host, the request is converted.
+func takeRequest(c *call, o *rpc.Call) *rpc.Failure {
+	spec, req := c.method.spec, o.Request
+	c.req, c.copyReply = req, !o.Method.Options.Immutable
+	if !o.Task.Kind.NamesMethod() {
+		return nil // the actor's handlers do not get the request
+	}
+	if spec != o.Method && !spec.OneWay && !o.Method.OneWay && spec.Reply() != o.Method.Reply() {
+		c.extras().convert = o.Method.Reply
+	}
+	switch {
+	case req == nil:
+		c.req = c.method.newRequest()
+		if err := proto.Unmarshal(o.Payload, c.req); err != nil {
+			return rpc.Refuse(connect.CodeInvalidArgument, "the stored request of %s cannot be read: %v", spec.Path(), err)
+		}
+	case spec != o.Method && spec.Request() != o.Method.Request():
+		c.req = c.method.newRequest()
+		if err := rpc.Recode(c.req, req); err != nil {
+			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read as one of %s: %v",
+				o.Method.Path(), spec.Path(), err)
+		}
+	case c.copyReply || spec.Options.KeyField != 0:
+		c.req = proto.Clone(req)
+	}
+	rpc.FillKeyField(spec, o.Key, c.req)
+	return nil
+}
+
+// await puts a call into the mailbox of its actor, and waits for the result.
+func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
+	w := s.node.waiters.Get().(*waiter)
+	c.waiter = w
+	c.inline = o.Transaction == nil && c.storesNothing(s.kind)
+	if fail := deliver(s, o.Key, c); fail != nil {
+		s.node.release(w)
+		return rpc.Failed(fail)
+	}
+	answered := false
+	if c.inline {
+		answered, o.HasWaited = c.activation.runInline(c), true
+	}
+	if !answered {
+		if cause := w.wait(ctx, o); cause != nil {
+			return rpc.Failed(abandon(c, cause)) // the turn may still deliver its result to w
+		}
+	}
+	r := w.result
+	s.node.release(w)
+	return r
+}
+
+// abandon withdraws a call whose caller has stopped waiting, or cancels its turn.
+func abandon(c *call, cause error) *rpc.Failure {
+	if c.original.Load() == nil && c.withdraw() {
+		return rpc.Interrupted(cause, guarantee.NotExecuted, "before the handler ran")
+	}
+	c.callerLeft(cause)
+	return rpc.Interrupted(cause, guarantee.MaybeExecuted, "while the handler ran")
+}
+
+// Accept puts a request of another node into the mailbox of its actor. now is the time of arrival. A failure means that
+// the call has not run and will not run. Accept does not block.
+func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failure {
+	to := sys.callee(r)
+	if to.host == nil || int(r.Shard) >= to.host.shards.len() {
+		return rpc.Refuse(connect.CodeFailedPrecondition, "node %s does not host shard %d of %s", sys.Node, r.Shard, r.Kind)
+	}
+	s := to.host.shards.get(r.Shard)
+	if s == nil || s.epoch != r.Epoch {
+		return sys.notOwner(r.Kind, r.Shard)
+	}
+	c, fail := to.call(from.Session(), r, now)
+	if fail != nil {
+		return fail
+	}
+	if !r.OneWay {
+		c.peer, c.requestID = from, r.ID
+		from.Register(r.ID, c)
+	}
+	return deliver(s, r.Key, c)
+}
+
+// call decodes a request of the node with this session.
+func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *rpc.Failure) {
+	var task link.Task
+	var joined *transaction.Call
+	payload := r.Payload
+	switch {
+	case r.Task == nil:
+	case r.Task.Kind == link.TaskJoin:
+		var err error
+		if joined, payload, err = transaction.DecodeCall(r.Payload); err != nil {
+			return nil, rpc.Unreadable(err)
+		}
+	default:
+		task = *r.Task
+	}
+	m := to.method
+	if m == nil || task.Kind != link.TaskCall || m.spec.Shape() != wanted(r) {
+		var fail *rpc.Failure
+		if m, fail = to.host.methodFor(r.Kind, r.Method, wanted(r), task.Kind); fail != nil {
+			return nil, fail
+		}
+	}
+	if r.Key == "" || len(r.Key) > rpc.MaxKey { // the link has checked that it is UTF-8
+		return nil, rpc.CheckKey(r.Kind, r.Key)
+	}
+	c := &call{method: m, Envelope: r.Envelope, nested: len(r.Chain) > 0, repeat: r.Repeat, began: now,
+		callExtras: noExtras}
+	if r.Watermark > 0 || r.Task != nil {
+		c.callExtras = &callExtras{watermark: r.Watermark, transaction: joined}
+	}
+	if c.CallID.Session == "" && c.CallID.Sequence != 0 {
+		c.CallID.Session = session
+	}
+	if task.Kind != link.TaskCall {
+		c.setTask(task)
+	}
+	if c.Level == guarantee.ExactlyOnce && c.CallID.IsZero() {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "an EXACTLY_ONCE call came without a call ID")
+	}
+	if r.Timeout > 0 {
+		c.turn.deadline = now.Add(r.Timeout)
+	}
+	if r.StreamTimeout > 0 {
+		c.extras().stream = &streamRequest{deadline: now.Add(r.StreamTimeout)}
+	}
+	if len(r.OpenBelow) > 0 {
+		open := &c.extras().open
+		for _, below := range r.OpenBelow {
+			*open = append(*open, r.Watermark-below)
+		}
+		slices.Sort(*open)
+	}
+	c.req = m.newRequest()
+	if err := proto.Unmarshal(payload, c.req); err != nil {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read: %v", m.spec.Path(), err)
+	}
+	rpc.FillKeyField(m.spec, r.Key, c.req)
+	return c, nil
+}
+
+// callee is the kind and the method that a request names. A field is nil if this node does not have
+// it.
+type callee struct {
+	host   *Hosted
+	method *hostedMethod
+}
+
+// callee finds the kind and the method of a request. The link keeps the result for later requests
+// for the same method.
+func (sys *System) callee(r *link.Request) *callee {
+	if r.Memo != nil {
+		if known, ok := r.Memo.Load().(*callee); ok {
+			return known
+		}
+	}
+	to := &callee{host: sys.hosted[r.Kind]}
+	if to.host != nil {
+		to.method = to.host.methods[r.Method]
+	}
+	if r.Memo != nil {
+		r.Memo.Store(to)
+	}
+	return to
+}
+
+// wanted returns the shape that the sender expects of the method.
+func wanted(r *link.Request) rpc.Shape {
+	switch {
+	case r.OneWay:
+		return rpc.ShapeOneWay
+	case r.Stream:
+		return rpc.ShapeStream
+	}
+	return rpc.ShapeReply
+}

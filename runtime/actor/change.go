@@ -1,0 +1,309 @@
+package actor
+
+import (
+	"cmp"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/timer"
+)
+
+// This file answers requests about the messages, timers, dead letters and processes of an actor.
+
+// changeTasks answers a request about the actor's stored tasks. The actor itself is not needed. The changes and the
+// reply are stored together.
+func changeTasks(d *durable, c *call) rpc.Result {
+	a := d.activation
+	if c.task.Kind == link.TaskListDead {
+		d.member.Lock()
+		defer d.member.Unlock()
+		return rpc.Result{Message: listDead(d.journal)}
+	}
+	if c.stores != nil {
+		return c.storeTransaction()
+	}
+	turn := journal.Delta{
+		State: d.base, Call: c.CallID, Method: c.method.spec.Name, Watermark: c.watermark, Open: c.open,
+		UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess(), Reply: &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash},
+	}
+	if c.task.Kind == link.TaskDelete {
+		return deleteFor(d, c, turn)
+	}
+	d.member.Lock()
+	changes, after, fail := requestedChanges(d, c, d.journal)
+	d.member.Unlock()
+	if fail != nil {
+		return rpc.Failed(fail)
+	}
+	turn.Changes = changes
+	if c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess() {
+		turn.Reply.Payload = foundReply(len(changes) > 0)
+	}
+	if fail := d.checkSize(turn); fail != nil {
+		if after != nil {
+			after(errNotHandedOver)
+		}
+		return rpc.Failed(noRoomBeside(fail))
+	}
+	if c.task.Kind == link.TaskAccept && c.method.process != nil {
+		defer a.wakeBackground() // the handler only stores the start, so both turns can share a commit
+	}
+	return d.stageResult(turn, storedResult(turn.Reply), func(err error) {
+		if after != nil {
+			after(err)
+		}
+		if err != nil {
+			a.retryBackground()
+			return
+		}
+		a.failures.Store(0)
+		a.wakeBackground()
+	}, nil, nil)
+}
+
+// changeProcess returns the changes of a process that an operator asks for, and a function for the result of their commit.
+// There are none if the actor has no such process.
+func changeProcess(d *durable, c *call, j *journal.Actor) (changes []journal.Change, then func(error), fail *rpc.Failure) {
+	all, number := d.activation.shard.processes, c.task.Sequence
+	row, dead := j.Process(number), j.Dead(number)
+	switch {
+	case row == nil && dead.GetStartedNanos() == 0:
+	case row == nil && c.task.Kind == link.TaskCancelProcess:
+		changes, then = cancelProcess(d, number, dead)
+		changes = append(changes, journal.RemoveDead(number))
+	case row == nil && c.task.Kind == link.TaskRetryProcess:
+		changes = append(continueProcess(number, dead), journal.RemoveDead(number))
+	case row == nil:
+		fail = rpc.FailedPrecondition("the process %d does not wait, because it is a dead letter", number)
+	case c.task.Kind == link.TaskCancelProcess:
+		changes, then = cancelProcess(d, number, row)
+	case c.task.Kind == link.TaskRetryProcess:
+		changes, fail = all.Retry(number, row)
+	default:
+		changes, fail = all.SkipWait(number, row, j)
+	}
+	return changes, then, fail
+}
+
+// cancelProcess returns the changes that end a process or its dead letter, and a function for the result of their commit.
+func cancelProcess(d *durable, number uint64, row *statev1.StoredTask) ([]journal.Change, func(error)) {
+	changes, stored := d.activation.shard.processes.Cancel(d.activation.self.key, number, row, d.journal)
+	return changes, func(err error) {
+		if err == nil {
+			stored()
+		}
+	}
+}
+
+// continueProcess returns the changes that let the process of a dead letter continue.
+func continueProcess(sequence uint64, row *statev1.StoredTask) []journal.Change {
+	next := &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos()}
+	changes := []journal.Change{journal.PutProcess(sequence, next)}
+	if failed := row.GetFailedStep(); failed != "" {
+		changes = append(changes, journal.RemoveStep(sequence, failed))
+	}
+	return changes
+}
+
+// deleteFor deletes the actor for an operator. The turn contains the reply.
+func deleteFor(d *durable, c *call, turn journal.Delta) rpc.Result {
+	e := &effects{deletion: deletion{wanted: true}}
+	clearActor(d, &turn, &e.deletion)
+	turn.Reply.Payload = foundReply(hasStoredState(d) || turn.Clear)
+	if fail := d.checkSize(turn); fail != nil {
+		return rpc.Failed(fail)
+	}
+	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)
+	if r.Fail == nil {
+		d.base = nil
+		d.activation.retire()
+	}
+	return r
+}
+
+// hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
+func hasStoredState(d *durable) bool {
+	d.member.Lock()
+	defer d.member.Unlock()
+	if d.journal.Waiting() > 0 {
+		return len(d.base) > 0
+	}
+	return len(d.journal.State()) > 0
+}
+
+// foundReply returns the encoded reply to a request that deletes something or sends it again. The field found is true
+// if there was anything.
+func foundReply(found bool) []byte {
+	reply, err := proto.Marshal(&statev1.DeadList{Found: &found})
+	if err != nil {
+		panic(err) // the message has only one field, of type bool
+	}
+	return reply
+}
+
+// requestedChanges returns the changes that a request makes to the actor's stored tasks. The function after is nil, or
+// called with the result of the commit.
+func requestedChanges(d *durable, c *call, j *journal.Actor) (
+	changes []journal.Change, after func(error), fail *rpc.Failure,
+) {
+	a := d.activation
+	have := j.Counts()
+	var m *statev1.Message
+	if c.task.Kind.NamesMethod() {
+		spec, e, err := c.method.spec, c.Envelope, error(nil)
+		e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
+		if m, err = newMessage(rpc.Actor{Kind: spec.Kind.Name, Key: a.self.key}, spec, link.TaskAccept, e,
+			c.req); err != nil {
+			return nil, nil, rpc.Unreadable(err)
+		}
+		if fail := roomFor(a.self.Kind(), have, proto.Size(m)); fail != nil {
+			return nil, nil, fail
+		}
+	}
+	switch c.task.Kind {
+	case link.TaskAccept:
+		if c.method.process != nil {
+			if fail := a.shard.node.refuseBesideOlderHost(a.shard.id.Kind, aProcess); fail != nil {
+				return nil, nil, fail
+			}
+		}
+		if fail := roomInInbox(a.self.Kind(), have.Inbox+have.Dead); fail != nil {
+			return nil, nil, fail
+		}
+		row := &statev1.StoredTask{Message: m, Sender: c.CallID.Session, CallId: c.idString()}
+		if row.Sender == "" {
+			row.Sender = c.idString()
+		}
+		return []journal.Change{journal.PutInbox(a.shard.outbox.Sequencer.Next(), row)}, nil, nil
+	case link.TaskSchedule, link.TaskScheduleCalendar:
+		old := j.TimerNamed(c.task.Name)
+		if old == nil {
+			if fail := roomForTimer(a.self.Kind(), have.Timers); fail != nil {
+				return nil, nil, fail
+			}
+		}
+		now := a.shard.node.Clock.Now()
+		timer.Describe(m, c.task, now)
+		row, err := timer.New(m, old, now, a.shard.outbox.Sequencer.Next())
+		if err != nil {
+			return nil, nil, unreadableTimer(a.shard, m.GetTimer(), err)
+		}
+		return []journal.Change{journal.PutTimer(m.GetTimer(), row)}, nil, nil
+	case link.TaskUnschedule:
+		if j.TimerNamed(c.task.Name) == nil {
+			return nil, nil, nil
+		}
+		return []journal.Change{journal.RemoveTimer(c.task.Name)}, nil, nil
+	}
+	switch {
+	case c.task.Kind.ChangesTimer():
+		changes, fail = changeTimer(d, c, j)
+		return changes, nil, fail
+	case c.task.Kind.ChangesProcess():
+		return changeProcess(d, c, j)
+	}
+	return deadChanges(d, c, j)
+}
+
+// changeTimer returns the changes of a timer that an operator asks for. There are none if the actor has no such timer.
+func changeTimer(d *durable, c *call, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
+	s, name := d.activation.shard, c.task.Name
+	row, now := j.TimerNamed(name), s.node.Clock.Now()
+	if row == nil {
+		return nil, nil
+	}
+	if c.task.Kind != link.TaskRunTimer {
+		next, err := timer.Change(row, c.task.Kind, now, s.outbox.Sequencer.Next())
+		if err != nil {
+			return nil, unreadableTimer(s, name, err)
+		}
+		return []journal.Change{putTimer(name, next)}, nil
+	}
+	// The actor accepts the call as a message. So the due times stay the same, and a pause does not matter.
+	have, m := j.Counts(), row.GetMessage()
+	if fail := cmp.Or(roomInInbox(d.activation.self.Kind(), have.Inbox+have.Dead),
+		roomFor(d.activation.self.Kind(), have, proto.Size(m))); fail != nil {
+		return nil, fail
+	}
+	changes := []journal.Change{journal.PutInbox(s.outbox.Sequencer.Next(),
+		&statev1.StoredTask{Message: m, Sender: c.idString(), CallId: c.idString(), DueNanos: now, Ticks: 1})}
+	if row.GetEveryNanos() == 0 {
+		changes = append(changes, journal.RemoveTimer(name))
+	}
+	return changes, nil
+}
+
+// listDead returns the actor's dead letters, as far as they fit into a reply.
+func listDead(j *journal.Actor) *statev1.DeadList {
+	list := new(statev1.DeadList)
+	size := 0
+	for sequence, row := range j.DeadLetters {
+		listed := proto.Clone(row).(*statev1.StoredTask)
+		listed.Sequence = sequence
+		if size += proto.Size(listed); size > journal.MaxTurn/2 && len(list.Letters) > 0 {
+			break // the others follow after these are resent or discarded
+		}
+		list.Letters = append(list.Letters, listed)
+	}
+	return list
+}
+
+// deadChanges returns the changes that resend or delete a dead letter. The function then gets the result of their
+// commit.
+func deadChanges(d *durable, c *call, j *journal.Actor) (changes []journal.Change, then func(error),
+	fail *rpc.Failure) {
+	a := d.activation
+	sequence := c.task.Sequence
+	row := j.Dead(sequence)
+	if row == nil {
+		return nil, nil, nil
+	}
+	out, m := a.shard.outbox, row.GetMessage()
+	to, known := a.shard.Receiver(m)
+	changes = append(changes, journal.RemoveDead(sequence))
+	keepsNumber := outbox.KeepsNumber(row)
+	stored := func(do func()) func(error) {
+		return func(err error) {
+			if err == nil {
+				do()
+			}
+		}
+	}
+	sendAgain := stored(func() { out.Add(a.self.key, j.Outbox(), false) })
+	switch {
+	case c.task.Kind == link.TaskDiscard && keepsNumber:
+		return changes, stored(func() { out.Sequencer.Finish(to, sequence) }), nil
+	case row.GetStartedNanos() != 0 && c.task.Kind == link.TaskDiscard:
+		more, then := cancelProcess(d, sequence, row)
+		return append(changes, more...), then, nil
+	case row.GetStartedNanos() != 0:
+		changes = append(changes, continueProcess(sequence, row)...)
+	case c.task.Kind == link.TaskDiscard:
+	case row.GetInbox():
+		changes = append(changes, journal.PutInbox(out.Sequencer.Next(),
+			&statev1.StoredTask{Message: m, Sender: row.GetSender(), CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),
+				Ticks: row.GetTicks()}))
+	case !known:
+		return nil, nil, rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind())
+	case keepsNumber: // because the receiver may know it
+		changes = append(changes, journal.PutOutbox(sequence,
+			&statev1.StoredTask{Message: m, Retry: &statev1.RetryState{Maybe: row.GetRetry().GetMaybe()}}))
+		return changes, sendAgain, nil
+	default:
+		e := &effects{reserved: []outbox.Reservation{out.Sequencer.Reserve(to)}}
+		changes = append(changes, journal.PutOutbox(e.reserved[0].Sequence, &statev1.StoredTask{Message: m}))
+		return changes, func(err error) {
+			if err != nil {
+				e.lose(a, err)
+			}
+			sendAgain(err)
+		}, nil
+	}
+	return changes, nil, nil
+}

@@ -1,0 +1,125 @@
+package actor
+
+import (
+	"time"
+
+	"go.opentelemetry.io/otel/attribute"
+
+	"github.com/cajun-go/cajun/runtime/telemetry"
+)
+
+// This file counts what the actors of a node do now.
+
+// Status is what an actor does now.
+type Status struct {
+	// Kind is the identity of the kind.
+	Kind, Key string
+	Shard     uint32
+	// Queued is the number of calls that wait in the mailbox. WaitingSince is the arrival of the oldest one, or zero.
+	Queued       int
+	WaitingSince time.Time
+	// Running is the name of the method that runs, or empty. RunningSince is its start.
+	Running      string
+	RunningSince time.Time
+	// Locked is true while a transaction of another actor locks the actor.
+	Locked  bool
+	Streams int
+}
+
+// Load is what the actors of a kind do now.
+type Load struct {
+	Shards, Actors, Running, Queued, Streams int
+
+	// undelivered is the number of stored messages on their way. scheduled is the number of actors in the agendas.
+	undelivered, scheduled int
+	// longestWait is the time since the arrival of the oldest call in a mailbox.
+	longestWait time.Duration
+	// overdue is the delay of the earliest timer or retry that has not begun.
+	overdue time.Duration
+}
+
+// count returns the load of a kind. It takes the lock of each actor for a moment, like a sweep.
+func (h *Hosted) count() (l Load) {
+	now := time.Now()
+	for s := range h.shards.all {
+		l.Shards++
+		l.undelivered += int(s.outbox.Undelivered())
+		scheduled, late := s.agenda.count()
+		l.scheduled, l.overdue = l.scheduled+scheduled, max(l.overdue, late)
+		for _, a := range s.all() {
+			l.add(statusOf(a), now)
+		}
+	}
+	return l
+}
+
+func (l *Load) add(a Status, now time.Time) {
+	l.Actors++
+	l.Queued += a.Queued
+	l.Streams += a.Streams
+	if a.Running != "" {
+		l.Running++
+	}
+	if !a.WaitingSince.IsZero() {
+		l.longestWait = max(l.longestWait, now.Sub(a.WaitingSince))
+	}
+}
+
+// statusOf returns what an actor does now.
+func statusOf(a *activation) Status {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	s := Status{Kind: a.shard.id.Kind, Key: a.self.key, Shard: a.shard.id.Number, Queued: int(a.queued),
+		Locked: a.lock != nil, Streams: len(a.streams)}
+	if c := a.current; c != nil && c.state.Load() == callStarted {
+		s.Running, s.RunningSince = c.method.spec.Name, c.turn.timing.since(a.shard.node.history)
+	}
+	if a.head != nil {
+		s.WaitingSince = a.head.began
+	}
+	return s
+}
+
+var (
+	actorsInMemory = telemetry.Metric{Name: "cajun.actors", Unit: "{actor}", Type: telemetry.Sum,
+		Help: "Actors in the memory of this node."}
+	shardsServed = telemetry.Metric{Name: "cajun.shards", Unit: "{shard}", Type: telemetry.Sum,
+		Help: "Shards that this node serves."}
+	callsWaiting = telemetry.Metric{Name: "cajun.mailbox.calls", Unit: "{call}", Type: telemetry.Sum,
+		Help: "Calls that wait in the mailboxes of actors."}
+	longestWait = telemetry.Metric{Name: "cajun.mailbox.oldest", Unit: "s", Type: telemetry.Gauge,
+		Help: "Time since the arrival of the call that waits longest in a mailbox."}
+	undelivered = telemetry.Metric{Name: "cajun.messages.undelivered", Unit: "{message}", Type: telemetry.Sum,
+		Help: "Stored messages of this node's actors that are not delivered yet."}
+	scheduled = telemetry.Metric{Name: "cajun.agenda.actors", Unit: "{actor}", Type: telemetry.Sum,
+		Help: "Actors that will be loaded for a timer or for the retry of a message."}
+	overdue = telemetry.Metric{Name: "cajun.agenda.delay", Unit: "s", Type: telemetry.Gauge,
+		Help: "Time since the earliest timer or retry was due that has not begun."}
+	streamsSent = telemetry.Metric{Name: "cajun.streams", Unit: "{stream}", Type: telemetry.Sum,
+		Help: "Open streams that actors of this node send."}
+)
+
+// observe registers the values that are read from the actors.
+func observe(n *node, hosted map[string]*Hosted) {
+	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
+		&scheduled, &overdue, &streamsSent}, func(yield func(telemetry.Sample)) {
+		for _, h := range hosted {
+			h.count().collect(h.spec.Name, yield)
+		}
+		yield(telemetry.Sample{Metric: &streamsSent, Value: float64(n.Streams())})
+	})
+}
+
+func (l Load) collect(kind string, yield func(telemetry.Sample)) {
+	attributes := []attribute.KeyValue{telemetry.KindKey.String(kind)}
+	add := func(m *telemetry.Metric, value float64) {
+		yield(telemetry.Sample{Metric: m, Attributes: attributes, Value: value})
+	}
+	add(&shardsServed, float64(l.Shards))
+	add(&actorsInMemory, float64(l.Actors))
+	add(&callsWaiting, float64(l.Queued))
+	add(&longestWait, l.longestWait.Seconds())
+	add(&undelivered, float64(l.undelivered))
+	add(&scheduled, float64(l.scheduled))
+	add(&overdue, l.overdue.Seconds())
+}

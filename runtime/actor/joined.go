@@ -1,0 +1,199 @@
+package actor
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"slices"
+	"strconv"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// This file adds the calls of a handler to its transaction.
+
+// Join adds a call to the transaction of a function of Atomically. It returns nil if the call does not belong to the
+// transaction.
+func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
+	switch {
+	case o.Task.Kind != link.TaskCall:
+		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
+			"Atomically has returned, or let a handler send it", o.Method.Path())
+	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.contains(o.StateActor()):
+		return nil, s.storeSeen()
+	}
+	o.Nested = true
+	return s, nil
+}
+
+// Begin waits until the earlier calls of the handler have returned.
+func (s *Scope) Begin(ctx context.Context) *rpc.Failure {
+	select {
+	case s.slot <- struct{}{}: // without ctx.Done, which creates timers
+	default:
+		select {
+		case s.slot <- struct{}{}:
+		case <-ctx.Done():
+			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
+		}
+	}
+	if retry := s.aborted(); retry != nil {
+		<-s.slot
+		return retry
+	}
+	return nil
+}
+
+// storeSeen stores all changes that the handler may have seen, because a call that does not belong to its transaction can
+// depend on them.
+func (s *Scope) storeSeen() *rpc.Failure {
+	seen := s.callers
+	s.mu.Lock()
+	isKept := false
+	for _, v := range s.view.Versions() {
+		isKept = isKept || v.IsKept() && !(s.turn != nil && s.turn.call.activation.stateActor() == v.Actor)
+		if c, ok := v.Local.(*calledActor); ok {
+			seen = append(seen[:len(seen):len(seen)], c.durable)
+		}
+	}
+	s.mu.Unlock()
+	if isKept {
+		fail := s.storeItself("it has seen changes of another node that may not be stored")
+		s.abort(fail)
+		return fail
+	}
+	for _, d := range seen {
+		if d.member.Settle() != nil {
+			fail := retryTransaction("an actor that it has called could not be stored")
+			s.abort(fail)
+			return fail
+		}
+	}
+	return nil
+}
+
+// Next returns the description of the transaction for the next call.
+func (s *Scope) Next(o *rpc.Call) (*transaction.Call, *rpc.Failure) {
+	payload, err := proto.MarshalOptions{Deterministic: true}.Marshal(o.Request)
+	if err != nil {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return nil, turnHasEnded()
+	}
+	c := &transaction.Call{Info: s.Info, Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
+	if !s.isKept { // otherwise the called actor is locked until the decision, also on this node
+		if s.callers != nil {
+			c.Local = s.callers
+		}
+		c.MayKeep = s.mayBeKept && !slices.ContainsFunc(c.Relies, func(v transaction.Version) bool { return v.Local != nil })
+	}
+	return c, nil
+}
+
+// nextCallID returns the ID of a call with this request. It is the same in all attempts and in all releases. The caller holds
+// s.mu.
+func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
+	key := methodOf{o.Actor, o.Method.Name}
+	if s.counts == nil {
+		s.counts = make(map[methodOf]uint32)
+	}
+	s.counts[key]++
+	text := make([]byte, 0, 256)
+	for _, word := range [...]string{s.callID(), o.Path(), o.Method.Name} {
+		text = append(strconv.AppendQuote(text, word), ' ')
+	}
+	text = append(strconv.AppendUint(text, uint64(s.counts[key]), 10), '\n')
+	hash := sha256.Sum256(append(text, request...))
+	return hex.EncodeToString(hash[:16])
+}
+
+// EarlierReply returns the result of a call that had its effect before an update from release dd38a1a. Otherwise known is
+// false, and the call must be made.
+func (s *Scope) EarlierReply(ctx context.Context, o *rpc.Call) (reply proto.Message, known bool, fail *rpc.Failure) {
+	if s.turn == nil || s.turn.call.unfinished == nil {
+		return nil, false, nil
+	}
+	return s.turn.call.unfinished.earlierReply(ctx, s.turn.call.activation, o)
+}
+
+// Calls registers that a call of the transaction goes to the node with this session.
+func (s *Scope) Calls(session string) { s.node.transactions.calls(s.ID, session) }
+
+// Returned adds the parts and statements that a call has returned to the transaction, and lets the next call begin. It returns
+// the failure of the call.
+func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
+	defer func() { <-s.slot }()
+	parts, fail := r.Parts, r.Fail
+	if fail == nil {
+		fail = addReturned(s, o, r.Statements)
+	}
+	switch {
+	case fail == nil:
+	case fail.RetryTransaction:
+		if s.isLeft() {
+			fail = s.storeItself(fail.Message)
+		}
+		s.abort(fail)
+		return fail
+	case s.turn != nil && s.turn.call.unfinished.waitsFor(fail),
+		s.turn != nil && s.turn.call.durableOneWay() && isTransient(fail) && s.turn.interruption() != nil:
+		// A timeout of another actor does not count as a failed run of a message's handler.
+		s.abort(retryTransaction("the call of %s had no answer in time", o.Method.Path()))
+	}
+	if fail != nil && fail.Outcome == guarantee.MaybeExecuted {
+		undone := *fail // the transaction does not contain the changes of a call without an answer
+		undone.Outcome, fail = guarantee.NotCommitted, &undone
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed || len(parts) == 0 {
+		return fail
+	}
+	if n := s.node; n.journal == nil && s.turn != nil {
+		return rpc.FailedPrecondition("%s stores its state, and node %s, which makes the call, has no state store: "+
+			"start it with WithState", o.Method.Kind.Name, n.Node)
+	}
+	if err := s.add(parts); err != nil {
+		f := rpc.Refuse(connect.CodeResourceExhausted,
+			"the call of %s is undone: %v: change fewer actors at once, or send messages", o.Method.Path(), err)
+		if errors.As(err, new(*state.PartitionError)) {
+			f = rpc.FailedPrecondition("the call of %s is undone: %v", o.Method.Path(), err)
+		}
+		f.Outcome = guarantee.NotCommitted
+		return f
+	}
+	return fail
+}
+
+// add adds the parts of a call to the transaction. It returns an error if the state store could not store them
+// together. The caller holds s.mu.
+func (s *Scope) add(parts []transaction.Part) error {
+	limits := s.node.transactionLimits()
+	if s.turn != nil {
+		a := s.turn.call.activation
+		if stored := s.root != nil || a.durable != nil && a.durable.state != nil; stored {
+			if err := limits.Together(a.stateActor(), parts[0].Commit.Actor); err != nil {
+				return err
+			}
+		}
+	}
+	if s.root != nil && s.turn != nil { // the turn of the root needs a commit, too, and may take and release values of unique fields
+		limits.Commits -= 1 + 2*s.turn.call.activation.shard.kind.unique
+	}
+	if err := s.view.Add(parts, limits); err != nil {
+		return err
+	}
+	s.isKept = s.isKept || s.mayBeKept && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
+	return nil
+}

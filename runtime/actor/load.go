@@ -1,0 +1,187 @@
+package actor
+
+import (
+	"context"
+	"errors"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/stream"
+	"github.com/cajun-go/cajun/runtime/telemetry"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file reads the stored data of an actor, and drops them when they may differ from the store.
+
+// load reads the actor's stored data, unless they are in memory. Actors without state need them only for stored
+// replies, messages and timers.
+func load(a *activation) *rpc.Failure {
+	if a.durable != nil {
+		return nil
+	}
+	n := a.shard.node
+	if n.journal == nil {
+		return rpc.Refuse(connect.CodeFailedPrecondition,
+			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
+	}
+	n.workers.yield(a)
+	ctx, cancel := context.WithTimeout(a.shard.ctx, loadTimeout)
+	defer cancel()
+	j, err := n.journal.Load(ctx, state.Actor{Shard: a.shard.id, Key: a.self.key}, a.shard.fence(), a.shard.kind.index)
+	if err != nil {
+		if fenced := new(state.FencedError); errors.As(err, &fenced) {
+			n.Fenced(a.shard.id, a.shard.epoch)
+		}
+		n.Logger.Error("an actor cannot be read from the state store", about(a, "error", err)...)
+		if errors.Is(err, journal.ErrCorrupt) {
+			return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
+		}
+		return rpc.Unavailable("the actor's state cannot be read now: %v", err).WithCause(err)
+	}
+	if j.HasCallers() {
+		// Sessions that are not in the view yet would count as ended.
+		if err := n.refreshMembers(a.shard.ctx, a.shard.ownership); err != nil {
+			return rpc.Unavailable("the list of members cannot be read now, and the actor needs it to deduplicate calls: %v",
+				err).WithCause(err)
+		}
+	}
+	if ttl := a.shard.kind.ttl; ttl > 0 {
+		j.ExpireAfter(ttl)
+	}
+	j.KeepPast(a.shard.kind.processes.KeepsPast)
+	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true}
+	d.member = group.New(j, d)
+	if a.shard.kind.newState != nil {
+		if d.state, err = a.shard.kind.decodeState(d.base); err != nil {
+			return rpc.Refuse(connect.CodeDataLoss, "the stored state of a %s cannot be read as a %s: %v", a.self.Kind(),
+				a.shard.kind.State().FullName(), err)
+		}
+	}
+	d.updateFlags()
+	a.durable, a.needsLoad = d, false
+	if a.lock != nil {
+		a.lock.present, a.lock.base, a.lock.isLost = 0, d.base, true
+	}
+	a.shard.outbox.Load(a.self.key, j)
+	a.notifyLoaded(true)
+	if have := j.Counts(); !a.inBackground && have.Inbox+have.Timers+have.Processes > 0 {
+		a.wakeBackground()
+	}
+	return nil
+}
+
+// loadAgain is load for an actor whose commit may have failed. Then its data in memory are dropped first.
+func loadAgain(a *activation) *rpc.Failure {
+	if a.durable != nil && a.durable.err() != nil {
+		dropFailed(a)
+	}
+	return load(a)
+}
+
+// needDurable makes sure that the actor's stored part is loaded. what names the effect in an error.
+// The caller holds e.mu.
+func (e *effects) needDurable(t *Turn, what string) *rpc.Failure {
+	c := t.call
+	if e.closed || t.IsOver() {
+		return turnHasEnded()
+	}
+	if c.method.spec.Options.NoSideEffects {
+		return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: "+
+			"remove the option from the method",
+			c.method.spec.Path(), what)
+	}
+	if e.durable != nil {
+		return nil
+	}
+	a := c.activation
+	if fail := load(a); fail != nil {
+		return fail
+	}
+	e.durable = a.durable
+	return nil
+}
+
+// flush stores the turns of the actor, and waits for them. It returns the error if the actor's memory was dropped because
+// they cannot be stored. Only the activation's own goroutine calls it, and no handler runs.
+func flush(d *durable) error {
+	if d == nil {
+		return nil
+	}
+	err := d.member.Settle()
+	if err != nil {
+		dropFailed(d.activation)
+	}
+	return err
+}
+
+// discardInstance drops the instance of an actor, because a handler may still run in part after a
+// panic. Changes that are prepared for a transaction stay.
+func discardInstance(a *activation) {
+	d := a.durable
+	if a.lock == nil || d == nil {
+		forget(a)
+		return
+	}
+	a.actor = nil
+	a.endStreams(stream.ErrPassivated)
+	if d.state != nil {
+		d.state = a.shard.kind.newState()
+	}
+	if d.rollback() != nil {
+		forget(a)
+	}
+}
+
+// dropFailed drops the actor's memory after a commit has failed. The instance stays if other actors
+// are the reason, or what the turn wanted to store, unless a turn has deleted the actor. Then the instance began with an empty state.
+func dropFailed(a *activation) {
+	d := a.durable
+	if err := d.member.Settle(); (isOutdated(err) || isRefused(err)) && !d.deletes {
+		reload(a)
+	} else {
+		forget(a)
+	}
+}
+
+// reload reads the stored state into the instance, because the state in memory was not stored.
+func reload(a *activation) {
+	old := a.durable
+	a.durable = nil
+	if a.actor == nil || load(a) != nil {
+		forget(a)
+		return
+	}
+	d := a.durable
+	d.state, d.activated = old.state, old.activated
+	if d.base = d.storedState(); d.rollback() != nil {
+		forget(a)
+	}
+}
+
+// forget drops the actor from memory, after the changes of earlier turns are stored or have failed. The next call
+// activates it again.
+func forget(a *activation) {
+	if a.durable != nil {
+		a.durable.member.Leave()
+	}
+	if a.actor != nil {
+		a.shard.kind.metrics.Count(telemetry.Passivation)
+	}
+	a.needsLoad = a.needsLoad || a.durable != nil
+	a.actor, a.durable = nil, nil
+	a.mu.Lock()
+	a.background.loaded = false
+	a.mu.Unlock()
+	a.endStreams(stream.ErrPassivated)
+}
+
+// undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
+func undoTurn(a *activation, e *effects) {
+	e.cancel(a.shard.outbox)
+	if a.durable != nil && a.durable.rollback() != nil {
+		forget(a)
+	}
+}

@@ -1,0 +1,370 @@
+package actor
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/telemetry"
+)
+
+// This file puts calls into the mailbox of their actor, and decides what the actor does next.
+
+// deliver puts a call into the mailbox of its actor. A failure means that the call has not run and
+// will not run.
+func deliver(s *Shard, key string, c *call) *rpc.Failure {
+	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
+		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
+	}
+	if c.Level == guarantee.ExactlyOnce {
+		var err error
+		if c.extras().hash, err = journal.RequestHash(hashedName(c), c.req); err != nil {
+			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", c.method.spec.Path(), err)
+		}
+	}
+	if c.task.Kind == link.TaskStore {
+		if c.extras().stores = storeRequestOf(c.req); c.stores == nil {
+			return rpc.Refuse(connect.CodeInvalidArgument, "the transaction that is to be stored cannot be read")
+		}
+	}
+	if needsRequestCopy(c, s.kind) {
+		c.extras().requestCopy = proto.Clone(c.req)
+	}
+	for {
+		a, fail := s.activation(key, mayPassDrain(c))
+		if fail != nil {
+			return fail
+		}
+		// The activation may have left memory meanwhile. Then the next loop creates another one.
+		gone, fail := enqueue(a, c)
+		if fail == nil && (c.transaction != nil || c.stores != nil) {
+			woundYounger(a, c)
+		}
+		if !gone {
+			return fail
+		}
+	}
+}
+
+// enqueue appends a call to the mailbox and wakes a worker. A repeat of a call that is still here
+// joins that call and gets the same result. The result gone is true if the activation has left
+// memory.
+func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
+	c.activation = a
+	c.turn.call = c
+	inline := c.inline
+	c.inline = false
+	c.acceptedBefore = a.shard.outbox.Sequencer.Last()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.phase == phaseRemoved {
+		return true, nil
+	}
+	// The phase is checked again while a.mu is held, as in rejectQueued. So no call arrives after a
+	// draining shard has emptied the mailbox.
+	if phase := a.shard.phase.Load(); phase == shardGone || phase == shardDraining && !mayPassDrain(c) {
+		return false, a.shard.notOwner()
+	}
+	if c.repeat {
+		if original := findOriginal(a, c); original != nil {
+			c.original.Store(original)
+			c.next, original.joined = original.joined, c
+			a.shard.kind.metrics.Count(telemetry.Repeat)
+			return false, nil
+		}
+	}
+	limit := a.shard.kind.capacity
+	if c.nested || c.transaction != nil || c.isMessage || c.attempt > 0 {
+		// A turn waits for this call. The calls in the full mailbox may wait for the same turn, and
+		// the deadlock is detected only if the call is in the mailbox.
+		limit *= 2
+	}
+	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
+	if int(a.queued) >= limit {
+		dropWithdrawn(a)
+	}
+	if int(a.queued) >= limit && !isAwaited {
+		return false, rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX,
+			"the mailbox of %s is full (%d messages): "+
+				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
+	}
+	if inline && isReady(a) && c.method.inline.begin(c.began) {
+		c.inline = true
+		a.phase = phaseRunning
+		a.current = c
+		a.shard.enter()
+		return false, nil
+	}
+	quick := c.method.inline.isQuick() && c.storesNothing(a.shard.kind) && isReady(a)
+	if a.tail == nil {
+		a.head = c
+	} else {
+		a.tail.next = c
+	}
+	a.tail = c
+	a.queued++
+	if a.lock == nil || a.lock.admits(c) {
+		a.wake(quick)
+	}
+	return false, nil
+}
+
+// The results of pop: what the activation does next.
+const (
+	nextTurn = iota
+	// nextBackground runs background work.
+	nextBackground
+	// nextClose passes the turns that have ended on to the state store.
+	nextClose
+	nextPassivation
+	// nextDecision ends the lock of the actor, because the result of its transaction is known.
+	nextDecision
+	nextNothing
+)
+
+// cancelTurn cancels the context of the running turn.
+func cancelTurn(a *activation, cause error) {
+	a.mu.Lock()
+	c := a.current
+	a.mu.Unlock()
+	if c != nil {
+		c.turn.cancel(cause)
+	}
+}
+
+// isReady reports whether a turn can begin at once, without the state store. The caller holds a.mu.
+func isReady(a *activation) bool {
+	return a.phase == phaseIdle && a.departure != departWhenEmpty && a.lock == nil && a.actor != nil &&
+		a.unsharedTurns.Load() == 0 &&
+		!mayNeedStore(a)
+}
+
+// findOriginal returns the call that c repeats, if that call is running or queued. The caller holds
+// a.mu.
+func findOriginal(a *activation, c *call) *call {
+	if a.current != nil && isRepeat(c, a.current) && a.current.state.Load() != callDone {
+		return a.current
+	}
+	for q := a.head; q != nil; q = q.next {
+		if isRepeat(c, q) && q.state.Load() == callQueued {
+			return q
+		}
+	}
+	return nil
+}
+
+// pop returns what the activation does next, and the next call if that is a turn.
+func pop(a *activation) (c *call, next int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.lock != nil {
+		return popLocked(a)
+	}
+	if a.background.wanted && takeBackground(a) {
+		return nil, nextBackground
+	}
+	if c = a.head; c != nil {
+		if a.head = c.next; a.head == nil {
+			a.tail = nil
+		}
+		c.next = nil
+		a.queued--
+		a.current = c
+		if a.departure == departIfUnused {
+			a.departure = departNever
+		}
+		return c, nextTurn
+	}
+	if a.durable != nil && a.durable.member.IsOpen() {
+		return nil, nextClose
+	}
+	if a.departure != departNever {
+		return nil, nextPassivation
+	}
+	a.markIdle()
+	return nil, nextNothing
+}
+
+// popLocked is pop for a locked actor, which only runs calls of the transaction that has locked it.
+// The caller holds a.mu.
+func popLocked(a *activation) (c *call, next int) {
+	if a.lock.decision != nil {
+		return nil, nextDecision
+	}
+	var before *call
+	for c = a.head; c != nil && !a.lock.admits(c); c = c.next {
+		before = c
+	}
+	if c == nil {
+		a.markIdle()
+		return nil, nextNothing
+	}
+	unlink(a, c, before)
+	c.next = nil
+	a.current = c
+	return c, nextTurn
+}
+
+// rejectQueued fails the queued calls with why. While the shard drains, it keeps the calls that
+// running turns wait for.
+func rejectQueued(a *activation, why *rpc.Failure) {
+	a.mu.Lock()
+	gone := a.shard.phase.Load() == shardGone
+	var away *call
+	var kept, last *call
+	for c := a.head; c != nil; {
+		next := c.next
+		c.next = nil
+		if gone || !mayPassDrain(c) {
+			c.next, away = away, c
+			a.queued--
+		} else if last == nil {
+			kept, last = c, c
+		} else {
+			last.next, last = c, c
+		}
+		c = next
+	}
+	a.head, a.tail = kept, last
+	a.mu.Unlock()
+	for c := away; c != nil; {
+		next := c.next
+		c.next = nil
+		if c.start() {
+			c.send(c.detach(), rpc.Failed(why))
+		} else {
+			c.skipWithdrawn()
+		}
+		c = next
+	}
+}
+
+// putBack puts a call that has not started back to the front of the mailbox.
+func putBack(a *activation, c *call) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.current = nil
+	if c.next = a.head; c.next == nil {
+		a.tail = c
+	}
+	a.head = c
+	a.queued++
+}
+
+// maxDropped bounds how many calls dropWithdrawn checks, from the oldest on.
+const maxDropped = 64
+
+// dropWithdrawn removes withdrawn calls from a full mailbox. Retries of transactions leave such
+// calls there while the actor is locked or its handler runs. The caller holds a.mu.
+func dropWithdrawn(a *activation) {
+	var kept *call
+	for c, n := a.head, 0; c != nil && n < maxDropped; c, n = c.next, n+1 {
+		if !c.isWithdrawn() || c.joined != nil { // another caller may wait for a repeat
+			kept = c
+			continue
+		}
+		unlink(a, c, kept)
+	}
+}
+
+// unlink removes a call from the mailbox. before is the previous call, or nil. The caller holds
+// a.mu.
+func unlink(a *activation, c, before *call) {
+	if before == nil {
+		a.head = c.next
+	} else {
+		before.next = c.next
+	}
+	if a.tail == c {
+		a.tail = before
+	}
+	a.queued--
+}
+
+// woundYounger lets a new call of an older transaction run first. A younger transaction that has
+// locked the actor, or whose turn runs, is undone and retried. This rule is called wound-wait, and
+// prevents deadlocks between transactions.
+func woundYounger(a *activation, c *call) {
+	older := c.transactionInfo()
+	a.mu.Lock()
+	if a.lock != nil && !a.lock.admits(c) && older.Age.Before(a.lock.Age) {
+		a.lock.contend()
+	}
+	running := a.current
+	a.mu.Unlock()
+	if running == nil || running == c {
+		return
+	}
+	if s := running.turn.scope(); s != nil && s.ID != older.ID && older.Age.Before(s.Age) {
+		running.turn.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
+	}
+}
+
+// takeBackground reports whether background work is next. It alternates with the calls in the mailbox. a.mu is held.
+func takeBackground(a *activation) bool {
+	if !a.wantsBackground() {
+		return false
+	}
+	if a.head != nil && !a.background.yielded {
+		a.background.yielded = true
+		return false
+	}
+	a.background.wanted, a.background.yielded = false, false
+	return true
+}
+
+// isAwaitedBy reports whether a turn of the named actor waits for a call in this mailbox, directly
+// or through other actors. It ignores repeats of the call of the present turn.
+func isAwaitedBy(a *activation, actor string, present *Turn) bool {
+	return a.hasQueued(func(c *call) bool { return c.CallID != present.call.CallID && slices.Contains(c.Chain, actor) })
+}
+
+// isAwaited reports whether any turn may wait for a call or message in this mailbox, or for space
+// in it. Repeats of the call of the present turn do not count.
+func isAwaited(a *activation, present *Turn) bool {
+	return a.hasQueued(func(c *call) bool {
+		full := int(a.queued) >= a.shard.kind.capacity
+		return full || c.CallID != present.call.CallID && (len(c.Chain) > 0 || c.isMessage)
+	})
+}
+
+// mayNeedStore reports whether the next turn may have to wait for the state store: for a running
+// commit, or for accepted messages that come first. The caller holds a.mu, and no turn runs.
+func mayNeedStore(a *activation) bool {
+	if d := a.durable; d != nil {
+		return d.accepted.Load() != 0 || d.member.IsPending()
+	}
+	return a.needsLoad || a.shard.node.journal != nil && !a.shard.outbox.Started()
+}
+
+// mayPassDrain reports whether a draining shard admits the call.
+func mayPassDrain(c *call) bool { return c.nested || c.awaited }
+
+// isRepeat reports whether c is another attempt of the same call. It compares the hashes, because a
+// caller may use its idempotency key for another request by mistake. That request gets an error.
+func isRepeat(c *call, other *call) bool {
+	return c.CallID == other.CallID && c.method == other.method && bytes.Equal(c.hash, other.hash)
+}
+
+// hashedName returns the text that the call's hash covers besides the request.
+func hashedName(c *call) string {
+	if e := c.task; c.skipsHandler {
+		return fmt.Sprintf("%s\x00%d %q %d", c.method.spec.Name, e.Kind, e.Name, e.Sequence)
+	}
+	return c.method.spec.Name
+}
+
+// needsRequestCopy reports whether the call must keep a copy of its request for a retry. The
+// handler may change the request, call other actors, and then have to run again.
+func needsRequestCopy(c *call, h *Kind) bool {
+	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && !c.method.spec.Options.Immutable &&
+		(c.method.inline.excluded.Load() || !c.storesNothing(h))
+}

@@ -1,0 +1,144 @@
+package actor
+
+import (
+	"context"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// This file begins and ends the ownership of a shard.
+
+func newShard(n *node, k *Kind, id state.Shard, epoch uint64) *Shard {
+	s := &Shard{node: n, kind: k, id: id, epoch: epoch, ownership: n.members.ownerships.Add(1),
+		idle: make(chan struct{}, 1), actors: make(map[string]*activation)}
+	s.ctx, s.cancel = context.WithCancelCause(n.Context)
+	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Epoch: epoch, Clock: n.Clock, Workers: n.outboxes,
+		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(m *statev1.Message, reason string) {
+			s.notify(NoticeDeadLetter, "", "a message to "+m.GetKind()+"."+m.GetMethod()+" failed again and again", reason)
+		}})
+	s.agenda.clock, s.agenda.loader = n.Clock, s
+	s.processes = newProcesses(s)
+	return s
+}
+
+// takeOver continues the work of earlier owners. It puts their timers into the shard's agenda, and loads every
+// actor with messages. Then it starts the outbox.
+func takeOver(s *Shard) {
+	var loading sync.WaitGroup
+	attempts := 0
+	for e, err := range s.storedAgenda {
+		switch {
+		case s.ctx.Err() != nil:
+			return // the ownership has ended, so an error is expected
+		case err != nil:
+			s.node.Logger.Warn("the agenda of a shard cannot be read; trying again",
+				"kind", s.id.Kind, "shard", s.id.Number, "epoch", s.epoch, "error", err)
+			if attempts++; !sleep.For(s.ctx, recoveryBackoff.Pause(attempts, rand.Float64())) {
+				return
+			}
+		case e.Agenda.Due == journal.AtOnce || e.Agenda.Dead > 0:
+			if !s.takeLoadSlot() {
+				return
+			}
+			loading.Add(1)
+			s.wakeInSlot(e.Key, loading.Done)
+		case e.Agenda.Due != 0 && !journal.IsUpkeep(e.Agenda):
+			s.agenda.advance(e.Key, e.Agenda.Due*1e6)
+		}
+	}
+	loading.Wait()
+	if s.ctx.Err() == nil {
+		s.outbox.Start()
+	}
+}
+
+// drain prepares the shard for its next owner. It refuses new calls, waits for running turns and
+// passivates every actor. If ctx ends first, drain cancels the contexts of running handlers.
+// Handlers that ignore their contexts are left behind, and the fence rejects their commits.
+func drain(s *Shard, ctx context.Context) {
+	s.processes.Drain(ctx)
+	s.mu.Lock()
+	if s.phase.Load() == shardServing {
+		s.phase.Store(shardDraining)
+	}
+	s.mu.Unlock()
+	for _, a := range s.all() {
+		rejectQueued(a, s.notOwner())
+		a.endStreams(rpc.ErrMoved)
+	}
+	if waitForTurns(s, ctx) {
+		for _, a := range s.all() {
+			a.requestPassivation()
+		}
+		waitForTurns(s, ctx)
+	}
+	drop(s, rpc.ErrMoved)
+}
+
+// drop ends the ownership at once. It refuses queued calls and cancels the contexts of running
+// turns with cause. No more replies are sent.
+func drop(s *Shard, cause error) {
+	s.mu.Lock()
+	s.phase.Store(shardGone)
+	s.mu.Unlock()
+	s.cancel(cause)
+	s.agenda.stop()
+	all := s.all()
+	for _, a := range all {
+		cancelTurn(a, cause)
+		abandonLock(a)
+	}
+	for _, a := range all {
+		rejectQueued(a, s.notOwner())
+	}
+}
+
+// abandonLock ends the lock of an actor whose shard this node has lost. The next owner does not
+// need the decision, because it reads the state store.
+func abandonLock(a *activation) {
+	a.mu.Lock()
+	l := a.lock
+	a.mu.Unlock()
+	if l != nil {
+		l.decide(transaction.Decision{})
+	}
+}
+
+// lateTime is how long a shard that moves waits for handlers whose deadlines have passed, and for all other work.
+const lateTime = 5 * time.Second
+
+// waitForTurns returns true when no activation is running. It returns false if ctx ends first, or if a handler does not
+// return within lateTime after the deadline of its call.
+func waitForTurns(s *Shard, ctx context.Context) bool {
+	for end := time.Now(); ; {
+		limited, cancel := context.WithDeadline(ctx, end.Add(lateTime))
+		idle := s.waitIdle(limited)
+		cancel()
+		latest := latestDeadline(s)
+		if idle || ctx.Err() != nil || !latest.After(end) {
+			return idle
+		}
+		end = latest
+	}
+}
+
+// latestDeadline returns the latest deadline of the running turns, or zero.
+func latestDeadline(s *Shard) (latest time.Time) {
+	for _, a := range s.all() {
+		a.mu.Lock()
+		if c := a.current; c != nil && c.turn.deadline.After(latest) {
+			latest = c.turn.deadline
+		}
+		a.mu.Unlock()
+	}
+	return latest
+}

@@ -1,0 +1,195 @@
+package actor
+
+import (
+	"bytes"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/telemetry"
+)
+
+// This file stores replies, and returns them to repeated calls.
+
+// recall returns the stored reply to a call, or a failure if the call must not run. If the call has
+// to run, done is false.
+func recall(c *call) (r rpc.Result, done bool) {
+	if fail := load(c.activation); fail != nil { // the data were dropped after a failed commit
+		return rpc.Failed(fail), true
+	}
+	d := c.activation.durable
+	if fail := admitCaller(d, c); fail != nil {
+		return rpc.Failed(fail), true
+	}
+	d.member.Lock()
+	reply, verdict := d.journal.Look(c.CallID, c.method.spec.Name, c.watermark, c.open...)
+	d.member.Unlock()
+	if verdict == guarantee.Full && c.stores != nil {
+		return rpc.Result{}, false // the calls whose replies fill the window may wait for this transaction
+	}
+	switch verdict {
+	case guarantee.Known:
+		d.activation.shard.kind.metrics.Count(telemetry.Repeat)
+		if r = replay(c, reply); c.transaction != nil {
+			r.Parts = readParts(c)
+		}
+		return r, true
+	case guarantee.Forgotten:
+		return rpc.Result{Fail: rpc.Refuse(connect.CodeFailedPrecondition,
+			"the reply to call %s is deleted, because its caller has received it or stopped waiting", c.CallID)}, true
+	case guarantee.Full:
+		if c.CallID.Key != "" {
+			return rpc.Result{Fail: rpc.Refuse(connect.CodeResourceExhausted,
+				"the actor has the maximum number of stored replies to calls with idempotency keys, and keeps each for %v: use "+
+					"more actors, or use keys only where they are necessary", journal.KeyRetention)}, true
+		}
+		return rpc.Result{Fail: rpc.Refuse(connect.CodeResourceExhausted,
+			"the caller has more than %d EXACTLY_ONCE calls to this actor "+
+				"whose replies it has not acknowledged", guarantee.MaxOutstanding)}, true
+	}
+	return rpc.Result{}, false
+}
+
+// replay returns the stored reply to a repeated call.
+func replay(c *call, stored *statev1.Reply) rpc.Result {
+	if !bytes.Equal(c.hash, stored.GetRequestHash()) {
+		return rpc.Result{Fail: rpc.Refuse(connect.CodeInvalidArgument,
+			"call %s was made before with another request: use a new key for a new call", c.CallID)}
+	}
+	r := storedResult(stored)
+	r.Replayed = !c.repeat
+	return r
+}
+
+// admitCaller refuses calls of sessions that are not members. The actor may have deleted the
+// replies to the calls of an ended session, so a repeat of such a call could run twice.
+//
+// Earlier owners of the shard could delete the replies of a session only before the fence was
+// raised. They did so only if they knew that the session had ended. So a list of members that was
+// read after the fence shows the end of that session, too. A session that has just joined may be
+// missing in the list. Then its node retries the call.
+func admitCaller(d *durable, c *call) *rpc.Failure {
+	a := d.activation
+	n, session := a.shard.node, c.CallID.Session
+	if c.CallID.Key != "" || session == n.id {
+		return nil
+	}
+	d.member.Lock()
+	known := d.journal.Knows(session)
+	d.member.Unlock()
+	if guarantee.IsShardCaller(session) {
+		if known || c.peer == nil {
+			return nil
+		}
+		// The actor may have been removed after it had handled the message. A former owner of the sender could then be
+		// late by days, but it is not a member any more.
+		session = c.peer.Session()
+	}
+	if !known {
+		if err := n.refreshMembers(a.shard.ctx, a.shard.ownership); err != nil {
+			return rpc.Unavailable("the list of members cannot be read now, and the actor needs it to deduplicate the call: %v",
+				err).WithCause(err)
+		}
+	}
+	if _, member := n.View.Get(session); !member {
+		return rpc.Unavailable("the calling session %s is not a member of the cluster, or has just joined: a node that has "+
+			"left cannot repeat its calls", session)
+	}
+	return nil
+}
+
+// isRemembered reports whether the reply is stored under the call's ID. A stored task is removed by the commit of its turn
+// instead. The reply to a message is stored at every level if the turn has called other actors, because a repeat must not call
+// them again.
+func isRemembered(c *call) bool {
+	if c.unfinished != nil {
+		return c.unfinished.isRemembered()
+	}
+	return c.isDeduplicated && (c.Level == guarantee.ExactlyOnce || c.turn.scope() != nil)
+}
+
+// addReply adds the reply to a turn that must be deduplicated. It returns a failure if the reply
+// cannot be stored.
+func addReply(turn *journal.Delta, c *call, reply proto.Message, fail *rpc.Failure) *rpc.Failure {
+	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.spec.Name, c.watermark, c.open
+	var err error
+	if turn.Reply, err = storedReply(c, reply, fail); err != nil {
+		return rpc.Unstorable(connect.CodeInternal, "the reply of %s cannot be encoded: %v", c.method.spec.Path(), err)
+	}
+	return nil
+}
+
+// storedReply encodes the result of a call for the store.
+func storedReply(c *call, reply proto.Message, fail *rpc.Failure) (*statev1.Reply, error) {
+	r := &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash}
+	if fail == nil {
+		var err error
+		r.Payload, err = proto.Marshal(reply)
+		return r, err
+	}
+	r.Failure = &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,
+		Outcome: uint32(rpc.EncodeOutcome(fail.Outcome))}
+	for _, d := range fail.Details {
+		r.Failure.Details = append(r.Failure.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
+	}
+	return r, nil
+}
+
+// storedResult returns the result that a stored reply contains.
+func storedResult(stored *statev1.Reply) rpc.Result {
+	f := stored.GetFailure()
+	if f == nil {
+		return rpc.Result{Payload: stored.GetPayload(), Stored: true}
+	}
+	fail := &rpc.Failure{Code: connect.Code(f.GetCode()), Message: f.GetMessage(),
+		Outcome: rpc.DecodeOutcome(cajunv1.Outcome(f.GetOutcome())), InternalText: f.GetInternalText(), Final: true}
+	for _, d := range f.GetDetails() {
+		fail.Details = append(fail.Details, &connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
+	}
+	return rpc.Failed(fail)
+}
+
+// maxRefused bounds how many refused calls an activation remembers.
+const maxRefused = 256
+
+func asRefused(c *call) refusedCall {
+	return refusedCall{c.CallID, c.method.spec.Name, string(c.hash)}
+}
+
+// rememberRefusal makes f the result of the call when it is repeated. The handler does not run
+// again, because the state store will never accept its result.
+func rememberRefusal(c *call, f *rpc.Failure) {
+	a := c.activation
+	last := *f
+	last.Final = true
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if known := a.refused.Load(); known == nil || len(*known) >= maxRefused {
+		a.refused.Store(&refusals{})
+	}
+	(*a.refused.Load())[asRefused(c)] = &last
+}
+
+// refusalOf returns the failure of a call that was refused before, or nil.
+func refusalOf(c *call) *rpc.Failure {
+	a := c.activation
+	if c.Level == guarantee.AtMostOnce || c.isStoredTask() {
+		return nil
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	known := a.refused.Load()
+	if known == nil {
+		return nil
+	}
+	f := (*known)[asRefused(c)]
+	if delete(*known, asRefused(c)); len(*known) == 0 {
+		a.refused.Store(nil)
+	}
+	return f
+}

@@ -1,0 +1,194 @@
+package actor
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/telemetry"
+)
+
+// This file sends the results of turns. Changes that are not stored must not be visible outside: neither in the reply of their
+// turn, nor in later replies.
+
+// sendResult sends the result of a turn, or runs the turn again. It returns true if the caller has to wait for that.
+func sendResult(c *call, r rpc.Result) (waits bool) {
+	a := c.activation
+	if mustRetry(c, r) && r.Fail.Retryable && c.isMessage {
+		r.Fail = deadlockSuspected()
+	}
+	if !mustRetry(c, r) && (c.transaction == nil || !c.isLocal() && !c.keeps) {
+		r, waits = holdReply(a.durable, c, r)
+	}
+	switch {
+	case mustRetry(c, r):
+		c.release().answerRepeats(rpc.Failed(turnIsRetried()))
+		retryTurn(c)
+		return true
+	case !waits:
+		c.finish(r)
+	case a.unsharedTurns.Load() > 0:
+		a.unsharedTurns.Add(-1)
+		_ = flush(a.durable)
+	}
+	return waits
+}
+
+// holdReply keeps the result of a turn until its changes are stored, and also those of earlier turns that it may show. It
+// returns false if the caller can get the returned result at once.
+func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
+	if l := c.activation.lock; l != nil && l.rootOf(c) != nil {
+		l.root.answer = replyAfterCommit(d, c, r)
+		return rpc.Result{}, true
+	}
+	if d == nil || d.reply == nil && !d.member.IsPending() {
+		return r, false
+	}
+	if reply := d.reply; reply != nil {
+		d.reply = nil
+		reply.Send(replyAfterCommit(d, c, r))
+		return rpc.Result{}, true
+	}
+	d.member.Lock()
+	err := d.member.Err()
+	if err == nil && d.member.IsUnstored() {
+		d.member.Hold(replyAfterCommit(d, c, r))
+		d.member.Unlock()
+		return rpc.Result{}, true
+	}
+	d.member.Unlock()
+	switch {
+	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
+		r = rpc.Failed(earlierTurnConflicted())
+	case err != nil && (r.Fail == nil || r.Fail.IsAnswer()):
+		r = rpc.Failed(c.notStored(commitFailure(d, c, r, group.Result{Err: err})))
+	case err == nil:
+		if fail := d.activation.shard.checkOwner(c, time.Now()); fail != nil {
+			r = rpc.Failed(fail)
+		}
+	}
+	if err != nil {
+		dropFailed(d.activation)
+	}
+	return r, false
+}
+
+// replyAfterCommit ends the turn of c, and returns a function that sends its result after the commit.
+func replyAfterCommit(d *durable, c *call, r rpc.Result) func(group.Result) {
+	// The next turn may change memory that the reply shares with the actor.
+	if r.Message != nil && !c.method.spec.Options.Immutable {
+		payload, err := proto.Marshal(r.Message)
+		if err != nil {
+			r = rpc.Failed(rpc.UnreadableReply(err))
+		} else {
+			r = rpc.Result{Payload: payload, Stored: true}
+		}
+	}
+	joined := c.release()
+	return func(s group.Result) { answerStored(d, c, joined, r, s) }
+}
+
+// answerStored sends a result that has waited for a commit to the callers of c and of its repeats. If the commit was refused
+// because of other actors, c runs again.
+func answerStored(d *durable, c, joined *call, r rpc.Result, s group.Result) {
+	now := time.Now()
+	if gone := d.activation.shard.checkOwner(nil, now); gone != nil {
+		r = rpc.Failed(gone)
+	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() {
+		joined.answerRepeats(rpc.Failed(turnIsRetried()))
+		retryTurn(c)
+		return
+	} else if s.Err != nil && depends(r) {
+		r = rpc.Failed(c.notStored(commitFailure(d, c, r, s)))
+	}
+	c.measure(r, now)
+	c.send(joined, r)
+}
+
+// depends reports whether a result can depend on the actor's state.
+func depends(r rpc.Result) bool { return r.Fail == nil || r.Fail.Outcome != guarantee.NotExecuted }
+
+// maxUnsharedTurns is the number of turns that are stored one by one after the store has rejected a
+// shared commit for good.
+const maxUnsharedTurns = 64
+
+// commitFailure returns the failure of a call with result r whose commit has failed. If the store would reject
+// the commit again, and it contains only this call, the failure becomes the result of the call.
+// Otherwise it is unknown which call is the reason. Then all calls are retried, and each is stored
+// alone.
+func commitFailure(d *durable, c *call, r rpc.Result, s group.Result) *rpc.Failure {
+	f := notCommitted(s.Err)
+	switch {
+	case f.Retryable || f.Outcome != guarantee.NotCommitted:
+	case !s.Alone && !isRefused(s.Err):
+		d.activation.unsharedTurns.Store(maxUnsharedTurns)
+		return earlierTurnFailed()
+	case isRemembered(c) && c.transaction == nil && r.Fail == nil:
+		rememberRefusal(c, f)
+		f.Retryable = true
+	}
+	return f
+}
+
+// mustRetry reports whether the turn has to run again after this result, because its transaction cannot be stored.
+func mustRetry(c *call, r rpc.Result) bool {
+	return r.Fail != nil && r.Fail.RetryTransaction && c.transaction == nil
+}
+
+// turnBackoff is the backoff of a turn that was undone because its transaction was in the way of
+// others. The first retry follows at once.
+var turnBackoff = guarantee.RetryPolicy{InitialBackoff: time.Millisecond, MaxBackoff: 200 * time.Millisecond}
+
+// retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.
+// The caller keeps waiting.
+func retryTurn(c *call) {
+	a := c.activation
+	a.shard.kind.metrics.Count(telemetry.Retry)
+	c.turn.span.End(connect.CodeAborted, "the turn runs again because of another transaction")
+	if c.stores != nil && c.stores.isNew { // its caller runs the transaction again
+		f := retryTransaction("another transaction was stored first")
+		f.Outcome, f.Final = guarantee.NotCommitted, true
+		c.answer(rpc.Failed(f))
+		return
+	}
+	next := &call{
+		method: c.method, req: originalRequest(c), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
+		nested: c.nested, waiter: c.waiter, peer: c.peer, requestID: c.requestID,
+		began: time.Now(),
+	}
+	extras := *c.callExtras
+	next.callExtras = &extras
+	next.attempt++
+	if s := c.turn.scope(); s != nil {
+		next.age, next.storesItself = s.Age, next.storesItself || s.mustStoreItself()
+	}
+	next.turn.deadline, next.turn.caller = c.turn.deadline, c.turn.caller
+	c.original.Store(next) // so that the caller can still cancel it
+	if next.turn.interruption() != nil {
+		next.answer(rpc.Failed(turnIsRetried()))
+		return
+	}
+	put := func() {
+		if fail := deliver(a.shard, a.self.key, next); fail != nil {
+			next.answer(rpc.Failed(fail))
+		}
+	}
+	if next.attempt == 1 {
+		put()
+		return
+	}
+	time.AfterFunc(turnBackoff.Pause(next.attempt-1, rand.Float64()), put)
+}
+
+// originalRequest returns the request as the caller has sent it.
+func originalRequest(c *call) proto.Message {
+	if c.requestCopy != nil {
+		return c.requestCopy
+	}
+	return c.req
+}

@@ -1,0 +1,143 @@
+package actor
+
+import (
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// This file ends a turn after its handler has returned.
+
+// stage ends the turn of a call that belongs to no transaction of another actor. It hands the changes over, unless the turn has
+// no answer.
+func stage(c *call, reply proto.Message, fail *rpc.Failure) (r rpc.Result) {
+	a := c.activation
+	e, retry := c.turn.end()
+	var s *Scope
+	if e != nil {
+		if s = e.scope.Load(); s != nil {
+			defer s.leave()
+		}
+	}
+	if fail != nil || retry != nil {
+		if fail = turnFailure(c, fail, retry, s); !fail.IsAnswer() {
+			undoTurn(a, e)
+			return rpc.Failed(c.notStored(fail))
+		}
+	}
+	if s != nil && a.durable == nil && s.isStored() {
+		if load(a) != nil {
+			return rpc.Failed(retryTransaction("%s cannot be loaded", a.self.Kind()))
+		}
+		e.durable = a.durable
+	}
+	switch d := a.durable; {
+	case d == nil:
+		r = rpc.Result{Message: reply, Fail: fail}
+	case s != nil && s.isLeft():
+		r = leaveToStorer(d, c, reply, fail, e)
+	default:
+		r = stageTurn(d, c, reply, fail, e)
+	}
+	if r.Fail != nil {
+		if !r.Fail.IsAnswer() {
+			r.Fail = c.notStored(r.Fail)
+		}
+		return r
+	}
+	if len(c.turn.afterCommit) > 0 {
+		runAfterCommit(c)
+	}
+	if e != nil && e.deletion.wanted {
+		a.retire()
+	}
+	return r
+}
+
+// turnFailure returns the failure of a turn whose handler has failed, or has to run again because of retry. s is its
+// transaction, or nil.
+func turnFailure(c *call, fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
+	// The answer of the handler is not reliable if its shard is gone, or if its caller has left while it called other actors. The
+	// next run may have another result.
+	switch cause := c.turn.interruption(); {
+	case retry != nil:
+		fail = retry
+	case !fail.IsAnswer():
+	case c.activation.shard.ctx.Err() != nil:
+		fail = c.interruptedTurn(rpc.ErrMoved)
+	case cause != nil && s != nil:
+		fail = c.interruptedTurn(cause)
+	}
+	return c.actualOutcome(fail)
+}
+
+// stageTurn hands over the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
+// commit, it is undone, and the caller gets the reason.
+func stageTurn(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *effects) rpc.Result {
+	a, r := d.activation, rpc.Result{Message: reply, Fail: fail}
+	var s *Scope
+	var parts []transaction.Part
+	if e != nil {
+		if s = e.scope.Load(); s != nil {
+			parts = s.close(fail != nil)
+		}
+	}
+	if fail != nil {
+		if e.cancel(a.shard.outbox); d.isChanged() {
+			undoTurn(a, nil)
+		}
+		if a.durable != d || c.durableOneWay() { // the handler runs again
+			return r
+		}
+	}
+	delta, changes, unstorable := encodeTurn(d, c, reply, fail, e)
+	if unstorable == nil {
+		if e != nil {
+			delta.Statements = e.statements
+		}
+		if !changes && len(delta.Statements) == 0 && !mustStore(parts) && (len(parts) == 0 || !d.hasPending()) {
+			return r
+		}
+		if s != nil {
+			delta.With = commitsWith(d, s, parts)
+		}
+		unstorable = d.checkSize(delta)
+	}
+	if unstorable != nil {
+		switch undoTurn(a, e); {
+		case s != nil && s.isShared(): // the turn may fit into a separate commit
+			return rpc.Failed(retryTransaction("%s", unstorable.Message))
+		case a.durable != d || fail != nil || !unstorable.Final:
+			return rpc.Failed(unstorable)
+		}
+		return stageTurn(d, c, nil, c.actualOutcome(unstorable), e) // the reason is the stored result
+	}
+	if delta.Reply != nil {
+		r = storedResult(delta.Reply)
+	}
+	after := d.afterTurn(c, delta, e, fail == nil)
+	if c.turn.span != nil {
+		after = c.turn.span.Commit(after)
+	}
+	before := d.base
+	d.base = delta.State
+	if r = d.stageResult(delta, r, after, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
+		d.base = before
+		undoTurn(a, nil)
+	}
+	return r
+}
+
+// runAfterCommit calls the functions of AfterCommit after a turn without changes, when earlier turns are stored.
+func runAfterCommit(c *call) {
+	run := c.turn.takeAfterCommit(nil)
+	if d := c.activation.durable; d != nil {
+		d.member.Lock()
+		defer d.member.Unlock()
+		if d.member.Err() != nil || d.member.After(run) {
+			return
+		}
+	}
+	run(nil)
+}

@@ -1,0 +1,97 @@
+package actor
+
+import (
+	"time"
+
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/runtime/rpc"
+)
+
+// This file deletes actors whose lifetime has ended.
+
+// keepUpShard starts the upkeep of the actors of a shard that are due for it.
+func keepUpShard(s *Shard) {
+	for e, err := range s.storedAgenda {
+		if err != nil {
+			s.node.Logger.Debug("the agenda of a shard cannot be read; trying again later", "kind", s.id.Kind,
+				"shard", s.id.Number, "epoch", s.epoch, "error", err)
+			return
+		}
+		if !journal.IsUpkeep(e.Agenda) || e.Agenda.Due > s.node.Clock.Now()/int64(time.Millisecond) {
+			continue
+		}
+		if s.phase.Load() != shardServing || !s.takeLoadSlot() {
+			return
+		}
+		s.inSlot(e.Key, func() {}, func(a *activation, finish func()) {
+			w := a.background.work()
+			w.chores = append(w.chores, func(a *activation, fail *rpc.Failure) {
+				defer finish()
+				if fail == nil {
+					keepUp(a)
+				}
+			})
+		})
+	}
+}
+
+// keepUp deletes or removes the actor if its lifetime has ended. No handler runs meanwhile.
+func keepUp(a *activation) {
+	d := a.durable
+	if flush(d) != nil || a.durable != d {
+		return
+	}
+	d.member.Lock()
+	lifetime, old := d.journal.Lifetime(), d.journal.ForgetPast(a.shard.node.Clock.Now(), MaxSends)
+	d.member.Unlock()
+	switch {
+	case lifetime == journal.Outdated:
+		stageUpdate(a, outbox.Update{Changes: old})
+	case lifetime == journal.Removable:
+		removeStored(a)
+	case lifetime == journal.Expired && !isUsed(a):
+		expire(a)
+	case lifetime == journal.Lives && len(d.base) > 0:
+		// The agenda is outdated, for example because the kind has got a longer ttl.
+		d.member.Lock()
+		d.journal.ReplaceAgenda()
+		d.member.Unlock()
+		stageUpkeep(a, journal.Delta{State: d.base, Unused: true})
+	}
+	if a.actor == nil {
+		a.leaveUnlessUsed()
+	}
+}
+
+// isUsed reports whether somebody uses the actor now. Calls in the mailbox have arrived before the actor was deleted,
+// so they must find it.
+func isUsed(a *activation) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.head != nil || len(a.streams) > 0
+}
+
+// expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
+// kept it.
+func expire(a *activation) {
+	if stageUpkeep(a, journal.Delta{}) {
+		a.durable.base = nil
+		a.retire()
+	}
+}
+
+// removeStored removes what the store has about an actor without a state.
+func removeStored(a *activation) {
+	a.shard.node.workers.yield(a)
+	d := a.durable
+	d.member.Lock()
+	_, err := d.journal.Remove(a.shard.ctx)
+	d.member.Unlock()
+	if err != nil {
+		a.shard.noteFence(err)
+		a.shard.node.Logger.Debug("an actor without a state cannot be removed from the store; trying again later",
+			about(a, "error", err)...)
+		forget(a)
+	}
+}
