@@ -165,6 +165,17 @@ func NewQuery[V, P any](from Caller, kind *Kind, index int, pid func(Caller, str
 		func(key string) P { return pid(from, key) }}
 }
 
+// NewStateQuery is NewQuery for actors with a state of the type S.
+func NewStateQuery[V any, S proto.Message, P any](from Caller, kind *Kind, index int, pid func(Caller, string) P,
+	equal ...any) StateQuery[P, V, S] {
+	return StateQuery[P, V, S]{NewQuery[V](from, kind, index, pid, equal...)}
+}
+
+// NewKeyQuery returns a query of all actors of a kind that have a stored state. Their values are their keys.
+func NewKeyQuery[S proto.Message, P any](from Caller, kind *Kind, pid func(Caller, string) P) StateQuery[P, string, S] {
+	return StateQuery[P, string, S]{Query[P, string]{query.ByKey(engineOf(from), kind), func(key string) P { return pid(from, key) }}}
+}
+
 // List returns the Pids of the stored actors of a kind, in the order of their keys.
 func List[P any](ctx context.Context, from Caller, kind *Kind, pid func(Caller, string) P,
 	options ...ListOption) iter.Seq2[P, error] {

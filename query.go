@@ -9,7 +9,7 @@ import (
 )
 
 // Query finds stored actors by an index over fields of their state. Generated functions, such as AccountsByOwner,
-// return it. P is the type of the Pids. V is the type of the last field of the index, which orders the actors:
+// return it as a part of a [StateQuery]. P is the type of the Pids. V is the type of the last field of the index, which orders the actors:
 //
 //	for account, err := range bankv1cajun.AccountsByOwner(node).Is("alice").All(ctx) {
 //
@@ -34,6 +34,10 @@ func (q Query[P, V]) UpTo(v V) Query[P, V] { return q.with(q.query.To(v, true)) 
 
 // Before selects the actors whose field is less than v.
 func (q Query[P, V]) Before(v V) Query[P, V] { return q.with(q.query.To(v, false)) }
+
+// Prefix selects the actors whose field begins with v. The field is a string or bytes; otherwise the query fails with the code
+// InvalidArgument. Upper and lower case differ.
+func (q Query[P, V]) Prefix(v V) Query[P, V] { return q.with(q.query.Prefix(v)) }
 
 // Descending reverses the order: the greatest value comes first.
 func (q Query[P, V]) Descending() Query[P, V] { return q.with(q.query.Descending()) }
@@ -65,6 +69,9 @@ func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next s
 	}
 	return actors, next, err
 }
+
+// Count returns the number of the selected actors, at most the Limit.
+func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.Count(ctx) }
 
 // IndexBuildingError is the error of a query whose index is being built, because it was added to a kind that already
 // has data. Find it with errors.As. The error of the query has the code Unavailable.

@@ -3,6 +3,7 @@ package cajuntest
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -202,4 +203,24 @@ func (s gatedState) Commit(ctx context.Context, commits []state.Commit) error {
 		return err
 	}
 	return s.Store.Commit(ctx, commits)
+}
+
+func (s gatedState) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	if err := s.gate.pass(ctx); err != nil {
+		return err
+	}
+	return state.ReaderOf(s.Store).Read(ctx, r, row, yield)
+}
+
+func (s gatedState) Count(ctx context.Context, r state.Range) (int, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return 0, err
+	}
+	return state.ReaderOf(s.Store).Count(ctx, r)
+}
+
+func (s gatedState) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+	if v, ok := s.Store.(state.Viewer); ok {
+		v.View(ctx, tables, log)
+	}
 }

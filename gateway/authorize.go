@@ -22,7 +22,7 @@ type Authorizer func(ctx context.Context, r Request) (principal string, err erro
 type Request struct {
 	// Kind is the full name of the service. If the client called an alias, Kind is still the
 	// declared name, so that rules for a service cannot be bypassed. Method is the name of the
-	// method.
+	// method, or ReadState.
 	Kind, Method string
 	// Key is the actor's key. It is empty for the reflection and health services of the gateway,
 	// whose names begin with "grpc.".
@@ -45,15 +45,17 @@ func (r Request) PeerCertificate() *x509.Certificate {
 	return r.TLS.PeerCertificates[0]
 }
 
+// asking returns the question whether the client may call a method of an actor.
+func (in *inbound) asking(kind, method, key string) Request {
+	return Request{Kind: kind, Method: method, Key: key, Header: in.request.Header, PeerAddr: in.request.RemoteAddr, TLS: in.request.TLS}
+}
+
 // authorize calls the function of WithAuthorize, unless f is nil. It returns the principal of the call.
-func authorize(ctx context.Context, f Authorizer, in *inbound, kind, key string) (string, error) {
+func authorize(ctx context.Context, f Authorizer, r Request) (string, error) {
 	if f == nil {
 		return "", nil
 	}
-	principal, err := f(ctx, Request{
-		Kind: kind, Method: in.method, Key: key,
-		Header: in.request.Header, PeerAddr: in.request.RemoteAddr, TLS: in.request.TLS,
-	})
+	principal, err := f(ctx, r)
 	switch {
 	case err != nil:
 		return "", authorizeError(err)
@@ -69,7 +71,7 @@ func authorizeOwnService(f Authorizer) connect.ServerInterceptor {
 		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
 			in, err := inboundFrom(ctx)
 			if err == nil {
-				_, err = authorize(ctx, f, in, in.service, "")
+				_, err = authorize(ctx, f, in.asking(in.service, in.method, ""))
 			}
 			if err != nil {
 				return err

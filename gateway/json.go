@@ -1,6 +1,9 @@
 package gateway
 
 import (
+	"context"
+	"io"
+
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connectproto"
 	"google.golang.org/protobuf/proto"
@@ -19,6 +22,23 @@ func jsonCodec(types *schema.Types) connect.Codec {
 	codec := connectproto.NewJSONCodec(connectproto.WithTypeResolver(types))
 	codec.MarshalOptions.Resolver = anyTypes{types}
 	return codec
+}
+
+// typed is a reply of one of the gateway's own services that contains messages of a kind.
+type typed struct {
+	proto.Message
+	types *schema.Types
+}
+
+// typedJSON is the JSON codec of such services.
+type typedJSON struct{ *connectproto.JSONCodec }
+
+// MarshalWrite implements connect.Codec.
+func (c typedJSON) MarshalWrite(ctx context.Context, to io.Writer, m any) error {
+	if t, ok := m.(typed); ok {
+		return jsonCodec(t.types).MarshalWrite(ctx, to, t.Message)
+	}
+	return c.JSONCodec.MarshalWrite(ctx, to, m)
 }
 
 // anyTypes finds a type for every name.

@@ -12,6 +12,7 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
+	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/runtime/schema"
@@ -140,7 +141,7 @@ func newKindServer(c *caller, kind *schema.Kind) *kindServer {
 			continue
 		}
 		failed := new(faults)
-		server.Register(connect.Method{Spec: specOf(kind, m),
+		server.Register(connect.Method{Spec: specOf(kind.Name(), m.Descriptor()),
 			Handler: func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
 				err := c.serve(ctx, kind, m, stream)
 				failed.log(c.config.logger, spec.Procedure, err)
@@ -152,13 +153,12 @@ func newKindServer(c *caller, kind *schema.Kind) *kindServer {
 }
 
 // specOf returns the description of a method for Connect.
-func specOf(kind *schema.Kind, m *schema.Method) connect.Spec {
-	desc := m.Descriptor()
-	spec := connect.Spec{Schema: desc, Procedure: "/" + kind.Name() + "/" + string(desc.Name())}
-	if desc.IsStreamingServer() {
+func specOf(service string, m protoreflect.MethodDescriptor) connect.Spec {
+	spec := connect.Spec{Schema: m, Procedure: "/" + service + "/" + string(m.Name())}
+	if m.IsStreamingServer() {
 		spec.StreamType |= connect.StreamTypeServer
 	}
-	if m.NoSideEffects() {
+	if options, _ := m.Options().(*descriptorpb.MethodOptions); options.GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS {
 		spec.IdempotencyLevel = connect.IdempotencyNoSideEffects
 	}
 	return spec

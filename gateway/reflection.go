@@ -10,6 +10,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/dynamicpb"
+
+	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
 )
 
 // reflectionTimeout is the timeout for loading the schemas for one reflection request.
@@ -30,6 +32,11 @@ func ownServices(kinds *kindServers) routes {
 	}
 	own := routes{}
 	own.mount(server, c, connectproto.NewJSONCodec())
+	if len(c.queried) > 0 {
+		server = connect.NewServer(interceptors(c.logger, c.interceptors)...)
+		server.Register(queries{kinds}.methods()...)
+		own.mount(server, c, typedJSON{connectproto.NewJSONCodec()})
+	}
 	return own
 }
 
@@ -53,6 +60,10 @@ func (r reflection) files(yield func(service string, files *protoregistry.Files)
 		if err == nil && !yield(string(d.kind.Descriptor().FullName()), d.files()) {
 			return
 		}
+	}
+	query := queryv1.File_cajun_query_v1_query_proto
+	if len(r.kinds.caller.config.queried) > 0 && !yield(string(query.Services().Get(0).FullName()), filesOf(query)) {
+		return
 	}
 	if r.health != nil {
 		yield(healthService, filesOf(r.health))

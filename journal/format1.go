@@ -76,8 +76,8 @@ var ErrUnfinished = errors.New("journal: the called actor has not ended the call
 // has not handled the call. It reads the store, because the actor's owner may run a release that does not know such
 // replies.
 func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string, c TurnCall) (*statev1.Reply, error) {
-	fence := noFence
-	snapshot, err := peek(ctx, j.store, to, &fence)
+	var fence state.Fence
+	snapshot, err := state.Peek(ctx, j.store, to, &fence)
 	if fence == (state.Fence{}) {
 		return nil, nil // the shard never had an actor
 	}

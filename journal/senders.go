@@ -2,7 +2,6 @@ package journal
 
 import (
 	"context"
-	"errors"
 	"sync"
 	"time"
 
@@ -87,7 +86,7 @@ func (r *receivers) has(key string) bool {
 // read reads the receivers of the messages that a shard has stored.
 func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, error) {
 	r := &receivers{at: s.clock.Elapsed(), keys: make(map[string]struct{})}
-	fence, read := noFence, 0
+	fence, read := state.Fence{}, 0
 	for after := ""; ; {
 		page, err := s.store.Agenda(ctx, shard, after, sendingPage)
 		if err != nil {
@@ -102,7 +101,7 @@ func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, erro
 				r.tooMany = true
 				return r, nil
 			}
-			snapshot, err := peek(ctx, s.store, state.Actor{Shard: shard, Key: e.Key}, &fence)
+			snapshot, err := state.Peek(ctx, s.store, state.Actor{Shard: shard, Key: e.Key}, &fence)
 			if err != nil {
 				return nil, err
 			}
@@ -113,21 +112,6 @@ func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, erro
 		if len(page) < sendingPage {
 			return r, nil
 		}
-	}
-}
-
-// noFence is the first fence for peek.
-var noFence = state.Fence{Epoch: 1, Session: "?"}
-
-// peek reads an actor whose shard this node need not own. It replaces fence by the present fence of the shard.
-func peek(ctx context.Context, store state.Store, a state.Actor, fence *state.Fence) (state.Snapshot, error) {
-	for {
-		snapshot, err := store.Load(ctx, a, *fence)
-		fenced := new(state.FencedError)
-		if !errors.As(err, &fenced) || fenced.Current == *fence {
-			return snapshot, err
-		}
-		*fence = fenced.Current
 	}
 }
 

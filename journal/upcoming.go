@@ -43,8 +43,8 @@ func Upcoming(ctx context.Context, store state.Store, kind string, yield func(Wo
 
 // nextWork reads the time of an actor's next work. It returns -1 if the actor has none any more.
 func nextWork(ctx context.Context, store state.Store, a state.Actor) (int64, error) {
-	fence := noFence
-	snapshot, err := peek(ctx, store, a, &fence)
+	var fence state.Fence
+	snapshot, err := state.Peek(ctx, store, a, &fence)
 	if err != nil {
 		return 0, err
 	}

@@ -23,6 +23,7 @@ func TestPage(t *testing.T) {
 		"DeadLetters": testDeadLetters,
 		"Operations":  testOperations,
 		"Timers":      testTimers,
+		"Table":       testTable,
 		"Pause":       testPause,
 		"HostileKey":  testHostileKey,
 		"Search":      testSearch,
@@ -44,6 +45,7 @@ func testViews(t *testing.T, b *browser) {
 		"actors":                         {"acc-099", "not enough money", "Page 1"},
 		"actors?busy=1&key=lamp":         {"lamp-1874", "lamp-0021", "shop.v1.Auction / lamp"},
 		"actors/bank.v1.Account/acc-003": {`"balance": "120"`, "failed_precondition", "every 24 h", "Refund on Auction", "Deposit (received)"},
+		"tables":                         {"acc-001", "<b>Bob</b>", "1 to 3 of 3"},
 		"dead-letters":                   {"the payment provider answers 503", "maybe executed", "acc-2"},
 		"timers?kind=shop.v1.Auction":    {"AddInterest", "in 23 h", "0 2 * * MON-FRI Europe/Berlin"},
 		"events?type=SHARD_MOVED":        {"Account: shard 5 moved from shop-0 to shop-2"},
@@ -78,6 +80,19 @@ func (p *tab) audit(rules ...string) {
 	if found != "" {
 		p.t.Error(found)
 	}
+}
+
+func testTable(t *testing.T, b *browser) {
+	p := b.open(t, desktop, newShop(t).address+"/#/tables?kind=bank.v1.Account&where=cents>100")
+	p.press("cents")
+	p.until(`document.querySelector("[aria-sort=ascending]")?.innerText.includes("cents")`)
+	p.press("cents")
+	p.until(`document.querySelector("td")?.innerText == "acc-002"`)
+	p.eval(`URL.createObjectURL = blob => (blob.text().then(text => (window.csv = text)), "data:,"); 0`)
+	p.press("Download CSV")
+	p.until(`window.csv?.startsWith("key,cents,owner\nacc-002,240")`)
+	p.eval(`location.hash = "#/tables?where=nothing"`)
+	p.sees("there is no such column")
 }
 
 func testDeadLetters(t *testing.T, b *browser) {

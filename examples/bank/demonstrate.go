@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -45,15 +46,16 @@ func demonstrate(ctx context.Context, s settings) error {
 		return err
 	}
 	progress.Say("Moving money, while a node is killed every %v …", s.killEvery)
-	if err := c.runClientsAndKill(ctx); err != nil {
+	r := newReport(s)
+	if err := c.runClientsAndKill(ctx, &r.Nightly); err != nil {
 		return err
 	}
 	if c.clientErr != nil {
 		progress.Say("Some clients did not finish: %v", c.clientErr)
 	}
 	progress.Say("Auditing …")
-	r := newReport(s)
 	r.countExits(c)
+	r.AddViolations(r.Nightly.violations(s)...)
 	err = c.settings.withTeller(ctx, func(t teller, ctx context.Context) error { return t.close(ctx, s.dir, opened, &r) })
 	if err != nil {
 		return err
@@ -96,7 +98,13 @@ func (s settings) withTeller(ctx context.Context, do func(teller, context.Contex
 
 // runClientsAndKill runs the clients and kills processes. It returns after all clients have
 // finished.
-func (c *processes) runClientsAndKill(ctx context.Context) error {
+func (c *processes) runClientsAndKill(ctx context.Context, reports *nightly) error {
+	var reporting sync.WaitGroup
+	defer reporting.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	s := c.settings
+	reporting.Go(func() { reports.repeat(ctx, s) })
 	defer progress.Show(os.Stderr, c.progress)()
 	if err := c.startClients(ctx); err != nil {
 		return err

@@ -48,6 +48,8 @@ type report struct {
 		Found    int64 `json:"found"`
 		Interest int64 `json:"interest_paid"`
 	} `json:"cents"`
+	// Nightly counts the reports that have found all money during the kills.
+	Nightly nightly `json:"nightly_reports"`
 	// Silence is the longest time without an answer to any client. Slowest is the longest time
 	// until the answer to one order.
 	Silence int64 `json:"longest_silence_ms"`
@@ -139,6 +141,7 @@ func (r *report) print(w io.Writer, asJSON bool) error {
 			r.Ticks.All, r.Accounts, r.Ticks.Least, r.Ticks.Most, r.Ticks.Possible),
 		row("Interest", "%v", money(r.Cents.Interest)),
 		row("Money", "%v at the beginning, %v at the end", money(r.Cents.Opened), money(r.Cents.Found)),
+		row("  right during the kills", "%d reports in Go, %d in SQL", r.Nightly.Go, r.Nightly.SQL),
 		row("Longest time without any answer", "%d ms", r.Silence),
 		row("Slowest answer", "%d ms", r.Slowest),
 		row("Time", "%.1f s, with -seed %d", float64(r.Elapsed)/1000, r.Seed),

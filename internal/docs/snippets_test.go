@@ -140,7 +140,6 @@ var (
 var (
 	ctx  context.Context
 	node *cajun.Node
-	err  error
 )
 `,
 	"tables.md": "", // see also TestTables

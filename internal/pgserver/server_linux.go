@@ -62,8 +62,11 @@ func New(settings string) (*Server, error) {
 	return s, nil
 }
 
-// Binaries returns the folder of the newest installed server, or "".
+// Binaries returns the folder of the newest installed server, or "". The variable CAJUN_POSTGRES_BIN names another one.
 func Binaries() string {
+	if bin := os.Getenv("CAJUN_POSTGRES_BIN"); bin != "" {
+		return bin
+	}
 	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	if out, err := exec.Command("pg_config", "--bindir").Output(); err == nil {
 		found = append(found, filepath.Join(strings.TrimSpace(string(out)), "initdb"))

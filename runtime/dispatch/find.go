@@ -1,8 +1,10 @@
 package dispatch
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -41,120 +43,201 @@ func (e *IndexBuildingError) Error() string {
 	return fmt.Sprintf("%s is being built: %d of %d shards are complete; try again later", name, e.Done, e.Total)
 }
 
-// Find returns the entries of an index in the range r, at most MaxFound. It sets r.Kind and r.Index. The result
-// contains every change that was acknowledged before the call. A node without a state store asks another node.
-func Find(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range) ([]state.Found, error) {
+// search is a question about a range of an index.
+type search struct {
+	*Dispatcher
+	part state.Range
+	// building is set if the index does not contain all actors. Then the question has no answer.
+	building *adminv1.IndexProgress
+}
+
+// A searchFunc answers a search.
+type searchFunc func(context.Context, *search) *rpc.Failure
+
+// runSearch answers a question with the node's state store, or else with the help of another node. It sets r.Kind and r.Index.
+// The answer contains every change that was acknowledged before the call. Without a timeout, that of calls applies.
+func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range, timeout time.Duration,
+	here, elsewhere searchFunc) error {
 	d, fail := Pid{from: from, kind: kind}.dispatcher()
 	if fail != nil {
-		return nil, fail.Err()
+		return fail.Err()
 	}
 	info, ok := d.kindInfo(kind)
 	if !ok {
-		return nil, rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster,
-			kind.Name).Err()
+		return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind.Name).Err()
 	}
-	r.Kind, r.Index, r.Limit = info.Identity, x.Name, min(r.Limit, MaxFound)
-	limited, cancel := context.WithTimeout(ctx, d.CallTimeout)
+	r.Kind, r.Index = info.Identity, x.Name
+	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))
 	defer cancel()
-	read := readIndex
+	s := &search{Dispatcher: d, part: r}
 	if d.State == nil {
-		read = findElsewhere
+		here = elsewhere
 	}
-	found, building, fail := read(limited, d, r)
-	if building != nil {
-		building.Kind, building.Index = kind.Name, x.Fields
+	if fail = here(limited, s); s.building != nil {
+		building := &IndexBuildingError{Kind: kind.Name, Index: x.Fields, Done: int(s.building.GetDone()), Total: int(s.building.GetShards())}
 		fail = rpc.Unavailable("%v", building).WithCause(building)
 	}
 	if fail != nil {
-		return nil, rpc.CallerError(ctx, time.Time{}, fail.Err())
+		return rpc.CallerError(ctx, time.Time{}, fail.Err())
 	}
-	return found, nil
+	return nil
 }
 
-// readIndex reads a range in the node's state store. building is not nil if the index does not contain all actors.
-func readIndex(ctx context.Context, d *Dispatcher, r state.Range) (found []state.Found, building *IndexBuildingError,
-	fail *rpc.Failure) {
-	complete, done, shards, err := d.Indexes.While(ctx, r.Kind, r.Index, func(ctx context.Context) (err error) {
-		found, err = d.State.Find(ctx, r)
-		return err
-	})
-	switch {
-	case err != nil:
-		return nil, nil, unreadable(r.Kind, err)
-	case !complete:
-		return nil, &IndexBuildingError{Done: done, Total: shards}, nil
+// whileComplete runs read if the index contains all actors. It runs it again if the index has changed meanwhile.
+func (s *search) whileComplete(ctx context.Context, read func(context.Context) error) *rpc.Failure {
+	if s.State == nil {
+		return rpc.FailedPrecondition("node %s has no state store to look for actors in", s.Node)
 	}
-	return found, nil, nil
+	complete, done, shards, err := s.Indexes.While(ctx, s.part.Kind, s.part.Index, read)
+	if err != nil {
+		return rpc.Unavailable("the state store cannot list the actors of %s: %v", s.part.Kind, err).WithCause(err)
+	}
+	if !complete {
+		s.building = &adminv1.IndexProgress{Done: uint32(done), Shards: uint32(shards)}
+	}
+	return nil
 }
 
-func unreadable(kind string, err error) *rpc.Failure {
-	return rpc.Unavailable("the state store cannot list the actors of %s: %v", kind, err).WithCause(err)
-}
-
-// findElsewhere is readIndex for a node without a state store. It first asks the nodes that host the kind, because they
-// have one if the kind has a state.
-func findElsewhere(ctx context.Context, d *Dispatcher, r state.Range) ([]state.Found, *IndexBuildingError,
-	*rpc.Failure) {
+// askAny asks one node after the other, and returns the first one that answers. It begins with the nodes that host the kind,
+// because they have a state store if the kind has a state.
+func (s *search) askAny(ctx context.Context, question, answer proto.Message) (*member.Member, *rpc.Failure) {
 	var hosts, others []*member.Member
-	for m := range d.View.Snapshot().All() {
+	for m := range s.View.Snapshot().All() {
 		switch {
-		case m.Session == d.session || m.ClientOnly:
-		case m.Hosts(r.Kind):
+		case m.Session == s.session || m.ClientOnly:
+		case m.Hosts(s.part.Kind):
 			hosts = append(hosts, m)
 		default:
 			others = append(others, m)
 		}
 	}
-	request := &adminv1.FindActors{
-		Kind: r.Kind, Index: r.Index, FromValue: []byte(r.From.Value), FromKey: r.From.Key,
-		ToValue: []byte(r.To.Value), ToKey: r.To.Key, Descending: r.Descending, Limit: uint32(r.Limit),
-	}
 	latest := rpc.FailedPrecondition("node %s has no state store to look for actors in, and cluster %q has no other node "+
-		"that could: start one, or use WithState", d.Node, d.Cluster)
+		"that could: start one, or use WithState", s.Node, s.Cluster)
 	for _, to := range append(hosts, others...) {
-		reply := new(adminv1.FindActorsReply)
-		limited, cancel := context.WithTimeout(ctx, askTimeout)
-		fail := Ask(limited, d, to, request, reply)
-		cancel()
-		if fail != nil {
-			latest = fail
-			continue
+		if latest = s.ask(ctx, to, question, answer); latest == nil {
+			return to, nil
 		}
-		if b := reply.GetBuilding(); b != nil {
-			return nil, &IndexBuildingError{Done: int(b.GetDone()), Total: int(b.GetShards())}, nil
-		}
-		found := make([]state.Found, len(reply.GetFound()))
-		for i, f := range reply.GetFound() {
-			found[i] = state.Found{Value: string(f.GetValue()),
-				Actor: state.Actor{Shard: state.Shard{Kind: r.Kind, Number: f.GetShard()}, Key: f.GetKey()}}
-		}
-		return found, nil, nil
 	}
-	return nil, nil, latest
+	return nil, latest
+}
+
+func (s *search) ask(ctx context.Context, to *member.Member, question, answer proto.Message) *rpc.Failure {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	return Ask(ctx, s.Dispatcher, to, question, answer)
+}
+
+// encode returns the range for another node.
+func (s *search) encode() *adminv1.FindActors {
+	r := s.part
+	return &adminv1.FindActors{
+		Kind: r.Kind, Index: r.Index, FromValue: []byte(r.From.Value), FromKey: r.From.Key,
+		ToValue: []byte(r.To.Value), ToKey: r.To.Key, Descending: r.Descending, Limit: uint32(min(r.Limit, math.MaxInt32)),
+	}
+}
+
+// decodeSearch returns the search of another node.
+func decodeSearch(d *Dispatcher, r *adminv1.FindActors) *search {
+	return &search{Dispatcher: d, part: state.Range{
+		Kind: r.GetKind(), Index: r.GetIndex(), From: state.Position{Value: string(r.GetFromValue()), Key: r.GetFromKey()},
+		To:         state.Position{Value: string(r.GetToValue()), Key: r.GetToKey()},
+		Descending: r.GetDescending(), Limit: int(r.GetLimit()),
+	}}
+}
+
+func encodeFound(f Found) *adminv1.FoundActor {
+	return &adminv1.FoundActor{Value: []byte(f.Value), Shard: f.Actor.Shard.Number, Key: f.Actor.Key, State: f.State}
+}
+
+func (s *search) decodeFound(f *adminv1.FoundActor) Found {
+	actor := state.Actor{Shard: state.Shard{Kind: s.part.Kind, Number: f.GetShard()}, Key: f.GetKey()}
+	return Found{state.Found{Value: string(f.GetValue()), Actor: actor}, f.GetState()}
+}
+
+// Found is an entry of an index. Read adds the encoded state of its actor.
+type Found struct {
+	state.Found
+	State []byte
+}
+
+// Find returns the entries of an index in a range, at most MaxFound.
+func Find(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (found []state.Found, err error) {
+	r.Limit = min(r.Limit, MaxFound)
+	err = runSearch(ctx, from, kind, x, r, 0, func(ctx context.Context, s *search) (fail *rpc.Failure) {
+		found, fail = s.find(ctx)
+		return fail
+	}, func(ctx context.Context, s *search) *rpc.Failure {
+		reply := new(adminv1.FindActorsReply)
+		_, fail := s.askAny(ctx, s.encode(), reply)
+		for _, f := range reply.GetFound() {
+			found = append(found, s.decodeFound(f).Found)
+		}
+		s.building = reply.GetBuilding()
+		return fail
+	})
+	return found, err
+}
+
+func (s *search) find(ctx context.Context) (found []state.Found, fail *rpc.Failure) {
+	fail = s.whileComplete(ctx, func(ctx context.Context) (err error) {
+		found, err = s.State.Find(ctx, s.part)
+		return err
+	})
+	if fail != nil || s.building != nil {
+		return nil, fail
+	}
+	return found, nil
 }
 
 // AnswerFind answers the request of another node's Find.
 func AnswerFind(ctx context.Context, d *Dispatcher, r *adminv1.FindActors) (proto.Message, *rpc.Failure) {
-	if d.State == nil {
-		return nil, rpc.FailedPrecondition("node %s has no state store to look for actors in", d.Node)
-	}
-	found, building, fail := readIndex(ctx, d, state.Range{
-		Kind: r.GetKind(), Index: r.GetIndex(), From: state.Position{Value: string(r.GetFromValue()), Key: r.GetFromKey()},
-		To:         state.Position{Value: string(r.GetToValue()), Key: r.GetToKey()},
-		Descending: r.GetDescending(), Limit: int(min(r.GetLimit(), MaxFound)),
-	})
+	s := decodeSearch(d, r)
+	s.part.Limit = min(s.part.Limit, MaxFound)
+	found, fail := s.find(ctx)
 	if fail != nil {
 		return nil, fail
 	}
-	reply := new(adminv1.FindActorsReply)
-	if building != nil {
-		reply.Building = &adminv1.IndexProgress{Done: uint32(building.Done), Shards: uint32(building.Total)}
-	}
+	reply := &adminv1.FindActorsReply{Building: s.building}
 	for _, f := range found {
-		reply.Found = append(reply.Found, &adminv1.FoundActor{Value: []byte(f.Value), Shard: f.Actor.Shard.Number,
-			Key: f.Actor.Key})
+		reply.Found = append(reply.Found, encodeFound(Found{Found: f}))
 	}
 	return reply, nil
+}
+
+// Count returns the number of entries of an index in a range. It ignores r.Limit.
+func Count(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (n int, err error) {
+	r.Limit = 1
+	err = runSearch(ctx, from, kind, x, r, MaxReading, func(ctx context.Context, s *search) (fail *rpc.Failure) {
+		n, fail = s.count(ctx)
+		return fail
+	}, func(ctx context.Context, s *search) *rpc.Failure {
+		reply := new(adminv1.CountActorsReply)
+		_, fail := s.askAny(ctx, &adminv1.CountActors{Range: s.encode()}, reply)
+		n, s.building = int(reply.GetCount()), reply.GetBuilding()
+		return fail
+	})
+	if err != nil {
+		return 0, err
+	}
+	return n, nil
+}
+
+func (s *search) count(ctx context.Context) (n int, fail *rpc.Failure) {
+	fail = s.whileComplete(ctx, func(ctx context.Context) (err error) {
+		n, err = state.ReaderOf(s.State).Count(ctx, s.part)
+		return err
+	})
+	return n, fail
+}
+
+// AnswerCount answers the request of another node's Count.
+func AnswerCount(ctx context.Context, d *Dispatcher, r *adminv1.CountActors) (proto.Message, *rpc.Failure) {
+	s := decodeSearch(d, r.GetRange())
+	n, fail := s.count(ctx)
+	if fail != nil {
+		return nil, fail
+	}
+	return &adminv1.CountActorsReply{Count: uint64(n), Building: s.building}, nil
 }
 
 // Ask sends a question to another node, which answers with what it knows. It is not a call to an actor. The context

@@ -1,16 +1,21 @@
 package query
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
 	"fmt"
 	"iter"
+	"slices"
+	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/index"
+	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
@@ -19,45 +24,80 @@ import (
 const (
 	// defaultPage is the number of actors on a page if the query has no limit. maxPage is the maximum.
 	defaultPage, maxPage = 100, 1000
+	// maxPageBytes bounds the states on a page. It is below the size of a message that gRPC clients accept.
+	maxPageBytes = 3 << 20
 	// maxToken is the maximum length of a page token.
 	maxToken = 2048
 )
 
-// Query finds actors by an index. It is a value: the methods return a changed copy.
+// Query finds actors by an index, or by their keys. It is a value: the methods return a changed copy.
 type Query struct {
 	caller dispatch.Caller
 	kind   *rpc.Kind
 	index  rpc.Index
 	values index.Values
 	equal  []any // the values of the first fields
-	// low and high limit the encoded value of the index. They are empty without a limit.
+	// low and high limit the encoded value of the index, or the key. They are empty without a limit.
 	low, high string
-	// is contains the encoded value if there is only one.
+	// is contains the encoded value if there is only one, or the beginning of all.
 	is         string
 	descending bool
 	limit      int
-	err        error
+	fail       *rpc.Failure
 }
 
 // New returns the query for all actors in an index of their kind whose first fields have the values equal.
 func New(from dispatch.Caller, kind *rpc.Kind, x rpc.Index, equal ...any) Query {
 	q := Query{caller: from, kind: kind, index: x, equal: equal}
-	q.values, q.err = index.ValuesOf(x.Name)
+	var err error
+	if q.values, err = index.ValuesOf(x.Name); err != nil {
+		q.fail = rpc.FailedPrecondition("the index over %s of %s is invalid: %v", x.Fields, kind.Name, err).WithCause(err)
+	}
 	return q
 }
 
+// ByKey returns the query for all actors of a kind with a stored state. Their values are their keys.
+func ByKey(from dispatch.Caller, kind *rpc.Kind) Query {
+	return Query{caller: from, kind: kind, index: rpc.Index{Name: journal.Directory}}
+}
+
+func (q Query) isByKey() bool { return q.index.Name == journal.Directory }
+
 // encode returns the bytes of the entries whose last field has this value.
-func (q Query) encode(value any) string {
-	if q.err != nil {
+func (q *Query) encode(value any) string {
+	key, _ := value.(string)
+	switch {
+	case q.fail != nil:
 		return ""
+	case !q.isByKey():
+		return q.values.Prefix(append(slices.Clip(q.equal), value)...)
+	case !utf8.ValidString(key):
+		q.fail = rpc.Refuse(connect.CodeInvalidArgument, "the key or prefix %q is not UTF-8", key)
 	}
-	return q.values.Prefix(append(q.equal[:len(q.equal):len(q.equal)], value)...)
+	return key
 }
 
 // Is selects the actors whose last field has a value.
 func (q Query) Is(value any) Query {
 	q.is = q.encode(value)
 	q.low, q.high = q.is, q.is+"\x00"
+	return q
+}
+
+// Prefix selects the actors whose last field is a text with a beginning.
+func (q Query) Prefix(beginning any) Query {
+	var err error
+	switch q.low = q.encode(beginning); {
+	case q.fail != nil:
+	case q.isByKey():
+		q.high = afterPrefix(q.low)
+	default:
+		if q.low, err = q.values.Beginning(append(slices.Clip(q.equal), beginning)...); err != nil {
+			q.fail = rpc.Refuse(connect.CodeInvalidArgument, "the index over %s of %s cannot find this prefix: %v", q.index.Fields, q.kind.Name, err)
+		}
+		q.high = index.After(q.low)
+	}
+	q.is = q.low
 	return q
 }
 
@@ -73,7 +113,7 @@ func (q Query) From(value any, inclusive bool) Query {
 // To selects values up to a value. Without inclusive, the value itself does not match.
 func (q Query) To(value any, inclusive bool) Query {
 	q.is, q.high = "", q.encode(value)
-	if inclusive {
+	if inclusive || q.high == "" { // no key is empty
 		q.high += "\x00"
 	}
 	return q
@@ -93,46 +133,55 @@ func (q Query) Limit(n int) Query {
 
 // scan returns the part of the index with the actors of the query.
 func (q Query) scan() scan {
-	s := scan{caller: q.caller, kind: q.kind, index: q.index}
+	s := scan{caller: q.caller, kind: q.kind, index: q.index, part: state.Range{Descending: q.descending, Limit: q.limit}}
+	if q.isByKey() {
+		s.part.From.Key, s.part.To.Key = q.low, q.high
+		return s
+	}
 	prefix := q.values.Prefix(q.equal...)
 	from, to := prefix, index.After(prefix)
 	if q.high != "" {
 		from, to = q.values.Present(q.equal...), q.high // no limit matches an absent field
 	}
-	if q.low != "" {
-		from = q.low
-	}
-	s.part = state.Range{From: state.Position{Value: from}, To: state.Position{Value: to}, Descending: q.descending}
+	s.part.From.Value, s.part.To.Value = cmp.Or(q.low, from), to
 	return s
 }
 
 // All returns the keys of the actors.
 func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
-	if q.err != nil {
-		return func(yield func(string, error) bool) { yield("", q.invalid()) }
+	if q.fail != nil {
+		return func(yield func(string, error) bool) { yield("", q.fail.Err()) }
 	}
 	return q.scan().all(ctx, q.limit)
+}
+
+// Count returns the number of the actors, at most the limit.
+func (q Query) Count(ctx context.Context) (int, error) {
+	if q.fail != nil {
+		return 0, q.fail.Err()
+	}
+	n, err := dispatch.Count(ctx, q.caller, q.kind, q.index, q.scan().part)
+	return min(n, cmp.Or(q.limit, n)), err
+}
+
+// States returns the actors with their states, which have the type t. All are as of one moment.
+func (q Query) States(ctx context.Context, t protoreflect.MessageType) iter.Seq2[Stored, error] {
+	return func(yield func(Stored, error) bool) {
+		if q.fail != nil {
+			yield(Stored{}, q.fail.Err())
+		} else if err := q.scan().read(ctx, t, func(s Stored) bool { return yield(s, nil) }); err != nil {
+			yield(Stored{}, err)
+		}
+	}
 }
 
 // Page returns the keys of the actors after a page token, and the token of the next page. An empty token stands for the
 // first page, and means that there is no next page.
 func (q Query) Page(ctx context.Context, token string) (keys []string, next string, err error) {
-	if q.err != nil {
-		return nil, "", q.invalid()
+	s, size, err := q.pageAfter(token)
+	if err != nil {
+		return nil, "", err
 	}
-	s, size := q.scan(), q.limit
-	if token != "" {
-		last, ok := q.parse(token)
-		if !ok {
-			return nil, "", rpc.Refuse(connect.CodeInvalidArgument,
-				"the page token is not from this query: begin with an empty token").Err()
-		}
-		s.skip(last)
-	}
-	if size == 0 {
-		size = defaultPage
-	}
-	size = min(size, maxPage)
 	found, err := s.page(ctx, size+1)
 	if err != nil {
 		return nil, "", err
@@ -147,9 +196,41 @@ func (q Query) Page(ctx context.Context, token string) (keys []string, next stri
 	return keys, next, nil
 }
 
-func (q Query) invalid() error {
-	return rpc.FailedPrecondition("the index over %s of %s is invalid: %v", q.index.Fields, q.kind.Name, q.err).
-		WithCause(q.err).Err()
+// StatesPage is Page with the states. A page ends early after maxPageBytes.
+func (q Query) StatesPage(ctx context.Context, t protoreflect.MessageType, token string) (page []Stored, next string, err error) {
+	s, size, err := q.pageAfter(token)
+	if err != nil {
+		return nil, "", err
+	}
+	s.part.Limit = size + 1
+	bytes := 0
+	err = s.read(ctx, t, func(a Stored) bool {
+		if bytes += a.size; len(page) == size || bytes > maxPageBytes && len(page) > 0 {
+			next = q.token(page[len(page)-1].position)
+			return false
+		}
+		page = append(page, a)
+		return true
+	})
+	if err != nil {
+		return nil, "", err
+	}
+	return page, next, nil
+}
+
+// pageAfter returns the part of the index behind a page token, and the size of a page.
+func (q Query) pageAfter(token string) (s scan, size int, err error) {
+	if q.fail != nil {
+		return s, 0, q.fail.Err()
+	}
+	if s = q.scan(); token != "" {
+		last, ok := q.parse(token)
+		if !ok {
+			return s, 0, rpc.Refuse(connect.CodeInvalidArgument, "the page token is not from this query: begin with an empty token").Err()
+		}
+		s.part = s.part.Behind(last)
+	}
+	return s, min(cmp.Or(q.limit, defaultPage), maxPage), nil
 }
 
 // mark identifies the query in its tokens. The limits of a range are not part of it, because a limit such as the

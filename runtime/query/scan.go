@@ -4,13 +4,15 @@
 package query
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
@@ -51,7 +53,7 @@ func (s scan) all(ctx context.Context, limit int) iter.Seq2[string, error] {
 			if left -= len(page); len(page) < size || left == 0 {
 				return
 			}
-			s.skip(page[len(page)-1].Position())
+			s.part = s.part.Behind(page[len(page)-1].Position())
 			size = min(2*size, dispatch.MaxFound)
 		}
 	}
@@ -63,16 +65,25 @@ func (s scan) page(ctx context.Context, size int) ([]state.Found, error) {
 	return dispatch.Find(ctx, s.caller, s.kind, s.index, s.part)
 }
 
-// skip removes the entries up to a position from the scan.
-func (s *scan) skip(last state.Position) {
-	switch {
-	case s.part.Descending:
-		if s.part.To == (state.Position{}) || last.Compare(s.part.To) < 0 {
-			s.part.To = last
+// Stored is an actor with its state.
+type Stored struct {
+	Key   string
+	State proto.Message
+
+	position state.Position
+	size     int // of the encoded state
+}
+
+// read calls yield for the actors in the scan, until it returns false. Then it returns nil.
+func (s scan) read(ctx context.Context, t protoreflect.MessageType, yield func(Stored) bool) (damage error) {
+	err := dispatch.Read(ctx, s.caller, s.kind, s.index, s.part, func(f dispatch.Found) bool {
+		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
+		if err := (proto.UnmarshalOptions{AllowPartial: true}).Unmarshal(f.State, a.State); err != nil {
+			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", s.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()
 		}
-	case last.Next().Compare(s.part.From) > 0:
-		s.part.From = last.Next()
-	}
+		return damage == nil && yield(a)
+	})
+	return cmp.Or(damage, err)
 }
 
 // Keys selects actors by their keys.
@@ -83,18 +94,11 @@ type Keys struct {
 
 // List returns the keys of the stored actors of a kind, in order.
 func List(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, keys Keys) iter.Seq2[string, error] {
-	if !utf8.ValidString(keys.Prefix) || !utf8.ValidString(keys.After) {
-		return func(yield func(string, error) bool) {
-			yield("", rpc.Refuse(connect.CodeInvalidArgument, "the prefix %q or the key %q is not UTF-8", keys.Prefix,
-				keys.After).Err())
-		}
+	q := ByKey(from, kind).Prefix(keys.Prefix)
+	if after := q.From(keys.After, false); keys.After != "" && after.low > q.low || after.fail != nil {
+		q = after
 	}
-	s := scan{caller: from, kind: kind, index: rpc.Index{Name: journal.Directory}}
-	s.part.From.Key, s.part.To.Key = keys.Prefix, afterPrefix(keys.Prefix)
-	if keys.After != "" {
-		s.skip(state.Position{Key: keys.After})
-	}
-	return s.all(ctx, 0)
+	return q.All(ctx)
 }
 
 // afterPrefix returns the first UTF-8 text behind all texts with a prefix, or "" if there is none.

@@ -118,32 +118,43 @@ func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*clientv3.Get
 	return found, nil
 }
 
-// Find implements state.Store. An ascending page is one range read. For a descending one, see findLast.
+// Find implements state.Store.
 func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	if s.closed.Load() {
-		return nil, state.ErrClosed
-	}
-	if err := r.Check(); err != nil {
+	if err := checkRange(s, r); err != nil {
 		return nil, err
 	}
-	from, end := s.keys.indexRange(r)
+	for {
+		v := view{store: s}
+		if list, err := v.find(ctx, r); !errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
+			return list, err
+		}
+	}
+}
+
+func checkRange(s *Store, r state.Range) error {
+	if s.closed.Load() {
+		return state.ErrClosed
+	}
+	return r.Check()
+}
+
+// find returns the entries in a range. An ascending page is one range read. For a descending one, see findLast.
+func (v *view) find(ctx context.Context, r state.Range) ([]state.Found, error) {
+	from, end := v.store.keys.indexRange(r)
 	if from >= end {
 		return nil, nil
 	}
-	read := s.findFirst
+	read := v.findFirst
 	if r.Descending {
-		read = s.findLast
+		read = v.findLast
 	}
 	kvs, err := read(ctx, from, end, r.Limit)
-	for errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
-		kvs, err = read(ctx, from, end, r.Limit)
-	}
 	if err != nil {
 		return nil, fmt.Errorf("state: index %s of %s could not be read: %w", r.Index, r.Kind, err)
 	}
 	list := make([]state.Found, len(kvs))
 	for i, kv := range kvs {
-		if list[i], err = s.keys.found(r.Kind, r.Index, string(kv.Key)); err != nil {
+		if list[i], err = v.store.keys.found(r.Kind, r.Index, string(kv.Key)); err != nil {
 			return nil, err
 		}
 	}
@@ -151,8 +162,7 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 }
 
 // findFirst reads the first keys of a range.
-func (s *Store) findFirst(ctx context.Context, from, end string, limit int) ([]*mvccpb.KeyValue, error) {
-	v := view{store: s}
+func (v *view) findFirst(ctx context.Context, from, end string, limit int) ([]*mvccpb.KeyValue, error) {
 	found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)),
 		clientv3.WithKeysOnly()))
 	if err != nil {
@@ -166,8 +176,7 @@ func (s *Store) findFirst(ctx context.Context, from, end string, limit int) ([]*
 // Etcd reads and sorts the whole range for that, whatever the limit is. So findLast first searches a shorter range by
 // counting keys. Etcd counts in memory, and the first count covers the whole range. The search takes about one request
 // for each byte in which the last keys differ from the others. If the range has few keys, one request is enough.
-func (s *Store) findLast(ctx context.Context, from, end string, limit int) ([]*mvccpb.KeyValue, error) {
-	v := view{store: s}
+func (v *view) findLast(ctx context.Context, from, end string, limit int) ([]*mvccpb.KeyValue, error) {
 	from, err := lastPart(from, end, limit, func(bounds []string) ([]int64, error) {
 		counts := make([]clientv3.Op, len(bounds)-1)
 		for i := range counts {
@@ -324,4 +333,76 @@ func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]sta
 		list = append(list, state.Seal{Shard: state.Shard{Kind: kind, Number: uint32(number)}, Fence: fence})
 	}
 	return list, nil
+}
+
+const (
+	// readPage is the number of index entries that Read finds at once. etcd counts the whole rest of a range for each page.
+	readPage = 4096
+	// readActors is the number of actors in one request. Each needs two of etcd's 128 operations.
+	readActors = 64
+)
+
+var _ state.Reader = (*Store)(nil)
+
+// Read implements state.Reader. All requests read the revision of the first one, so Read fails if etcd compacts that meanwhile.
+func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	if err := checkRange(s, r); err != nil {
+		return err
+	}
+	v := view{store: s}
+	for left := r.Limit; ; {
+		r.Limit = min(left, readPage)
+		page, err := v.find(ctx, r)
+		if err != nil {
+			return err
+		}
+		for part := range slices.Chunk(page, readActors) {
+			if more, err := v.actors(ctx, part, row, yield); !more {
+				return err
+			}
+		}
+		if left -= len(page); left == 0 || len(page) < r.Limit {
+			return nil
+		}
+		r = r.Behind(page[len(page)-1].Position())
+	}
+}
+
+// actors reads the actors of some entries for Read.
+func (v *view) actors(ctx context.Context, entries []state.Found, row string, yield func(state.FoundActor) bool) (more bool, err error) {
+	reads := make([]clientv3.Op, 0, 2*len(entries))
+	for _, e := range entries {
+		record := v.store.keys.record(e.Actor)
+		reads = append(reads, clientv3.OpGet(record), clientv3.OpGet(record+row))
+	}
+	found, err := v.read(ctx, reads...)
+	if err != nil {
+		return false, fmt.Errorf("state: the actors of %s could not be read: %w", entries[0].Actor.Shard.Kind, err)
+	}
+	for i, e := range entries {
+		a := state.FoundActor{Found: e}
+		for n, name := range []string{"", row} {
+			for _, kv := range found[2*i+n].Kvs {
+				add(&a.Snapshot, name, kv)
+			}
+		}
+		if a.Version != 0 && !yield(a) {
+			return false, nil
+		}
+	}
+	return true, nil
+}
+
+// Count implements state.Reader. etcd counts the keys in its memory.
+func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
+	from, end := s.keys.indexRange(r)
+	if err := checkRange(s, r); err != nil || from >= end {
+		return 0, err
+	}
+	v := view{store: s}
+	found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithCountOnly()))
+	if err != nil {
+		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)
+	}
+	return int(found[0].Count), nil
 }

@@ -1,6 +1,7 @@
 package memstate
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"math"
@@ -122,6 +123,10 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 	if err := r.Check(); err != nil {
 		return nil, err
 	}
+	return s.findLocked(r), nil
+}
+
+func (s *Store) findLocked(r state.Range) []state.Found {
 	at := func(index string, p state.Position) indexEntry {
 		return indexEntry{state.Actor{Shard: state.Shard{Kind: r.Kind}, Key: p.Key},
 			state.IndexEntry{Index: index, Value: p.Value}}
@@ -145,7 +150,42 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 	} else {
 		s.index.AscendRange(from, to, add)
 	}
-	return list, nil
+	return list
+}
+
+var _ state.Reader = (*Store)(nil)
+
+// Read implements state.Reader.
+func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	if err := r.Check(); err != nil {
+		return err
+	}
+	unlock, err := s.enter(ctx)
+	if err != nil {
+		return err
+	}
+	var list []state.FoundActor
+	for _, f := range s.findLocked(r) {
+		if a := s.actors[f.Actor]; a != nil {
+			found := state.FoundActor{Found: f, Snapshot: state.Snapshot{Version: a.version, Record: bytes.Clone(a.record)}}
+			if value, ok := a.rows[row]; ok {
+				found.Rows = []state.Row{{Name: row, Value: bytes.Clone(value)}}
+			}
+			list = append(list, found)
+		}
+	}
+	unlock()
+	slices.Values(list)(yield)
+	return nil
+}
+
+// Count implements state.Reader.
+func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
+	if r.Limit > 0 {
+		r.Limit = math.MaxInt
+	}
+	found, err := s.Find(ctx, r)
+	return len(found), err
 }
 
 // Scan implements state.Store.

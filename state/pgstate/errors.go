@@ -8,7 +8,10 @@ import (
 )
 
 const (
-	lockNotAvailable = "55P03"
+	lockNotAvailable       = "55P03"
+	invalidTableDefinition = "42P16"
+	undefinedColumn        = "42703"
+	dependentObjects       = "2BP01"
 
 	// The following constants are classes of codes, which are the first two characters of a code.
 	dataException        = "22"

@@ -68,7 +68,8 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	if err != nil {
 		return nil, fmt.Errorf("state: %w", err)
 	}
-	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns}}
+	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns},
+		slow: make(chan struct{}, max(1, cfg.MaxConns/4))}
 	if err := tables(o.schema).Prepare(ctx, conns); err != nil {
 		return nil, errors.Join(fmt.Errorf("state: %w", err), s.Close())
 	}

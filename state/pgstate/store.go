@@ -36,6 +36,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -53,6 +54,8 @@ type Store struct {
 	sql         statements
 	connections *pgclient.Connections
 	oldest      *oldest
+	// slow has a token for each request that can take long. See readSlowly.
+	slow chan struct{}
 }
 
 var _ state.Store = (*Store)(nil)
@@ -258,3 +261,18 @@ func (s *Store) Close() error {
 	s.connections.Close()
 	return nil
 }
+
+var _ state.Viewer = (*Store)(nil)
+
+// View implements state.Viewer. docs/queries.md describes the views.
+func (s *Store) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+	(&views{store: s, log: log, warned: make(map[string]string)}).keep(ctx, tables)
+}
+
+// Read implements state.Reader.
+func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	return readRange(ctx, s, r, row, yield)
+}
+
+// Count implements state.Reader.
+func (s *Store) Count(ctx context.Context, r state.Range) (int, error) { return countRange(ctx, s, r) }

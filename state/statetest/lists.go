@@ -58,6 +58,7 @@ func (e *env) find(r state.Range, limit int) []state.Found {
 func (e *env) wantFound(r state.Range, want ...state.Found) {
 	e.Helper()
 	e.wantPages(r, []int{1, 2, len(want) + 1, math.MaxInt32}, want)
+	wantRead(e, r, want)
 }
 
 // wantPages checks the entries of a range in both orders and in pages of each limit.

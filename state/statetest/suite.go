@@ -67,6 +67,8 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"IndexesAreApart", testIndexesApart},
 		{"IndexInvalid", testIndexInvalid},
 		{"IndexMany", testIndexMany},
+		{"Read", testRead},
+		{"ReadSeesOneMoment", testReadMoment},
 
 		{"DeletePrefixes", testDeletePrefixes},
 		{"Remove", testRemove},

@@ -13,6 +13,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -569,11 +570,127 @@ func (x *BookRequest) GetTo() string {
 	return ""
 }
 
+type VisitState struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Doctor        string                 `protobuf:"bytes,1,opt,name=doctor,proto3" json:"doctor,omitempty"`
+	Patient       string                 `protobuf:"bytes,2,opt,name=patient,proto3" json:"patient,omitempty"`
+	Starts        *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=starts,proto3" json:"starts,omitempty"`
+	Cents         int64                  `protobuf:"varint,4,opt,name=cents,proto3" json:"cents,omitempty"`
+	Minutes       int32                  `protobuf:"varint,5,opt,name=minutes,proto3" json:"minutes,omitempty"`
+	Paid          bool                   `protobuf:"varint,6,opt,name=paid,proto3" json:"paid,omitempty"`
+	Room          string                 `protobuf:"bytes,7,opt,name=room,proto3" json:"room,omitempty"`
+	Insurer       string                 `protobuf:"bytes,8,opt,name=insurer,proto3" json:"insurer,omitempty"`
+	Reminders     int32                  `protobuf:"varint,9,opt,name=reminders,proto3" json:"reminders,omitempty"`
+	Note          string                 `protobuf:"bytes,10,opt,name=note,proto3" json:"note,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VisitState) Reset() {
+	*x = VisitState{}
+	mi := &file_bench_v1_bench_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VisitState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VisitState) ProtoMessage() {}
+
+func (x *VisitState) ProtoReflect() protoreflect.Message {
+	mi := &file_bench_v1_bench_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VisitState.ProtoReflect.Descriptor instead.
+func (*VisitState) Descriptor() ([]byte, []int) {
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *VisitState) GetDoctor() string {
+	if x != nil {
+		return x.Doctor
+	}
+	return ""
+}
+
+func (x *VisitState) GetPatient() string {
+	if x != nil {
+		return x.Patient
+	}
+	return ""
+}
+
+func (x *VisitState) GetStarts() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Starts
+	}
+	return nil
+}
+
+func (x *VisitState) GetCents() int64 {
+	if x != nil {
+		return x.Cents
+	}
+	return 0
+}
+
+func (x *VisitState) GetMinutes() int32 {
+	if x != nil {
+		return x.Minutes
+	}
+	return 0
+}
+
+func (x *VisitState) GetPaid() bool {
+	if x != nil {
+		return x.Paid
+	}
+	return false
+}
+
+func (x *VisitState) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *VisitState) GetInsurer() string {
+	if x != nil {
+		return x.Insurer
+	}
+	return ""
+}
+
+func (x *VisitState) GetReminders() int32 {
+	if x != nil {
+		return x.Reminders
+	}
+	return 0
+}
+
+func (x *VisitState) GetNote() string {
+	if x != nil {
+		return x.Note
+	}
+	return ""
+}
+
 var File_bench_v1_bench_proto protoreflect.FileDescriptor
 
 const file_bench_v1_bench_proto_rawDesc = "" +
 	"\n" +
-	"\x14bench/v1/bench.proto\x12\bbench.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"'\n" +
+	"\x14bench/v1/bench.proto\x12\bbench.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"'\n" +
 	"\vEchoRequest\x12\x18\n" +
 	"\apayload\x18\x01 \x01(\fR\apayload\"%\n" +
 	"\tEchoReply\x12\x18\n" +
@@ -601,7 +718,20 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\tTripState\"\r\n" +
 	"\vShowRequest\"\x1d\n" +
 	"\vBookRequest\x12\x0e\n" +
-	"\x02to\x18\x01 \x01(\tR\x02to2\x8b\x01\n" +
+	"\x02to\x18\x01 \x01(\tR\x02to\"\x96\x02\n" +
+	"\n" +
+	"VisitState\x12\x16\n" +
+	"\x06doctor\x18\x01 \x01(\tR\x06doctor\x12\x18\n" +
+	"\apatient\x18\x02 \x01(\tR\apatient\x122\n" +
+	"\x06starts\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x06starts\x12\x14\n" +
+	"\x05cents\x18\x04 \x01(\x03R\x05cents\x12\x18\n" +
+	"\aminutes\x18\x05 \x01(\x05R\aminutes\x12\x12\n" +
+	"\x04paid\x18\x06 \x01(\bR\x04paid\x12\x12\n" +
+	"\x04room\x18\a \x01(\tR\x04room\x12\x18\n" +
+	"\ainsurer\x18\b \x01(\tR\ainsurer\x12\x1c\n" +
+	"\treminders\x18\t \x01(\x05R\treminders\x12\x12\n" +
+	"\x04note\x18\n" +
+	" \x01(\tR\x04note2\x8b\x01\n" +
 	"\x04Echo\x122\n" +
 	"\x04Echo\x12\x15.bench.v1.EchoRequest\x1a\x13.bench.v1.EchoReply\x12@\n" +
 	"\n" +
@@ -619,7 +749,10 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\x04Trip\x12=\n" +
 	"\x04Book\x12\x15.bench.v1.BookRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x127\n" +
 	"\x04Show\x12\x15.bench.v1.ShowRequest\x1a\x13.bench.v1.TripState\"\x03\x90\x02\x01\x1a\x18\xaa\xfd\x1b\x14\n" +
-	"\x12bench.v1.TripStateB6Z4github.com/cajun-go/cajun/bench/gen/bench/v1;benchv1b\x06proto3"
+	"\x12bench.v1.TripState2W\n" +
+	"\x05Visit\x123\n" +
+	"\x05Merge\x12\x14.bench.v1.VisitState\x1a\x14.bench.v1.VisitState\x1a\x19\xaa\xfd\x1b\x15\n" +
+	"\x13bench.v1.VisitStateB6Z4github.com/cajun-go/cajun/bench/gen/bench/v1;benchv1b\x06proto3"
 
 var (
 	file_bench_v1_bench_proto_rawDescOnce sync.Once
@@ -633,44 +766,49 @@ func file_bench_v1_bench_proto_rawDescGZIP() []byte {
 	return file_bench_v1_bench_proto_rawDescData
 }
 
-var file_bench_v1_bench_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_bench_v1_bench_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_bench_v1_bench_proto_goTypes = []any{
-	(*EchoRequest)(nil),     // 0: bench.v1.EchoRequest
-	(*EchoReply)(nil),       // 1: bench.v1.EchoReply
-	(*CounterState)(nil),    // 2: bench.v1.CounterState
-	(*AddRequest)(nil),      // 3: bench.v1.AddRequest
-	(*AddReply)(nil),        // 4: bench.v1.AddReply
-	(*AccountState)(nil),    // 5: bench.v1.AccountState
-	(*TransferRequest)(nil), // 6: bench.v1.TransferRequest
-	(*AuctionState)(nil),    // 7: bench.v1.AuctionState
-	(*BidRequest)(nil),      // 8: bench.v1.BidRequest
-	(*TripState)(nil),       // 9: bench.v1.TripState
-	(*ShowRequest)(nil),     // 10: bench.v1.ShowRequest
-	(*BookRequest)(nil),     // 11: bench.v1.BookRequest
-	(*emptypb.Empty)(nil),   // 12: google.protobuf.Empty
+	(*EchoRequest)(nil),           // 0: bench.v1.EchoRequest
+	(*EchoReply)(nil),             // 1: bench.v1.EchoReply
+	(*CounterState)(nil),          // 2: bench.v1.CounterState
+	(*AddRequest)(nil),            // 3: bench.v1.AddRequest
+	(*AddReply)(nil),              // 4: bench.v1.AddReply
+	(*AccountState)(nil),          // 5: bench.v1.AccountState
+	(*TransferRequest)(nil),       // 6: bench.v1.TransferRequest
+	(*AuctionState)(nil),          // 7: bench.v1.AuctionState
+	(*BidRequest)(nil),            // 8: bench.v1.BidRequest
+	(*TripState)(nil),             // 9: bench.v1.TripState
+	(*ShowRequest)(nil),           // 10: bench.v1.ShowRequest
+	(*BookRequest)(nil),           // 11: bench.v1.BookRequest
+	(*VisitState)(nil),            // 12: bench.v1.VisitState
+	(*timestamppb.Timestamp)(nil), // 13: google.protobuf.Timestamp
+	(*emptypb.Empty)(nil),         // 14: google.protobuf.Empty
 }
 var file_bench_v1_bench_proto_depIdxs = []int32{
-	0,  // 0: bench.v1.Echo.Echo:input_type -> bench.v1.EchoRequest
-	0,  // 1: bench.v1.Echo.EchoShared:input_type -> bench.v1.EchoRequest
-	3,  // 2: bench.v1.Counter.Add:input_type -> bench.v1.AddRequest
-	6,  // 3: bench.v1.Account.Transfer:input_type -> bench.v1.TransferRequest
-	3,  // 4: bench.v1.Account.Add:input_type -> bench.v1.AddRequest
-	8,  // 5: bench.v1.Auction.Bid:input_type -> bench.v1.BidRequest
-	11, // 6: bench.v1.Trip.Book:input_type -> bench.v1.BookRequest
-	10, // 7: bench.v1.Trip.Show:input_type -> bench.v1.ShowRequest
-	1,  // 8: bench.v1.Echo.Echo:output_type -> bench.v1.EchoReply
-	1,  // 9: bench.v1.Echo.EchoShared:output_type -> bench.v1.EchoReply
-	4,  // 10: bench.v1.Counter.Add:output_type -> bench.v1.AddReply
-	5,  // 11: bench.v1.Account.Transfer:output_type -> bench.v1.AccountState
-	5,  // 12: bench.v1.Account.Add:output_type -> bench.v1.AccountState
-	7,  // 13: bench.v1.Auction.Bid:output_type -> bench.v1.AuctionState
-	12, // 14: bench.v1.Trip.Book:output_type -> google.protobuf.Empty
-	9,  // 15: bench.v1.Trip.Show:output_type -> bench.v1.TripState
-	8,  // [8:16] is the sub-list for method output_type
-	0,  // [0:8] is the sub-list for method input_type
-	0,  // [0:0] is the sub-list for extension type_name
-	0,  // [0:0] is the sub-list for extension extendee
-	0,  // [0:0] is the sub-list for field type_name
+	13, // 0: bench.v1.VisitState.starts:type_name -> google.protobuf.Timestamp
+	0,  // 1: bench.v1.Echo.Echo:input_type -> bench.v1.EchoRequest
+	0,  // 2: bench.v1.Echo.EchoShared:input_type -> bench.v1.EchoRequest
+	3,  // 3: bench.v1.Counter.Add:input_type -> bench.v1.AddRequest
+	6,  // 4: bench.v1.Account.Transfer:input_type -> bench.v1.TransferRequest
+	3,  // 5: bench.v1.Account.Add:input_type -> bench.v1.AddRequest
+	8,  // 6: bench.v1.Auction.Bid:input_type -> bench.v1.BidRequest
+	11, // 7: bench.v1.Trip.Book:input_type -> bench.v1.BookRequest
+	10, // 8: bench.v1.Trip.Show:input_type -> bench.v1.ShowRequest
+	12, // 9: bench.v1.Visit.Merge:input_type -> bench.v1.VisitState
+	1,  // 10: bench.v1.Echo.Echo:output_type -> bench.v1.EchoReply
+	1,  // 11: bench.v1.Echo.EchoShared:output_type -> bench.v1.EchoReply
+	4,  // 12: bench.v1.Counter.Add:output_type -> bench.v1.AddReply
+	5,  // 13: bench.v1.Account.Transfer:output_type -> bench.v1.AccountState
+	5,  // 14: bench.v1.Account.Add:output_type -> bench.v1.AccountState
+	7,  // 15: bench.v1.Auction.Bid:output_type -> bench.v1.AuctionState
+	14, // 16: bench.v1.Trip.Book:output_type -> google.protobuf.Empty
+	9,  // 17: bench.v1.Trip.Show:output_type -> bench.v1.TripState
+	12, // 18: bench.v1.Visit.Merge:output_type -> bench.v1.VisitState
+	10, // [10:19] is the sub-list for method output_type
+	1,  // [1:10] is the sub-list for method input_type
+	1,  // [1:1] is the sub-list for extension type_name
+	1,  // [1:1] is the sub-list for extension extendee
+	0,  // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_bench_v1_bench_proto_init() }
@@ -684,9 +822,9 @@ func file_bench_v1_bench_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_bench_v1_bench_proto_rawDesc), len(file_bench_v1_bench_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   12,
+			NumMessages:   13,
 			NumExtensions: 0,
-			NumServices:   5,
+			NumServices:   6,
 		},
 		GoTypes:           file_bench_v1_bench_proto_goTypes,
 		DependencyIndexes: file_bench_v1_bench_proto_depIdxs,

@@ -49,14 +49,20 @@ func warnMore(s *session, next string, most limit, what string) {
 
 func newActors(g *globals, c completer) *cobra.Command {
 	var most limit
+	var table tableFlags
 	request := new(adminv1.ListActorsRequest)
 	cmd := &cobra.Command{
 		Use:   "actors [KIND]",
 		Short: "List the actors of the cluster",
 		Long: `List the stored actors, and those in the memory of their nodes, sorted by kind and key.
 
-KIND may be the end of a kind's name, such as Account for bank.v1.Account.`,
-		Example:           "  cajun actors Account --prefix acc-1",
+KIND may be the end of a kind's name, such as Account for bank.v1.Account.
+
+With --where, --columns, --sort or -o csv, list the stored states of a kind as a table.
+A condition has =, !=, <, <=, >, >=, like, in, is null, and, or, not and parentheses.
+CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would run.`,
+		Example: `  cajun actors Account --prefix acc-1
+  cajun actors Account --where 'cents > 100' --columns key,cents --sort -cents -o csv`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: first(c.kinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
@@ -65,10 +71,14 @@ KIND may be the end of a kind's name, such as Account for bank.v1.Account.`,
 					return err
 				}
 			}
+			if table.isWanted(s) {
+				return table.print(s, request, most)
+			}
 			return printActors(s, request, most)
 		}),
 	}
 	most.add(cmd)
+	table.add(cmd)
 	cmd.Flags().StringVar(&request.KeyPrefix, "prefix", "", "only actors whose keys begin with this `text`")
 	cmd.Flags().StringVar(&request.Node, "node", "", "only actors in the memory of the node with this `name`")
 	_ = cmd.RegisterFlagCompletionFunc("node", c.nodes)

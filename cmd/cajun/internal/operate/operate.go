@@ -16,7 +16,7 @@ func Add(root *cobra.Command, group string) Connector {
 	g := new(globals)
 	g.add(root)
 	c := completer{g}
-	formats := cobra.FixedCompletions([]string{string(asTable), string(asJSON)}, cobra.ShellCompDirectiveNoFileComp)
+	formats := cobra.FixedCompletions([]string{string(asTable), string(asJSON), string(asCSV)}, cobra.ShellCompDirectiveNoFileComp)
 	_ = root.RegisterFlagCompletionFunc("output", formats) // fails only for an unknown flag
 	for _, cmd := range []*cobra.Command{
 		newStatus(g), newWaiting(g), newActors(g, c), newShow(g, c), newDead(g, c), newTimers(g, c), newProcesses(g, c), newEvents(g),

@@ -53,6 +53,11 @@ func TestTables(t *testing.T) {
 		{"status", 0, "link to shop-2", ""},
 		{"actors account --prefix acc-00 --node shop-1 -L 2", 0, "bank.v1.Account/acc-004", "There are more than 2 actors."},
 		{"actors Account --prefix acc-00 --node shop-1 -L 3", 0, "bank.v1.Account/acc-007", ""},
+		{"actors Account --where cents>100 --sort -cents -L 1", 0, "acc-002   240", "These are 1 of 2 actors."},
+		{"actors Account --where cents>100 --columns key,cents,owner -o csv", 0, "key,cents,owner\nacc-001,120,", ""},
+		{"actors --where cents>100", 1, "", "needs a kind"},
+		{"actors Account --columns * --node shop-1", 1, "", "remove --node"},
+		{"status -o csv", 1, "", "only cajun actors writes csv"},
 		{"actors -L 0", 1, "", "--limit must be at least 1"},
 		{"actors Auction", 0, "", "No actor matches."},
 		{"actors Person", 1, "", "its kinds are bank.v1.Account, shop.v1.Auction"},
@@ -184,7 +189,7 @@ func TestCompletion(t *testing.T) {
 		"show Nothing/a":         ":4\n",
 		"drain shop-1":           "shop-1\tactive\n:4\n",
 		"actors --node sho":      "shop-0\tactive\n",
-		"status -o j":            "table\njson\n:4\n",
+		"status -o j":            "table\njson\ncsv\n:4\n",
 		"-a 127.0.0.1:1 drain s": ":4\n",
 	} {
 		if code, stdout, _ := cajun(t, "__complete "+line); code != 0 || !strings.HasPrefix(stdout, want) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -23,14 +24,15 @@ type format string
 const (
 	asTable format = "table"
 	asJSON  format = "json"
+	asCSV   format = "csv"
 )
 
 func (f *format) String() string { return string(*f) }
 func (f *format) Type() string   { return "format" }
 
 func (f *format) Set(text string) error {
-	if format(text) != asTable && format(text) != asJSON {
-		return fmt.Errorf("use table or json")
+	if format(text) != asTable && format(text) != asJSON && format(text) != asCSV {
+		return fmt.Errorf("use table or json, or csv with cajun actors")
 	}
 	*f = format(text)
 	return nil
@@ -46,7 +48,7 @@ type globals struct {
 func (g *globals) add(cmd *cobra.Command) {
 	flags := cmd.PersistentFlags()
 	g.output = asTable
-	flags.VarP(&g.output, "output", "o", "the `format` of the output: table or json")
+	flags.VarP(&g.output, "output", "o", "the `format` of the output: table, json, or csv for actors")
 	flags.StringVarP(&g.Address, "addr", "a", remote.DefaultAddress, "the `address` of a node's console (CAJUN_ADDR)")
 	flags.DurationVar(&g.Timeout, "timeout", 10*time.Second, "the time limit of each request")
 	flags.BoolVar(&g.TLS, "tls", false, "use TLS; the other flags for TLS imply it")
@@ -59,6 +61,9 @@ func (g *globals) add(cmd *cobra.Command) {
 
 // connect returns a client with the settings of the flags, and of the environment for flags that are not set.
 func (g *globals) connect(cmd *cobra.Command) (*remote.Client, error) {
+	if g.output == asCSV && cmd.Name() != "actors" {
+		return nil, errors.New("only cajun actors writes csv: use table or json")
+	}
 	config := g.Config
 	for _, setting := range []struct {
 		field          *string

@@ -33,6 +33,15 @@ func (a Actor) List() string { return "List" + a.plural() }
 // Query returns the name of the function for an index. The name of the index consists of the Go names of its fields.
 func (a Actor) Query(index string) string { return a.plural() + "By" + index }
 
+// KeyQuery returns the name of the function that finds actors by their keys. No index has this name.
+func (a Actor) KeyQuery(indexes []string) string {
+	key := "Key"
+	for slices.Contains(indexes, key) {
+		key = "Actor" + key
+	}
+	return a.Query(key)
+}
+
 // plural returns the name in the plural, with the usual rules of English.
 func (a Actor) plural() string {
 	s := string(a)
@@ -85,7 +94,7 @@ func (a Actor) All(methods []string, hasState, hasProcesses bool, indexes []stri
 		a.KindVar(), a.PidAlias(),
 	}
 	if hasState {
-		all = append(all, a.List())
+		all = append(all, a.List(), a.KeyQuery(indexes))
 	}
 	if hasProcesses {
 		all = append(all, a.Handlers(), a.Processes())

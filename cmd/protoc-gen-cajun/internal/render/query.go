@@ -25,12 +25,26 @@ func (w writer) queries() {
 		Qual("iter", "Seq2").Types(jen.Id(w.names.Pid()), jen.Error()).
 		Block(jen.Return(jen.Qual(cajunPath, "List").Call(jen.Id(localCtx), jen.Id(localFrom), jen.Id(w.names.KindVar()),
 			jen.Id(w.names.NewPid()), jen.Id(localOptions).Op("..."))))
+	var indexes []string
 	for i, x := range w.actor.Indexes {
-		if !x.IsSecond(w.actor.Indexes[:i]) {
+		if indexes = append(indexes, x.GoName()); !x.IsSecond(w.actor.Indexes[:i]) {
 			w.query(i, x)
 		}
 	}
+	w.keyQuery(w.names.KeyQuery(indexes))
 }
+
+// keyQuery writes the function that returns a query of all stored actors.
+func (w writer) keyQuery(name string) {
+	comment(w.Group, wrap(name+" finds the "+w.actor.GoName+" actors with a stored state by their keys, and returns them in this order."),
+		example("for "+w.one()+", err := range "+w.file.Package.Name+"."+name+"(node).States(ctx) {"), w.alsoDeprecated())
+	w.Func().Id(name).Params(jen.Id(localFrom).Qual(cajunPath, "Caller")).
+		Qual(cajunPath, "StateQuery").Types(jen.Id(w.names.Pid()), jen.String(), w.stateType()).
+		Block(jen.Return(jen.Qual(cajunPath, "NewKeyQuery").Types(w.stateType()).
+			Call(jen.Id(localFrom), jen.Id(w.names.KindVar()), jen.Id(w.names.NewPid()))))
+}
+
+func (w writer) stateType() *jen.Statement { return jen.Op("*").Add(valueType(*w.actor.State)) }
 
 // one returns the name of a variable for an actor, in examples.
 func (w writer) one() string { return strings.ToLower(w.actor.GoName[:1]) + w.actor.GoName[1:] }
@@ -56,8 +70,8 @@ func (w writer) query(number int, x *schema.Index) {
 		passed = append(passed, jen.Id(param))
 	}
 	w.Func().Id(name).Params(params...).
-		Qual(cajunPath, "Query").Types(jen.Id(w.names.Pid()), valueType(last.Type)).
-		Block(jen.Return(jen.Qual(cajunPath, "NewQuery").Types(valueType(last.Type)).Call(passed...)))
+		Qual(cajunPath, "StateQuery").Types(jen.Id(w.names.Pid()), valueType(last.Type), w.stateType()).
+		Block(jen.Return(jen.Qual(cajunPath, "NewStateQuery").Types(valueType(last.Type), w.stateType()).Call(passed...)))
 }
 
 // and returns a list such as "a, b and c".

@@ -35,6 +35,7 @@ const (
 	actorAliases         = 6
 	actorIndexes         = 8
 	actorTTL             = 9
+	actorSQLCopy         = 10
 )
 
 // These field numbers of cajun.v1.Method and cajun.v1.Retry lead to positions in the source.

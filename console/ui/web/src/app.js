@@ -12,6 +12,7 @@ import { Events } from "./views/events.js"
 import { Methods } from "./views/methods.js"
 import { Nodes } from "./views/nodes.js"
 import { Overview } from "./views/overview.js"
+import { Tables } from "./views/table.js"
 import { Timers } from "./views/timers.js"
 
 const views = [
@@ -19,6 +20,7 @@ const views = [
   ["nodes", "Nodes", Nodes],
   ["methods", "Methods", Methods],
   ["actors", "Actors", Actors],
+  ["tables", "Tables", Tables],
   ["dead-letters", "Dead letters", DeadLetters],
   ["timers", "Timers", Timers],
   ["events", "Events", Events],
@@ -106,6 +108,7 @@ function View({ route: { path, query } }) {
   if (path[0] === "actors" && path.length > 2) {
     return html`<${Actor} kind=${path[1]} name=${path.slice(2).join("/")} key=${path.join("/")} />`
   }
+  if (path[0] === "actors" && path[1]) return html`<h1 class="hidden">Table</h1><${Tables} query=${{ kind: path[1] }} />`
   const [, title, Found] = views.find(([name]) => name === path[0]) ?? []
   return Found
     ? html`<h1 class="hidden">${title}</h1><${Found} query=${query} />`

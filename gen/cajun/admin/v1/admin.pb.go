@@ -4585,6 +4585,311 @@ func (x *ChangeProcessResponse) GetFound() bool {
 	return false
 }
 
+type ReadTableRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// A condition as in SQL, such as "cents > 100 and (doctor like 'Mei%' or address.city is null)".
+	Where     string `protobuf:"bytes,2,opt,name=where,proto3" json:"where,omitempty"`
+	KeyPrefix string `protobuf:"bytes,3,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`
+	// Default: the key, and all fields of the state without debug_redact.
+	Columns []string `protobuf:"bytes,4,rep,name=columns,proto3" json:"columns,omitempty"`
+	// A column. Default: the key.
+	OrderBy    string `protobuf:"bytes,5,opt,name=order_by,json=orderBy,proto3" json:"order_by,omitempty"`
+	Descending bool   `protobuf:"varint,6,opt,name=descending,proto3" json:"descending,omitempty"`
+	// The limit is 100 by default. Both together are at most 100,000.
+	Offset uint32 `protobuf:"varint,7,opt,name=offset,proto3" json:"offset,omitempty"`
+	Limit  uint32 `protobuf:"varint,8,opt,name=limit,proto3" json:"limit,omitempty"`
+	// The reply has csv in place of rows.
+	Csv           bool `protobuf:"varint,9,opt,name=csv,proto3" json:"csv,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadTableRequest) Reset() {
+	*x = ReadTableRequest{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadTableRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadTableRequest) ProtoMessage() {}
+
+func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
+func (*ReadTableRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+}
+
+func (x *ReadTableRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ReadTableRequest) GetWhere() string {
+	if x != nil {
+		return x.Where
+	}
+	return ""
+}
+
+func (x *ReadTableRequest) GetKeyPrefix() string {
+	if x != nil {
+		return x.KeyPrefix
+	}
+	return ""
+}
+
+func (x *ReadTableRequest) GetColumns() []string {
+	if x != nil {
+		return x.Columns
+	}
+	return nil
+}
+
+func (x *ReadTableRequest) GetOrderBy() string {
+	if x != nil {
+		return x.OrderBy
+	}
+	return ""
+}
+
+func (x *ReadTableRequest) GetDescending() bool {
+	if x != nil {
+		return x.Descending
+	}
+	return false
+}
+
+func (x *ReadTableRequest) GetOffset() uint32 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
+func (x *ReadTableRequest) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *ReadTableRequest) GetCsv() bool {
+	if x != nil {
+		return x.Csv
+	}
+	return false
+}
+
+type ReadTableResponse struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Columns []*TableColumn         `protobuf:"bytes,1,rep,name=columns,proto3" json:"columns,omitempty"`
+	Rows    []*TableRow            `protobuf:"bytes,2,rep,name=rows,proto3" json:"rows,omitempty"`
+	// With a line of headers. An apostrophe precedes text that a spreadsheet would take for a formula.
+	Csv string `protobuf:"bytes,3,opt,name=csv,proto3" json:"csv,omitempty"`
+	// The number of all actors that fit.
+	Total         uint64 `protobuf:"varint,4,opt,name=total,proto3" json:"total,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadTableResponse) Reset() {
+	*x = ReadTableResponse{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadTableResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadTableResponse) ProtoMessage() {}
+
+func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
+func (*ReadTableResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+}
+
+func (x *ReadTableResponse) GetColumns() []*TableColumn {
+	if x != nil {
+		return x.Columns
+	}
+	return nil
+}
+
+func (x *ReadTableResponse) GetRows() []*TableRow {
+	if x != nil {
+		return x.Rows
+	}
+	return nil
+}
+
+func (x *ReadTableResponse) GetCsv() string {
+	if x != nil {
+		return x.Csv
+	}
+	return ""
+}
+
+func (x *ReadTableResponse) GetTotal() uint64 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+type TableColumn struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Name     string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	IsNumber bool                   `protobuf:"varint,2,opt,name=is_number,json=isNumber,proto3" json:"is_number,omitempty"`
+	// True for a message, a list or a map. It has no order.
+	IsJson        bool `protobuf:"varint,3,opt,name=is_json,json=isJson,proto3" json:"is_json,omitempty"`
+	IsKey         bool `protobuf:"varint,4,opt,name=is_key,json=isKey,proto3" json:"is_key,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TableColumn) Reset() {
+	*x = TableColumn{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TableColumn) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TableColumn) ProtoMessage() {}
+
+func (x *TableColumn) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
+func (*TableColumn) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+}
+
+func (x *TableColumn) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *TableColumn) GetIsNumber() bool {
+	if x != nil {
+		return x.IsNumber
+	}
+	return false
+}
+
+func (x *TableColumn) GetIsJson() bool {
+	if x != nil {
+		return x.IsJson
+	}
+	return false
+}
+
+func (x *TableColumn) GetIsKey() bool {
+	if x != nil {
+		return x.IsKey
+	}
+	return false
+}
+
+type TableRow struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Key   string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	// One text per column. It is empty for null.
+	Cells         []string `protobuf:"bytes,2,rep,name=cells,proto3" json:"cells,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TableRow) Reset() {
+	*x = TableRow{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TableRow) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TableRow) ProtoMessage() {}
+
+func (x *TableRow) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
+func (*TableRow) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+}
+
+func (x *TableRow) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *TableRow) GetCells() []string {
+	if x != nil {
+		return x.Cells
+	}
+	return nil
+}
+
 var File_cajun_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_admin_proto_rawDesc = "" +
@@ -4933,7 +5238,33 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x02id\x18\x03 \x01(\x04R\x02id\x125\n" +
 	"\x06change\x18\x04 \x01(\x0e2\x1d.cajun.admin.v1.ProcessChangeR\x06change\"-\n" +
 	"\x15ChangeProcessResponse\x12\x14\n" +
-	"\x05found\x18\x01 \x01(\bR\x05found*\x97\x01\n" +
+	"\x05found\x18\x01 \x01(\bR\x05found\"\xfa\x01\n" +
+	"\x10ReadTableRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x19\n" +
+	"\x05where\x18\x02 \x01(\tB\x03\x80\x01\x01R\x05where\x12\"\n" +
+	"\n" +
+	"key_prefix\x18\x03 \x01(\tB\x03\x80\x01\x01R\tkeyPrefix\x12\x18\n" +
+	"\acolumns\x18\x04 \x03(\tR\acolumns\x12\x19\n" +
+	"\border_by\x18\x05 \x01(\tR\aorderBy\x12\x1e\n" +
+	"\n" +
+	"descending\x18\x06 \x01(\bR\n" +
+	"descending\x12\x16\n" +
+	"\x06offset\x18\a \x01(\rR\x06offset\x12\x14\n" +
+	"\x05limit\x18\b \x01(\rR\x05limit\x12\x10\n" +
+	"\x03csv\x18\t \x01(\bR\x03csv\"\xaa\x01\n" +
+	"\x11ReadTableResponse\x125\n" +
+	"\acolumns\x18\x01 \x03(\v2\x1b.cajun.admin.v1.TableColumnR\acolumns\x121\n" +
+	"\x04rows\x18\x02 \x03(\v2\x18.cajun.admin.v1.TableRowB\x03\x80\x01\x01R\x04rows\x12\x15\n" +
+	"\x03csv\x18\x03 \x01(\tB\x03\x80\x01\x01R\x03csv\x12\x14\n" +
+	"\x05total\x18\x04 \x01(\x04R\x05total\"n\n" +
+	"\vTableColumn\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
+	"\tis_number\x18\x02 \x01(\bR\bisNumber\x12\x17\n" +
+	"\ais_json\x18\x03 \x01(\bR\x06isJson\x12\x15\n" +
+	"\x06is_key\x18\x04 \x01(\bR\x05isKey\"2\n" +
+	"\bTableRow\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05cells\x18\x02 \x03(\tR\x05cells*\x97\x01\n" +
 	"\vMemberState\x12\x1c\n" +
 	"\x18MEMBER_STATE_UNSPECIFIED\x10\x00\x12\x18\n" +
 	"\x14MEMBER_STATE_JOINING\x10\x01\x12\x17\n" +
@@ -4959,12 +5290,13 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x1aPROCESS_CHANGE_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +
 	"\x14PROCESS_CHANGE_RETRY\x10\x02\x12\x1c\n" +
-	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x032\x94\x0f\n" +
+	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x032\xeb\x0f\n" +
 	"\fAdminService\x12X\n" +
 	"\n" +
 	"GetCluster\x12!.cajun.admin.v1.GetClusterRequest\x1a\".cajun.admin.v1.GetClusterResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
-	"ListActors\x12!.cajun.admin.v1.ListActorsRequest\x1a\".cajun.admin.v1.ListActorsResponse\"\x03\x90\x02\x01\x12R\n" +
+	"ListActors\x12!.cajun.admin.v1.ListActorsRequest\x1a\".cajun.admin.v1.ListActorsResponse\"\x03\x90\x02\x01\x12U\n" +
+	"\tReadTable\x12 .cajun.admin.v1.ReadTableRequest\x1a!.cajun.admin.v1.ReadTableResponse\"\x03\x90\x02\x01\x12R\n" +
 	"\bGetActor\x12\x1f.cajun.admin.v1.GetActorRequest\x1a .cajun.admin.v1.GetActorResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
 	"ListTimers\x12!.cajun.admin.v1.ListTimersRequest\x1a\".cajun.admin.v1.ListTimersResponse\"\x03\x90\x02\x01\x12g\n" +
@@ -4998,7 +5330,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 63)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 67)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -5067,9 +5399,13 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*ChangeTimerResponse)(nil),         // 64: cajun.admin.v1.ChangeTimerResponse
 	(*ChangeProcessRequest)(nil),        // 65: cajun.admin.v1.ChangeProcessRequest
 	(*ChangeProcessResponse)(nil),       // 66: cajun.admin.v1.ChangeProcessResponse
-	nil,                                 // 67: cajun.admin.v1.MethodStatistics.CallsEntry
-	(*timestamppb.Timestamp)(nil),       // 68: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 69: google.protobuf.Duration
+	(*ReadTableRequest)(nil),            // 67: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 68: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 69: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 70: cajun.admin.v1.TableRow
+	nil,                                 // 71: cajun.admin.v1.MethodStatistics.CallsEntry
+	(*timestamppb.Timestamp)(nil),       // 72: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 73: google.protobuf.Duration
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	7,  // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
@@ -5077,15 +5413,15 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	11, // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,  // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	8,  // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	68, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	69, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	72, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	73, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
 	9,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
-	68, // 8: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	72, // 8: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
 	14, // 9: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
-	68, // 10: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	68, // 11: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	72, // 10: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	72, // 11: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
 	15, // 12: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
-	68, // 13: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	72, // 13: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
 	14, // 14: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
 	22, // 15: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
 	20, // 16: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
@@ -5093,91 +5429,95 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	25, // 18: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
 	21, // 19: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
 	18, // 20: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	68, // 21: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	72, // 21: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
 	4,  // 22: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	68, // 23: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	68, // 24: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	72, // 23: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	72, // 24: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
 	19, // 25: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	68, // 26: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	68, // 27: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	68, // 28: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	68, // 29: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	68, // 30: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	69, // 31: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	69, // 32: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	68, // 33: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	69, // 34: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	72, // 26: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	72, // 27: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	72, // 28: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	72, // 29: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	72, // 30: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	73, // 31: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	73, // 32: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	72, // 33: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	73, // 34: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
 	22, // 35: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	68, // 36: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	68, // 37: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	72, // 36: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	72, // 37: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
 	25, // 38: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
 	31, // 39: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
 	30, // 40: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	68, // 41: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	68, // 42: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	68, // 43: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	72, // 41: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	72, // 42: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	72, // 43: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
 	32, // 44: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
 	32, // 45: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	68, // 46: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	72, // 46: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
 	49, // 47: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	67, // 48: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	71, // 48: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
 	50, // 49: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
 	50, // 50: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
 	53, // 51: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	68, // 52: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	72, // 52: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
 	1,  // 53: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
 	56, // 54: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
 	57, // 55: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	68, // 56: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	68, // 57: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	72, // 56: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	72, // 57: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
 	58, // 58: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
 	2,  // 59: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
 	3,  // 60: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	5,  // 61: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	12, // 62: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	16, // 63: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	23, // 64: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	26, // 65: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	28, // 66: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	33, // 67: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	35, // 68: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	37, // 69: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	39, // 70: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	41, // 71: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	43, // 72: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	45, // 73: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	54, // 74: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	59, // 75: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	61, // 76: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	47, // 77: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	51, // 78: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	63, // 79: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	65, // 80: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	6,  // 81: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	13, // 82: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	17, // 83: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	24, // 84: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	27, // 85: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	29, // 86: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	34, // 87: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	36, // 88: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	38, // 89: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	40, // 90: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	42, // 91: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	44, // 92: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	46, // 93: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	55, // 94: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	60, // 95: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	62, // 96: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	48, // 97: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	52, // 98: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	64, // 99: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	66, // 100: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	81, // [81:101] is the sub-list for method output_type
-	61, // [61:81] is the sub-list for method input_type
-	61, // [61:61] is the sub-list for extension type_name
-	61, // [61:61] is the sub-list for extension extendee
-	0,  // [0:61] is the sub-list for field type_name
+	69, // 61: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	70, // 62: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	5,  // 63: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	12, // 64: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	67, // 65: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	16, // 66: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	23, // 67: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	26, // 68: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	28, // 69: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	33, // 70: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	35, // 71: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	37, // 72: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	39, // 73: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	41, // 74: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	43, // 75: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	45, // 76: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	54, // 77: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	59, // 78: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	61, // 79: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	47, // 80: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	51, // 81: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	63, // 82: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	65, // 83: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	6,  // 84: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	13, // 85: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	68, // 86: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	17, // 87: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	24, // 88: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	27, // 89: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	29, // 90: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	34, // 91: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	36, // 92: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	38, // 93: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	40, // 94: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	42, // 95: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	44, // 96: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	46, // 97: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	55, // 98: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	60, // 99: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	62, // 100: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	48, // 101: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	52, // 102: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	64, // 103: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	66, // 104: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	84, // [84:105] is the sub-list for method output_type
+	63, // [63:84] is the sub-list for method input_type
+	63, // [63:63] is the sub-list for extension type_name
+	63, // [63:63] is the sub-list for extension extendee
+	0,  // [0:63] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -5193,7 +5533,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   63,
+			NumMessages:   67,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -351,10 +351,12 @@ func (x *IndexProgress) GetShards() uint32 {
 }
 
 type FoundActor struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Value         []byte                 `protobuf:"bytes,1,opt,name=value,proto3" json:"value,omitempty"`
-	Shard         uint32                 `protobuf:"varint,2,opt,name=shard,proto3" json:"shard,omitempty"`
-	Key           string                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Value []byte                 `protobuf:"bytes,1,opt,name=value,proto3" json:"value,omitempty"`
+	Shard uint32                 `protobuf:"varint,2,opt,name=shard,proto3" json:"shard,omitempty"`
+	Key   string                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
+	// Only in ReadActorsReply.
+	State         []byte `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -410,6 +412,235 @@ func (x *FoundActor) GetKey() string {
 	return ""
 }
 
+func (x *FoundActor) GetState() []byte {
+	if x != nil {
+		return x.State
+	}
+	return nil
+}
+
+// CountActors asks a node for the number of entries in a range.
+type CountActors struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Range         *FindActors            `protobuf:"bytes,1,opt,name=range,proto3" json:"range,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CountActors) Reset() {
+	*x = CountActors{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CountActors) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CountActors) ProtoMessage() {}
+
+func (x *CountActors) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CountActors.ProtoReflect.Descriptor instead.
+func (*CountActors) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *CountActors) GetRange() *FindActors {
+	if x != nil {
+		return x.Range
+	}
+	return nil
+}
+
+type CountActorsReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Count         uint64                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
+	Building      *IndexProgress         `protobuf:"bytes,2,opt,name=building,proto3" json:"building,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CountActorsReply) Reset() {
+	*x = CountActorsReply{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CountActorsReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CountActorsReply) ProtoMessage() {}
+
+func (x *CountActorsReply) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CountActorsReply.ProtoReflect.Descriptor instead.
+func (*CountActorsReply) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *CountActorsReply) GetCount() uint64 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *CountActorsReply) GetBuilding() *IndexProgress {
+	if x != nil {
+		return x.Building
+	}
+	return nil
+}
+
+// ReadActors asks a node for the next states in a range. All replies for one cursor are as of one moment.
+type ReadActors struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The asking node chooses it at random.
+	Cursor string `protobuf:"bytes,1,opt,name=cursor,proto3" json:"cursor,omitempty"`
+	// Set in the first request, which opens the cursor. Its limit is for all replies together; 0 means none.
+	Range *FindActors `protobuf:"bytes,2,opt,name=range,proto3" json:"range,omitempty"`
+	// Ends the cursor before its last reply.
+	Close         bool `protobuf:"varint,3,opt,name=close,proto3" json:"close,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadActors) Reset() {
+	*x = ReadActors{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadActors) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadActors) ProtoMessage() {}
+
+func (x *ReadActors) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadActors.ProtoReflect.Descriptor instead.
+func (*ReadActors) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *ReadActors) GetCursor() string {
+	if x != nil {
+		return x.Cursor
+	}
+	return ""
+}
+
+func (x *ReadActors) GetRange() *FindActors {
+	if x != nil {
+		return x.Range
+	}
+	return nil
+}
+
+func (x *ReadActors) GetClose() bool {
+	if x != nil {
+		return x.Close
+	}
+	return false
+}
+
+type ReadActorsReply struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Found    []*FoundActor          `protobuf:"bytes,1,rep,name=found,proto3" json:"found,omitempty"`
+	Building *IndexProgress         `protobuf:"bytes,2,opt,name=building,proto3" json:"building,omitempty"`
+	// False in the last reply.
+	More          bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadActorsReply) Reset() {
+	*x = ReadActorsReply{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadActorsReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadActorsReply) ProtoMessage() {}
+
+func (x *ReadActorsReply) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadActorsReply.ProtoReflect.Descriptor instead.
+func (*ReadActorsReply) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *ReadActorsReply) GetFound() []*FoundActor {
+	if x != nil {
+		return x.Found
+	}
+	return nil
+}
+
+func (x *ReadActorsReply) GetBuilding() *IndexProgress {
+	if x != nil {
+		return x.Building
+	}
+	return nil
+}
+
+func (x *ReadActorsReply) GetMore() bool {
+	if x != nil {
+		return x.More
+	}
+	return false
+}
+
 var File_cajun_admin_v1_node_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_node_proto_rawDesc = "" +
@@ -441,12 +672,27 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\bbuilding\x18\x02 \x01(\v2\x1d.cajun.admin.v1.IndexProgressR\bbuilding\";\n" +
 	"\rIndexProgress\x12\x12\n" +
 	"\x04done\x18\x01 \x01(\rR\x04done\x12\x16\n" +
-	"\x06shards\x18\x02 \x01(\rR\x06shards\"J\n" +
+	"\x06shards\x18\x02 \x01(\rR\x06shards\"`\n" +
 	"\n" +
 	"FoundActor\x12\x14\n" +
 	"\x05value\x18\x01 \x01(\fR\x05value\x12\x14\n" +
 	"\x05shard\x18\x02 \x01(\rR\x05shard\x12\x10\n" +
-	"\x03key\x18\x03 \x01(\tR\x03keyB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"\x03key\x18\x03 \x01(\tR\x03key\x12\x14\n" +
+	"\x05state\x18\x04 \x01(\fR\x05state\"?\n" +
+	"\vCountActors\x120\n" +
+	"\x05range\x18\x01 \x01(\v2\x1a.cajun.admin.v1.FindActorsR\x05range\"c\n" +
+	"\x10CountActorsReply\x12\x14\n" +
+	"\x05count\x18\x01 \x01(\x04R\x05count\x129\n" +
+	"\bbuilding\x18\x02 \x01(\v2\x1d.cajun.admin.v1.IndexProgressR\bbuilding\"l\n" +
+	"\n" +
+	"ReadActors\x12\x16\n" +
+	"\x06cursor\x18\x01 \x01(\tR\x06cursor\x120\n" +
+	"\x05range\x18\x02 \x01(\v2\x1a.cajun.admin.v1.FindActorsR\x05range\x12\x14\n" +
+	"\x05close\x18\x03 \x01(\bR\x05close\"\x92\x01\n" +
+	"\x0fReadActorsReply\x120\n" +
+	"\x05found\x18\x01 \x03(\v2\x1a.cajun.admin.v1.FoundActorR\x05found\x129\n" +
+	"\bbuilding\x18\x02 \x01(\v2\x1d.cajun.admin.v1.IndexProgressR\bbuilding\x12\x12\n" +
+	"\x04more\x18\x03 \x01(\bR\x04moreB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_node_proto_rawDescOnce sync.Once
@@ -460,25 +706,34 @@ func file_cajun_admin_v1_node_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_node_proto_rawDescData
 }
 
-var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_cajun_admin_v1_node_proto_goTypes = []any{
-	(*NodeEvents)(nil),      // 0: cajun.admin.v1.NodeEvents
-	(*NodeEventsReply)(nil), // 1: cajun.admin.v1.NodeEventsReply
-	(*FindActors)(nil),      // 2: cajun.admin.v1.FindActors
-	(*FindActorsReply)(nil), // 3: cajun.admin.v1.FindActorsReply
-	(*IndexProgress)(nil),   // 4: cajun.admin.v1.IndexProgress
-	(*FoundActor)(nil),      // 5: cajun.admin.v1.FoundActor
-	(*Event)(nil),           // 6: cajun.admin.v1.Event
+	(*NodeEvents)(nil),       // 0: cajun.admin.v1.NodeEvents
+	(*NodeEventsReply)(nil),  // 1: cajun.admin.v1.NodeEventsReply
+	(*FindActors)(nil),       // 2: cajun.admin.v1.FindActors
+	(*FindActorsReply)(nil),  // 3: cajun.admin.v1.FindActorsReply
+	(*IndexProgress)(nil),    // 4: cajun.admin.v1.IndexProgress
+	(*FoundActor)(nil),       // 5: cajun.admin.v1.FoundActor
+	(*CountActors)(nil),      // 6: cajun.admin.v1.CountActors
+	(*CountActorsReply)(nil), // 7: cajun.admin.v1.CountActorsReply
+	(*ReadActors)(nil),       // 8: cajun.admin.v1.ReadActors
+	(*ReadActorsReply)(nil),  // 9: cajun.admin.v1.ReadActorsReply
+	(*Event)(nil),            // 10: cajun.admin.v1.Event
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
-	6, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	5, // 1: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	4, // 2: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	10, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
+	5,  // 1: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	4,  // 2: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	2,  // 3: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
+	4,  // 4: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	2,  // 5: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
+	5,  // 6: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	4,  // 7: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	8,  // [8:8] is the sub-list for method output_type
+	8,  // [8:8] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
@@ -493,7 +748,7 @@ func file_cajun_admin_v1_node_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_node_proto_rawDesc), len(file_cajun_admin_v1_node_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

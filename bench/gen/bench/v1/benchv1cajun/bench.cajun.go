@@ -2,7 +2,7 @@
 // source: bench/v1/bench.proto
 
 // Package benchv1cajun contains the actors of bench/v1/bench.proto: Echo,
-// Counter, Account, Auction and Trip.
+// Counter, Account, Auction, Trip and Visit.
 package benchv1cajun
 
 import (
@@ -176,6 +176,14 @@ func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
+// CountersByKey finds the Counter actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for counter, err := range benchv1cajun.CountersByKey(node).States(ctx) {
+func CountersByKey(from cajun.Caller) cajun.StateQuery[CounterPid, string, *benchv1.CounterState] {
+	return cajun.NewKeyQuery[*benchv1.CounterState](from, counterKind, NewCounterPid)
+}
+
 // UnimplementedCounter returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Counter] before all methods are written, and
 // when the service gets new methods.
@@ -273,6 +281,14 @@ func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
+// AccountsByKey finds the Account actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for account, err := range benchv1cajun.AccountsByKey(node).States(ctx) {
+func AccountsByKey(from cajun.Caller) cajun.StateQuery[AccountPid, string, *benchv1.AccountState] {
+	return cajun.NewKeyQuery[*benchv1.AccountState](from, accountKind, NewAccountPid)
+}
+
 // UnimplementedAccount returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Account] before all methods are written, and
 // when the service gets new methods.
@@ -360,6 +376,14 @@ func (p AuctionPid) Bid(ctx context.Context, req *benchv1.BidRequest) (*benchv1.
 //	for auction, err := range benchv1cajun.ListAuctions(ctx, node) {
 func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AuctionPid, error] {
 	return cajun.List(ctx, from, auctionKind, NewAuctionPid, options...)
+}
+
+// AuctionsByKey finds the Auction actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for auction, err := range benchv1cajun.AuctionsByKey(node).States(ctx) {
+func AuctionsByKey(from cajun.Caller) cajun.StateQuery[AuctionPid, string, *benchv1.AuctionState] {
+	return cajun.NewKeyQuery[*benchv1.AuctionState](from, auctionKind, NewAuctionPid)
 }
 
 // UnimplementedAuction returns an error with the code unimplemented from every
@@ -468,6 +492,14 @@ func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOpti
 	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
 }
 
+// TripsByKey finds the Trip actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for trip, err := range benchv1cajun.TripsByKey(node).States(ctx) {
+func TripsByKey(from cajun.Caller) cajun.StateQuery[TripPid, string, *benchv1.TripState] {
+	return cajun.NewKeyQuery[*benchv1.TripState](from, tripKind, NewTripPid)
+}
+
 // UnimplementedTrip returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Trip] before all methods are written, and when
 // the service gets new methods.
@@ -490,4 +522,96 @@ var (
 	}
 	trip_Book = cajun.NewOneWay[*benchv1.BookRequest](tripKind, "Book", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	trip_Show = cajun.NewMethod[*benchv1.ShowRequest, *benchv1.TripState](tripKind, "Show", cajun.MethodOptions{NoSideEffects: true})
+)
+
+// VisitKind is the full name of the service Visit.
+const VisitKind = "bench.v1.Visit"
+
+// Visit has a state with ten fields, for reports.
+//
+// Implement this interface and register the type with [HostVisit]. Call actors
+// with [VisitPid]. The runtime runs one call of an actor at a time. If a
+// method returns an error, the runtime undoes the changes of the actor's state
+// and returns the error to the caller.
+type Visit interface {
+	// Merge merges the request into the state, and returns the result.
+	//
+	// Delivery: at most once, unless the node sets another level with
+	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
+	// that handler's transaction.
+	Merge(context.Context, *benchv1.VisitState) (*benchv1.VisitState, error)
+}
+
+// HostVisit returns the option for a node that hosts Visit actors. The runtime
+// calls spawn each time it loads an actor into memory. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime stores it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
+//
+//	node, err := cajun.Start(ctx, benchv1cajun.HostVisit(newVisit), ...)
+func HostVisit[A Visit](spawn func(*cajun.Self, *benchv1.VisitState) (A, error)) cajun.Option {
+	return cajun.HostWithState(visitKind, spawn,
+		cajun.Handle(visit_Merge, A.Merge),
+	)
+}
+
+// VisitPid is the address of one actor. Its methods call the actor on the node
+// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
+// may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type VisitPid struct {
+	cajun.Pid
+}
+
+var _ Visit = VisitPid{}
+
+// NewVisitPid returns the address of the actor with the given key. The
+// argument from is a node, or the [cajun.Self] of the actor that makes the
+// calls.
+//
+//	reply, err := benchv1cajun.NewVisitPid(node, key).Merge(ctx, req)
+func NewVisitPid(from cajun.Caller, key string) VisitPid {
+	return VisitPid{cajun.NewPid(from, visitKind, key)}
+}
+
+// Merge calls [Visit.Merge].
+func (p VisitPid) Merge(ctx context.Context, req *benchv1.VisitState) (*benchv1.VisitState, error) {
+	return visit_Merge.Call(ctx, p.Pid, req)
+}
+
+// ListVisits returns the Visit actors with a stored state, in the order of
+// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+//
+//	for visit, err := range benchv1cajun.ListVisits(ctx, node) {
+func ListVisits(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VisitPid, error] {
+	return cajun.List(ctx, from, visitKind, NewVisitPid, options...)
+}
+
+// VisitsByKey finds the Visit actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for visit, err := range benchv1cajun.VisitsByKey(node).States(ctx) {
+func VisitsByKey(from cajun.Caller) cajun.StateQuery[VisitPid, string, *benchv1.VisitState] {
+	return cajun.NewKeyQuery[*benchv1.VisitState](from, visitKind, NewVisitPid)
+}
+
+// UnimplementedVisit returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Visit] before all methods are written, and when
+// the service gets new methods.
+type UnimplementedVisit struct{}
+
+func (UnimplementedVisit) Merge(context.Context, *benchv1.VisitState) (*benchv1.VisitState, error) {
+	return nil, cajun.Unimplemented(VisitKind, "Merge")
+}
+
+// These variables describe the actor Visit and its methods to the runtime, as
+// declared in bench/v1/bench.proto.
+var (
+	visitKind = &cajun.Kind{
+		Name:   VisitKind,
+		Schema: &benchv1.File_bench_v1_bench_proto,
+	}
+	visit_Merge = cajun.NewMethod[*benchv1.VisitState, *benchv1.VisitState](visitKind, "Merge", cajun.MethodOptions{})
 )

@@ -70,7 +70,8 @@ export function Actors({ query }) {
   const [pageToken, pages] = usePages(JSON.stringify(filter))
   const list = useCall("ListActors", { ...filter, pageToken }, 5000)
   const actors = list.data?.actors ?? []
-  return html`<${Section} id="actors" title="Actors">
+  return html`<${Section} id="actors" title="Actors"
+    actions=${query.kind && html`<a href=${link(["tables"], { kind: query.kind })}>Show the states as a table</a>`}>
     <${Filter} query=${query} />
     <${Direct} query=${query} kinds=${cluster.data?.kinds ?? []} actors=${actors} />
     ${actors.some(a => !a.key) && html`<${Notice}>You do not have the permission to see keys.<//>`}

@@ -155,6 +155,14 @@ func ListScribes(ctx context.Context, from cajun.Caller, options ...cajun.ListOp
 	return cajun.List(ctx, from, scribeKind, NewScribePid, options...)
 }
 
+// ScribesByKey finds the Scribe actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for scribe, err := range failpointv1cajun.ScribesByKey(node).States(ctx) {
+func ScribesByKey(from cajun.Caller) cajun.StateQuery[ScribePid, string, *failpointv1.ScribeState] {
+	return cajun.NewKeyQuery[*failpointv1.ScribeState](from, scribeKind, NewScribePid)
+}
+
 // UnimplementedScribe returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Scribe] before all methods are written, and
 // when the service gets new methods.

@@ -175,8 +175,16 @@ func ListKeepers(ctx context.Context, from cajun.Caller, options ...cajun.ListOp
 // returns them in its order.
 //
 //	for keeper, err := range keepv1cajun.KeepersBySum(node).Is(sum).All(ctx) {
-func KeepersBySum(from cajun.Caller) cajun.Query[KeeperPid, int64] {
-	return cajun.NewQuery[int64](from, keeperKind, 0, NewKeeperPid)
+func KeepersBySum(from cajun.Caller) cajun.StateQuery[KeeperPid, int64, *keepv1.KeeperState] {
+	return cajun.NewStateQuery[int64, *keepv1.KeeperState](from, keeperKind, 0, NewKeeperPid)
+}
+
+// KeepersByKey finds the Keeper actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for keeper, err := range keepv1cajun.KeepersByKey(node).States(ctx) {
+func KeepersByKey(from cajun.Caller) cajun.StateQuery[KeeperPid, string, *keepv1.KeeperState] {
+	return cajun.NewKeyQuery[*keepv1.KeeperState](from, keeperKind, NewKeeperPid)
 }
 
 // UnimplementedKeeper returns an error with the code unimplemented from every
@@ -298,6 +306,14 @@ func (p GuestPid) Greet(ctx context.Context, req *keepv1.GreetRequest) (*keepv1.
 //	for guest, err := range keepv1cajun.ListGuests(ctx, node) {
 func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GuestPid, error] {
 	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
+}
+
+// GuestsByKey finds the Guest actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for guest, err := range keepv1cajun.GuestsByKey(node).States(ctx) {
+func GuestsByKey(from cajun.Caller) cajun.StateQuery[GuestPid, string, *keepv1.GuestState] {
+	return cajun.NewKeyQuery[*keepv1.GuestState](from, guestKind, NewGuestPid)
 }
 
 // UnimplementedGuest returns an error with the code unimplemented from every

@@ -202,8 +202,16 @@ func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 // returns them in its order.
 //
 //	for account, err := range bankv1cajun.AccountsByCents(node).Is(cents).All(ctx) {
-func AccountsByCents(from cajun.Caller) cajun.Query[AccountPid, int64] {
-	return cajun.NewQuery[int64](from, accountKind, 0, NewAccountPid)
+func AccountsByCents(from cajun.Caller) cajun.StateQuery[AccountPid, int64, *bankv1.AccountState] {
+	return cajun.NewStateQuery[int64, *bankv1.AccountState](from, accountKind, 0, NewAccountPid)
+}
+
+// AccountsByKey finds the Account actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for account, err := range bankv1cajun.AccountsByKey(node).States(ctx) {
+func AccountsByKey(from cajun.Caller) cajun.StateQuery[AccountPid, string, *bankv1.AccountState] {
+	return cajun.NewKeyQuery[*bankv1.AccountState](from, accountKind, NewAccountPid)
 }
 
 // UnimplementedAccount returns an error with the code unimplemented from every
@@ -350,6 +358,14 @@ func (p MailboxPid) Inbox(ctx context.Context, req *bankv1.InboxRequest) (*bankv
 //	for mailbox, err := range bankv1cajun.ListMailboxes(ctx, node) {
 func ListMailboxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MailboxPid, error] {
 	return cajun.List(ctx, from, mailboxKind, NewMailboxPid, options...)
+}
+
+// MailboxesByKey finds the Mailbox actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for mailbox, err := range bankv1cajun.MailboxesByKey(node).States(ctx) {
+func MailboxesByKey(from cajun.Caller) cajun.StateQuery[MailboxPid, string, *bankv1.MailboxState] {
+	return cajun.NewKeyQuery[*bankv1.MailboxState](from, mailboxKind, NewMailboxPid)
 }
 
 // UnimplementedMailbox returns an error with the code unimplemented from every

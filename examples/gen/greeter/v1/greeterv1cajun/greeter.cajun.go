@@ -124,6 +124,14 @@ func ListGreeters(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, greeterKind, NewGreeterPid, options...)
 }
 
+// GreetersByKey finds the Greeter actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for greeter, err := range greeterv1cajun.GreetersByKey(node).States(ctx) {
+func GreetersByKey(from cajun.Caller) cajun.StateQuery[GreeterPid, string, *greeterv1.GreeterState] {
+	return cajun.NewKeyQuery[*greeterv1.GreeterState](from, greeterKind, NewGreeterPid)
+}
+
 // UnimplementedGreeter returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Greeter] before all methods are written, and
 // when the service gets new methods.

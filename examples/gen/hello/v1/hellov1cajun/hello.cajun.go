@@ -83,6 +83,14 @@ func ListVisitors(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, visitorKind, NewVisitorPid, options...)
 }
 
+// VisitorsByKey finds the Visitor actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for visitor, err := range hellov1cajun.VisitorsByKey(node).States(ctx) {
+func VisitorsByKey(from cajun.Caller) cajun.StateQuery[VisitorPid, string, *hellov1.VisitorState] {
+	return cajun.NewKeyQuery[*hellov1.VisitorState](from, visitorKind, NewVisitorPid)
+}
+
 // UnimplementedVisitor returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Visitor] before all methods are written, and
 // when the service gets new methods.

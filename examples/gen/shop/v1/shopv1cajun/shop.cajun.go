@@ -123,6 +123,14 @@ func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
+// OrdersByKey finds the Order actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for order, err := range shopv1cajun.OrdersByKey(node).States(ctx) {
+func OrdersByKey(from cajun.Caller) cajun.StateQuery[OrderPid, string, *shopv1.OrderState] {
+	return cajun.NewKeyQuery[*shopv1.OrderState](from, orderKind, NewOrderPid)
+}
+
 // UnimplementedOrder returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Order] before all methods are written, and when
 // the service gets new methods.
@@ -247,6 +255,14 @@ func (p SalesPid) Report(ctx context.Context, req *shopv1.ReportRequest) error {
 //	for sales, err := range shopv1cajun.ListSales(ctx, node) {
 func ListSales(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SalesPid, error] {
 	return cajun.List(ctx, from, salesKind, NewSalesPid, options...)
+}
+
+// SalesByKey finds the Sales actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for sales, err := range shopv1cajun.SalesByKey(node).States(ctx) {
+func SalesByKey(from cajun.Caller) cajun.StateQuery[SalesPid, string, *shopv1.SalesState] {
+	return cajun.NewKeyQuery[*shopv1.SalesState](from, salesKind, NewSalesPid)
 }
 
 // UnimplementedSales returns an error with the code unimplemented from every

@@ -84,6 +84,9 @@ type Values struct {
 	Bytes         *wrapperspb.BytesValue  `protobuf:"bytes,13,opt,name=bytes,proto3" json:"bytes,omitempty"`
 	ListOfAny     []*anypb.Any            `protobuf:"bytes,14,rep,name=list_of_any,json=listOfAny,proto3" json:"list_of_any,omitempty"`
 	Empty         *GetRequest             `protobuf:"bytes,15,opt,name=empty,proto3" json:"empty,omitempty"`
+	Owner         string                  `protobuf:"bytes,16,opt,name=owner,proto3" json:"owner,omitempty"`
+	Floor         int32                   `protobuf:"varint,17,opt,name=floor,proto3" json:"floor,omitempty"`
+	Pin           string                  `protobuf:"bytes,18,opt,name=pin,proto3" json:"pin,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -223,6 +226,27 @@ func (x *Values) GetEmpty() *GetRequest {
 	return nil
 }
 
+func (x *Values) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *Values) GetFloor() int32 {
+	if x != nil {
+		return x.Floor
+	}
+	return 0
+}
+
+func (x *Values) GetPin() string {
+	if x != nil {
+		return x.Pin
+	}
+	return ""
+}
+
 // Choice is encoded with the field of its oneof last.
 type Choice struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -320,7 +344,7 @@ const file_vault_v1_vault_proto_rawDesc = "" +
 	"\n" +
 	"\x14vault/v1/vault.proto\x12\bvault.v1\x1a\x16cajun/v1/options.proto\x1a\x19google/protobuf/any.proto\x1a\x1egoogle/protobuf/duration.proto\x1a google/protobuf/field_mask.proto\x1a\x1cgoogle/protobuf/struct.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1egoogle/protobuf/wrappers.proto\"\f\n" +
 	"\n" +
-	"GetRequest\"\xf4\x05\n" +
+	"GetRequest\"\xc1\x06\n" +
 	"\x06Values\x12&\n" +
 	"\x03any\x18\x01 \x01(\v2\x14.google.protobuf.AnyR\x03any\x128\n" +
 	"\ttimestamp\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\ttimestamp\x125\n" +
@@ -337,17 +361,20 @@ const file_vault_v1_vault_proto_rawDesc = "" +
 	"\x06string\x18\f \x01(\v2\x1c.google.protobuf.StringValueR\x06string\x121\n" +
 	"\x05bytes\x18\r \x01(\v2\x1b.google.protobuf.BytesValueR\x05bytes\x124\n" +
 	"\vlist_of_any\x18\x0e \x03(\v2\x14.google.protobuf.AnyR\tlistOfAny\x12*\n" +
-	"\x05empty\x18\x0f \x01(\v2\x14.vault.v1.GetRequestR\x05empty\"T\n" +
+	"\x05empty\x18\x0f \x01(\v2\x14.vault.v1.GetRequestR\x05empty\x12\x1a\n" +
+	"\x05owner\x18\x10 \x01(\tB\x04\xc0\xfd\x1b\x01R\x05owner\x12\x14\n" +
+	"\x05floor\x18\x11 \x01(\x05R\x05floor\x12\x19\n" +
+	"\x03pin\x18\x12 \x01(\tB\a\xc0\xfd\x1b\x01\x80\x01\x01R\x03pin\"T\n" +
 	"\x06Choice\x12\x14\n" +
 	"\x04text\x18\x01 \x01(\tH\x00R\x04text\x12\x18\n" +
 	"\x06number\x18\x02 \x01(\x03H\x00R\x06number\x12\x12\n" +
 	"\x04last\x18\x03 \x01(\x03R\x04lastB\x06\n" +
-	"\x04pick2\xc0\x01\n" +
+	"\x04pick2\xcd\x01\n" +
 	"\x05Vault\x121\n" +
 	"\x03Put\x12\x10.vault.v1.Values\x1a\x10.vault.v1.Values\"\x06\xb2\xfd\x1b\x02\b\x03\x122\n" +
 	"\x03Get\x12\x14.vault.v1.GetRequest\x1a\x10.vault.v1.Values\"\x03\x90\x02\x01\x127\n" +
-	"\x05Empty\x12\x14.vault.v1.GetRequest\x1a\x10.vault.v1.Values\"\x06\xb2\xfd\x1b\x020\x01\x1a\x17\xaa\xfd\x1b\x13\n" +
-	"\x0fvault.v1.Values(\x102R\n" +
+	"\x05Empty\x12\x14.vault.v1.GetRequest\x1a\x10.vault.v1.Values\"\x06\xb2\xfd\x1b\x020\x01\x1a$\xaa\xfd\x1b \n" +
+	"\x0fvault.v1.Values(\x10B\vowner,floor2R\n" +
 	"\x05Guard\x12/\n" +
 	"\x05Watch\x12\x14.vault.v1.GetRequest\x1a\x10.vault.v1.Values\x1a\x18\xaa\xfd\x1b\x14(\x102\x0evault.v0.Guard8\x01BAZ?github.com/cajun-go/cajun/gateway/internal/gen/vault/v1;vaultv1b\x06proto3"
 

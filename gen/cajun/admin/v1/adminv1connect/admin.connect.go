@@ -29,6 +29,8 @@ const (
 	AdminServiceGetClusterProcedure = "/cajun.admin.v1.AdminService/GetCluster"
 	// AdminServiceListActorsProcedure is the procedure name of the AdminService's ListActors RPC.
 	AdminServiceListActorsProcedure = "/cajun.admin.v1.AdminService/ListActors"
+	// AdminServiceReadTableProcedure is the procedure name of the AdminService's ReadTable RPC.
+	AdminServiceReadTableProcedure = "/cajun.admin.v1.AdminService/ReadTable"
 	// AdminServiceGetActorProcedure is the procedure name of the AdminService's GetActor RPC.
 	AdminServiceGetActorProcedure = "/cajun.admin.v1.AdminService/GetActor"
 	// AdminServiceListTimersProcedure is the procedure name of the AdminService's ListTimers RPC.
@@ -88,6 +90,14 @@ var (
 			StreamType:       connect.StreamTypeUnary,
 			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ListActors"),
 			Procedure:        AdminServiceListActorsProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	adminServiceReadTableSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ReadTable"),
+			Procedure:        AdminServiceReadTableProcedure,
 			IdempotencyLevel: connect.IdempotencyNoSideEffects,
 		}
 	})
@@ -233,6 +243,9 @@ type AdminServiceClient interface {
 	GetCluster(context.Context, *v1.GetClusterRequest) (*v1.GetClusterResponse, error)
 	// ListActors returns the actors in the state store, and those in the memory of their nodes.
 	ListActors(context.Context, *v1.ListActorsRequest) (*v1.ListActorsResponse, error)
+	// ReadTable returns the stored states of a kind as rows, as of one moment. It reads all actors of the kind, unless the
+	// request has neither a condition nor an order by a field.
+	ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error)
 	// GetActor returns everything about one actor. The actor need not be in memory, and GetActor does not activate it.
 	GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
@@ -308,6 +321,9 @@ type AdminServiceHandler interface {
 	GetCluster(context.Context, *v1.GetClusterRequest) (*v1.GetClusterResponse, error)
 	// ListActors returns the actors in the state store, and those in the memory of their nodes.
 	ListActors(context.Context, *v1.ListActorsRequest) (*v1.ListActorsResponse, error)
+	// ReadTable returns the stored states of a kind as rows, as of one moment. It reads all actors of the kind, unless the
+	// request has neither a condition nor an order by a field.
+	ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error)
 	// GetActor returns everything about one actor. The actor need not be in memory, and GetActor does not activate it.
 	GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
@@ -358,6 +374,7 @@ func RegisterAdminServiceHandler(server *connect.Server, svc AdminServiceHandler
 	server.Register(
 		connect.Method{Spec: adminServiceGetClusterSpec(), Handler: adapter.getCluster},
 		connect.Method{Spec: adminServiceListActorsSpec(), Handler: adapter.listActors},
+		connect.Method{Spec: adminServiceReadTableSpec(), Handler: adapter.readTable},
 		connect.Method{Spec: adminServiceGetActorSpec(), Handler: adapter.getActor},
 		connect.Method{Spec: adminServiceListTimersSpec(), Handler: adapter.listTimers},
 		connect.Method{Spec: adminServiceListDeadLettersSpec(), Handler: adapter.listDeadLetters},
@@ -403,6 +420,10 @@ func (UnimplementedAdminServiceHandler) GetCluster(context.Context, *v1.GetClust
 
 func (UnimplementedAdminServiceHandler) ListActors(context.Context, *v1.ListActorsRequest) (*v1.ListActorsResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ListActors is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ReadTable is not implemented")
 }
 
 func (UnimplementedAdminServiceHandler) GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error) {
@@ -492,6 +513,14 @@ func (c *adminServiceClient) GetCluster(ctx context.Context, req *v1.GetClusterR
 func (c *adminServiceClient) ListActors(ctx context.Context, req *v1.ListActorsRequest) (*v1.ListActorsResponse, error) {
 	var res v1.ListActorsResponse
 	if err := c.client.CallUnary(ctx, adminServiceListActorsSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) ReadTable(ctx context.Context, req *v1.ReadTableRequest) (*v1.ReadTableResponse, error) {
+	var res v1.ReadTableResponse
+	if err := c.client.CallUnary(ctx, adminServiceReadTableSpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -661,6 +690,18 @@ func (h adminServiceHandler) listActors(ctx context.Context, _ connect.Spec, str
 		return err
 	}
 	res, err := h.svc.ListActors(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) readTable(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ReadTableRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ReadTable(ctx, &req)
 	if err != nil {
 		return err
 	}

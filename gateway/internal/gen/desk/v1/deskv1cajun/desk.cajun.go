@@ -152,6 +152,14 @@ func ListDesks(ctx context.Context, from cajun.Caller, options ...cajun.ListOpti
 	return cajun.List(ctx, from, deskKind, NewDeskPid, options...)
 }
 
+// DesksByKey finds the Desk actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for desk, err := range deskv1cajun.DesksByKey(node).States(ctx) {
+func DesksByKey(from cajun.Caller) cajun.StateQuery[DeskPid, string, *deskv1.DeskState] {
+	return cajun.NewKeyQuery[*deskv1.DeskState](from, deskKind, NewDeskPid)
+}
+
 // UnimplementedDesk returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Desk] before all methods are written, and when
 // the service gets new methods.

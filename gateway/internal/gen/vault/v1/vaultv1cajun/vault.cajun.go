@@ -109,6 +109,38 @@ func ListVaults(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, vaultKind, NewVaultPid, options...)
 }
 
+// VaultsByOwner finds Vault actors by the field owner of their state, and
+// returns them in its order.
+//
+//	for vault, err := range vaultv1cajun.VaultsByOwner(node).Is(owner).All(ctx) {
+func VaultsByOwner(from cajun.Caller) cajun.StateQuery[VaultPid, string, *vaultv1.Values] {
+	return cajun.NewStateQuery[string, *vaultv1.Values](from, vaultKind, 0, NewVaultPid)
+}
+
+// VaultsByPin finds Vault actors by the field pin of their state, and returns
+// them in its order.
+//
+//	for vault, err := range vaultv1cajun.VaultsByPin(node).Is(pin).All(ctx) {
+func VaultsByPin(from cajun.Caller) cajun.StateQuery[VaultPid, string, *vaultv1.Values] {
+	return cajun.NewStateQuery[string, *vaultv1.Values](from, vaultKind, 1, NewVaultPid)
+}
+
+// VaultsByOwnerAndFloor finds the Vault actors with these values of owner by
+// the field floor, and returns them in its order.
+//
+//	for vault, err := range vaultv1cajun.VaultsByOwnerAndFloor(node, owner).Is(floor).All(ctx) {
+func VaultsByOwnerAndFloor(from cajun.Caller, owner string) cajun.StateQuery[VaultPid, int32, *vaultv1.Values] {
+	return cajun.NewStateQuery[int32, *vaultv1.Values](from, vaultKind, 2, NewVaultPid, owner)
+}
+
+// VaultsByKey finds the Vault actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for vault, err := range vaultv1cajun.VaultsByKey(node).States(ctx) {
+func VaultsByKey(from cajun.Caller) cajun.StateQuery[VaultPid, string, *vaultv1.Values] {
+	return cajun.NewKeyQuery[*vaultv1.Values](from, vaultKind, NewVaultPid)
+}
+
 // UnimplementedVault returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Vault] before all methods are written, and when
 // the service gets new methods.
@@ -132,6 +164,11 @@ var (
 	vaultKind = &cajun.Kind{
 		Name:   VaultKind,
 		Schema: &vaultv1.File_vault_v1_vault_proto,
+		Indexes: []cajun.Index{
+			{Name: "16:bytes", Fields: "owner"},
+			{Name: "18:bytes", Fields: "pin"},
+			{Name: "16:bytes,17:int", Fields: "owner, floor"},
+		},
 		Shards: 16,
 	}
 	vault_Put   = cajun.NewMethod[*vaultv1.Values, *vaultv1.Values](vaultKind, "Put", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})

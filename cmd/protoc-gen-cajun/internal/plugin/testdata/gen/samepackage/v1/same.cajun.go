@@ -79,6 +79,14 @@ func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOpti
 	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
+// RoomsByKey finds the Room actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for room, err := range samev1.RoomsByKey(node).States(ctx) {
+func RoomsByKey(from cajun.Caller) cajun.StateQuery[RoomPid, string, *A] {
+	return cajun.NewKeyQuery[*A](from, roomKind, NewRoomPid)
+}
+
 // UnimplementedRoom returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Room] before all methods are written, and when
 // the service gets new methods.

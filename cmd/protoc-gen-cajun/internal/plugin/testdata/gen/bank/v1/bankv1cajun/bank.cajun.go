@@ -203,6 +203,14 @@ func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
+// AccountsByKey finds the Account actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for account, err := range bankv1cajun.AccountsByKey(node).States(ctx) {
+func AccountsByKey(from cajun.Caller) cajun.StateQuery[AccountPid, string, *bankv1.AccountState] {
+	return cajun.NewKeyQuery[*bankv1.AccountState](from, accountKind, NewAccountPid)
+}
+
 // UnimplementedAccount returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Account] before all methods are written, and
 // when the service gets new methods.

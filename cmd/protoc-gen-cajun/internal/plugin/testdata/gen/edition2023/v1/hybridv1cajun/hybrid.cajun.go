@@ -84,6 +84,14 @@ func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
+// CountersByKey finds the Counter actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for counter, err := range hybridv1cajun.CountersByKey(node).States(ctx) {
+func CountersByKey(from cajun.Caller) cajun.StateQuery[CounterPid, string, *hybridv1.CounterState] {
+	return cajun.NewKeyQuery[*hybridv1.CounterState](from, counterKind, NewCounterPid)
+}
+
 // UnimplementedCounter returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Counter] before all methods are written, and
 // when the service gets new methods.

@@ -115,6 +115,14 @@ func ListForeigns(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 	return cajun.List(ctx, from, foreignKind, NewForeignPid, options...)
 }
 
+// ForeignsByKey finds the Foreign actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for foreign, err := range foreignv1cajun.ForeignsByKey(node).States(ctx) {
+func ForeignsByKey(from cajun.Caller) cajun.StateQuery[ForeignPid, string, *structpb.Struct] {
+	return cajun.NewKeyQuery[*structpb.Struct](from, foreignKind, NewForeignPid)
+}
+
 // UnimplementedForeign returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Foreign] before all methods are written, and
 // when the service gets new methods.

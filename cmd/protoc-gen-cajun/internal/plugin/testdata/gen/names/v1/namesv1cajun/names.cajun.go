@@ -95,6 +95,14 @@ func ListAs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption)
 	return cajun.List(ctx, from, aKind, NewAPid, options...)
 }
 
+// AsByKey finds the A actors with a stored state by their keys, and returns
+// them in this order.
+//
+//	for a, err := range namesv1cajun.AsByKey(node).States(ctx) {
+func AsByKey(from cajun.Caller) cajun.StateQuery[APid, string, *namesv1.T] {
+	return cajun.NewKeyQuery[*namesv1.T](from, aKind, NewAPid)
+}
+
 // UnimplementedA returns an error with the code unimplemented from every
 // method. Embed it to satisfy [A] before all methods are written, and when the
 // service gets new methods.

@@ -83,6 +83,14 @@ func ListSeconds(ctx context.Context, from cajun.Caller, options ...cajun.ListOp
 	return cajun.List(ctx, from, secondKind, NewSecondPid, options...)
 }
 
+// SecondsByKey finds the Second actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for second, err := range namesv1cajun.SecondsByKey(node).States(ctx) {
+func SecondsByKey(from cajun.Caller) cajun.StateQuery[SecondPid, string, *namesv1.LowerPid] {
+	return cajun.NewKeyQuery[*namesv1.LowerPid](from, secondKind, NewSecondPid)
+}
+
 // UnimplementedSecond returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Second] before all methods are written, and
 // when the service gets new methods.

@@ -122,6 +122,14 @@ func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
+// OrdersByKey finds the Order actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for order, err := range processv1cajun.OrdersByKey(node).States(ctx) {
+func OrdersByKey(from cajun.Caller) cajun.StateQuery[OrderPid, string, *processv1.OrderState] {
+	return cajun.NewKeyQuery[*processv1.OrderState](from, orderKind, NewOrderPid)
+}
+
 // UnimplementedOrder returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Order] before all methods are written, and when
 // the service gets new methods.

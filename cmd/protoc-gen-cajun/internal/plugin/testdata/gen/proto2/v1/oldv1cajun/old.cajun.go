@@ -93,6 +93,16 @@ func ListOlds(ctx context.Context, from cajun.Caller, options ...cajun.ListOptio
 	return cajun.List(ctx, from, oldKind, NewOldPid, options...)
 }
 
+// OldsByKey finds the Old actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for old, err := range oldv1cajun.OldsByKey(node).States(ctx) {
+//
+// Deprecated: declared so in golden/proto2/v1/old.proto.
+func OldsByKey(from cajun.Caller) cajun.StateQuery[OldPid, string, *oldv1.Outer_State] {
+	return cajun.NewKeyQuery[*oldv1.Outer_State](from, oldKind, NewOldPid)
+}
+
 // UnimplementedOld returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Old] before all methods are written, and when
 // the service gets new methods.

@@ -70,48 +70,48 @@ func ListLibraries(ctx context.Context, from cajun.Caller, options ...cajun.List
 // returns them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByBooks(node).Is(books).All(ctx) {
-func LibrariesByBooks(from cajun.Caller) cajun.Query[LibraryPid, int64] {
-	return cajun.NewQuery[int64](from, libraryKind, 0, NewLibraryPid)
+func LibrariesByBooks(from cajun.Caller) cajun.StateQuery[LibraryPid, int64, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[int64, *queriesv1.LibraryState](from, libraryKind, 0, NewLibraryPid)
 }
 
 // LibrariesByGrade finds Library actors by the field grade of their state, and
 // returns them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByGrade(node).Is(grade).All(ctx) {
-func LibrariesByGrade(from cajun.Caller) cajun.Query[LibraryPid, queriesv1.Grade] {
-	return cajun.NewQuery[queriesv1.Grade](from, libraryKind, 1, NewLibraryPid)
+func LibrariesByGrade(from cajun.Caller) cajun.StateQuery[LibraryPid, queriesv1.Grade, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[queriesv1.Grade, *queriesv1.LibraryState](from, libraryKind, 1, NewLibraryPid)
 }
 
 // LibrariesByOwnerTime finds Library actors by the field owner.time of their
 // state, and returns them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByOwnerTime(node).Is(time).All(ctx) {
-func LibrariesByOwnerTime(from cajun.Caller) cajun.Query[LibraryPid, float64] {
-	return cajun.NewQuery[float64](from, libraryKind, 2, NewLibraryPid)
+func LibrariesByOwnerTime(from cajun.Caller) cajun.StateQuery[LibraryPid, float64, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[float64, *queriesv1.LibraryState](from, libraryKind, 2, NewLibraryPid)
 }
 
 // LibrariesByEmail finds Library actors by the field email of their state, and
 // returns them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByEmail(node).Is(email).All(ctx) {
-func LibrariesByEmail(from cajun.Caller) cajun.Query[LibraryPid, string] {
-	return cajun.NewQuery[string](from, libraryKind, 3, NewLibraryPid)
+func LibrariesByEmail(from cajun.Caller) cajun.StateQuery[LibraryPid, string, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[string, *queriesv1.LibraryState](from, libraryKind, 3, NewLibraryPid)
 }
 
 // LibrariesByPhone finds Library actors by the field phone of their state, and
 // returns them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByPhone(node).Is(phone).All(ctx) {
-func LibrariesByPhone(from cajun.Caller) cajun.Query[LibraryPid, string] {
-	return cajun.NewQuery[string](from, libraryKind, 4, NewLibraryPid)
+func LibrariesByPhone(from cajun.Caller) cajun.StateQuery[LibraryPid, string, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[string, *queriesv1.LibraryState](from, libraryKind, 4, NewLibraryPid)
 }
 
 // LibrariesByGradeAndTimeAndOpened finds the Library actors with these values
 // of grade and time by the field opened, and returns them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByGradeAndTimeAndOpened(node, grade, timeValue).Is(opened).All(ctx) {
-func LibrariesByGradeAndTimeAndOpened(from cajun.Caller, grade queriesv1.Grade, timeValue bool) cajun.Query[LibraryPid, time.Time] {
-	return cajun.NewQuery[time.Time](from, libraryKind, 6, NewLibraryPid, grade, timeValue)
+func LibrariesByGradeAndTimeAndOpened(from cajun.Caller, grade queriesv1.Grade, timeValue bool) cajun.StateQuery[LibraryPid, time.Time, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[time.Time, *queriesv1.LibraryState](from, libraryKind, 6, NewLibraryPid, grade, timeValue)
 }
 
 // LibrariesByBytesAndTypeAndOwnerTimeAndBooks finds the Library actors with
@@ -119,8 +119,8 @@ func LibrariesByGradeAndTimeAndOpened(from cajun.Caller, grade queriesv1.Grade, 
 // them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByBytesAndTypeAndOwnerTimeAndBooks(node, bytes, typeValue, ownerTime).Is(books).All(ctx) {
-func LibrariesByBytesAndTypeAndOwnerTimeAndBooks(from cajun.Caller, bytes []byte, typeValue string, ownerTime float64) cajun.Query[LibraryPid, int64] {
-	return cajun.NewQuery[int64](from, libraryKind, 7, NewLibraryPid, bytes, typeValue, ownerTime)
+func LibrariesByBytesAndTypeAndOwnerTimeAndBooks(from cajun.Caller, bytes []byte, typeValue string, ownerTime float64) cajun.StateQuery[LibraryPid, int64, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[int64, *queriesv1.LibraryState](from, libraryKind, 7, NewLibraryPid, bytes, typeValue, ownerTime)
 }
 
 // LibrariesByLibraryKindAndFromAndNameValue finds the Library actors with
@@ -128,8 +128,16 @@ func LibrariesByBytesAndTypeAndOwnerTimeAndBooks(from cajun.Caller, bytes []byte
 // them in its order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByLibraryKindAndFromAndNameValue(node, libraryKindValue, fromValue).Is(value).All(ctx) {
-func LibrariesByLibraryKindAndFromAndNameValue(from cajun.Caller, libraryKindValue uint32, fromValue int32) cajun.Query[LibraryPid, string] {
-	return cajun.NewQuery[string](from, libraryKind, 8, NewLibraryPid, libraryKindValue, fromValue)
+func LibrariesByLibraryKindAndFromAndNameValue(from cajun.Caller, libraryKindValue uint32, fromValue int32) cajun.StateQuery[LibraryPid, string, *queriesv1.LibraryState] {
+	return cajun.NewStateQuery[string, *queriesv1.LibraryState](from, libraryKind, 8, NewLibraryPid, libraryKindValue, fromValue)
+}
+
+// LibrariesByKey finds the Library actors with a stored state by their keys,
+// and returns them in this order.
+//
+//	for library, err := range queriesv1cajun.LibrariesByKey(node).States(ctx) {
+func LibrariesByKey(from cajun.Caller) cajun.StateQuery[LibraryPid, string, *queriesv1.LibraryState] {
+	return cajun.NewKeyQuery[*queriesv1.LibraryState](from, libraryKind, NewLibraryPid)
 }
 
 // UnimplementedLibrary returns an error with the code unimplemented from every

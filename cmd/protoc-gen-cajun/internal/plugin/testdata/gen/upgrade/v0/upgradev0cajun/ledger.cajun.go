@@ -84,6 +84,14 @@ func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOp
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
+// LedgersByKey finds the Ledger actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for ledger, err := range upgradev0cajun.LedgersByKey(node).States(ctx) {
+func LedgersByKey(from cajun.Caller) cajun.StateQuery[LedgerPid, string, *upgradev0.LedgerState] {
+	return cajun.NewKeyQuery[*upgradev0.LedgerState](from, ledgerKind, NewLedgerPid)
+}
+
 // UnimplementedLedger returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Ledger] before all methods are written, and
 // when the service gets new methods.

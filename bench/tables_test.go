@@ -1,0 +1,190 @@
+package bench
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/timestamppb"
+
+	"github.com/cajun-go/cajun"
+	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
+	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
+	"github.com/cajun-go/cajun/cajunpg"
+	"github.com/cajun-go/cajun/internal/pgserver"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate"
+)
+
+type visit struct{ state *benchv1.VisitState }
+
+func (v visit) Merge(_ context.Context, r *benchv1.VisitState) (*benchv1.VisitState, error) {
+	proto.Merge(v.state, r)
+	return v.state, nil
+}
+
+func aVisit(i int) *benchv1.VisitState {
+	return &benchv1.VisitState{Doctor: fmt.Sprint("doctor-", i%20), Patient: fmt.Sprint("patient-", i), Starts: &timestamppb.Timestamp{Seconds: 1.8e9 + int64(i)},
+		Cents: 1000 + int64(i), Minutes: 30, Paid: true, Room: "room 12", Insurer: "General Health", Reminders: 2, Note: "bring the last results"}
+}
+
+// clinic is a node with visits, whose store has the schema name.
+type clinic struct {
+	*cajun.Node
+	name string
+}
+
+// viewing changes the tables that a node shows.
+type viewing struct {
+	*pgstate.Store
+	hasView, hasCopy bool
+}
+
+func (v viewing) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+	if tables[0].HasCopy = v.hasCopy; v.hasView {
+		v.Store.View(ctx, tables, log)
+	}
+}
+
+func startClinic(b *testing.B, postgres, name string, v viewing) clinic {
+	var err error
+	if v.Store, err = pgstate.Open(b.Context(), postgres, pgstate.WithSchema(name)); err != nil {
+		b.Fatal(err)
+	}
+	n, err := cajun.Start(b.Context(), cajunpg.Metadata(postgres, cajunpg.WithSchema(name)), cajun.WithState(v), cajun.WithLogger(quiet()),
+		benchv1cajun.HostVisit(func(_ *cajun.Self, s *benchv1.VisitState) (visit, error) { return visit{s}, nil }))
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { n.Close(); v.Close() })
+	return clinic{n, name}
+}
+
+// merge calls the first n visits, and returns how long that takes.
+func (c clinic) merge(b *testing.B, callers, n int, request func(int) *benchv1.VisitState) time.Duration {
+	next := new(atomic.Int64)
+	took, err := drive(callers, n, func(int) error {
+		i := int(next.Add(1))
+		_, err := benchv1cajun.NewVisitPid(c.Node, fmt.Sprint(i)).Merge(context.Background(), request(i))
+		return err
+	})
+	if err != nil {
+		b.Fatal(err)
+	}
+	return took
+}
+
+// groupBy returns how long a report takes.
+func groupBy(b *testing.B, db *pgx.Conn, store string, rows int) time.Duration {
+	began, got := time.Now(), 0
+	err := db.QueryRow(b.Context(), "select sum(n)::int, max(cents) from (select count(*) n, sum(cents) cents from "+store+"_actors.visit group by doctor) t").Scan(&got, nil)
+	if err != nil || got != rows {
+		b.Fatalf("the report has %d of %d rows: %v", got, rows, err)
+	}
+	return time.Since(began)
+}
+
+func middle(rounds int, measure func() float64) float64 {
+	values := make([]float64, rounds)
+	for i := range values {
+		values[i] = measure()
+	}
+	slices.Sort(values)
+	return values[rounds/2]
+}
+
+func connectPostgres(b *testing.B) (string, *pgx.Conn) {
+	if pgserver.Binaries() == "" {
+		b.Skip(pgserver.ErrNone)
+	}
+	postgres := mustSpawn(b, "postgres", "")
+	db, err := pgx.Connect(b.Context(), postgres)
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { db.Close(context.Background()) })
+	return postgres, db
+}
+
+// BenchmarkTables measures reports over 10,000 actors, and what their view costs commits. It has rounds of its own.
+func BenchmarkTables(b *testing.B) {
+	const n = 10_000
+	postgres, db := connectPostgres(b)
+	plain, viewed := startClinic(b, postgres, "plain", viewing{}), startClinic(b, postgres, "viewed", viewing{hasView: true})
+	plain.merge(b, 64, n, aVisit)
+	viewed.merge(b, 64, n, aVisit)
+	round := int64(0)
+	change := func(c clinic) float64 {
+		round++
+		return c.merge(b, 16, 500, func(int) *benchv1.VisitState { return &benchv1.VisitState{Cents: round} }).Seconds()
+	}
+	b.ReportMetric(middle(201, func() float64 {
+		if round%4 == 0 { // each goes first in half of the rounds
+			return change(plain) / change(viewed)
+		}
+		return 1 / change(viewed) * change(plain)
+	}), "commits-with/without")
+	if _, err := db.Exec(b.Context(), "vacuum analyze"); err != nil { // as PostgreSQL does by itself within a minute
+		b.Fatal(err)
+	}
+	b.ReportMetric(middle(9, func() float64 { return groupBy(b, db, viewed.name, n).Seconds() * 1000 }), "ms/group-by")
+	states := func() float64 {
+		began := time.Now()
+		for _, err := range benchv1cajun.VisitsByKey(viewed.Node).States(b.Context()) {
+			if err != nil {
+				b.Fatal(err)
+			}
+		}
+		return time.Since(began).Seconds()
+	}
+	b.ReportMetric(middle(9, states)*1000, "ms/states")
+	b.ReportMetric(middle(5, func() float64 { // a new node has no actor in memory, as at night
+		viewed.Close()
+		viewed = startClinic(b, postgres, viewed.name, viewing{hasView: true})
+		return viewed.merge(b, 1, n, func(int) *benchv1.VisitState { return new(benchv1.VisitState) }).Seconds() / states()
+	}), "calls/states")
+	b.ReportMetric(0, "ns/op")
+}
+
+// BenchmarkTableCopy measures reports over many actors without and with the option sql_copy. It runs only if it is named.
+func BenchmarkTableCopy(b *testing.B) {
+	if !strings.Contains(flag.Lookup("test.bench").Value.String(), "TableCopy") {
+		b.Skip("it takes minutes")
+	}
+	for _, n := range []int{10_000, 100_000, 1_000_000} {
+		b.Run(fmt.Sprint("actors=", n), func(b *testing.B) {
+			postgres, db := connectPostgres(b)
+			number := func(sql string) (n int) {
+				_ = db.QueryRow(b.Context(), sql).Scan(&n) // the table may not exist yet
+				return n
+			}
+			c := startClinic(b, postgres, "many", viewing{hasView: true})
+			c.merge(b, 64, 1000, aVisit)
+			if _, err := db.Exec(b.Context(), fmt.Sprintf(`insert into many.actors (kind, shard, key, version, record)
+select kind, shard, key || convert_to('-' || i, 'UTF8'), 1, overlay(record placing uuid_send(gen_random_uuid()) from 3)
+from many.actors, generate_series(2, %d) i where kind = 'bench.v1.Visit'; analyze`, n/1000)); err != nil {
+				b.Fatal(err)
+			}
+			report := func() float64 { return groupBy(b, db, c.name, n).Seconds() * 1000 }
+			b.ReportMetric(middle(3, report), "ms/group-by")
+			c.Close()
+			began, table := time.Now(), ""
+			startClinic(b, postgres, c.name, viewing{hasView: true, hasCopy: true})
+			for ; number("select count(*) from many."+table) < n; time.Sleep(time.Duration(n) * 5 * time.Microsecond) {
+				_ = db.QueryRow(b.Context(), "select tablename from pg_tables where tablename ~ '_copy$'").Scan(&table)
+			}
+			b.ReportMetric(time.Since(began).Seconds(), "s/fill")
+			number("vacuum analyze")
+			b.ReportMetric(middle(5, report), "ms/group-by-copy")
+			b.ReportMetric(0, "ns/op")
+		})
+	}
+}

@@ -1,0 +1,96 @@
+package operate
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// allRows is the number of rows that a node returns at most.
+const allRows = 100_000
+
+// tableFlags are the flags with which "cajun actors" shows states.
+type tableFlags struct {
+	where, sort string
+	columns     []string
+}
+
+func (f *tableFlags) add(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.where, "where", "", "only actors whose states fit this `condition`")
+	cmd.Flags().StringSliceVar(&f.columns, "columns", nil, "show these `fields` of the states, or all for '*'")
+	cmd.Flags().StringVar(&f.sort, "sort", "", "sort by this `column`; with a minus before it, the greatest value is first")
+}
+
+func (f *tableFlags) isWanted(s *session) bool {
+	return s.output == asCSV || slices.ContainsFunc([]string{"where", "columns", "sort"}, s.cmd.Flags().Changed)
+}
+
+func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most limit) error {
+	switch {
+	case actors.GetKind() == "":
+		return errors.New("a table of states needs a kind, as in: cajun actors Account --columns '*'")
+	case actors.GetNode() != "":
+		return errors.New("a table has the stored states of all nodes: remove --node")
+	case most < 1 || most > allRows:
+		return fmt.Errorf("--limit must be between 1 and %d", allRows)
+	}
+	request := &adminv1.ReadTableRequest{Kind: actors.GetKind(), KeyPrefix: actors.GetKeyPrefix(), Where: f.where, Limit: uint32(most),
+		Csv: s.output == asCSV}
+	request.OrderBy, request.Descending = strings.CutPrefix(f.sort, "-")
+	if !slices.Equal(f.columns, []string{"*"}) {
+		request.Columns = f.columns
+	}
+	wantsAll := request.GetCsv() && !s.cmd.Flags().Changed("limit")
+	if wantsAll {
+		request.Limit = allRows
+	}
+	reply, err := remote.Call(s.ctx(), s.Client, s.ReadTable, request)
+	switch {
+	case err != nil:
+		return err
+	case reply.GetTotal() > 0 && len(reply.GetRows()) == 0 && reply.GetCsv() == "":
+		return errors.New("you do not have the permission to see the data of actors")
+	case wantsAll && reply.GetTotal() > allRows: // a script would not notice that rows are missing
+		return fmt.Errorf("%d actors fit, and CSV has at most %d: add --where or --limit, or use SQL", reply.GetTotal(), allRows)
+	case reply.GetTotal() > uint64(request.GetLimit()):
+		defer s.warn("These are %d of %d actors. Show more with --limit.", request.GetLimit(), reply.GetTotal())
+	}
+	return printRows(s, reply)
+}
+
+func printRows(s *session, reply *adminv1.ReadTableResponse) error {
+	switch {
+	case s.output == asJSON:
+		return printJSON(s.out, reply)
+	case s.output == asCSV:
+		for line := range strings.Lines(reply.GetCsv()) {
+			if human.IsTerminal(s.out) {
+				line = human.Clean(strings.TrimSuffix(line, "\n")) + "\n"
+			}
+			if _, err := io.WriteString(s.out, line); err != nil {
+				return err
+			}
+		}
+		return nil
+	case len(reply.GetRows()) == 0:
+		s.warn("No actor matches.")
+		return nil
+	}
+	var heads []string
+	for _, c := range reply.GetColumns() {
+		heads = append(heads, strings.ToUpper(c.GetName()))
+	}
+	t := human.NewTable(heads...)
+	for _, row := range reply.GetRows() {
+		t.Row(row.GetCells()...)
+	}
+	return t.Print(s.out, "")
+}

@@ -1,0 +1,99 @@
+import { html } from "htm/preact"
+import { useState } from "preact/hooks"
+import { call } from "../api.js"
+import { useCall } from "../data.js"
+import { keyText, number, split } from "../format.js"
+import { actorLink, go, link } from "../route.js"
+import { KindSelect, Notice, Section, useCluster } from "../parts.js"
+
+const pageSize = 100
+const allRows = 100_000
+const longestCell = 300 // characters
+
+function Filter({ query, set }) {
+  const submit = event => {
+    event.preventDefault()
+    set({ where: event.target.elements.where.value.trim() })
+  }
+  return html`<form class="filter" onSubmit=${submit}>
+    <${KindSelect} value=${query.kind} all="" change=${kind => go(link(["tables"], { kind }))} />
+    <label class="grow">Where <input name="where" type="search" key=${query.kind + query.where} defaultValue=${query.where ?? ""}
+      placeholder="cents > 100 and owner like 'Mei%'" autocomplete="off" spellcheck=${false} /></label>
+    <button>Filter</button>
+  </form>`
+}
+
+function Head({ column, query, set }) {
+  const style = column.isNumber && "num"
+  if (column.isJson) return html`<th scope="col">${column.name}</th>`
+  const sorted = query.sort ? query.sort === column.name : column.isKey
+  return html`<th scope="col" class=${style} aria-sort=${sorted ? (query.down ? "descending" : "ascending") : undefined}>
+    <button class="sort" onClick=${() => set({ sort: column.name, down: sorted && !query.down ? "1" : "" })}>${column.name}</button>
+  </th>`
+}
+
+function Cell({ kind, column, text }) {
+  const short = text.length > longestCell ? `${text.slice(0, longestCell)}…` : text
+  const content = column.isKey ? html`<a href=${actorLink(kind, text)}><b>${keyText(text)}</b></a>` : short || null
+  return html`<td role="cell" class=${`cut ${column.isNumber ? "num" : ""}`} data-title=${column.name} title=${short}>${content}</td>`
+}
+
+function Rows({ reply: { columns, rows = [], total = 0 }, query, set }) {
+  const page = Number(query.page ?? 0)
+  if (!Number(total)) return html`<p class="empty">No actor fits.</p>`
+  if (!rows.length && !page) return html`<${Notice}>You do not have the permission to see the data of actors.<//>`
+  const last = page * pageSize + rows.length
+  return html`<div class="scroll" tabindex="0" role="group" aria-label="States"><table role="table" aria-label="States">
+    <thead><tr role="row">${columns.map(c => html`<${Head} column=${c} query=${query} set=${set} />`)}</tr></thead>
+    <tbody>${rows.map(
+      row => html`<tr role="row" key=${row.key}>
+        ${columns.map((c, i) => html`<${Cell} kind=${query.kind} column=${c} text=${row.cells[i]} />`)}</tr>`,
+    )}</tbody>
+  </table></div>
+  <nav class="pages" aria-label="Pages">
+    <button disabled=${!page} onClick=${() => set({ page: page - 1 })}>Previous</button>
+    <span>${number(page * pageSize + 1)} to ${number(last)} of ${number(total)}</span>
+    <button disabled=${last >= Math.min(total, allRows)} onClick=${() => set({ page: page + 1 })}>Next</button>
+  </nav>`
+}
+
+function Download({ request }) {
+  const { say } = useCluster()
+  const [busy, setBusy] = useState(false)
+  const download = async () => {
+    setBusy(true)
+    try {
+      const { csv, total } = await call("ReadTable", { ...request, limit: allRows, csv: true })
+      if (total > allRows) throw new Error(`A file has at most ${number(allRows)} rows. Add a condition, or use SQL.`)
+      // With the mark at the beginning, spreadsheets read UTF-8.
+      const href = URL.createObjectURL(new Blob(["\uFEFF", csv], { type: "text/csv" }))
+      Object.assign(document.createElement("a"), { href, download: `${split(request.kind)[1]}.csv` }).click()
+      setTimeout(() => URL.revokeObjectURL(href), 60_000)
+    } catch (error) {
+      say(error.message)
+    }
+    setBusy(false)
+  }
+  return html`<button disabled=${busy} onClick=${download}>Download CSV</button>`
+}
+
+// KindTable asks seldom, because each request can read all actors of the kind.
+function KindTable({ query, set }) {
+  const request = { kind: query.kind, where: query.where, orderBy: query.sort, descending: !!query.down }
+  const table = useCall("ReadTable", { ...request, offset: (query.page ?? 0) * pageSize, limit: pageSize }, 300_000)
+  const actions = html`<button onClick=${table.refresh}>Refresh</button>${table.data?.rows && html`<${Download} request=${request} />`}`
+  return html`<${Section} id="table" title="Stored states" actions=${actions}>
+    <${Filter} query=${query} set=${set} />
+    ${table.error && html`<${Notice} tone="bad">${table.error.message}<//>`}
+    ${table.data && html`<${Rows} reply=${table.data} query=${query} set=${set} />`}
+    ${!table.data && !table.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
+  <//>`
+}
+
+export function Tables({ query }) {
+  const { cluster } = useCluster()
+  const kind = query.kind ?? cluster.data?.kinds?.find(k => !k.name.startsWith("cajun."))?.name
+  const set = change => go(link(["tables"], { ...query, kind, page: "", ...change }))
+  if (kind) return html`<${KindTable} query=${{ ...query, kind }} set=${set} />`
+  return html`<${Section} id="table" title="Stored states"><p class="empty">The cluster has no kinds yet.</p><//>`
+}

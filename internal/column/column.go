@@ -1,0 +1,135 @@
+// Package column describes a state as a row of a table. SQL, the console and the gateway show the same fields.
+package column
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+	"google.golang.org/protobuf/types/descriptorpb"
+)
+
+// Fields returns the fields of a message that readers may see, ordered by number.
+func Fields(m protoreflect.MessageDescriptor) []protoreflect.FieldDescriptor {
+	return slices.DeleteFunc(AllFields(m), IsHidden)
+}
+
+// AllFields is Fields with the hidden ones.
+func AllFields(m protoreflect.MessageDescriptor) (fields []protoreflect.FieldDescriptor) {
+	for i := range m.Fields().Len() {
+		fields = append(fields, m.Fields().Get(i))
+	}
+	slices.SortFunc(fields, func(a, b protoreflect.FieldDescriptor) int { return cmp.Compare(a.Number(), b.Number()) })
+	return fields
+}
+
+// IsHidden reports whether a field has protobuf's option debug_redact.
+func IsHidden(f protoreflect.FieldDescriptor) bool {
+	options, _ := f.Options().(*descriptorpb.FieldOptions)
+	return options.GetDebugRedact()
+}
+
+// Key returns the name of the column with the actor's key. No field has this name.
+func Key(state protoreflect.MessageDescriptor) string {
+	name := "key"
+	for state.Fields().ByName(protoreflect.Name(name)) != nil {
+		name = "actor_" + name
+	}
+	return name
+}
+
+// Path returns the fields that a name such as "address.city" leads through. It returns nil unless readers may see all of them.
+func Path(m protoreflect.MessageDescriptor, name string) (path []protoreflect.FieldDescriptor) {
+	for part := range strings.SplitSeq(name, ".") {
+		if m == nil {
+			return nil
+		}
+		f := m.Fields().ByName(protoreflect.Name(part))
+		if f == nil || IsHidden(f) {
+			return nil
+		}
+		if path, m = append(path, f), f.Message(); f.Cardinality() == protoreflect.Repeated {
+			m = nil
+		}
+	}
+	return path
+}
+
+// These are the messages that are one value in a column.
+const (
+	Timestamp protoreflect.FullName = "google.protobuf.Timestamp"
+	Duration  protoreflect.FullName = "google.protobuf.Duration"
+)
+
+// MessageName returns the name of a field's message, or "" for other types.
+func MessageName(f protoreflect.FieldDescriptor) protoreflect.FullName {
+	if f.Message() == nil {
+		return ""
+	}
+	return f.Message().FullName()
+}
+
+// Wrapped returns the field in a wrapper such as google.protobuf.StringValue, or nil if f has another type.
+func Wrapped(f protoreflect.FieldDescriptor) protoreflect.FieldDescriptor {
+	if m := f.Message(); m != nil && m.ParentFile().Path() == "google/protobuf/wrappers.proto" {
+		return m.Fields().ByNumber(1)
+	}
+	return nil
+}
+
+// IsJSON reports whether a field has several values, which its column shows as JSON.
+func IsJSON(f protoreflect.FieldDescriptor) bool {
+	name := MessageName(f)
+	return f.Cardinality() == protoreflect.Repeated || name != "" && name != Timestamp && name != Duration && Wrapped(f) == nil
+}
+
+// Hide clears the hidden fields of a message and of all messages in it, and their unknown fields, which may be hidden in
+// another version. types finds what an Any contains. An Any with another type loses its value.
+func Hide(m protoreflect.Message, types protoregistry.MessageTypeResolver) {
+	m.SetUnknown(nil)
+	if m.Descriptor().FullName() == "google.protobuf.Any" {
+		hideInAny(m, types)
+		return
+	}
+	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
+		switch {
+		case IsHidden(f):
+			m.Clear(f)
+		case f.IsMap() && f.MapValue().Message() != nil:
+			v.Map().Range(func(_ protoreflect.MapKey, v protoreflect.Value) bool {
+				Hide(v.Message(), types)
+				return true
+			})
+		case f.IsMap() || f.Message() == nil:
+		case f.IsList():
+			for i := range v.List().Len() {
+				Hide(v.List().Get(i).Message(), types)
+			}
+		default:
+			Hide(v.Message(), types)
+		}
+		return true
+	})
+}
+
+func hideInAny(m protoreflect.Message, types protoregistry.MessageTypeResolver) {
+	url, value := m.Descriptor().Fields().ByNumber(1), m.Descriptor().Fields().ByNumber(2)
+	encoded := m.Get(value).Bytes()
+	m.Clear(value)
+	t, err := types.FindMessageByURL(m.Get(url).String())
+	if err != nil {
+		m.Clear(url) // protobuf writes no JSON of an unknown type
+		return
+	}
+	inner := t.New()
+	if proto.Unmarshal(encoded, inner.Interface()) != nil {
+		return
+	}
+	Hide(inner, types)
+	if encoded, err = (proto.MarshalOptions{AllowPartial: true, Deterministic: true}).Marshal(inner.Interface()); err == nil {
+		m.Set(value, protoreflect.ValueOfBytes(encoded))
+	}
+}

@@ -1,0 +1,52 @@
+package schema
+
+import (
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/index"
+	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/runtime/rpc"
+)
+
+// State returns the type of the kind's state. It refuses a kind without one.
+func (k *Kind) State() (protoreflect.MessageType, error) {
+	name := rpc.OptionsOf(k.service).GetState()
+	if name == "" {
+		return nil, rpc.FailedPrecondition("the actors of %s have no stored state", k.name).Err()
+	}
+	t, err := k.types.FindMessageByName(protoreflect.FullName(name))
+	if err != nil {
+		return nil, rpc.Unavailable("the type of the state of %s is unknown: %v", k.name, err).Err()
+	}
+	return t, nil
+}
+
+// Index returns the index over some fields of the state, such as "phase, ends", and the last element of each field's path.
+// It does not find an index over a field with debug_redact, because a query would reveal its values.
+func (k *Kind) Index(state protoreflect.MessageDescriptor, fields string) (x rpc.Index, last []protoreflect.FieldDescriptor, ok bool) {
+	plain := func(fields string) string { return strings.Join(strings.Fields(fields), "") }
+	var columns []string
+	for name := range strings.SplitSeq(plain(fields), ",") {
+		path := column.Path(state, name)
+		if path == nil || len(last) == index.MaxFields {
+			return x, nil, false
+		}
+		part, _ := index.Column(path)
+		columns, last = append(columns, part), append(last, path[len(path)-1])
+	}
+	x = rpc.Index{Name: strings.Join(columns, ","), Fields: fields}
+	has := func(option protoreflect.ExtensionType) bool {
+		return len(last) == 1 && proto.GetExtension(last[0].Options(), option) == true
+	}
+	isListed := slices.ContainsFunc(rpc.OptionsOf(k.service).GetIndexes(), func(s string) bool { return plain(s) == plain(fields) })
+	if isListed || has(cajunv1.E_Index) {
+		return x, last, true
+	}
+	x.Name = index.Unique(x.Name)
+	return x, last, has(cajunv1.E_Unique)
+}

@@ -1,0 +1,173 @@
+// Package table is a part of the engine, and programs use package cajun instead.
+//
+// It shows the stored states of a kind to operators as rows, which it filters and sorts. It works with every state store.
+package table
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/runtime/query"
+	"github.com/cajun-go/cajun/runtime/rpc"
+)
+
+const (
+	// defaultRows is the number of rows without a limit. maxRows bounds a request's offset and limit together.
+	defaultRows, maxRows = 100, 100_000
+	// maxBytes bounds the rows that a request keeps in memory.
+	maxBytes = 32 << 20
+	// maxColumns bounds the columns that a request names.
+	maxColumns = 1000
+)
+
+// Source is the kind whose actors a table shows.
+type Source struct {
+	// Actors selects all its actors by their keys.
+	Actors query.Query
+	State  protoreflect.MessageType
+	Types  column.Types
+}
+
+// reading is a request with the rows that it has found so far.
+type reading struct {
+	Source
+	request *adminv1.ReadTableRequest
+	columns []field
+	order   field
+	where   condition
+	// rows has the first rows in the order, at least wanted of them if there are so many. bytes is their size.
+	rows          []row
+	wanted, bytes int
+	// last is the last of the wanted rows so far, or nil. Rows behind it are not kept.
+	last *row
+}
+
+type row struct {
+	*adminv1.TableRow
+	order any
+	bytes int
+}
+
+// Read answers a request.
+func Read(ctx context.Context, s Source, request *adminv1.ReadTableRequest) (*adminv1.ReadTableResponse, error) {
+	r := &reading{Source: s, request: request}
+	if err := r.parse(); err != nil {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "%v", err).Err()
+	}
+	total, err := r.read(ctx)
+	if err != nil {
+		return nil, err
+	}
+	reply := &adminv1.ReadTableResponse{Total: uint64(total)}
+	for _, f := range r.columns {
+		reply.Columns = append(reply.Columns, &adminv1.TableColumn{Name: f.name, IsNumber: f.isNumber(), IsJson: f.isJSON(), IsKey: f.isKey()})
+	}
+	for _, row := range r.rows[min(int(request.GetOffset()), len(r.rows)):] {
+		reply.Rows = append(reply.Rows, row.TableRow)
+	}
+	if request.GetCsv() {
+		reply.Csv, reply.Rows = toCSV(reply.Columns, reply.Rows), nil
+	}
+	return reply, nil
+}
+
+func (r *reading) parse() (err error) {
+	state, names := r.State.Descriptor(), r.request.GetColumns()
+	if r.wanted = int(min(r.request.GetOffset(), maxRows) + min(cmp.Or(r.request.GetLimit(), defaultRows), maxRows+1)); r.wanted > maxRows {
+		return fmt.Errorf("a table ends after %d rows: add a condition, or use SQL", maxRows)
+	}
+	if len(names) > maxColumns {
+		return fmt.Errorf("a table has at most %d columns", maxColumns)
+	}
+	if len(names) == 0 {
+		names = columnNames(state)
+	}
+	r.columns = make([]field, len(names))
+	for i, name := range names {
+		if r.columns[i], err = findField(state, strings.TrimSpace(name)); err != nil {
+			return err
+		}
+	}
+	if r.order, err = findField(state, cmp.Or(r.request.GetOrderBy(), column.Key(state))); err != nil {
+		return err
+	}
+	if r.order.isJSON() {
+		return fmt.Errorf("%s has several values, and so no order: sort by a field in it", r.order.name)
+	}
+	r.where, err = parseWhere(state, r.request.GetWhere())
+	return err
+}
+
+// read finds the rows, and returns the number of all actors that fit.
+func (r *reading) read(ctx context.Context) (total int, err error) {
+	all := r.Actors.Prefix(r.request.GetKeyPrefix())
+	actors, isInOrder := all, r.order.isKey() && r.request.GetWhere() == ""
+	if r.request.GetDescending() && r.order.isKey() {
+		actors = actors.Descending()
+	}
+	if isInOrder {
+		actors = actors.Limit(r.wanted)
+	}
+	for a, err := range actors.States(ctx, r.State) {
+		if err == nil && r.where(a) == yes {
+			total++
+			err = r.add(a)
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+	if err := r.trim(); err != nil || !isInOrder || total < r.wanted {
+		return total, err
+	}
+	return all.Count(ctx)
+}
+
+func (r *reading) add(a query.Stored) error {
+	added := row{TableRow: &adminv1.TableRow{Key: a.Key}, order: r.order.value(a), bytes: len(a.Key)}
+	if r.last != nil && r.compare(added, *r.last) > 0 {
+		return nil
+	}
+	if !slices.ContainsFunc(r.columns, func(f field) bool { return f.name == r.order.name }) {
+		added.bytes += len(r.order.format(added.order))
+	}
+	for _, f := range r.columns {
+		cell := f.cell(a, r.Types)
+		added.Cells, added.bytes = append(added.Cells, cell), added.bytes+len(cell)+16
+	}
+	if r.rows, r.bytes = append(r.rows, added), r.bytes+added.bytes; len(r.rows) > 2*r.wanted || r.bytes > 2*maxBytes {
+		return r.trim()
+	}
+	return nil
+}
+
+// trim sorts the rows, and keeps the wanted ones.
+func (r *reading) trim() error {
+	slices.SortFunc(r.rows, r.compare)
+	if len(r.rows) > r.wanted {
+		for _, dropped := range r.rows[r.wanted:] {
+			r.bytes -= dropped.bytes
+		}
+		r.rows, r.last = slices.Delete(r.rows, r.wanted, len(r.rows)), new(r.rows[r.wanted-1])
+	}
+	if r.bytes > maxBytes {
+		return rpc.Refuse(connect.CodeResourceExhausted, "the rows have more than %d MiB: ask for fewer rows or columns, or use SQL", maxBytes>>20).Err()
+	}
+	return nil
+}
+
+func (r *reading) compare(x, y row) int {
+	order := cmp.Or(column.Compare(x.order, y.order), cmp.Compare(x.Key, y.Key))
+	if r.request.GetDescending() {
+		return -order
+	}
+	return order
+}

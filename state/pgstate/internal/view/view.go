@@ -1,0 +1,181 @@
+// Package view generates the SQL that shows the actors of a kind as a table. The view decodes the stored messages when it is
+// read, so commits do nothing for it.
+package view
+
+import (
+	"cmp"
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cajun-go/cajun/internal/column"
+)
+
+//go:embed helpers.sql
+var helpers string
+
+// Prefix begins the names of all functions and copies. The ID of a Definition follows, or "v1" for the shared functions.
+const Prefix = "_cajun_"
+
+// Place is where views are.
+type Place struct {
+	// Store is the schema of the state store, and Schema that of the views and their functions.
+	Store, Schema string
+	// IsUTF8 is true if the database can contain all characters.
+	IsUTF8 bool
+}
+
+// Helpers returns the statements that create the shared functions. LastHelper exists after them.
+func (p Place) Helpers() string { return strings.ReplaceAll(helpers, "{f}", p.helper("")) }
+
+// LastHelper is the name of a shared function.
+const LastHelper = Prefix + "v1_float"
+
+func (p Place) helper(name string) string { return Quote(p.Schema) + "." + Prefix + "v1_" + name }
+
+// Fill returns the name of the function that updates the copy of a Definition. See fillFunction.
+func (p Place) Fill(id string) string { return Quote(p.Schema) + "." + Prefix + id + "_fill" }
+
+// Definition describes the view of a kind.
+type Definition struct {
+	// ID is a hash of everything else.
+	ID string
+	// Objects creates the functions and the copy that Query needs. Query is the query of the view.
+	Objects, Query string
+	// Shown and Hidden identify the fields that the view shows and hides, also those in other fields.
+	Shown, Hidden []string
+}
+
+// ownID stands for the ID of a Definition until it is known.
+const ownID = "{id}"
+
+// Define returns the view of a kind. With hasCopy, the view reads a copy of each state as long as that is up to date.
+func (p Place) Define(kind string, state protoreflect.MessageDescriptor, hasCopy bool) Definition {
+	g := &generator{Place: p, nested: make(map[protoreflect.FullName]string)}
+	fields := column.Fields(state)
+	decoded, values := g.columns(state, fields)
+	source, query := p.source(kind), ""
+	if hasCopy {
+		table := Quote(p.Store) + "." + Prefix + ownID + "_copy"
+		g.copy(table, kind, decoded, values)
+		for i, f := range fields {
+			values[i] = fmt.Sprintf("case when t.copy is null then %s else %s end", values[i], fromCopy(f, i))
+		}
+		const uncopied = "case when c.state is null then a.record end" // null is neither decoded nor passed between workers
+		query = fmt.Sprintf("select a.key, %s as record, a.apart, c.state as copy, %s as s from %s a left join %s c on c.commit = %s",
+			uncopied, strings.Replace(decoded, "a.record", uncopied, 1), source, table, commitOf)
+	} else {
+		query = fmt.Sprintf("select a.key, a.record, a.apart, %s as s from %s a", decoded, source)
+	}
+	list := g.keyText("t.key") + " as " + Quote(column.Key(state))
+	for i, f := range fields {
+		list += ",\n  " + values[i] + " as " + Quote(fit(string(f.Name())))
+	}
+	// PostgreSQL does not merge a subquery that sorts, so it decodes each row once for all columns. It has nothing to sort.
+	// Queries that use no plain column decode nothing, and conditions on the key come first.
+	query = fmt.Sprintf("select %s\nfrom (%s where a.kind = %s order by a.kind) t", list, query, bytea(kind))
+	d := Definition{ID: hash(g.out.String() + query), Shown: g.shown, Hidden: g.hidden}
+	d.Objects, d.Query = strings.ReplaceAll(g.out.String(), ownID, d.ID), strings.ReplaceAll(query, ownID, d.ID)
+	return d
+}
+
+// A record begins with the ID of its commit in 18 bytes. If the tag of the state follows, the state is in the record. An actor
+// with processes can have it in a row instead. The conditions have a form from which the planner expects all states in records:
+// with a wrong estimate, joins take a hundred times as long.
+const (
+	commitOf     = "substr(a.record, 3, 16)"
+	stateTagAt   = "position(decode('12', 'hex') in substr(a.record, 19, 1))"
+	stateRowName = "v/"
+)
+
+// source returns a subquery of the actors that have a state. The column apart is empty if the state is in the record.
+func (p Place) source(kind string) string {
+	return fmt.Sprintf(`(select a.kind, a.shard, a.key, a.record, ''::bytea as apart from %[1]s.actors a where %[2]s <> 0
+  union all select a.kind, a.shard, a.key, a.record, r.value from %[1]s.actors a join %[1]s.actor_rows r
+    on r.kind = %[3]s and r.shard = a.shard and r.key = a.key and r.name = %[4]s where %[2]s = 0)`,
+		Quote(p.Store), stateTagAt, bytea(kind), bytea(stateRowName))
+}
+
+// columns returns the call that decodes the plain fields of the row a, and the value of each field in the row t. A column with
+// JSON has a function of its own, so that only queries that use it decode it.
+func (g *generator) columns(state protoreflect.MessageDescriptor, fields []protoreflect.FieldDescriptor) (decoded string, values []string) {
+	var plain []protoreflect.FieldDescriptor
+	for _, f := range fields {
+		value := ""
+		if column.IsJSON(f) {
+			value = g.stateFunction(state, f) + "(t.record, t.apart)"
+		} else {
+			plain = append(plain, f)
+			value = fmt.Sprintf("(t.s).c%d", len(plain))
+		}
+		values = append(values, orDefault(f, value))
+	}
+	if len(plain) == 1 {
+		values[slices.Index(fields, plain[0])] = orDefault(plain[0], "t.s") // a function with one result returns no record
+	}
+	g.note(state)
+	if len(plain) == 0 {
+		return "null::int", values
+	}
+	return g.stateFunction(state, plain...) + "(a.record, a.apart)", values
+}
+
+// keyText returns an actor's key as text.
+func (g *generator) keyText(raw string) string {
+	if !g.IsUTF8 {
+		return g.helper("text") + "(" + raw + ")"
+	}
+	return fmt.Sprintf(`(case when position(%s in %s) = 0 then convert_from(%[2]s, 'UTF8') else %s(%[2]s) end) collate "default"`,
+		bytea("\x00"), raw, g.helper("text"))
+}
+
+// fillFunction updates the copies of the next actors behind a position, and returns the position of the last one. That is null
+// at the end. It locks no row that a commit needs.
+const fillFunction = `
+create table if not exists %[1]s (shard bigint not null, key bytea not null, commit bytea not null, state jsonb not null,
+  primary key (shard, key));
+create or replace function %[2]s(after_shard bigint, after_key bytea, out last_shard bigint, out last_key bytea) language plpgsql
+set search_path = pg_catalog set timezone = 'UTC' set intervalstyle = 'iso_8601' set extra_float_digits = 3 set jit = off
+set enable_seqscan = off set enable_bitmapscan = off as $f$
+declare end_shard bigint; end_key bytea;
+begin
+  select a.shard, a.key into last_shard, last_key from %[3]s.actors a
+    where a.kind = %[4]s and (a.shard, a.key) > (after_shard, after_key) order by a.shard, a.key offset 1999 limit 1;
+  end_shard := coalesce(last_shard, 4294967296); end_key := coalesce(last_key, '');
+  with present as materialized (select a.*, %[5]s as commit from %[6]s a where a.kind = %[4]s
+      and a.shard between after_shard and end_shard and (a.shard, a.key) > (after_shard, after_key) and (a.shard, a.key) <= (end_shard, end_key)),
+    copied as materialized (select c.shard, c.key, c.commit from %[1]s c
+      where (c.shard, c.key) > (after_shard, after_key) and (c.shard, c.key) <= (end_shard, end_key)),
+    removed as (delete from %[1]s c using (select shard, key from copied except select shard, key from present) gone
+      where c.shard = gone.shard and c.key = gone.key)
+  insert into %[1]s select t.shard, t.key, t.commit, %[7]s
+    from (select a.*, %[8]s as s from present a where a.commit not in (select commit from copied) offset 0) t
+    on conflict (shard, key) do update set commit = excluded.commit, state = excluded.state;
+end $f$;
+`
+
+// copy writes the table with the copies of a kind's states, and the function that fills it. A copy is an array of the columns.
+func (g *generator) copy(table, kind, decoded string, values []string) {
+	fmt.Fprintf(&g.out, fillFunction, table, g.Fill(ownID), Quote(g.Store), bytea(kind), commitOf, g.source(kind),
+		build("jsonb_build_array", values), decoded)
+}
+
+// fromCopy returns the value of the n-th column in the copy of the row t.
+func fromCopy(f protoreflect.FieldDescriptor, n int) string {
+	if column.IsJSON(f) {
+		return fmt.Sprintf("nullif(t.copy -> %d, 'null')", n)
+	}
+	return fmt.Sprintf("(t.copy ->> %d)::%s", n, sqlType(f))
+}
+
+// build calls a function that builds JSON. PostgreSQL allows 100 arguments in a call.
+func build(function string, arguments []string) string {
+	calls := []string{}
+	for part := range slices.Chunk(arguments, 100) {
+		calls = append(calls, function+"("+strings.Join(part, ", ")+")")
+	}
+	return cmp.Or(strings.Join(calls, " || "), function+"()")
+}

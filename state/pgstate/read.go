@@ -1,0 +1,151 @@
+package pgstate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/state"
+)
+
+// inRange selects the index entries of a state.Range.
+const inRange = `i.kind = $1::bytea and i.index = $2::bytea and (i.value, i.key) >= ($3::bytea, $4::bytea) and (i.value, i.key) < ($5::bytea, $6::bytea)`
+
+const (
+	countEntries = `select count(*) from {schema}.index_entries i where ` + inRange
+	// readActors looks each actor up by its key, whatever the statistics say. See schema4.
+	readActors = `
+select i.value, i.shard, i.key, a.version, a.record,
+  (select r.value from {schema}.actor_rows r where r.kind = i.kind and r.shard = i.shard and r.key = i.key and r.name = $7::bytea)
+from (select * from {schema}.index_entries i where ` + inRange + ` order by i.value {order}, i.key {order} limit $8::bigint) i,
+  lateral (select a.version, a.record from {schema}.actors a where a.kind = i.kind and a.shard = i.shard and a.key = i.key offset 0) a
+order by i.value {order}, i.key {order}`
+)
+
+// readAhead is the size of a result up to which Read frees its connection before it calls yield.
+const readAhead = 8 << 20
+
+var _ state.Reader = (*Store)(nil)
+
+// readRange implements Store.Read with one statement. A large result arrives while yield runs, so neither side holds all of it.
+// At most a quarter of the connections read at a time, because commits must not wait for slow readers.
+func readRange(ctx context.Context, s *Store, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	if err := r.Check(); err != nil {
+		return err
+	}
+	order := "asc"
+	if r.Descending {
+		order = "desc"
+	}
+	sql := inSchema(s.schema, strings.ReplaceAll(readActors, "{order}", order))
+	result := &reading{kind: r.Kind, row: row, yield: yield}
+	err := readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
+		if result.hasYielded {
+			return errors.New("the connection broke during the loop")
+		}
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		rows, err := c.Query(ctx, sql, append(rangeArgs(r), []byte(row), int64(r.Limit))...)
+		if err != nil {
+			return err
+		}
+		defer rows.Close()
+		// The server keeps its moment while it waits for this connection, and yield may never return.
+		socket := c.Conn().PgConn().Conn()
+		keep := context.AfterFunc(ctx, func() { _ = socket.Close() })
+		defer func() {
+			if !keep() {
+				_ = socket.Close() // before the pool can give it to another request
+			}
+		}()
+		more, err := result.scan(rows)
+		if !more {
+			cancel() // otherwise Close would read the rest
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("state: the actors of %s could not be read: %w", r.Kind, err)
+	}
+	result.flush()
+	return nil
+}
+
+// reading passes the rows of readActors on.
+type reading struct {
+	kind, row  string
+	yield      func(state.FoundActor) bool
+	ahead      []state.FoundActor
+	hasYielded bool
+}
+
+// scan reads the rows, and leaves the last ones in ahead. It returns false if it has stopped before their end.
+func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
+	r.ahead = nil
+	for size := 0; rows.Next(); {
+		var a state.FoundActor
+		var value, key, row []byte
+		if err := rows.Scan(&value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
+			return false, err
+		}
+		if a.Value, a.Actor.Key, a.Actor.Shard.Kind = string(value), string(key), r.kind; row != nil {
+			a.Rows = []state.Row{{Name: r.row, Value: row}}
+		}
+		r.ahead = append(r.ahead, a)
+		if size += len(value) + len(key) + len(a.Record) + len(row) + 128; size > readAhead && !r.flush() {
+			return false, nil
+		}
+	}
+	return true, rows.Err()
+}
+
+// flush yields the actors in ahead. It returns false if the reader wants no more.
+func (r *reading) flush() bool {
+	ahead := r.ahead
+	r.ahead, r.hasYielded = r.ahead[:0], true
+	return !slices.ContainsFunc(ahead, func(a state.FoundActor) bool { return !r.yield(a) })
+}
+
+// countRange implements Store.Count.
+func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error) {
+	if err := r.Check(); err != nil {
+		return 0, err
+	}
+	err = readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
+		return c.QueryRow(ctx, inSchema(s.schema, countEntries), rangeArgs(r)...).Scan(&n)
+	})
+	if err != nil {
+		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)
+	}
+	return n, nil
+}
+
+// readSlowly runs a request that can take long, when one of the connections for such requests is free.
+func readSlowly(ctx context.Context, s *Store, do func(context.Context, *pgxpool.Conn) error) error {
+	ctx, leave, err := s.connections.Enter(ctx)
+	if err != nil {
+		return err
+	}
+	defer leave()
+	select {
+	case s.slow <- struct{}{}:
+		defer func() { <-s.slow }()
+	case <-ctx.Done():
+		return fmt.Errorf("%d other queries still read: %w", cap(s.slow), context.Cause(ctx))
+	}
+	return s.connections.Ask(ctx, do)
+}
+
+// rangeArgs returns the arguments of inRange.
+func rangeArgs(r state.Range) []any {
+	end := []byte(r.To.Value)
+	if r.To == (state.Position{}) {
+		end = behind(state.MaxValueBytes)
+	}
+	return []any{[]byte(r.Kind), []byte(r.Index), []byte(r.From.Value), []byte(r.From.Key), end, []byte(r.To.Key)}
+}

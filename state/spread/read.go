@@ -1,0 +1,73 @@
+package spread
+
+import (
+	"context"
+	"iter"
+	"log/slog"
+	"sync"
+
+	"github.com/cajun-go/cajun/state"
+)
+
+var (
+	_ state.Reader = (*Store)(nil)
+	_ state.Viewer = (*Store)(nil)
+)
+
+// Read implements state.Reader. Each database is as of a moment of its own.
+func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	heads := make([]*head, len(s.stores))
+	for i, one := range s.stores {
+		h := new(head)
+		next, stop := iter.Pull(func(yield func(state.FoundActor) bool) { h.err = state.ReaderOf(one).Read(ctx, r, row, yield) })
+		defer stop()
+		h.next, heads[i] = next, h
+		h.advance()
+	}
+	for range r.Limit {
+		var first *head
+		for _, h := range heads {
+			if h.err != nil {
+				return h.err
+			}
+			if h.has && (first == nil || h.Position().Compare(first.Position()) < 0 != r.Descending) {
+				first = h
+			}
+		}
+		if first == nil || !yield(first.FoundActor) {
+			return nil
+		}
+		first.advance()
+	}
+	return r.Check()
+}
+
+// head is the next actor of one database.
+type head struct {
+	state.FoundActor
+	has  bool
+	err  error
+	next func() (state.FoundActor, bool)
+}
+
+func (h *head) advance() { h.FoundActor, h.has = h.next() }
+
+// Count implements state.Reader.
+func (s *Store) Count(ctx context.Context, r state.Range) (sum int, err error) {
+	counts, err := each(s, func(one state.Store) (int, error) { return state.ReaderOf(one).Count(ctx, r) })
+	for _, n := range counts {
+		sum += n
+	}
+	return sum, err
+}
+
+// View implements state.Viewer. Each database shows its own actors.
+func (s *Store) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+	var all sync.WaitGroup
+	for i, one := range s.stores {
+		if v, ok := one.(state.Viewer); ok {
+			all.Go(func() { v.View(ctx, tables, log.With("database", i+1)) })
+		}
+	}
+	all.Wait()
+}

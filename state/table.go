@@ -1,0 +1,24 @@
+package state
+
+import (
+	"context"
+	"log/slog"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+)
+
+// Table describes how SQL sees the actors of a kind.
+type Table struct {
+	// Kind is the identity of the kind. Name is its name in the program, which differs after a rename.
+	Kind, Name string
+	State      protoreflect.MessageDescriptor
+	// HasCopy is true if the store keeps a copy of each state that queries read faster.
+	HasCopy bool
+}
+
+// A Viewer is a Store whose actors SQL can read.
+type Viewer interface {
+	// View creates or updates a view for each table, and keeps their copies up to date. It logs what fails, and tries again. It
+	// returns when nothing is left to do, or ctx has ended. It delays no other method.
+	View(ctx context.Context, tables []Table, log *slog.Logger)
+}
