@@ -13,3 +13,5 @@ inputs:
   - directory: runtime/internal/proto
   - directory: crashtest/proto
   - directory: gateway/internal/proto
+
+  - directory: internal/lab/proto

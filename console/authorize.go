@@ -16,7 +16,8 @@ type Operator struct {
 	Name string
 	// Data allows the operator to see keys, states and errors of actors, and to use keys in requests.
 	Data bool
-	// Changes allows the operator to resend and discard dead letters, to passivate actors and to stop nodes.
+	// Changes allows the operator to resend and discard dead letters, to passivate actors and to stop nodes. With Data, the operator
+	// can also call actors, and approve calls.
 	Changes bool
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/servertls"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 )
@@ -107,7 +108,8 @@ func (s *server) Close() error {
 // handler returns the handler of all paths.
 func (s *server) handler() http.Handler {
 	api := connect.NewServer(guard(s.log))
-	adminv1connect.RegisterAdminServiceHandler(api, s.node.Runtime().Admin())
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: s.node.Runtime().Admin(), Node: s.node,
+		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

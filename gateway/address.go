@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 
 	"connectrpc.com/connect/v2"
@@ -23,9 +24,9 @@ type address struct {
 // procedure returns the path of the method for Connect.
 func (a address) procedure() string { return "/" + a.service + "/" + a.method }
 
-// parseAddress reads the address from a request's path and headers.
-func parseAddress(r *http.Request) (address, error) {
-	a, err := parsePath(originalPath(r), func() bool { return decodes(r) })
+// parseAddress reads the address from a path and the headers of its request.
+func parseAddress(r *http.Request, path string) (address, error) {
+	a, err := parsePath(path, func() bool { return decodes(r) })
 	if err != nil {
 		return a, err
 	}
@@ -152,18 +153,17 @@ var proxyHeaders = [...]string{"Forwarded", "Via", "X-Forwarded-For", "X-Forward
 
 // decodes reports whether the client itself has decoded the key in the path. Only Go clients decode
 // the path of their base URL. With other clients, or behind a proxy, several slashes may have
-// become one. A request with HTTP/1.0 comes from a proxy, because Go clients do not use this
-// version. For example, nginx uses it by default and adds no header.
+// become one.
 func decodes(r *http.Request) bool {
-	if !r.ProtoAtLeast(1, 1) {
+	if isFromProxy(r) {
 		return false
-	}
-	for _, name := range proxyHeaders {
-		if len(r.Header[name]) > 0 {
-			return false
-		}
 	}
 	agent := r.UserAgent()
 	return strings.HasPrefix(agent, "Go-http-client/") || strings.HasPrefix(agent, "connect-go/") ||
 		strings.HasPrefix(agent, "grpc-go-connect/")
+}
+
+// isFromProxy reports whether a request has the marks of a proxy. For example, nginx uses HTTP/1.0 by default, and adds no header.
+func isFromProxy(r *http.Request) bool {
+	return !r.ProtoAtLeast(1, 1) || slices.ContainsFunc(proxyHeaders[:], func(name string) bool { return len(r.Header[name]) > 0 })
 }

@@ -8,12 +8,14 @@ import (
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // PrincipalHeader is the header with the principal of the call (cajun.Call.Header). The function of
 // WithAuthorize returns the principal. Clients of the gateway cannot set this header. Nodes of the
 // cluster can, and are trusted.
-const PrincipalHeader = "cajun-principal"
+const PrincipalHeader = rpc.PrincipalHeader
 
 // Authorizer authorizes a call; see WithAuthorize.
 type Authorizer func(ctx context.Context, r Request) (principal string, err error)
@@ -27,6 +29,8 @@ type Request struct {
 	// Key is the actor's key. It is empty for the reflection and health services of the gateway,
 	// whose names begin with "grpc.".
 	Key string
+	// Via is ViaPreview or ViaTool, and empty for other requests.
+	Via string
 	// Header contains the headers of the request. The function must not change them.
 	Header http.Header
 	// PeerAddr is the address of the client, or of a proxy.
@@ -47,7 +51,7 @@ func (r Request) PeerCertificate() *x509.Certificate {
 
 // asking returns the question whether the client may call a method of an actor.
 func (in *inbound) asking(kind, method, key string) Request {
-	return Request{Kind: kind, Method: method, Key: key, Header: in.request.Header, PeerAddr: in.request.RemoteAddr, TLS: in.request.TLS}
+	return Request{Kind: kind, Method: method, Key: key, Via: in.detour.Via, Header: in.request.Header, PeerAddr: in.request.RemoteAddr, TLS: in.request.TLS}
 }
 
 // authorize calls the function of WithAuthorize, unless f is nil. It returns the principal of the call.

@@ -15,7 +15,6 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/hosts"
 	"github.com/cajun-go/cajun/internal/servertls"
-	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // abortTimeout is how long Close waits for calls after it has canceled them.
@@ -49,21 +48,28 @@ type gateway struct {
 // With adds a gateway to the node. It listens on addr, as "host:port"; port 0 selects a free port.
 // The node does not start if the gateway cannot start, and closes the gateway before it stops.
 func With(addr string, opts ...Option) cajun.Option {
-	return cajun.WithService(func(n *cajun.Node) (cajun.Service, error) {
-		return listen(n.Runtime(), addr, newConfig(opts))
-	})
+	var all []cajun.Option
+	for _, e := range newConfig(opts).extensions {
+		all = append(all, e.Node)
+	}
+	return cajun.Options(append(all, cajun.WithService(func(n *cajun.Node) (cajun.Service, error) {
+		return listen(n, addr, newConfig(opts))
+	}))...)
 }
 
 // listen starts the gateway of a node.
-func listen(n *engine.Node, addr string, c *config) (cajun.Service, error) {
+func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	if err := errors.Join(append(c.errs, checkAddress(addr, c))...); err != nil {
+		return nil, err
+	}
+	h := newHandler(n.Runtime(), c)
+	if err := startExtensions(h, n); err != nil {
 		return nil, err
 	}
 	listener, err := net.Listen("tcp", addr)
 	if err != nil {
 		return nil, fmt.Errorf("gateway: %w", err)
 	}
-	h := newHandler(n, c)
 	base, abort := context.WithCancelCause(context.Background())
 	g := &gateway{handler: h, address: c.advertise, grace: c.grace, logger: c.logger, serving: make(chan struct{}),
 		abort: abort}
@@ -178,6 +184,9 @@ func (g *gateway) Close() error {
 		late, stop := context.WithTimeout(context.Background(), abortTimeout)
 		defer stop()
 		<-g.serving
+		for _, e := range g.handler.extensions {
+			e.Close()
+		}
 		if !g.handler.calls.wait(late) || !g.connections.wait(late) {
 			g.err = fmt.Errorf("gateway: calls still run %v after they were canceled: an interceptor or the function of "+
 				"WithAuthorize ignores its context", abortTimeout)

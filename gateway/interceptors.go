@@ -20,6 +20,7 @@ type inbound struct {
 	address
 	request  *http.Request
 	response *response
+	detour   Detour
 	// noCallStatus leaves the CallStatus out of errors.
 	noCallStatus bool
 	// calledNext reports whether the user's interceptors have passed the call on. nextError is the

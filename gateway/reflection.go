@@ -30,6 +30,9 @@ func ownServices(kinds *kindServers) routes {
 	if !c.noReflection {
 		server.Register(reflection{kinds, file}.methods()...)
 	}
+	if len(c.extensions) > 0 {
+		server.Register(admission())
+	}
 	own := routes{}
 	own.mount(server, c, connectproto.NewJSONCodec())
 	if len(c.queried) > 0 {

@@ -37,6 +37,9 @@ func (s Space) Prefix() string { return s.root }
 // ClusterID returns the key of the cluster's ID, which is written once.
 func (s Space) ClusterID() string { return s.root + "clusterid" }
 
+// Secret returns the key of the random bytes with which nodes sign approvals. A copy of the cluster gets new ones.
+func (s Space) Secret() string { return s.root + "secret" }
+
 // Lasting returns the prefixes of the keys that outlive the nodes. A copy of the cluster's metadata consists of them.
 func (s Space) Lasting() []string { return []string{s.ClusterID(), s.Time(), s.Kinds(), s.Shards()} }
 

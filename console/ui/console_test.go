@@ -23,6 +23,7 @@ func TestPage(t *testing.T) {
 		"DeadLetters": testDeadLetters,
 		"Operations":  testOperations,
 		"Timers":      testTimers,
+		"Calls":       testCalls,
 		"Table":       testTable,
 		"Pause":       testPause,
 		"HostileKey":  testHostileKey,

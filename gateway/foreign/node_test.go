@@ -6,7 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/lab"
 	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/mcp"
 )
 
 // javascript returns the folder of the JavaScript clients. It ends the test if their packages are
@@ -34,4 +38,17 @@ func TestNode(t *testing.T) {
 			t.Errorf("%v\n%s", err, out)
 		}
 	})
+}
+
+// TestTools pays twice with the client of another SDK for MCP, whose user approves.
+func TestTools(t *testing.T) {
+	node, script := program(t, "node", "nodejs"), filepath.Join(javascript(t), "mcp.js")
+	n := cajuntest.Start(t, 1, new(lab.Lab).Host(), gateway.With("127.0.0.1:0", mcp.Serve(mcp.SingleUser()))).Node(0)
+	lab.Put(t, n, "alice", 500)
+	m, _ := n.Member(n.ID())
+	out, err := run(t, node, script, "http://"+m.Gateway+mcp.Path)
+	if err != nil || strings.Count(out, "cents: 500 → 400") != 1 || !strings.Contains(out, "Pay moves money") ||
+		!strings.Contains(out, "not executed again") || lab.Get(t, n, "alice").GetCents() != 400 {
+		t.Errorf("%v\n%s", err, out)
+	}
 }

@@ -34,3 +34,8 @@ func (s *Service) ReadTable(_ context.Context, r *adminv1.ReadTableRequest) (*ad
 	}
 	return reply, nil
 }
+
+// ListMethods implements the API. Calls need a real node.
+func (s *Service) ListMethods(context.Context, *adminv1.ListMethodsRequest) (*adminv1.ListMethodsResponse, error) {
+	return new(adminv1.ListMethodsResponse), nil
+}

@@ -136,6 +136,13 @@ var (
 	hotel, flight, bank service
 )
 `,
+	"preview.md": `
+var (
+	ctx    context.Context
+	stores cajun.Option
+	login  gateway.Authorizer
+)
+`,
 	"queries.md": `
 var (
 	ctx  context.Context
@@ -229,6 +236,7 @@ var imports = map[string]string{
 	"http":             "net/http",
 	"httptest":         "net/http/httptest",
 	"iter":             "iter",
+	"mcp":              "github.com/cajun-go/cajun/mcp",
 	"os":               "os",
 	"otlptracegrpc":    "go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc",
 	"pgmeta":           "github.com/cajun-go/cajun/metadata/pgmeta",

@@ -78,16 +78,20 @@ var rules = []struct {
 	{"runtime/query", []string{"state", "index", "journal", "runtime/rpc", "runtime/dispatch"}},
 	{"runtime/table", []string{"internal/column", "runtime/query", "runtime/rpc", "gen"}},
 	{"runtime/schema", []string{"index", "internal/column", "internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
+	{"runtime/effect", []string{"internal/column", "journal", "link", "metadata", "state", "transaction", "runtime/actor", "runtime/dispatch", "runtime/rpc", "runtime/schema", "gen"}},
 	{"runtime/refresh", []string{"gen", "member", "placement", "state", "features", "runtime/actor"}},
 	{"runtime/inspect", []string{"runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
-	{"runtime/engine", []string{"pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},
+	{"runtime/engine", []string{"runtime/effect", "pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},
 	{"runtime/internal/gen", []string{front, "guarantee", "gen"}}, // for tests
-	{front, []string{"runtime/engine", "runtime/process", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
+	{front, []string{"runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
 	{"runtime", []string{front, "guarantee", "metadata", "state", "link"}}, // deprecated names of front
-	{"gateway", []string{front, "internal/column", "runtime/query", "runtime/engine", "runtime/rpc", "runtime/telemetry", "runtime/dispatch", "runtime/schema", "guarantee", "gen", "internal/servertls", "internal/hosts"}},
+	{"internal/approval", []string{front, "guarantee", "state", "internal/column", "runtime/effect", "runtime/rpc", "gen"}},
+	{"internal/lab", []string{front, "guarantee", "gen"}}, // for tests
+	{"gateway", []string{front, "runtime/effect", "internal/column", "runtime/query", "runtime/engine", "runtime/rpc", "runtime/telemetry", "runtime/dispatch", "runtime/schema", "guarantee", "gen", "internal/servertls", "internal/hosts"}},
+	{"mcp", []string{front, "gateway", "guarantee", "internal/approval", "internal/column", "runtime/effect", "runtime/schema"}},
 	{"internal/adminfake", []string{"gen"}}, // for tests
 	{"console/ui", []string{"internal/adminfake"}},
-	{"console", []string{front, "runtime/engine", "runtime/telemetry", "internal/servertls", "internal/hosts", "gen"}},
+	{"console", []string{front, "internal/approval", "runtime/engine", "runtime/telemetry", "internal/servertls", "internal/hosts", "gen"}},
 	{"cajunetcd", []string{"internal/etcdclient", front, "metadata", "metadata/etcdmeta", "state", "state/etcdstate"}},
 	{"cajunpg", []string{"internal/pgclient", "internal/sleep", front, "runtime/actor", "metadata", "metadata/pgmeta", "state", "state/pgstate"}},
 	{"cajuntest", []string{front, "journal", "member", "metadata", "metadata/memmeta", "state", "state/memstate", "link", "link/memlink"}},
@@ -95,7 +99,7 @@ var rules = []struct {
 	{"cmd/cajun/internal/storecopy", []string{"gen", "cmd/cajun/internal/remote", "internal/sleep", "internal/etcdclient", "internal/pgclient", "metadata", "metadata/etcdmeta", "metadata/pgmeta", "state", "state/etcdstate", "state/pgstate", "state/format1"}},
 	{"cmd/cajun", []string{"proto", "gen", "internal/hosts", "internal/adminfake", "internal/sleep", "features", "state/stateschema", "pause"}},
 	{"deploy", nil},
-	{"examples", []string{"gen", front, "console", "metadata/memmeta", "state/memstate", "gateway", "guarantee", "cajunetcd", "cajunpg", "cajuntest", "link", "member", "metadata", "metadata/embedetcd", "state"}},
+	{"examples", []string{"mcp", "gen", front, "console", "metadata/memmeta", "state/memstate", "gateway", "guarantee", "cajunetcd", "cajunpg", "cajuntest", "link", "member", "metadata", "metadata/embedetcd", "state"}},
 	{"crashtest", []string{"gen", front, "link", "link/connectlink", "metadata", "metadata/etcdmeta", "placement", "state", "state/etcdstate", "runtime/internal/gen", "guarantee", "member", "cajunetcd", "cajunpg", "metadata/embedetcd", "examples/gen"}},
 	{"internal/nobody", nil},
 	{"internal/thorough", nil},
@@ -160,6 +164,9 @@ func TestAllowedImports(t *testing.T) {
 			if i := slices.IndexFunc(p.Deps, func(dep string) bool { return strings.HasPrefix(dep, "go.etcd.io/") }); i >= 0 {
 				t.Errorf("%s depends on %s", p.ImportPath, p.Deps[i])
 			}
+		}
+		if path != "mcp" && path != "examples/agent" && slices.Contains(p.Deps, "github.com/modelcontextprotocol/go-sdk/mcp") {
+			t.Errorf("%s depends on the SDK for MCP", p.ImportPath)
 		}
 		i := folderOf(path)
 		if i < 0 {

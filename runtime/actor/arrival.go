@@ -24,7 +24,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 	m := s.kind.methods[o.Method.Name]
 	if m == nil || m.spec != o.Method || o.Task.Kind != link.TaskCall { // the caller may have another version of the service
 		var fail *rpc.Failure
-		if m, fail = s.kind.methodFor(o.Method.Kind.Name, o.Method.Name, o.Method.Shape(), o.Task.Kind); fail != nil {
+		if m, fail = s.kind.methodFor(o.Method.Kind.Name, o.Method.Name, accepted(o.Method.Shape(), o.Transaction), o.Task.Kind); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}
@@ -151,7 +151,7 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 	payload := r.Payload
 	switch {
 	case r.Task == nil:
-	case r.Task.Kind == link.TaskJoin:
+	case r.Task.Kind == link.TaskJoin, r.Task.Kind == link.TaskShow:
 		var err error
 		if joined, payload, err = transaction.DecodeCall(r.Payload); err != nil {
 			return nil, rpc.Unreadable(err)
@@ -162,7 +162,7 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 	m := to.method
 	if m == nil || task.Kind != link.TaskCall || m.spec.Shape() != wanted(r) {
 		var fail *rpc.Failure
-		if m, fail = to.host.methodFor(r.Kind, r.Method, wanted(r), task.Kind); fail != nil {
+		if m, fail = to.host.methodFor(r.Kind, r.Method, accepted(wanted(r), joined), task.Kind); fail != nil {
 			return nil, fail
 		}
 	}
@@ -238,4 +238,13 @@ func wanted(r *link.Request) rpc.Shape {
 		return rpc.ShapeStream
 	}
 	return rpc.ShapeReply
+}
+
+// accepted returns the shape that a method may have for a caller who expects this one. A transaction that is shown also waits for
+// one-way methods.
+func accepted(expected rpc.Shape, joined *transaction.Call) rpc.Shape {
+	if joined != nil && joined.IsShown() {
+		return rpc.ShapeOneWay
+	}
+	return expected
 }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/group"
 	"github.com/cajun-go/cajun/runtime/outbox"
@@ -285,6 +286,9 @@ type effects struct {
 	scope atomic.Pointer[Scope]
 	// deletion is set if the turn deletes the actor.
 	deletion deletion
+	// shown describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.
+	shown        []*linkv1.ShownTask
+	hasActivated bool
 }
 
 // effects returns the effects of the turn, or nil after its end.

@@ -23,11 +23,16 @@ import (
 // Join adds a call to the transaction of a function of Atomically. It returns nil if the call does not belong to the
 // transaction.
 func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
+	if s.IsShown() {
+		if fail := joinShown(s, o); fail != nil {
+			return nil, fail
+		}
+	}
 	switch {
 	case o.Task.Kind != link.TaskCall:
 		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
 			"Atomically has returned, or let a handler send it", o.Method.Path())
-	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.contains(o.StateActor()):
+	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.IsShown() && !s.contains(o.StateActor()):
 		return nil, s.storeSeen()
 	}
 	o.Nested = true
@@ -137,6 +142,8 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	parts, fail := r.Parts, r.Fail
 	if fail == nil {
 		fail = addReturned(s, o, r.Statements)
+	} else if s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
+		fail = notShown("%s: update all nodes", fail.Message)
 	}
 	switch {
 	case fail == nil:

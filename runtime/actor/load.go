@@ -183,5 +183,7 @@ func undoTurn(a *activation, e *effects) {
 	e.cancel(a.shard.outbox)
 	if a.durable != nil && a.durable.rollback() != nil {
 		forget(a)
+	} else if e != nil && e.hasActivated {
+		discardInstance(a) // OnActivate has to set its timers again
 	}
 }

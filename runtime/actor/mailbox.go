@@ -351,6 +351,9 @@ func mayPassDrain(c *call) bool { return c.nested || c.awaited }
 // isRepeat reports whether c is another attempt of the same call. It compares the hashes, because a
 // caller may use its idempotency key for another request by mistake. That request gets an error.
 func isRepeat(c *call, other *call) bool {
+	if mine, theirs := c.transactionInfo(), other.transactionInfo(); (mine == nil) != (theirs == nil) || mine != nil && mine.ID != theirs.ID {
+		return false // calls with one idempotency key, whose changes belong to different transactions
+	}
 	return c.CallID == other.CallID && c.method == other.method && bytes.Equal(c.hash, other.hash)
 }
 

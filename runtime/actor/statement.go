@@ -5,6 +5,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/runtime/rpc"
@@ -32,6 +33,11 @@ func Execute(ctx context.Context, s state.Statement) error {
 	}
 	if fail := addToTurn(t, s); fail != nil {
 		return fail.Err()
+	}
+	if e := t.effects(); e != nil && isShown(t.call) {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		e.shown = append(e.shown, &linkv1.ShownTask{Statement: transaction.EncodeStatement(s)})
 	}
 	return nil
 }

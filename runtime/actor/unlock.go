@@ -133,14 +133,19 @@ func (l *actorLock) show(n int) *rpc.Failure {
 		forget(a)
 		return retryTransaction("the earlier state of %s cannot be restored: %v", a.self.Kind(), err)
 	}
-	if l.deletes() {
+	if l.needsNewInstance() {
 		discardInstance(a)
 	}
 	return nil
 }
 
-// deletes reports whether a call of the transaction has deleted the actor. The instance in memory then began with
-// another state than the restored one.
-func (l *actorLock) deletes() bool {
-	return slices.ContainsFunc(l.writes, func(w preparedWrite) bool { return w.effect.deletes() })
+// needsNewInstance reports whether the instance in memory does not fit the restored state: a call of the transaction has deleted the
+// actor, or the messages and timers of OnActivate are undone.
+func (l *actorLock) needsNewInstance() bool {
+	for i, w := range l.writes {
+		if w.effect.deletes() || w.effect.hasActivated && !slices.Contains(l.chain(l.present), i+1) {
+			return true
+		}
+	}
+	return false
 }

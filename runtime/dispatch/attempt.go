@@ -115,7 +115,9 @@ func (s *sender) callRemote(ctx context.Context, o *outgoing, r route) (proto.Me
 	*buffer = payload
 	if o.Transaction != nil {
 		o.joined.Calls(r.to.Session)
-		frame.Task = &link.Task{Kind: link.TaskJoin}
+		if frame.Task = (&link.Task{Kind: link.TaskJoin}); o.Transaction.IsShown() {
+			frame.Task.Kind = link.TaskShow
+		}
 		if payload, err = transaction.EncodeCall(o.Transaction, payload); err != nil {
 			return nil, rpc.Unreadable(err)
 		}

@@ -17,6 +17,8 @@ type Host struct {
 	// Spawn returns a new actor that the node activates. Its arguments are the actor's Self and its
 	// stored state, which is nil without State.
 	Spawn func(Self, proto.Message) (any, error)
+	// IsOptional leaves the kind out if the node has no state store, or hosts no actors.
+	IsOptional bool
 }
 
 // Self gives an actor access to its own identity and node. It is a Caller, so the actor can create

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/runtime/effect"
 	"github.com/cajun-go/cajun/runtime/inspect"
 	"github.com/cajun-go/cajun/runtime/peer"
 	"github.com/cajun-go/cajun/runtime/refresh"
@@ -53,6 +54,7 @@ type Node struct {
 	inspector  *inspect.Local
 	events     *inspect.Events
 	refresher  *refresh.Refresher
+	effects    *effect.Runner
 }
 
 // coordination is the node's part in the decisions of its cluster.
@@ -110,6 +112,9 @@ func (n *Node) Admin() adminv1connect.AdminServiceHandler {
 	n.tasks.Go(c.Follow)
 	return c
 }
+
+// Effects runs calls whose changes people see and approve.
+func (n *Node) Effects() *effect.Runner { return n.effects }
 
 // Actors returns the actors of this node.
 func (n *Node) Actors() *actor.System { return n.actors }

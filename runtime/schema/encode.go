@@ -12,6 +12,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
 const (
@@ -23,8 +25,8 @@ const (
 )
 
 // describeFile returns an encoded FileDescriptorSet with file and all its imports. The file itself
-// comes last.
-func describeFile(file protoreflect.FileDescriptor) ([]byte, error) {
+// comes last, and the comments follow.
+func describeFile(file protoreflect.FileDescriptor, comments map[string]string) ([]byte, error) {
 	set := new(descriptorpb.FileDescriptorSet)
 	seen := make(map[string]bool)
 	var add func(protoreflect.FileDescriptor)
@@ -39,7 +41,12 @@ func describeFile(file protoreflect.FileDescriptor) ([]byte, error) {
 		set.File = append(set.File, protodesc.ToFileDescriptorProto(f))
 	}
 	add(file)
-	return proto.MarshalOptions{Deterministic: true}.Marshal(set)
+	options := proto.MarshalOptions{Deterministic: true}
+	plain, err := options.Marshal(set)
+	if err != nil {
+		return nil, err
+	}
+	return options.MarshalAppend(plain, &statev1.SchemaComments{Comments: comments})
 }
 
 func compress(plain []byte) ([]byte, error) {
@@ -54,38 +61,44 @@ func compress(plain []byte) ([]byte, error) {
 
 // encode returns the compressed schema of a file.
 func encode(file protoreflect.FileDescriptor) ([]byte, error) {
-	plain, err := describeFile(file)
+	plain, err := describeFile(file, nil)
 	if err != nil {
 		return nil, err
 	}
 	return compress(plain)
 }
 
-// decode decodes the result of encode. It returns all files, and the one that declares
-// the kind.
-func decode(value []byte) (*protoregistry.Files, protoreflect.FileDescriptor, error) {
+// decoded is a published schema. main is the file that declares the kind.
+type decoded struct {
+	files    *protoregistry.Files
+	main     protoreflect.FileDescriptor
+	comments map[string]string
+}
+
+// decode decodes the result of encode.
+func decode(value []byte) (d decoded, err error) {
 	r, err := gzip.NewReader(bytes.NewReader(value))
 	if err != nil {
-		return nil, nil, err
+		return d, err
 	}
 	plain, err := io.ReadAll(io.LimitReader(r, maxPlainSchema+1))
 	if err == nil && len(plain) > maxPlainSchema {
 		err = fmt.Errorf("it has more than %d bytes", maxPlainSchema)
 	}
 	if err != nil {
-		return nil, nil, err
+		return d, err
 	}
-	set := new(descriptorpb.FileDescriptorSet)
-	if err := proto.Unmarshal(plain, set); err != nil {
-		return nil, nil, err
+	set, rest := new(descriptorpb.FileDescriptorSet), new(statev1.SchemaComments)
+	if err := errors.Join(proto.Unmarshal(plain, set), proto.Unmarshal(plain, rest)); err != nil {
+		return d, err
 	}
 	if len(set.GetFile()) == 0 {
-		return nil, nil, errors.New("it contains no file")
+		return d, errors.New("it contains no file")
 	}
 	registry, err := protodesc.FileOptions{AllowUnresolvable: true}.NewFiles(set)
 	if err != nil {
-		return nil, nil, err
+		return d, err
 	}
 	main, err := registry.FindFileByPath(set.GetFile()[len(set.GetFile())-1].GetName())
-	return registry, main, err
+	return decoded{registry, main, rest.GetComments()}, err
 }

@@ -15,7 +15,8 @@ func TestSchemaContainsImports(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, main, err := decode(value)
+	d, err := decode(value)
+	files, main := d.files, d.main
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,7 +51,7 @@ func TestDamagedSchemasAreRefused(t *testing.T) {
 		"a large bomb": squeeze(make([]byte, maxPlainSchema+1)),
 		"no such file": squeeze([]byte{0x0a, 0x00}),
 	} {
-		if _, _, err := decode(value); err == nil {
+		if _, err := decode(value); err == nil {
 			t.Errorf("the invalid data %q was decoded as a schema", what)
 		}
 	}

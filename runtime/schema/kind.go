@@ -8,7 +8,6 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/dynamicpb"
 	"google.golang.org/protobuf/types/known/emptypb"
 
@@ -21,10 +20,11 @@ import (
 // Kind is a kind that is known by its descriptor. Gateways and other programs without its
 // generated code use it to call actors. Registry.Kind returns it. It is immutable.
 type Kind struct {
-	name    string
-	service protoreflect.ServiceDescriptor
-	methods map[string]*Method
-	types   *Types
+	name     string
+	service  protoreflect.ServiceDescriptor
+	methods  map[string]*Method
+	types    *Types
+	comments map[string]string
 	// internal has the sorted full names of everything that live nodes declare as internal.
 	internal []string
 }
@@ -37,6 +37,12 @@ func (k *Kind) Descriptor() protoreflect.ServiceDescriptor { return k.service }
 
 // Types returns the types that are necessary to convert the kind's messages from and to JSON.
 func (k *Kind) Types() *Types { return k.types }
+
+// Comment returns the comment of the service, of a method or of a field of a request in the proto file, or "".
+func (k *Kind) Comment(d protoreflect.Descriptor) string { return k.comments[string(d.FullName())] }
+
+// HasState reports whether the actors have a stored state.
+func (k *Kind) HasState() bool { return rpc.OptionsOf(k.service).GetState() != "" }
 
 // Method returns the method with this name, and whether it exists.
 func (k *Kind) Method(name string) (*Method, bool) {
@@ -165,7 +171,7 @@ func describeHosted(h Hosted, name string) (*Kind, *rpc.Failure) {
 	if !ok {
 		return nil, rpc.Refuse(connect.CodeInternal, "the schema of the kind %s does not declare it", generated.Name)
 	}
-	k := &Kind{name: name, service: service, methods: make(map[string]*Method)}
+	k := &Kind{name: name, service: service, methods: make(map[string]*Method), comments: generated.Comments}
 	for i := range service.Methods().Len() {
 		desc := service.Methods().Get(i)
 		spec := h.Method(string(desc.Name()))
@@ -185,14 +191,14 @@ func describeHosted(h Hosted, name string) (*Kind, *rpc.Failure) {
 // describeRemote returns the description of a kind that other nodes host. Without interceptors, calls can be made
 // without the types of their messages.
 func (r *Registry) describeRemote(
-	service protoreflect.ServiceDescriptor, files *protoregistry.Files, identity, name string,
+	service protoreflect.ServiceDescriptor, d decoded, identity, name string,
 ) (*Kind, *rpc.Failure) {
 	kind, ok := rpc.DescribeKind(service, name)
 	if !ok {
 		return nil, rpc.Refuse(connect.CodeNotFound, "the service %s is not an actor", service.FullName())
 	}
 	k := &Kind{name: name, service: service, methods: make(map[string]*Method),
-		types: &Types{registry: r, identity: identity, schema: dynamicpb.NewTypes(files)}}
+		types: &Types{registry: r, identity: identity, schema: dynamicpb.NewTypes(d.files)}, comments: d.comments}
 	for i := range service.Methods().Len() {
 		desc := service.Methods().Get(i)
 		spec := rpc.DescribeMethod(kind, desc)

@@ -41,6 +41,8 @@ type Publisher struct {
 	Logger *slog.Logger
 	// published has the names of the schemas that were published.
 	published map[protoreflect.FileDescriptor]string
+	// comments has those of all hosted kinds in a file.
+	comments map[protoreflect.FileDescriptor]map[string]string
 }
 
 // Publish makes sure that the metadata store has the schemas of the kinds, and returns the names of the schemas. The
@@ -48,6 +50,15 @@ type Publisher struct {
 func (p *Publisher) Publish(ctx context.Context, kinds map[string]*rpc.Kind) (names map[string]string, err error) {
 	names = make(map[string]string, len(kinds))
 	p.published = make(map[protoreflect.FileDescriptor]string) // kinds often share a file
+	p.comments = make(map[protoreflect.FileDescriptor]map[string]string)
+	for _, kind := range kinds {
+		if service, ok := kind.Service(); ok {
+			all := make(map[string]string)
+			maps.Copy(all, p.comments[service.ParentFile()])
+			maps.Copy(all, kind.Comments)
+			p.comments[service.ParentFile()] = all
+		}
+	}
 	for _, identity := range slices.Sorted(maps.Keys(kinds)) {
 		kind := kinds[identity]
 		if kind.Schema == nil || *kind.Schema == nil {
@@ -74,7 +85,7 @@ func (p *Publisher) Publish(ctx context.Context, kinds map[string]*rpc.Kind) (na
 // publish makes sure that the metadata store keeps the schema of a file for schemaTTL. It
 // returns the name of the schema, or "" if the schema is too large.
 func (p *Publisher) publish(ctx context.Context, file protoreflect.FileDescriptor) (name string, err error) {
-	plain, err := describeFile(file)
+	plain, err := describeFile(file, p.comments[file])
 	if err != nil {
 		return "", err
 	}

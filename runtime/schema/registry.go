@@ -309,18 +309,18 @@ func (r *Registry) readSchema(ctx context.Context, m member.Member, identity, na
 		return nil, rpc.Refuse(connect.CodeUnavailable,
 			"the metadata store has lost the schema of %s; restart a node that hosts it", name)
 	}
-	files, main, err := decode(e.Value)
+	d, err := decode(e.Value)
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInternal, "the schema of %s is damaged: %v", name, err)
 	}
-	for i := range main.Services().Len() {
-		service := main.Services().Get(i)
+	for i := range d.main.Services().Len() {
+		service := d.main.Services().Get(i)
 		kind, ok := rpc.DescribeKind(service, name)
 		if !ok || string(service.FullName()) != identity && string(service.FullName()) != name &&
 			!slices.Contains(kind.Aliases, identity) && !slices.Contains(kind.Aliases, name) {
 			continue
 		}
-		return r.describeRemote(service, files, identity, name)
+		return r.describeRemote(service, d, identity, name)
 	}
 	return nil, rpc.Refuse(connect.CodeInternal, "the schema of %s does not declare it", name)
 }

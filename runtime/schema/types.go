@@ -186,11 +186,11 @@ func (r *Registry) fetchType(
 		got := r.Peers.Exchange(ctx, peer.Request{To: &to, Peer: r.Peers.Peer(to.Session), Call: call, Resend: pause,
 			Frame: &link.Request{Kind: identity, Key: string(name)}, Reply: rpc.TypeOf[*wrapperspb.BytesValue]()})
 		if got.Fail == nil {
-			files, _, err := decode(got.Message.(*wrapperspb.BytesValue).GetValue())
+			d, err := decode(got.Message.(*wrapperspb.BytesValue).GetValue())
 			if err != nil {
 				return nil, err
 			}
-			return dynamicpb.NewTypes(files).FindMessageByName(name)
+			return dynamicpb.NewTypes(d.files).FindMessageByName(name)
 		}
 		if got.Fail.Outcome != guarantee.MaybeExecuted || pause == firstTypePause<<(typeTries-1) || ctx.Err() != nil {
 			return nil, got.Fail.Err()

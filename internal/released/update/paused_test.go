@@ -4,6 +4,7 @@ package update
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"os/exec"
 	"strings"
@@ -111,5 +112,32 @@ func TestPausedCluster(t *testing.T) {
 	out, err := exec.CommandContext(t.Context(), released, "-etcd", address, "-name", "late").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), record.Guard) {
 		t.Errorf("the released node has ended with %v:\n%s", err, out)
+	}
+}
+
+// TestReleaseRefusesPreviews previews a call of an actor on a node of the newest release, which would execute it.
+func TestReleaseRefusesPreviews(t *testing.T) {
+	t.Parallel()
+	thorough.Only(t, "it compiles the newest release")
+	released, quiet := compile(t, newest(t)), slog.New(slog.DiscardHandler)
+	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { etcd.Close() })
+	launch(t, released, "released", "-etcd", etcd.Config().Endpoints[0], "-name", "released")
+	node, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet), cajun.WithClientOnly())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	account := bankv1cajun.NewAccountPid(node, "previewed")
+	_, err = cajun.Preview(t.Context(), node, "open", func(ctx context.Context) error {
+		_, _ = account.Open(ctx, &bankv1.OpenRequest{Cents: 5})
+		return nil
+	})
+	got, reading := account.Statement(t.Context(), new(bankv1.StatementRequest))
+	if !errors.Is(err, cajun.ErrNoPreview) || reading != nil || got.GetAccount().GetCents() != 0 {
+		t.Errorf("the preview returns %v, and then the account has %v, %v", err, got, reading)
 	}
 }

@@ -20,7 +20,7 @@ func Add(root *cobra.Command, group string) Connector {
 	_ = root.RegisterFlagCompletionFunc("output", formats) // fails only for an unknown flag
 	for _, cmd := range []*cobra.Command{
 		newStatus(g), newWaiting(g), newActors(g, c), newShow(g, c), newDead(g, c), newTimers(g, c), newProcesses(g, c), newEvents(g),
-		newPassivate(g, c), newDelete(g, c), newDrain(g, c), newIndexes(g), newRefresh(g, c), newResetSchema(g, c), newResume(g),
+		newCall(g, c), newApprovals(g), newPassivate(g, c), newDelete(g, c), newDrain(g, c), newIndexes(g), newRefresh(g, c), newResetSchema(g, c), newResume(g),
 	} {
 		cmd.GroupID = group
 		root.AddCommand(cmd)

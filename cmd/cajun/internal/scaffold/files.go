@@ -26,6 +26,9 @@ const optionsFolder = "third_party"
 // generatedFolder is the folder of the generated code in the templates.
 const generatedFolder = "gen"
 
+// agentsFile has the rules of the project for coding agents. One that exists is the user's own, and stays.
+const agentsFile = "AGENTS.md"
+
 // file is a file of the new project.
 type file struct {
 	path    string // below the module's root, with slashes
@@ -42,6 +45,7 @@ func render(module, program, store string) ([]file, error) {
 		{"counter_test.go.tmpl", path.Join(program, "counter_test.go")},
 		{store + ".go.tmpl", path.Join(program, "stores.go")},
 		{"main.go.tmpl", path.Join(program, "main.go")},
+		{"AGENTS.md.tmpl", agentsFile},
 	}
 	files := []file{{path.Join(optionsFolder, cajunproto.OptionsPath), []byte(cajunproto.Options())}}
 	for _, place := range places {
@@ -50,7 +54,7 @@ func render(module, program, store string) ([]file, error) {
 			return nil, fmt.Errorf("cannot read the template of %s: %w", place.path, err)
 		}
 		var content bytes.Buffer
-		if err := parsed.Execute(&content, struct{ Module string }{module}); err != nil {
+		if err := parsed.Execute(&content, struct{ Module, Program string }{module, strings.TrimSuffix("./"+program, "/.")}); err != nil {
 			return nil, fmt.Errorf("cannot fill in the template of %s: %w", place.path, err)
 		}
 		files = append(files, file{place.path, content.Bytes()})

@@ -86,6 +86,9 @@ func Do(ctx context.Context, plan Plan) (Done, error) {
 	if err != nil {
 		return done, err
 	}
+	if _, err := os.Lstat(filepath.Join(plan.Dir, agentsFile)); err == nil {
+		files = slices.DeleteFunc(files, func(f file) bool { return f.path == agentsFile })
+	}
 	if err := refuseObstacles(plan.Dir, files, program); err != nil {
 		return done, err
 	}

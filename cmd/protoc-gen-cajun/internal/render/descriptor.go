@@ -83,7 +83,14 @@ func (w writer) kindFields() []field {
 	fields = appendDuration(fields, "IdleTimeout", a.IdleTimeout)
 	fields = appendDuration(fields, "TTL", a.TTL)
 	fields = appendCount(fields, "MailboxCapacity", int(a.MailboxCapacity))
-	return appendCount(fields, "Shards", int(a.Shards))
+	if fields = appendCount(fields, "Shards", int(a.Shards)); len(a.Comments) == 0 {
+		return fields
+	}
+	comments := jen.Dict{}
+	for name, text := range a.Comments {
+		comments[jen.Lit(name)] = jen.Lit(text)
+	}
+	return append(fields, field{"Comments", jen.Map(jen.String()).String().Values(comments)})
 }
 
 func methodFields(m *schema.Method) []field {

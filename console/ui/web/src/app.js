@@ -7,6 +7,7 @@ import { Cluster, Notice, useConfirm } from "./parts.js"
 import { History } from "./statistics.js"
 import { Actor } from "./views/actor.js"
 import { Actors } from "./views/actors.js"
+import { Approvals } from "./views/approvals.js"
 import { DeadLetters } from "./views/deadletters.js"
 import { Events } from "./views/events.js"
 import { Methods } from "./views/methods.js"
@@ -21,6 +22,7 @@ const views = [
   ["methods", "Methods", Methods],
   ["actors", "Actors", Actors],
   ["tables", "Tables", Tables],
+  ["approvals", "Approvals", Approvals],
   ["dead-letters", "Dead letters", DeadLetters],
   ["timers", "Timers", Timers],
   ["events", "Events", Events],

@@ -9,6 +9,7 @@
 package adminv1
 
 import (
+	v1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	durationpb "google.golang.org/protobuf/types/known/durationpb"
@@ -4890,11 +4891,705 @@ func (x *TableRow) GetCells() []string {
 	return nil
 }
 
+type ListMethodsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMethodsRequest) Reset() {
+	*x = ListMethodsRequest{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMethodsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMethodsRequest) ProtoMessage() {}
+
+func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
+func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+}
+
+func (x *ListMethodsRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+type ListMethodsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Methods       []*MethodDescription   `protobuf:"bytes,1,rep,name=methods,proto3" json:"methods,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMethodsResponse) Reset() {
+	*x = ListMethodsResponse{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMethodsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMethodsResponse) ProtoMessage() {}
+
+func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
+func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+}
+
+func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
+	if x != nil {
+		return x.Methods
+	}
+	return nil
+}
+
+type MethodDescription struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// From the proto file.
+	Comment string `protobuf:"bytes,2,opt,name=comment,proto3" json:"comment,omitempty"`
+	// JSON with the fields of the request.
+	RequestTemplate string `protobuf:"bytes,3,opt,name=request_template,json=requestTemplate,proto3" json:"request_template,omitempty"`
+	OnlyReads       bool   `protobuf:"varint,4,opt,name=only_reads,json=onlyReads,proto3" json:"only_reads,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *MethodDescription) Reset() {
+	*x = MethodDescription{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MethodDescription) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MethodDescription) ProtoMessage() {}
+
+func (x *MethodDescription) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
+func (*MethodDescription) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+}
+
+func (x *MethodDescription) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *MethodDescription) GetComment() string {
+	if x != nil {
+		return x.Comment
+	}
+	return ""
+}
+
+func (x *MethodDescription) GetRequestTemplate() string {
+	if x != nil {
+		return x.RequestTemplate
+	}
+	return ""
+}
+
+func (x *MethodDescription) GetOnlyReads() bool {
+	if x != nil {
+		return x.OnlyReads
+	}
+	return false
+}
+
+type CallActorRequest struct {
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Kind        string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key         string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Method      string                 `protobuf:"bytes,3,opt,name=method,proto3" json:"method,omitempty"`
+	RequestJson string                 `protobuf:"bytes,4,opt,name=request_json,json=requestJson,proto3" json:"request_json,omitempty"`
+	// From an earlier reply to the same operator and call. It is valid for 15 minutes.
+	EffectId string `protobuf:"bytes,5,opt,name=effect_id,json=effectId,proto3" json:"effect_id,omitempty"`
+	// Stores the call, whatever it changes.
+	AnyEffect     bool `protobuf:"varint,6,opt,name=any_effect,json=anyEffect,proto3" json:"any_effect,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallActorRequest) Reset() {
+	*x = CallActorRequest{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallActorRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallActorRequest) ProtoMessage() {}
+
+func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
+func (*CallActorRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *CallActorRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *CallActorRequest) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *CallActorRequest) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *CallActorRequest) GetRequestJson() string {
+	if x != nil {
+		return x.RequestJson
+	}
+	return ""
+}
+
+func (x *CallActorRequest) GetEffectId() string {
+	if x != nil {
+		return x.EffectId
+	}
+	return ""
+}
+
+func (x *CallActorRequest) GetAnyEffect() bool {
+	if x != nil {
+		return x.AnyEffect
+	}
+	return false
+}
+
+type CallActorResponse struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Effect    *v1.Effect             `protobuf:"bytes,1,opt,name=effect,proto3" json:"effect,omitempty"`
+	ReplyJson string                 `protobuf:"bytes,2,opt,name=reply_json,json=replyJson,proto3" json:"reply_json,omitempty"`
+	IsStored  bool                   `protobuf:"varint,3,opt,name=is_stored,json=isStored,proto3" json:"is_stored,omitempty"`
+	// An earlier request with this ID has stored the call. The effect is empty.
+	IsReplayed    bool `protobuf:"varint,4,opt,name=is_replayed,json=isReplayed,proto3" json:"is_replayed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallActorResponse) Reset() {
+	*x = CallActorResponse{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallActorResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallActorResponse) ProtoMessage() {}
+
+func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
+func (*CallActorResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *CallActorResponse) GetEffect() *v1.Effect {
+	if x != nil {
+		return x.Effect
+	}
+	return nil
+}
+
+func (x *CallActorResponse) GetReplyJson() string {
+	if x != nil {
+		return x.ReplyJson
+	}
+	return ""
+}
+
+func (x *CallActorResponse) GetIsStored() bool {
+	if x != nil {
+		return x.IsStored
+	}
+	return false
+}
+
+func (x *CallActorResponse) GetIsReplayed() bool {
+	if x != nil {
+		return x.IsReplayed
+	}
+	return false
+}
+
+type ListApprovalsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Also those that wait no more, the newest one first.
+	All bool `protobuf:"varint,1,opt,name=all,proto3" json:"all,omitempty"`
+	// Only this one.
+	Id            string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	PageSize      uint32 `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken     string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListApprovalsRequest) Reset() {
+	*x = ListApprovalsRequest{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListApprovalsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListApprovalsRequest) ProtoMessage() {}
+
+func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
+func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+}
+
+func (x *ListApprovalsRequest) GetAll() bool {
+	if x != nil {
+		return x.All
+	}
+	return false
+}
+
+func (x *ListApprovalsRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ListApprovalsRequest) GetPageSize() uint32 {
+	if x != nil {
+		return x.PageSize
+	}
+	return 0
+}
+
+func (x *ListApprovalsRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+type ListApprovalsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Approvals     []*Approval            `protobuf:"bytes,1,rep,name=approvals,proto3" json:"approvals,omitempty"`
+	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListApprovalsResponse) Reset() {
+	*x = ListApprovalsResponse{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListApprovalsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListApprovalsResponse) ProtoMessage() {}
+
+func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
+func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *ListApprovalsResponse) GetApprovals() []*Approval {
+	if x != nil {
+		return x.Approvals
+	}
+	return nil
+}
+
+func (x *ListApprovalsResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
+// Approval is a call that has asked for the decision of an operator.
+type Approval struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// One of waiting, approved, refused and expired.
+	Status    string                 `protobuf:"bytes,2,opt,name=status,proto3" json:"status,omitempty"`
+	Asked     *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=asked,proto3" json:"asked,omitempty"`
+	Kind      string                 `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
+	Method    string                 `protobuf:"bytes,5,opt,name=method,proto3" json:"method,omitempty"`
+	Key       string                 `protobuf:"bytes,6,opt,name=key,proto3" json:"key,omitempty"`
+	Principal string                 `protobuf:"bytes,7,opt,name=principal,proto3" json:"principal,omitempty"`
+	Request   string                 `protobuf:"bytes,8,opt,name=request,proto3" json:"request,omitempty"`
+	Effect    *v1.Effect             `protobuf:"bytes,9,opt,name=effect,proto3" json:"effect,omitempty"`
+	// Who has decided, when and why.
+	Operator string                 `protobuf:"bytes,10,opt,name=operator,proto3" json:"operator,omitempty"`
+	Decided  *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=decided,proto3" json:"decided,omitempty"`
+	Reason   string                 `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
+	// One of its actors is deleted, and so are the fields with data.
+	IsErased      bool `protobuf:"varint,13,opt,name=is_erased,json=isErased,proto3" json:"is_erased,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Approval) Reset() {
+	*x = Approval{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Approval) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Approval) ProtoMessage() {}
+
+func (x *Approval) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Approval.ProtoReflect.Descriptor instead.
+func (*Approval) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+}
+
+func (x *Approval) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Approval) GetStatus() string {
+	if x != nil {
+		return x.Status
+	}
+	return ""
+}
+
+func (x *Approval) GetAsked() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Asked
+	}
+	return nil
+}
+
+func (x *Approval) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Approval) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *Approval) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Approval) GetPrincipal() string {
+	if x != nil {
+		return x.Principal
+	}
+	return ""
+}
+
+func (x *Approval) GetRequest() string {
+	if x != nil {
+		return x.Request
+	}
+	return ""
+}
+
+func (x *Approval) GetEffect() *v1.Effect {
+	if x != nil {
+		return x.Effect
+	}
+	return nil
+}
+
+func (x *Approval) GetOperator() string {
+	if x != nil {
+		return x.Operator
+	}
+	return ""
+}
+
+func (x *Approval) GetDecided() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Decided
+	}
+	return nil
+}
+
+func (x *Approval) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *Approval) GetIsErased() bool {
+	if x != nil {
+		return x.IsErased
+	}
+	return false
+}
+
+type DecideApprovalRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// The ID of the effect that the operator has read and approves.
+	EffectId string `protobuf:"bytes,2,opt,name=effect_id,json=effectId,proto3" json:"effect_id,omitempty"`
+	Refuse   bool   `protobuf:"varint,3,opt,name=refuse,proto3" json:"refuse,omitempty"`
+	// The agent gets it after a refusal.
+	Reason        string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DecideApprovalRequest) Reset() {
+	*x = DecideApprovalRequest{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DecideApprovalRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DecideApprovalRequest) ProtoMessage() {}
+
+func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
+func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *DecideApprovalRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *DecideApprovalRequest) GetEffectId() string {
+	if x != nil {
+		return x.EffectId
+	}
+	return ""
+}
+
+func (x *DecideApprovalRequest) GetRefuse() bool {
+	if x != nil {
+		return x.Refuse
+	}
+	return false
+}
+
+func (x *DecideApprovalRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+type DecideApprovalResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// If it still waits, the changes are different now, and nothing was stored.
+	Approval      *Approval `protobuf:"bytes,1,opt,name=approval,proto3" json:"approval,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DecideApprovalResponse) Reset() {
+	*x = DecideApprovalResponse{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DecideApprovalResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DecideApprovalResponse) ProtoMessage() {}
+
+func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
+func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+}
+
+func (x *DecideApprovalResponse) GetApproval() *Approval {
+	if x != nil {
+		return x.Approval
+	}
+	return nil
+}
+
 var File_cajun_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
+	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
 	"\x11GetClusterRequest\x12\x1f\n" +
 	"\vwith_shards\x18\x01 \x01(\bR\n" +
 	"withShards\"\x88\x02\n" +
@@ -5264,7 +5959,63 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06is_key\x18\x04 \x01(\bR\x05isKey\"2\n" +
 	"\bTableRow\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05cells\x18\x02 \x03(\tR\x05cells*\x97\x01\n" +
+	"\x05cells\x18\x02 \x03(\tR\x05cells\"(\n" +
+	"\x12ListMethodsRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\"R\n" +
+	"\x13ListMethodsResponse\x12;\n" +
+	"\amethods\x18\x01 \x03(\v2!.cajun.admin.v1.MethodDescriptionR\amethods\"\x8b\x01\n" +
+	"\x11MethodDescription\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
+	"\acomment\x18\x02 \x01(\tR\acomment\x12)\n" +
+	"\x10request_template\x18\x03 \x01(\tR\x0frequestTemplate\x12\x1d\n" +
+	"\n" +
+	"only_reads\x18\x04 \x01(\bR\tonlyReads\"\xb9\x01\n" +
+	"\x10CallActorRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
+	"\x06method\x18\x03 \x01(\tR\x06method\x12&\n" +
+	"\frequest_json\x18\x04 \x01(\tB\x03\x80\x01\x01R\vrequestJson\x12\x1b\n" +
+	"\teffect_id\x18\x05 \x01(\tR\beffectId\x12\x1d\n" +
+	"\n" +
+	"any_effect\x18\x06 \x01(\bR\tanyEffect\"\xab\x01\n" +
+	"\x11CallActorResponse\x124\n" +
+	"\x06effect\x18\x01 \x01(\v2\x17.cajun.effect.v1.EffectB\x03\x80\x01\x01R\x06effect\x12\"\n" +
+	"\n" +
+	"reply_json\x18\x02 \x01(\tB\x03\x80\x01\x01R\treplyJson\x12\x1b\n" +
+	"\tis_stored\x18\x03 \x01(\bR\bisStored\x12\x1f\n" +
+	"\vis_replayed\x18\x04 \x01(\bR\n" +
+	"isReplayed\"t\n" +
+	"\x14ListApprovalsRequest\x12\x10\n" +
+	"\x03all\x18\x01 \x01(\bR\x03all\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x1b\n" +
+	"\tpage_size\x18\x03 \x01(\rR\bpageSize\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\"w\n" +
+	"\x15ListApprovalsResponse\x126\n" +
+	"\tapprovals\x18\x01 \x03(\v2\x18.cajun.admin.v1.ApprovalR\tapprovals\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\xab\x03\n" +
+	"\bApproval\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x16\n" +
+	"\x06status\x18\x02 \x01(\tR\x06status\x120\n" +
+	"\x05asked\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05asked\x12\x12\n" +
+	"\x04kind\x18\x04 \x01(\tR\x04kind\x12\x16\n" +
+	"\x06method\x18\x05 \x01(\tR\x06method\x12\x15\n" +
+	"\x03key\x18\x06 \x01(\tB\x03\x80\x01\x01R\x03key\x12!\n" +
+	"\tprincipal\x18\a \x01(\tB\x03\x80\x01\x01R\tprincipal\x12\x1d\n" +
+	"\arequest\x18\b \x01(\tB\x03\x80\x01\x01R\arequest\x124\n" +
+	"\x06effect\x18\t \x01(\v2\x17.cajun.effect.v1.EffectB\x03\x80\x01\x01R\x06effect\x12\x1a\n" +
+	"\boperator\x18\n" +
+	" \x01(\tR\boperator\x124\n" +
+	"\adecided\x18\v \x01(\v2\x1a.google.protobuf.TimestampR\adecided\x12\x1b\n" +
+	"\x06reason\x18\f \x01(\tB\x03\x80\x01\x01R\x06reason\x12\x1b\n" +
+	"\tis_erased\x18\r \x01(\bR\bisErased\"~\n" +
+	"\x15DecideApprovalRequest\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12 \n" +
+	"\teffect_id\x18\x02 \x01(\tB\x03\x80\x01\x01R\beffectId\x12\x16\n" +
+	"\x06refuse\x18\x03 \x01(\bR\x06refuse\x12\x1b\n" +
+	"\x06reason\x18\x04 \x01(\tB\x03\x80\x01\x01R\x06reason\"N\n" +
+	"\x16DecideApprovalResponse\x124\n" +
+	"\bapproval\x18\x01 \x01(\v2\x18.cajun.admin.v1.ApprovalR\bapproval*\x97\x01\n" +
 	"\vMemberState\x12\x1c\n" +
 	"\x18MEMBER_STATE_UNSPECIFIED\x10\x00\x12\x18\n" +
 	"\x14MEMBER_STATE_JOINING\x10\x01\x12\x17\n" +
@@ -5290,7 +6041,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x1aPROCESS_CHANGE_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +
 	"\x14PROCESS_CHANGE_RETRY\x10\x02\x12\x1c\n" +
-	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x032\xeb\x0f\n" +
+	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x032\xde\x12\n" +
 	"\fAdminService\x12X\n" +
 	"\n" +
 	"GetCluster\x12!.cajun.admin.v1.GetClusterRequest\x1a\".cajun.admin.v1.GetClusterResponse\"\x03\x90\x02\x01\x12X\n" +
@@ -5315,7 +6066,11 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\rGetStatistics\x12$.cajun.admin.v1.GetStatisticsRequest\x1a%.cajun.admin.v1.GetStatisticsResponse\"\x03\x90\x02\x01\x12]\n" +
 	"\vWatchEvents\x12\".cajun.admin.v1.WatchEventsRequest\x1a#.cajun.admin.v1.WatchEventsResponse\"\x03\x90\x02\x010\x01\x12V\n" +
 	"\vChangeTimer\x12\".cajun.admin.v1.ChangeTimerRequest\x1a#.cajun.admin.v1.ChangeTimerResponse\x12\\\n" +
-	"\rChangeProcess\x12$.cajun.admin.v1.ChangeProcessRequest\x1a%.cajun.admin.v1.ChangeProcessResponseB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"\rChangeProcess\x12$.cajun.admin.v1.ChangeProcessRequest\x1a%.cajun.admin.v1.ChangeProcessResponse\x12[\n" +
+	"\vListMethods\x12\".cajun.admin.v1.ListMethodsRequest\x1a#.cajun.admin.v1.ListMethodsResponse\"\x03\x90\x02\x01\x12P\n" +
+	"\tCallActor\x12 .cajun.admin.v1.CallActorRequest\x1a!.cajun.admin.v1.CallActorResponse\x12a\n" +
+	"\rListApprovals\x12$.cajun.admin.v1.ListApprovalsRequest\x1a%.cajun.admin.v1.ListApprovalsResponse\"\x03\x90\x02\x01\x12_\n" +
+	"\x0eDecideApproval\x12%.cajun.admin.v1.DecideApprovalRequest\x1a&.cajun.admin.v1.DecideApprovalResponseB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_admin_proto_rawDescOnce sync.Once
@@ -5330,7 +6085,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 67)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 77)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -5403,9 +6158,20 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*ReadTableResponse)(nil),           // 68: cajun.admin.v1.ReadTableResponse
 	(*TableColumn)(nil),                 // 69: cajun.admin.v1.TableColumn
 	(*TableRow)(nil),                    // 70: cajun.admin.v1.TableRow
-	nil,                                 // 71: cajun.admin.v1.MethodStatistics.CallsEntry
-	(*timestamppb.Timestamp)(nil),       // 72: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 73: google.protobuf.Duration
+	(*ListMethodsRequest)(nil),          // 71: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 72: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 73: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 74: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 75: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 76: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 77: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 78: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 79: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 80: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 81: cajun.admin.v1.MethodStatistics.CallsEntry
+	(*timestamppb.Timestamp)(nil),       // 82: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 83: google.protobuf.Duration
+	(*v1.Effect)(nil),                   // 84: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	7,  // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
@@ -5413,15 +6179,15 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	11, // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,  // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	8,  // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	72, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	73, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	82, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	83, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
 	9,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
-	72, // 8: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	82, // 8: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
 	14, // 9: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
-	72, // 10: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	72, // 11: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	82, // 10: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	82, // 11: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
 	15, // 12: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
-	72, // 13: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	82, // 13: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
 	14, // 14: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
 	22, // 15: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
 	20, // 16: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
@@ -5429,95 +6195,110 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	25, // 18: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
 	21, // 19: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
 	18, // 20: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	72, // 21: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	82, // 21: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
 	4,  // 22: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	72, // 23: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	72, // 24: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	82, // 23: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	82, // 24: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
 	19, // 25: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	72, // 26: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	72, // 27: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	72, // 28: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	72, // 29: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	72, // 30: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	73, // 31: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	73, // 32: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	72, // 33: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	73, // 34: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	82, // 26: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	82, // 27: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	82, // 28: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	82, // 29: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	82, // 30: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	83, // 31: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	83, // 32: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	82, // 33: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	83, // 34: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
 	22, // 35: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	72, // 36: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	72, // 37: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	82, // 36: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	82, // 37: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
 	25, // 38: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
 	31, // 39: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
 	30, // 40: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	72, // 41: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	72, // 42: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	72, // 43: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	82, // 41: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	82, // 42: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	82, // 43: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
 	32, // 44: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
 	32, // 45: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	72, // 46: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	82, // 46: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
 	49, // 47: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	71, // 48: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	81, // 48: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
 	50, // 49: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
 	50, // 50: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
 	53, // 51: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	72, // 52: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	82, // 52: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
 	1,  // 53: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
 	56, // 54: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
 	57, // 55: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	72, // 56: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	72, // 57: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	82, // 56: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	82, // 57: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
 	58, // 58: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
 	2,  // 59: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
 	3,  // 60: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
 	69, // 61: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
 	70, // 62: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	5,  // 63: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	12, // 64: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	67, // 65: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	16, // 66: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	23, // 67: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	26, // 68: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	28, // 69: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	33, // 70: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	35, // 71: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	37, // 72: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	39, // 73: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	41, // 74: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	43, // 75: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	45, // 76: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	54, // 77: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	59, // 78: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	61, // 79: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	47, // 80: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	51, // 81: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	63, // 82: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	65, // 83: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	6,  // 84: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	13, // 85: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	68, // 86: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	17, // 87: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	24, // 88: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	27, // 89: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	29, // 90: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	34, // 91: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	36, // 92: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	38, // 93: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	40, // 94: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	42, // 95: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	44, // 96: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	46, // 97: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	55, // 98: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	60, // 99: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	62, // 100: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	48, // 101: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	52, // 102: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	64, // 103: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	66, // 104: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	84, // [84:105] is the sub-list for method output_type
-	63, // [63:84] is the sub-list for method input_type
-	63, // [63:63] is the sub-list for extension type_name
-	63, // [63:63] is the sub-list for extension extendee
-	0,  // [0:63] is the sub-list for field type_name
+	73, // 63: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	84, // 64: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	78, // 65: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	82, // 66: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	84, // 67: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	82, // 68: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	78, // 69: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	5,  // 70: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	12, // 71: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	67, // 72: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	16, // 73: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	23, // 74: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	26, // 75: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	28, // 76: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	33, // 77: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	35, // 78: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	37, // 79: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	39, // 80: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	41, // 81: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	43, // 82: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	45, // 83: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	54, // 84: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	59, // 85: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	61, // 86: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	47, // 87: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	51, // 88: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	63, // 89: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	65, // 90: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	71, // 91: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	74, // 92: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	76, // 93: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	79, // 94: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	6,  // 95: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	13, // 96: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	68, // 97: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	17, // 98: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	24, // 99: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	27, // 100: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	29, // 101: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	34, // 102: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	36, // 103: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	38, // 104: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	40, // 105: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	42, // 106: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	44, // 107: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	46, // 108: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	55, // 109: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	60, // 110: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	62, // 111: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	48, // 112: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	52, // 113: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	64, // 114: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	66, // 115: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	72, // 116: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	75, // 117: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	77, // 118: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	80, // 119: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	95, // [95:120] is the sub-list for method output_type
+	70, // [70:95] is the sub-list for method input_type
+	70, // [70:70] is the sub-list for extension type_name
+	70, // [70:70] is the sub-list for extension extendee
+	0,  // [0:70] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -5533,7 +6314,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   67,
+			NumMessages:   77,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

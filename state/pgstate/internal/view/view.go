@@ -91,11 +91,12 @@ const (
 	stateRowName = "v/"
 )
 
-// source returns a subquery of the actors that have a state. The column apart is empty if the state is in the record.
+// source returns a subquery of the actors that have a state. The column apart is empty if the state is in the record. Its first
+// part has no condition of its own, because PostgreSQL 13 and 14 would then expect nothing from parallel workers.
 func (p Place) source(kind string) string {
-	return fmt.Sprintf(`(select a.kind, a.shard, a.key, a.record, ''::bytea as apart from %[1]s.actors a where %[2]s <> 0
+	return fmt.Sprintf(`(select * from (select a.kind, a.shard, a.key, a.record, ''::bytea as apart from %[1]s.actors a
   union all select a.kind, a.shard, a.key, a.record, r.value from %[1]s.actors a join %[1]s.actor_rows r
-    on r.kind = %[3]s and r.shard = a.shard and r.key = a.key and r.name = %[4]s where %[2]s = 0)`,
+    on r.kind = %[3]s and r.shard = a.shard and r.key = a.key and r.name = %[4]s) a where (%[2]s <> 0) = (a.apart = ''))`,
 		Quote(p.Store), stateTagAt, bytea(kind), bytea(stateRowName))
 }
 

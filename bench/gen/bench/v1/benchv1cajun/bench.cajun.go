@@ -106,6 +106,7 @@ var (
 		Schema:          &benchv1.File_bench_v1_bench_proto,
 		IdleTimeout:     time.Hour,
 		MailboxCapacity: 1048576,
+		Comments:        map[string]string{"bench.v1.Echo": "Echo has no state and answers at once."},
 	}
 	echo_Echo       = cajun.NewMethod[*benchv1.EchoRequest, *benchv1.EchoReply](echoKind, "Echo", cajun.MethodOptions{})
 	echo_EchoShared = cajun.NewMethod[*benchv1.EchoRequest, *benchv1.EchoReply](echoKind, "EchoShared", cajun.MethodOptions{Immutable: true})
@@ -197,8 +198,9 @@ func (UnimplementedCounter) Add(context.Context, *benchv1.AddRequest) (*benchv1.
 // as declared in bench/v1/bench.proto.
 var (
 	counterKind = &cajun.Kind{
-		Name:   CounterKind,
-		Schema: &benchv1.File_bench_v1_bench_proto,
+		Name:     CounterKind,
+		Schema:   &benchv1.File_bench_v1_bench_proto,
+		Comments: map[string]string{"bench.v1.Counter": "Counter has durable state."},
 	}
 	counter_Add = cajun.NewMethod[*benchv1.AddRequest, *benchv1.AddReply](counterKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
@@ -308,6 +310,11 @@ var (
 	accountKind = &cajun.Kind{
 		Name:   AccountKind,
 		Schema: &benchv1.File_bench_v1_bench_proto,
+		Comments: map[string]string{
+			"bench.v1.Account":          "Account holds money.",
+			"bench.v1.Account.Add":      "Add changes the balance.",
+			"bench.v1.Account.Transfer": "Transfer moves money from this account to another one.",
+		},
 	}
 	account_Transfer = cajun.NewMethod[*benchv1.TransferRequest, *benchv1.AccountState](accountKind, "Transfer", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	account_Add      = cajun.NewMethod[*benchv1.AddRequest, *benchv1.AccountState](accountKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
@@ -399,8 +406,9 @@ func (UnimplementedAuction) Bid(context.Context, *benchv1.BidRequest) (*benchv1.
 // as declared in bench/v1/bench.proto.
 var (
 	auctionKind = &cajun.Kind{
-		Name:   AuctionKind,
-		Schema: &benchv1.File_bench_v1_bench_proto,
+		Name:     AuctionKind,
+		Schema:   &benchv1.File_bench_v1_bench_proto,
+		Comments: map[string]string{"bench.v1.Auction": "Auction takes bids, and reserves the money at the account of the bidder."},
 	}
 	auction_Bid = cajun.NewMethod[*benchv1.BidRequest, *benchv1.AuctionState](auctionKind, "Bid", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
@@ -517,8 +525,9 @@ func (UnimplementedTrip) Show(context.Context, *benchv1.ShowRequest) (*benchv1.T
 // declared in bench/v1/bench.proto.
 var (
 	tripKind = &cajun.Kind{
-		Name:   TripKind,
-		Schema: &benchv1.File_bench_v1_bench_proto,
+		Name:     TripKind,
+		Schema:   &benchv1.File_bench_v1_bench_proto,
+		Comments: map[string]string{"bench.v1.Trip": "Trip is booked in steps."},
 	}
 	trip_Book = cajun.NewOneWay[*benchv1.BookRequest](tripKind, "Book", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	trip_Show = cajun.NewMethod[*benchv1.ShowRequest, *benchv1.TripState](tripKind, "Show", cajun.MethodOptions{NoSideEffects: true})
@@ -612,6 +621,10 @@ var (
 	visitKind = &cajun.Kind{
 		Name:   VisitKind,
 		Schema: &benchv1.File_bench_v1_bench_proto,
+		Comments: map[string]string{
+			"bench.v1.Visit":       "Visit has a state with ten fields, for reports.",
+			"bench.v1.Visit.Merge": "Merge merges the request into the state, and returns the result.",
+		},
 	}
 	visit_Merge = cajun.NewMethod[*benchv1.VisitState, *benchv1.VisitState](visitKind, "Merge", cajun.MethodOptions{})
 )

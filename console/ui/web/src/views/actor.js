@@ -4,6 +4,7 @@ import { useCall } from "../data.js"
 import { keyText, number, seconds, span, time } from "../format.js"
 import { link } from "../route.js"
 import { ActorName, Ago, Badge, Problem, Section, Table, Until, since, useConfirm } from "../parts.js"
+import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
 import { isStuck } from "./busy.js"
 import { timerColumns } from "./timers.js"
@@ -224,5 +225,6 @@ export function Actor({ kind, name: key }) {
     ${!got.data && !got.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
     ${got.data && html`<${Facts} reply=${got.data} actor=${actor} />`}
     <${LastError} error=${actor.lastError} />
-    ${got.data && html`<${Details} reply=${got.data} kind=${kind} actorKey=${key} ask=${ask} />`}`
+    ${got.data && html`<${Details} reply=${got.data} kind=${kind} actorKey=${key} ask=${ask} />`}
+    <${Call} kind=${kind} name=${key} changed=${got.refresh} />`
 }

@@ -200,6 +200,24 @@ var (
 		Schema:      &failpointv1.File_failpoint_v1_failpoint_proto,
 		IdleTimeout: time.Second,
 		Shards:      16,
+		Comments: map[string]string{
+			"failpoint.v1.ChainRequest.next":            "The scribes that are still to be called. The scribe calls the first of them, which calls the others.",
+			"failpoint.v1.ChainRequest.note_to":         "The receiver of a note from each scribe, or empty.",
+			"failpoint.v1.ChainRequest.refusing":        "The scribe that returns an error after its entry, its note and its call, if any.",
+			"failpoint.v1.ChainRequest.spread":          "The scribe calls all of next itself.",
+			"failpoint.v1.ChainRequest.tolerant":        "The caller of that scribe handles the error: it goes on and returns none.",
+			"failpoint.v1.NoteRequest.from":             "The key of the sending scribe, or the name of a sender that is not an actor.",
+			"failpoint.v1.PostRequest.notes":            "The number of notes to each receiver.",
+			"failpoint.v1.PostRequest.ring_after_nanos": "If not 0, the scribe sets a timer that rings once after this time and notifies the witness.",
+			"failpoint.v1.RingRequest.name":             "The name of the timer.",
+			"failpoint.v1.Scribe":                       "Scribe records every call, so that a test can check the number and the order of the calls. Callers choose the delivery level. Calls of the scribe itself are EXACTLY_ONCE.",
+			"failpoint.v1.Scribe.Chain":                 "Chain makes one entry, and calls Chain of the next scribe before it returns. All of them have the entry then, or none.",
+			"failpoint.v1.Scribe.Enter":                 "Enter makes one entry.",
+			"failpoint.v1.Scribe.Note":                  "Note is a numbered message.",
+			"failpoint.v1.Scribe.Post":                  "Post makes one entry and sends numbered notes to other scribes.",
+			"failpoint.v1.Scribe.Read":                  "Read returns the whole state.",
+			"failpoint.v1.Scribe.Ring":                  "Ring is called by timers. It sends a note to a witness, because reading the scribe itself would load it into memory.",
+		},
 	}
 	scribe_Enter = cajun.NewMethod[*failpointv1.EnterRequest, *failpointv1.EnterReply](scribeKind, "Enter", cajun.MethodOptions{})
 	scribe_Chain = cajun.NewMethod[*failpointv1.ChainRequest, *failpointv1.ChainReply](scribeKind, "Chain", cajun.MethodOptions{})

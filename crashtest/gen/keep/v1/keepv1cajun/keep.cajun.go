@@ -230,6 +230,15 @@ var (
 			{Name: "1:int", Fields: "sum"},
 		},
 		Shards: 8,
+		Comments: map[string]string{
+			"keep.v1.Keeper":          "Keeper stores everything that an actor can store.",
+			"keep.v1.Keeper.Add":      "Add adds a number to the sum.",
+			"keep.v1.Keeper.Broken":   "Broken always fails.",
+			"keep.v1.Keeper.Hopeless": "Hopeless always fails, and is not retried.",
+			"keep.v1.Keeper.Later":    "Later adds a number, for a message or a timer.",
+			"keep.v1.Keeper.Move":     "Move moves a number to another keeper.",
+			"keep.v1.Keeper.Tell":     "Tell sends messages, and sets two timers.",
+		},
 	}
 	keeper_Add      = cajun.NewMethod[*keepv1.AddRequest, *keepv1.AddResponse](keeperKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	keeper_Tell     = cajun.NewMethod[*keepv1.AddRequest, *keepv1.AddResponse](keeperKind, "Tell", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
@@ -329,10 +338,11 @@ func (UnimplementedGuest) Greet(context.Context, *keepv1.GreetRequest) (*keepv1.
 // declared in keep/v1/keep.proto.
 var (
 	guestKind = &cajun.Kind{
-		Name:   GuestKind,
-		Schema: &keepv1.File_keep_v1_keep_proto,
-		TTL:    24 * time.Hour,
-		Shards: 2,
+		Name:     GuestKind,
+		Schema:   &keepv1.File_keep_v1_keep_proto,
+		TTL:      24 * time.Hour,
+		Shards:   2,
+		Comments: map[string]string{"keep.v1.Guest": "Guest is deleted if nobody uses it for a day."},
 	}
 	guest_Greet = cajun.NewMethod[*keepv1.GreetRequest, *keepv1.GuestState](guestKind, "Greet", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )

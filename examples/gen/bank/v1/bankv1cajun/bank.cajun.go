@@ -266,6 +266,19 @@ var (
 		},
 		Delivery: guarantee.ExactlyOnce,
 		Shards:   64,
+		Comments: map[string]string{
+			"bank.v1.Account":                       "Account holds the money of one customer.",
+			"bank.v1.Account.AccrueInterest":        "AccrueInterest is called by the account's timer. It asks the treasury for the interest on the money in the account.",
+			"bank.v1.Account.Deposit":               "Deposit puts money in. It fails if the account is not open.",
+			"bank.v1.Account.Open":                  "Open puts the first money into the account and starts its interest timer.",
+			"bank.v1.Account.PayInterest":           "PayInterest takes interest out of the treasury and sends it to an account.",
+			"bank.v1.Account.ReceiveInterest":       "ReceiveInterest puts in the interest that the treasury has sent.",
+			"bank.v1.Account.Statement":             "Statement returns the account's state.",
+			"bank.v1.Account.StopInterest":          "StopInterest removes the account's timer.",
+			"bank.v1.Account.Transfer":              "Transfer moves money from this account to another one.",
+			"bank.v1.Account.Withdraw":              "Withdraw takes money out. It fails if there is not enough.",
+			"bank.v1.OpenRequest.interest_every_ms": "Default: the account gets no interest.",
+		},
 	}
 	account_Open            = cajun.NewMethod[*bankv1.OpenRequest, *bankv1.OpenResponse](accountKind, "Open", cajun.MethodOptions{})
 	account_Transfer        = cajun.NewMethod[*bankv1.TransferRequest, *bankv1.TransferResponse](accountKind, "Transfer", cajun.MethodOptions{})
@@ -389,6 +402,11 @@ var (
 		Schema:   &bankv1.File_bank_v1_bank_proto,
 		Delivery: guarantee.ExactlyOnce,
 		Shards:   64,
+		Comments: map[string]string{
+			"bank.v1.Mailbox":        "Mailbox stores the notifications for one customer. Its key is the key of the account.",
+			"bank.v1.Mailbox.Inbox":  "Inbox returns all notifications.",
+			"bank.v1.Mailbox.Notify": "Notify adds an order that has moved money out of the account or into it.",
+		},
 	}
 	mailbox_Notify = cajun.NewOneWay[*bankv1.NotifyRequest](mailboxKind, "Notify", cajun.MethodOptions{})
 	mailbox_Inbox  = cajun.NewMethod[*bankv1.InboxRequest, *bankv1.InboxResponse](mailboxKind, "Inbox", cajun.MethodOptions{NoSideEffects: true})

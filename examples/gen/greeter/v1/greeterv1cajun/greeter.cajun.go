@@ -159,6 +159,14 @@ var (
 	greeterKind = &cajun.Kind{
 		Name:   GreeterKind,
 		Schema: &greeterv1.File_greeter_v1_greeter_proto,
+		Comments: map[string]string{
+			"greeter.v1.GreetRequest.name": "The name of the person to greet.",
+			"greeter.v1.Greeter":           "Greeter greets people and counts its greetings. Each key has its own greeter.",
+			"greeter.v1.Greeter.Greet":     "Greet returns a greeting. Callers choose the delivery level.",
+			"greeter.v1.Greeter.Tally":     "Tally returns the number of greetings that took effect.",
+			"greeter.v1.Greeter.Watch":     "Watch returns every later greeting after it is stored.",
+			"greeter.v1.Greeter.Wave":      "Wave greets without a reply, and stores nothing.",
+		},
 	}
 	greeter_Greet = cajun.NewMethod[*greeterv1.GreetRequest, *greeterv1.GreetResponse](greeterKind, "Greet", cajun.MethodOptions{})
 	greeter_Tally = cajun.NewMethod[*greeterv1.TallyRequest, *greeterv1.TallyResponse](greeterKind, "Tally", cajun.MethodOptions{NoSideEffects: true})

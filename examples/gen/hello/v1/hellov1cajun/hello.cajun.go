@@ -106,6 +106,10 @@ var (
 	visitorKind = &cajun.Kind{
 		Name:   VisitorKind,
 		Schema: &hellov1.File_hello_v1_hello_proto,
+		Comments: map[string]string{
+			"hello.v1.Visitor":       "Visitor counts the visits of one person.",
+			"hello.v1.Visitor.Greet": "Greet counts a visit and returns a greeting.",
+		},
 	}
 	visitor_Greet = cajun.NewMethod[*hellov1.GreetRequest, *hellov1.GreetResponse](visitorKind, "Greet", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )

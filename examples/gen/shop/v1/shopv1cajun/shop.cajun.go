@@ -156,6 +156,13 @@ var (
 		Schema:   &shopv1.File_shop_v1_shop_proto,
 		Delivery: guarantee.ExactlyOnce,
 		Shards:   64,
+		Comments: map[string]string{
+			"shop.v1.FulfilRequest.return_period": "How long the customer may return the order.",
+			"shop.v1.Order":                       "Order is an order of a customer. Its key is the number of the order.",
+			"shop.v1.Order.DecideRefund":          "DecideRefund is the answer of a person to a customer who returns the order. It fails if the return period is over.",
+			"shop.v1.Order.Fulfil":                "Fulfil takes the money, sends mails, and gives the money back if a person approves that.",
+			"shop.v1.Order.Show":                  "Show returns the state of the order.",
+		},
 	}
 	order_Fulfil = cajun.NewOneWay[*shopv1.FulfilRequest](orderKind, "Fulfil", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
@@ -286,6 +293,11 @@ var (
 		Schema:   &shopv1.File_shop_v1_shop_proto,
 		Delivery: guarantee.ExactlyOnce,
 		Shards:   64,
+		Comments: map[string]string{
+			"shop.v1.Sales":        "Sales counts the money that a shop has earned since its last report.",
+			"shop.v1.Sales.Add":    "Add adds a payment, or a refund with a negative amount.",
+			"shop.v1.Sales.Report": "Report sends the sales since the last report to the owner of the shop. A timer calls it each night.",
+		},
 	}
 	sales_Add    = cajun.NewOneWay[*shopv1.AddRequest](salesKind, "Add", cajun.MethodOptions{})
 	sales_Report = cajun.NewOneWay[*shopv1.ReportRequest](salesKind, "Report", cajun.MethodOptions{

@@ -74,6 +74,15 @@ const (
 	AdminServiceChangeTimerProcedure = "/cajun.admin.v1.AdminService/ChangeTimer"
 	// AdminServiceChangeProcessProcedure is the procedure name of the AdminService's ChangeProcess RPC.
 	AdminServiceChangeProcessProcedure = "/cajun.admin.v1.AdminService/ChangeProcess"
+	// AdminServiceListMethodsProcedure is the procedure name of the AdminService's ListMethods RPC.
+	AdminServiceListMethodsProcedure = "/cajun.admin.v1.AdminService/ListMethods"
+	// AdminServiceCallActorProcedure is the procedure name of the AdminService's CallActor RPC.
+	AdminServiceCallActorProcedure = "/cajun.admin.v1.AdminService/CallActor"
+	// AdminServiceListApprovalsProcedure is the procedure name of the AdminService's ListApprovals RPC.
+	AdminServiceListApprovalsProcedure = "/cajun.admin.v1.AdminService/ListApprovals"
+	// AdminServiceDecideApprovalProcedure is the procedure name of the AdminService's DecideApproval
+	// RPC.
+	AdminServiceDecideApprovalProcedure = "/cajun.admin.v1.AdminService/DecideApproval"
 )
 
 var (
@@ -235,6 +244,36 @@ var (
 			Procedure:  AdminServiceChangeProcessProcedure,
 		}
 	})
+	adminServiceListMethodsSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ListMethods"),
+			Procedure:        AdminServiceListMethodsProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	adminServiceCallActorSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType: connect.StreamTypeUnary,
+			Schema:     v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("CallActor"),
+			Procedure:  AdminServiceCallActorProcedure,
+		}
+	})
+	adminServiceListApprovalsSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ListApprovals"),
+			Procedure:        AdminServiceListApprovalsProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	adminServiceDecideApprovalSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType: connect.StreamTypeUnary,
+			Schema:     v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("DecideApproval"),
+			Procedure:  AdminServiceDecideApprovalProcedure,
+		}
+	})
 )
 
 // AdminServiceClient is a client for the cajun.admin.v1.AdminService service.
@@ -287,6 +326,15 @@ type AdminServiceClient interface {
 	ChangeTimer(context.Context, *v1.ChangeTimerRequest) (*v1.ChangeTimerResponse, error)
 	// ChangeProcess cancels a process, runs it again now after a failure, or skips its wait.
 	ChangeProcess(context.Context, *v1.ChangeProcessRequest) (*v1.ChangeProcessResponse, error)
+	// ListMethods returns the methods of a kind that CallActor can call.
+	ListMethods(context.Context, *v1.ListMethodsRequest) (*v1.ListMethodsResponse, error)
+	// CallActor returns what a call would change. With the ID of that effect, it stores exactly these changes, once. Handlers run in
+	// both cases. They get the principal "operator:" with the operator's name.
+	CallActor(context.Context, *v1.CallActorRequest) (*v1.CallActorResponse, error)
+	// ListApprovals returns the calls of agents that wait for operators, the oldest one first.
+	ListApprovals(context.Context, *v1.ListApprovalsRequest) (*v1.ListApprovalsResponse, error)
+	// DecideApproval refuses such a call, or stores it together with the decision.
+	DecideApproval(context.Context, *v1.DecideApprovalRequest) (*v1.DecideApprovalResponse, error)
 }
 
 // NewAdminServiceClient constructs a client for the cajun.admin.v1.AdminService service. Multiple
@@ -365,6 +413,15 @@ type AdminServiceHandler interface {
 	ChangeTimer(context.Context, *v1.ChangeTimerRequest) (*v1.ChangeTimerResponse, error)
 	// ChangeProcess cancels a process, runs it again now after a failure, or skips its wait.
 	ChangeProcess(context.Context, *v1.ChangeProcessRequest) (*v1.ChangeProcessResponse, error)
+	// ListMethods returns the methods of a kind that CallActor can call.
+	ListMethods(context.Context, *v1.ListMethodsRequest) (*v1.ListMethodsResponse, error)
+	// CallActor returns what a call would change. With the ID of that effect, it stores exactly these changes, once. Handlers run in
+	// both cases. They get the principal "operator:" with the operator's name.
+	CallActor(context.Context, *v1.CallActorRequest) (*v1.CallActorResponse, error)
+	// ListApprovals returns the calls of agents that wait for operators, the oldest one first.
+	ListApprovals(context.Context, *v1.ListApprovalsRequest) (*v1.ListApprovalsResponse, error)
+	// DecideApproval refuses such a call, or stores it together with the decision.
+	DecideApproval(context.Context, *v1.DecideApprovalRequest) (*v1.DecideApprovalResponse, error)
 }
 
 // RegisterAdminServiceHandler registers svc as the cajun.admin.v1.AdminService implementation on
@@ -393,6 +450,10 @@ func RegisterAdminServiceHandler(server *connect.Server, svc AdminServiceHandler
 		connect.Method{Spec: adminServiceWatchEventsSpec(), Handler: adapter.watchEvents},
 		connect.Method{Spec: adminServiceChangeTimerSpec(), Handler: adapter.changeTimer},
 		connect.Method{Spec: adminServiceChangeProcessSpec(), Handler: adapter.changeProcess},
+		connect.Method{Spec: adminServiceListMethodsSpec(), Handler: adapter.listMethods},
+		connect.Method{Spec: adminServiceCallActorSpec(), Handler: adapter.callActor},
+		connect.Method{Spec: adminServiceListApprovalsSpec(), Handler: adapter.listApprovals},
+		connect.Method{Spec: adminServiceDecideApprovalSpec(), Handler: adapter.decideApproval},
 	)
 }
 
@@ -496,6 +557,22 @@ func (UnimplementedAdminServiceHandler) ChangeTimer(context.Context, *v1.ChangeT
 
 func (UnimplementedAdminServiceHandler) ChangeProcess(context.Context, *v1.ChangeProcessRequest) (*v1.ChangeProcessResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ChangeProcess is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) ListMethods(context.Context, *v1.ListMethodsRequest) (*v1.ListMethodsResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ListMethods is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) CallActor(context.Context, *v1.CallActorRequest) (*v1.CallActorResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.CallActor is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) ListApprovals(context.Context, *v1.ListApprovalsRequest) (*v1.ListApprovalsResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ListApprovals is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) DecideApproval(context.Context, *v1.DecideApprovalRequest) (*v1.DecideApprovalResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.DecideApproval is not implemented")
 }
 
 type adminServiceClient struct {
@@ -665,6 +742,38 @@ func (c *adminServiceClient) ChangeTimer(ctx context.Context, req *v1.ChangeTime
 func (c *adminServiceClient) ChangeProcess(ctx context.Context, req *v1.ChangeProcessRequest) (*v1.ChangeProcessResponse, error) {
 	var res v1.ChangeProcessResponse
 	if err := c.client.CallUnary(ctx, adminServiceChangeProcessSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) ListMethods(ctx context.Context, req *v1.ListMethodsRequest) (*v1.ListMethodsResponse, error) {
+	var res v1.ListMethodsResponse
+	if err := c.client.CallUnary(ctx, adminServiceListMethodsSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) CallActor(ctx context.Context, req *v1.CallActorRequest) (*v1.CallActorResponse, error) {
+	var res v1.CallActorResponse
+	if err := c.client.CallUnary(ctx, adminServiceCallActorSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) ListApprovals(ctx context.Context, req *v1.ListApprovalsRequest) (*v1.ListApprovalsResponse, error) {
+	var res v1.ListApprovalsResponse
+	if err := c.client.CallUnary(ctx, adminServiceListApprovalsSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) DecideApproval(ctx context.Context, req *v1.DecideApprovalRequest) (*v1.DecideApprovalResponse, error) {
+	var res v1.DecideApprovalResponse
+	if err := c.client.CallUnary(ctx, adminServiceDecideApprovalSpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -914,6 +1023,54 @@ func (h adminServiceHandler) changeProcess(ctx context.Context, _ connect.Spec, 
 		return err
 	}
 	res, err := h.svc.ChangeProcess(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) listMethods(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ListMethodsRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ListMethods(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) callActor(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.CallActorRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.CallActor(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) listApprovals(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ListApprovalsRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ListApprovals(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) decideApproval(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.DecideApprovalRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.DecideApproval(ctx, &req)
 	if err != nil {
 		return err
 	}

@@ -197,6 +197,16 @@ var (
 		Schema:  &deskv1.File_desk_v1_desk_proto,
 		Aliases: []string{"desk.v0.Desk"},
 		Shards:  16,
+		Comments: map[string]string{
+			"desk.v1.Desk":              "Desk counts.",
+			"desk.v1.Desk.Add":          "Add adds to the sum, exactly once.",
+			"desk.v1.Desk.Look":         "Look returns the sum.",
+			"desk.v1.Desk.Tell":         "Tell adds to the sum without a reply.",
+			"desk.v1.Desk.TellOnce":     "TellOnce adds to the sum without a reply, exactly once.",
+			"desk.v1.Desk.Try":          "Try runs a script of the test, at most once.",
+			"desk.v1.Desk.Watch":        "Watch returns the sum and its changes.",
+			"desk.v1.TryRequest.script": "The script that the handler runs.",
+		},
 	}
 	desk_Add = cajun.NewMethod[*deskv1.AddRequest, *deskv1.AddResponse](deskKind, "Add", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,

@@ -170,6 +170,12 @@ var (
 			{Name: "16:bytes,17:int", Fields: "owner, floor"},
 		},
 		Shards: 16,
+		Comments: map[string]string{
+			"vault.v1.Vault":       "Vault stores values.",
+			"vault.v1.Vault.Empty": "Empty is hidden from gateways.",
+			"vault.v1.Vault.Get":   "Get returns the stored values.",
+			"vault.v1.Vault.Put":   "Put stores the request and returns it.",
+		},
 	}
 	vault_Put   = cajun.NewMethod[*vaultv1.Values, *vaultv1.Values](vaultKind, "Put", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	vault_Get   = cajun.NewMethod[*vaultv1.GetRequest, *vaultv1.Values](vaultKind, "Get", cajun.MethodOptions{NoSideEffects: true})
@@ -243,10 +249,11 @@ func (UnimplementedGuard) Watch(context.Context, *vaultv1.GetRequest) (*vaultv1.
 // declared in vault/v1/vault.proto.
 var (
 	guardKind = &cajun.Kind{
-		Name:    GuardKind,
-		Schema:  &vaultv1.File_vault_v1_vault_proto,
-		Aliases: []string{"vault.v0.Guard"},
-		Shards:  16,
+		Name:     GuardKind,
+		Schema:   &vaultv1.File_vault_v1_vault_proto,
+		Aliases:  []string{"vault.v0.Guard"},
+		Shards:   16,
+		Comments: map[string]string{"vault.v1.Guard": "Guard is hidden from gateways."},
 	}
 	guard_Watch = cajun.NewMethod[*vaultv1.GetRequest, *vaultv1.Values](guardKind, "Watch", cajun.MethodOptions{})
 )

@@ -166,6 +166,10 @@ var (
 		},
 		Delivery: guarantee.ExactlyOnce,
 		Shards:   16,
+		Comments: map[string]string{
+			"probe.v1.Auction":     "Auction can be found by its state.",
+			"probe.v1.Auction.Put": "Put replaces the state.",
+		},
 	}
 	auction_Put = cajun.NewMethod[*probev1.PutRequest, *probev1.PutResponse](auctionKind, "Put", cajun.MethodOptions{})
 )

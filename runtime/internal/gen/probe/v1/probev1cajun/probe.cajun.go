@@ -255,6 +255,12 @@ var (
 		IdleTimeout:     2 * time.Second,
 		MailboxCapacity: 4,
 		Shards:          64,
+		Comments: map[string]string{
+			"probe.v1.AddRequest.script": "Other things that the handler does. The test defines the possible values.",
+			"probe.v1.Counter":           "Counter has durable state.",
+			"probe.v1.Counter.NoteSlow":  "NoteSlow is retried with long pauses.",
+			"probe.v1.Counter.Watch":     "Watch follows the sum.",
+		},
 	}
 	counter_Add      = cajun.NewMethod[*probev1.AddRequest, *probev1.AddReply](counterKind, "Add", cajun.MethodOptions{})
 	counter_AddSure  = cajun.NewMethod[*probev1.AddRequest, *probev1.AddReply](counterKind, "AddSure", cajun.MethodOptions{Delivery: guarantee.AtLeastOnce})
@@ -497,6 +503,7 @@ var (
 		Schema:          &probev1.File_probe_v1_probe_proto,
 		MailboxCapacity: 4,
 		Shards:          64,
+		Comments:        map[string]string{"probe.v1.Echo": "Echo has no state."},
 	}
 	echo_Echo     = cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](echoKind, "Echo", cajun.MethodOptions{})
 	echo_EchoSure = cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](echoKind, "EchoSure", cajun.MethodOptions{

@@ -100,8 +100,9 @@ func (UnimplementedRoom) Enter(context.Context, *EnterRequest) (*EnterResponse, 
 // declared in golden/samepackage/v1/same.proto.
 var (
 	roomKind = &cajun.Kind{
-		Name:   RoomKind,
-		Schema: &File_golden_samepackage_v1_same_proto,
+		Name:     RoomKind,
+		Schema:   &File_golden_samepackage_v1_same_proto,
+		Comments: map[string]string{"golden.samepackage.v1.Room": "Room is generated with package_suffix= beside its messages."},
 	}
 	room_Enter = cajun.NewMethod[*EnterRequest, *EnterResponse](roomKind, "Enter", cajun.MethodOptions{})
 )

@@ -260,6 +260,16 @@ var (
 		TTL:             8760 * time.Hour,
 		MailboxCapacity: 64,
 		Shards:          256,
+		Comments: map[string]string{
+			"golden.bank.v1.Account":          "Account holds one customer's money. It knows - deposits, - balances. And this is how a deposit looks: {\"cents\": 5}",
+			"golden.bank.v1.Account.Accrue":   "Accrue books the interest of a day.",
+			"golden.bank.v1.Account.Balance":  "Balance tells how much there is.",
+			"golden.bank.v1.Account.Debit":    "Debit takes money, too. Deprecated: nobody understands the word. Use Deposit with a negative amount.",
+			"golden.bank.v1.Account.Deposit":  "Deposit adds money.",
+			"golden.bank.v1.Account.Notify":   "Notify tells the customer something.",
+			"golden.bank.v1.Account.Watch":    "Watch follows the balance.",
+			"golden.bank.v1.Account.Withdraw": "Withdraw takes money.",
+		},
 	}
 	account_Deposit = cajun.NewMethod[*bankv1.DepositRequest, *bankv1.DepositResponse](accountKind, "Deposit", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
@@ -429,6 +439,7 @@ var (
 		Name:     VaultKind,
 		Schema:   &bankv1.File_golden_bank_v1_bank_proto,
 		Delivery: guarantee.ExactlyOnce,
+		Comments: map[string]string{"golden.bank.v1.Vault.Peek": "go:generate is no directive here, though it looks like one."},
 	}
 	vault_Open = cajun.NewMethod[*bankv1.BalanceRequest, *bankv1.BalanceResponse](vaultKind, "Open", cajun.MethodOptions{KeyField: 4})
 	vault_Peek = cajun.NewMethod[*bankv1.BalanceRequest, *bankv1.BalanceResponse](vaultKind, "Peek", cajun.MethodOptions{

@@ -108,6 +108,10 @@ var (
 		Name:     CounterKind,
 		Schema:   &hybridv1.File_golden_edition2023_v1_hybrid_proto,
 		Delivery: guarantee.ExactlyOnce,
+		Comments: map[string]string{
+			"golden.edition2023.v1.Counter":     "Counter counts.",
+			"golden.edition2023.v1.Counter.Add": "Add counts on.",
+		},
 	}
 	counter_Add = cajun.NewMethod[*hybridv1.AddRequest, *hybridv1.AddResponse](counterKind, "Add", cajun.MethodOptions{KeyField: 1})
 )

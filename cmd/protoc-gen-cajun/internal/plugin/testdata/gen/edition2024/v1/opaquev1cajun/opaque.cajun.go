@@ -125,6 +125,11 @@ var (
 		Name:     CounterKind,
 		Schema:   &opaquev1.File_golden_edition2024_v1_opaque_proto,
 		Delivery: guarantee.ExactlyOnce,
+		Comments: map[string]string{
+			"golden.edition2024.v1.Counter":       "Counter counts.",
+			"golden.edition2024.v1.Counter.Add":   "Add counts on.",
+			"golden.edition2024.v1.Counter.Total": "Total tells the sum.",
+		},
 	}
 	counter_Add   = cajun.NewMethod[*opaquev1.AddRequest, *opaquev1.AddResponse](counterKind, "Add", cajun.MethodOptions{KeyField: 1})
 	counter_Total = cajun.NewMethod[*opaquev1.TotalRequest, *opaquev1.TotalResponse](counterKind, "Total", cajun.MethodOptions{NoSideEffects: true})

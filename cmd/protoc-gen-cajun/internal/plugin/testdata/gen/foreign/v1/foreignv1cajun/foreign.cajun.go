@@ -144,8 +144,9 @@ func (UnimplementedForeign) Request(context.Context, *req2.Req) (*structpb.Value
 // as declared in golden/foreign/v1/foreign.proto.
 var (
 	foreignKind = &cajun.Kind{
-		Name:   ForeignKind,
-		Schema: &foreignv1.File_golden_foreign_v1_foreign_proto,
+		Name:     ForeignKind,
+		Schema:   &foreignv1.File_golden_foreign_v1_foreign_proto,
+		Comments: map[string]string{"golden.foreign.v1.Foreign": "Foreign declares no message of its own."},
 	}
 	foreign_Known    = cajun.NewMethod[*wrapperspb.StringValue, *emptypb.Empty](foreignKind, "Known", cajun.MethodOptions{})
 	foreign_Contexts = cajun.NewMethod[*context2.Deadline, *context3.Deadline](foreignKind, "Contexts", cajun.MethodOptions{})

@@ -122,6 +122,11 @@ var (
 	aKind = &cajun.Kind{
 		Name:   AKind,
 		Schema: &namesv1.File_golden_names_v1_names_proto,
+		Comments: map[string]string{
+			"golden.names.v1.A":      "The type parameter of HostA must not be called A as well.",
+			"golden.names.v1.A.B_C":  "Not the method C of A_B.",
+			"golden.names.v1.A.Kind": "Not the variable that describes the kind.",
+		},
 	}
 	a_B_C  = cajun.NewMethod[*namesv1.T, *namesv1.T](aKind, "B_C", cajun.MethodOptions{})
 	a_Kind = cajun.NewMethod[*namesv1.T, *namesv1.T](aKind, "Kind", cajun.MethodOptions{})
@@ -265,8 +270,9 @@ func (UnimplementedA_B_) Kind(context.Context, *namesv1.T) (*namesv1.T, error) {
 // declared in golden/names/v1/names.proto.
 var (
 	a__B__Kind = &cajun.Kind{
-		Name:   A_B_Kind,
-		Schema: &namesv1.File_golden_names_v1_names_proto,
+		Name:     A_B_Kind,
+		Schema:   &namesv1.File_golden_names_v1_names_proto,
+		Comments: map[string]string{"golden.names.v1.A_B_": "Nor does its kind have the name of a method of A."},
 	}
 	a__B___Kind = cajun.NewMethod[*namesv1.T, *namesv1.T](a__B__Kind, "Kind", cajun.MethodOptions{})
 )
@@ -521,6 +527,10 @@ var (
 	lowerKind = &cajun.Kind{
 		Name:   LowerKind,
 		Schema: &namesv1.File_golden_names_v1_names_proto,
+		Comments: map[string]string{
+			"golden.names.v1.lower":     "Every method has a name that means something to Go, or to us.",
+			"golden.names.v1.lower.Pid": "The field by which a Pid embeds cajun.Pid has this name.",
+		},
 	}
 	lower_Pid       = cajun.NewMethod[*namesv1.T, *namesv1.T](lowerKind, "Pid", cajun.MethodOptions{})
 	lower_Init      = cajun.NewMethod[*namesv1.T, *namesv1.T](lowerKind, "Init", cajun.MethodOptions{})
@@ -582,7 +592,8 @@ type UnimplementedMute struct{}
 // declared in golden/names/v1/names.proto.
 var (
 	muteKind = &cajun.Kind{
-		Name:   MuteKind,
-		Schema: &namesv1.File_golden_names_v1_names_proto,
+		Name:     MuteKind,
+		Schema:   &namesv1.File_golden_names_v1_names_proto,
+		Comments: map[string]string{"golden.names.v1.Mute": "Nothing calls it."},
 	}
 )

@@ -104,8 +104,9 @@ func (UnimplementedSecond) Run(context.Context, *namesv1.T) (*namesv1.T, error) 
 // declared in golden/names/v1/second.proto.
 var (
 	secondKind = &cajun.Kind{
-		Name:   SecondKind,
-		Schema: &namesv1.File_golden_names_v1_second_proto,
+		Name:     SecondKind,
+		Schema:   &namesv1.File_golden_names_v1_second_proto,
+		Comments: map[string]string{"golden.names.v1.Second": "Second is in the same package as the actors of names.proto."},
 	}
 	second_Run = cajun.NewMethod[*namesv1.T, *namesv1.T](secondKind, "Run", cajun.MethodOptions{})
 )

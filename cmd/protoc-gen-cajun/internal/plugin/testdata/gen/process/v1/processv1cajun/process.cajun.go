@@ -153,6 +153,10 @@ var (
 	orderKind = &cajun.Kind{
 		Name:   OrderKind,
 		Schema: &processv1.File_golden_process_v1_process_proto,
+		Comments: map[string]string{
+			"process.v1.Order":        "Order is an order of a shop.",
+			"process.v1.Order.Fulfil": "Fulfil charges the card and sends the goods.",
+		},
 	}
 	order_Fulfil = cajun.NewOneWay[*processv1.FulfilRequest](orderKind, "Fulfil", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
@@ -241,8 +245,9 @@ func (UnimplementedReport) Build(context.Context, *processv1.BuildRequest) error
 // declared in golden/process/v1/process.proto.
 var (
 	reportKind = &cajun.Kind{
-		Name:   ReportKind,
-		Schema: &processv1.File_golden_process_v1_process_proto,
+		Name:     ReportKind,
+		Schema:   &processv1.File_golden_process_v1_process_proto,
+		Comments: map[string]string{"process.v1.Report": "Report has no state, and nothing but a process."},
 	}
 	report_Build = cajun.NewOneWay[*processv1.BuildRequest](reportKind, "Build", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )

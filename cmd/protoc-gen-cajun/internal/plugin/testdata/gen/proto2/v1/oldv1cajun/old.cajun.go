@@ -118,9 +118,10 @@ func (UnimplementedOld) Get(context.Context, *oldv1.GetRequest) (*oldv1.Outer_St
 // declared in golden/proto2/v1/old.proto.
 var (
 	oldKind = &cajun.Kind{
-		Name:   OldKind,
-		Schema: &oldv1.File_golden_proto2_v1_old_proto,
-		Shards: 65536,
+		Name:     OldKind,
+		Schema:   &oldv1.File_golden_proto2_v1_old_proto,
+		Shards:   65536,
+		Comments: map[string]string{"golden.proto2.v1.Old": "Old is as old as its file, which is deprecated."},
 	}
 	old_Get = cajun.NewMethod[*oldv1.GetRequest, *oldv1.Outer_State](oldKind, "Get", cajun.MethodOptions{
 		Delivery: guarantee.AtMostOnce,

@@ -162,5 +162,6 @@ var (
 			{Name: "4:bytes,5:bytes,7.1:float?,1:int", Fields: "bytes, type, owner.time, books"},
 			{Name: "9:fixed,10:sint,11.1:bytes", Fields: "library_kind, from, name.value"},
 		},
+		Comments: map[string]string{"golden.queries.v1.Library": "Library can be found by many fields, some of which have names that the generated code uses itself."},
 	}
 )

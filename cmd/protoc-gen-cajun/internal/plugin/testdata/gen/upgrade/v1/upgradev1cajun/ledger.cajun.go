@@ -123,10 +123,11 @@ func (UnimplementedLedger) Audit(context.Context, *upgradev1.AuditRequest) (*upg
 // declared in golden/upgrade/v1/ledger.proto.
 var (
 	ledgerKind = &cajun.Kind{
-		Name:    LedgerKind,
-		Schema:  &upgradev1.File_golden_upgrade_v1_ledger_proto,
-		Aliases: []string{"golden.upgrade.v0.Ledger"},
-		Shards:  32,
+		Name:     LedgerKind,
+		Schema:   &upgradev1.File_golden_upgrade_v1_ledger_proto,
+		Aliases:  []string{"golden.upgrade.v0.Ledger"},
+		Shards:   32,
+		Comments: map[string]string{"golden.upgrade.v1.Ledger": "Ledger has the actors of its first generation, with a new field in every message and a new method."},
 	}
 	ledger_Add   = cajun.NewMethod[*upgradev1.AddRequest, *upgradev1.AddReply](ledgerKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	ledger_Audit = cajun.NewMethod[*upgradev1.AuditRequest, *upgradev1.AuditReply](ledgerKind, "Audit", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})

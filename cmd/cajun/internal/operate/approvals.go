@@ -1,0 +1,161 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+func newApprovals(g *globals) *cobra.Command {
+	var most limit
+	request := new(adminv1.ListApprovalsRequest)
+	cmd := &cobra.Command{
+		Use:   "approvals [ID]",
+		Short: "List the calls of agents that wait for an operator",
+		Long: `List the calls that wait for an operator, or show one with its changes. A call waits for
+24 hours. Decisions stay for 90 days.`,
+		Args:              cobra.MaximumNArgs(1),
+		ValidArgsFunction: first(waitingCalls(completer{g})),
+		RunE: g.run(func(s *session, args []string) error {
+			if len(args) == 0 {
+				return printApprovals(s, request, most)
+			}
+			a, err := findApproval(s, args[0])
+			if err != nil {
+				return err
+			}
+			return printApproval(s, a, true)
+		}),
+	}
+	most.add(cmd)
+	cmd.Flags().BoolVar(&request.All, "all", false, "also decided and expired calls, the newest one first")
+	cmd.AddCommand(newDecision(g, "approve", "Show the changes of a call, and store exactly these"), newDecision(g, "refuse", "Refuse a call"))
+	return cmd
+}
+
+func newDecision(g *globals, verb, short string) *cobra.Command {
+	var sure consent
+	request := &adminv1.DecideApprovalRequest{Refuse: verb == "refuse"}
+	cmd := &cobra.Command{
+		Use: verb + " ID", Short: short, Args: cobra.ExactArgs(1), ValidArgsFunction: first(waitingCalls(completer{g})),
+		RunE: g.run(func(s *session, args []string) error {
+			request.Id = args[0]
+			return decide(s, request, &sure)
+		}),
+	}
+	if !request.GetRefuse() {
+		sure.add(cmd)
+	}
+	cmd.Flags().StringVar(&request.Reason, "reason", "", "a `text` that is stored with the decision; the agent gets that of a refusal")
+	return cmd
+}
+
+// decide asks again if the changes are different after the question. With --yes, only the stored changes are approved.
+func decide(s *session, request *adminv1.DecideApprovalRequest, sure *consent) error {
+	a, err := findApproval(s, request.GetId())
+	for err == nil {
+		if a.GetStatus() != "waiting" {
+			return fmt.Errorf("nothing was changed, because the call is already %s", a.GetStatus())
+		}
+		if !request.GetRefuse() {
+			s.warn("%s", describeCall(a))
+			if err := approveEffect(s, sure, a.GetEffect()); err != nil {
+				return err
+			}
+			request.EffectId = a.GetEffect().GetId()
+		}
+		var reply *adminv1.DecideApprovalResponse
+		if reply, err = remote.Change(s.ctx(), s.Client, s.DecideApproval, request); err != nil {
+			break
+		}
+		if a = reply.GetApproval(); a.GetStatus() != "waiting" {
+			return printApproval(s, a, false)
+		}
+		if s.warn("Nothing was stored, because the changes are different now."); *sure {
+			return fmt.Errorf("read the new changes with: cajun approvals %s", a.GetId())
+		}
+	}
+	return err
+}
+
+func findApproval(s *session, id string) (*adminv1.Approval, error) {
+	list, err := remote.Call(s.ctx(), s.Client, s.ListApprovals, &adminv1.ListApprovalsRequest{Id: id})
+	if err == nil && (id == "" || len(list.GetApprovals()) == 0) {
+		err = fmt.Errorf("there is no approval %q: see cajun approvals --all", id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return list.GetApprovals()[0], nil
+}
+
+func describeCall(a *adminv1.Approval) string {
+	if a.GetKey() == "" {
+		return human.Clean(a.GetKind() + " " + a.GetMethod() + " (its data are erased, or you may not see them)")
+	}
+	return human.Clean(fmt.Sprintf("%s calls %s %s %s", cmp.Or(a.GetPrincipal(), "An agent"), actorName(a.GetKind(), a.GetKey()), a.GetMethod(), a.GetRequest()))
+}
+
+func decision(a *adminv1.Approval) string {
+	if a.GetOperator() == "" {
+		return a.GetStatus()
+	}
+	return fmt.Sprintf("%s by %s, %s ago", a.GetStatus(), a.GetOperator(), age(a.GetDecided()))
+}
+
+func printApproval(s *session, a *adminv1.Approval, withCall bool) error {
+	if s.output == asJSON {
+		return printJSON(s.out, a)
+	}
+	text := ""
+	if withCall {
+		text = describeCall(a) + "\n" + cleanLines(a.GetEffect().GetText())
+	}
+	_, err := fmt.Fprintln(s.out, text+human.Clean(strings.TrimSpace("The call is "+decision(a)+". "+a.GetReason())))
+	return err
+}
+
+func printApprovals(s *session, request *adminv1.ListApprovalsRequest, most limit) (err error) {
+	list := new(adminv1.ListApprovalsResponse)
+	list.Approvals, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Approval, string, error) {
+		request.PageSize, request.PageToken = size, token
+		page, err := remote.Call(s.ctx(), s.Client, s.ListApprovals, request)
+		return page.GetApprovals(), page.GetNextPageToken(), err
+	})
+	switch {
+	case err != nil:
+		return err
+	case s.output == asJSON:
+		return printJSON(s.out, list)
+	case len(list.GetApprovals()) == 0:
+		s.warn("No call waits for an operator.")
+		return nil
+	}
+	t := human.NewTable("ID", "AGE", "STATUS", "CALL")
+	for _, a := range list.GetApprovals() {
+		t.Row(a.GetId(), age(a.GetAsked()), decision(a), describeCall(a))
+	}
+	defer warnMore(s, list.GetNextPageToken(), most, "calls")
+	return t.Print(s.out, "")
+}
+
+func waitingCalls(c completer) completion {
+	return func(cmd *cobra.Command, _ []string, typed string) (found []cobra.Completion, _ cobra.ShellCompDirective) {
+		c.ask(cmd, func(ctx context.Context, client *remote.Client) {
+			list, _ := remote.Call(ctx, client, client.ListApprovals, &adminv1.ListApprovalsRequest{PageSize: suggestions})
+			for _, a := range list.GetApprovals() {
+				if strings.HasPrefix(a.GetId(), typed) {
+					found = append(found, cobra.CompletionWithDesc(a.GetId(), describeCall(a)))
+				}
+			}
+		})
+		return found, cobra.ShellCompDirectiveNoFileComp
+	}
+}

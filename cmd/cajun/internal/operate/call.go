@@ -1,0 +1,179 @@
+package operate
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+)
+
+func newCall(g *globals, c completer) *cobra.Command {
+	var sure consent
+	var onlyShows bool
+	cmd := &cobra.Command{
+		Use:   "call KIND/KEY [METHOD [JSON]]",
+		Short: "Show what a call would change, and store exactly that",
+		Long: `Run a method, show what it would change, ask, and store exactly these changes. If they are
+different by then, it asks again. The handler runs for the preview, too, so what it does outside
+of actors really happens.
+
+Without a method, list the methods. Without JSON, print a template of the request. With - as
+JSON, read it from standard input.`,
+		Example: `  cajun call Account/alice Pay '{"to":"bob","cents":100}'
+  cajun call Account/alice Pay '{"to":"bob","cents":100}' --preview`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			return cmp.Or(cobra.RangeArgs(1, 3)(cmd, args), oneActor(cmd, args[:min(len(args), 1)]))
+		},
+		ValidArgsFunction: completeCall(c),
+		RunE: g.run(func(s *session, args []string) error {
+			request, err := prepareCall(s, args)
+			if request == nil {
+				return err
+			}
+			request.AnyEffect = bool(sure)
+			return call(s, request, onlyShows)
+		}),
+	}
+	sure.add(cmd)
+	cmd.Flags().BoolVar(&onlyShows, "preview", false, "only show the changes")
+	cmd.MarkFlagsMutuallyExclusive("preview", "yes")
+	return cmd
+}
+
+func listMethods(ctx context.Context, client *remote.Client, actor string) (kind, key string, list *adminv1.ListMethodsResponse, err error) {
+	if kind, key, err = fullActor(ctx, client, actor); err == nil {
+		list, err = remote.Call(ctx, client, client.ListMethods, &adminv1.ListMethodsRequest{Kind: kind})
+	}
+	return kind, key, list, err
+}
+
+// prepareCall returns the request for the arguments. If they are incomplete, it prints what is missing, and returns nil.
+func prepareCall(s *session, args []string) (*adminv1.CallActorRequest, error) {
+	kind, key, list, err := listMethods(s.ctx(), s.Client, args[0])
+	if err != nil {
+		return nil, err
+	}
+	t, names := human.NewTable("METHOD", "REQUEST", "DESCRIPTION"), []string{}
+	for _, m := range list.GetMethods() {
+		t.Row(m.GetName(), m.GetRequestTemplate(), m.GetComment())
+		names = append(names, m.GetName())
+	}
+	if len(args) == 1 && s.output == asJSON {
+		return nil, printJSON(s.out, list)
+	} else if len(args) == 1 {
+		return nil, t.Print(s.out, "")
+	}
+	i := slices.Index(names, args[1])
+	if i < 0 {
+		return nil, fmt.Errorf("%s has no method %q: use %s", kind, args[1], strings.Join(names, ", "))
+	}
+	request := &adminv1.CallActorRequest{Kind: kind, Key: key, Method: args[1]}
+	switch template := list.GetMethods()[i].GetRequestTemplate(); {
+	case len(args) == 2 && template != "{}":
+		fmt.Fprintln(s.out, human.Clean(template))
+		return nil, errors.New("nothing was called, because the request is missing: fill in this template, and add it in single quotes")
+	case len(args) == 3 && args[2] == "-":
+		text, err := io.ReadAll(io.LimitReader(s.cmd.InOrStdin(), maxRequest+1))
+		if request.RequestJson = strings.TrimPrefix(string(text), "\uFEFF"); err != nil || len(text) > maxRequest {
+			return nil, cmp.Or(err, fmt.Errorf("nothing was called, because the request has more than %d KiB", maxRequest>>10))
+		}
+	case len(args) == 3:
+		request.RequestJson = args[2]
+	}
+	return request, nil
+}
+
+// maxRequest is below what a console accepts.
+const maxRequest = 512 << 10
+
+// call shows the changes of a call and asks, until they are stored or refused.
+func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
+	for {
+		send := remote.Call[adminv1.CallActorRequest, adminv1.CallActorResponse]
+		if request.GetAnyEffect() || request.GetEffectId() != "" {
+			send = remote.Change
+		}
+		reply, err := send(s.ctx(), s.Client, s.CallActor, request)
+		if err != nil {
+			return err
+		}
+		e := reply.GetEffect()
+		if !reply.GetIsStored() && request.GetEffectId() != "" {
+			s.warn("Nothing was stored, because the changes are different now, or the preview is too old.")
+		}
+		if reply.GetIsStored() || onlyShows || len(e.GetActors()) == 0 && !e.GetIsUnknown() {
+			return printCall(s, reply, request.GetEffectId() == "" || !reply.GetIsStored())
+		}
+		if err := approveEffect(s, new(consent), e); err != nil {
+			return err
+		}
+		request.EffectId = e.GetId()
+	}
+}
+
+// approveEffect shows changes, and returns nil if the operator wants them.
+func approveEffect(s *session, sure *consent, e *effectv1.Effect) error {
+	fmt.Fprint(s.cmd.ErrOrStderr(), cleanLines(e.GetText()))
+	if e.GetId() == "" {
+		return errors.New("nothing was changed, because these changes cannot be approved")
+	}
+	return sure.ask(s, func() (string, error) { return "Store exactly these changes?", nil })
+}
+
+func cleanLines(text string) (clean string) {
+	for line := range strings.Lines(text) {
+		clean += human.Clean(strings.TrimSuffix(line, "\n")) + "\n"
+	}
+	return clean
+}
+
+func printCall(s *session, reply *adminv1.CallActorResponse, withEffect bool) error {
+	if s.output == asJSON {
+		return printJSON(s.out, reply)
+	}
+	text := ""
+	if withEffect {
+		text = reply.GetEffect().GetText()
+	}
+	var compact bytes.Buffer
+	if json.Compact(&compact, []byte(reply.GetReplyJson())) == nil {
+		text += "Reply: " + compact.String() + "\n"
+	}
+	if reply.GetIsStored() {
+		text += "The call is stored.\n"
+	}
+	_, err := fmt.Fprint(s.out, cleanLines(text))
+	return err
+}
+
+// completeCall completes the actor, the method, and a template of the request.
+func completeCall(c completer) completion {
+	return func(cmd *cobra.Command, args []string, typed string) (found []cobra.Completion, _ cobra.ShellCompDirective) {
+		if len(args) == 0 {
+			return c.actors(cmd, args, typed)
+		}
+		c.ask(cmd, func(ctx context.Context, client *remote.Client) {
+			_, _, list, _ := listMethods(ctx, client, args[0])
+			for _, m := range list.GetMethods() {
+				if len(args) == 1 && strings.HasPrefix(m.GetName(), typed) {
+					found = append(found, cobra.CompletionWithDesc(m.GetName(), human.Clean(m.GetComment())))
+				} else if len(args) == 2 && args[1] == m.GetName() && typed == "" {
+					found = append(found, m.GetRequestTemplate())
+				}
+			}
+		})
+		return found, cobra.ShellCompDirectiveNoFileComp
+	}
+}

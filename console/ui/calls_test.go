@@ -1,0 +1,78 @@
+//go:build unix
+
+package ui_test
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connecthttp"
+	"google.golang.org/protobuf/types/known/timestamppb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/console/ui"
+	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/lab"
+	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
+	"github.com/cajun-go/cajun/runtime/effect"
+)
+
+// testCalls uses the table, the form for calls and the approvals of a real node.
+func testCalls(t *testing.T, b *browser) {
+	l := &lab.Lab{Scripts: map[string]lab.Script{"order": func(ctx context.Context, a *lab.Account, item string) error {
+		a.State.Items, a.State.Changed = map[string]int32{item: 1}, timestamppb.Now()
+		_, err := a.Pay(ctx, &labv1.PayRequest{To: "shop", Cents: 120})
+		return errors.Join(err, a.Other("shop").Ship(ctx, &labv1.Script{Text: item}),
+			cajun.Schedule(ctx, a.Other(a.Self.Key()).Tell, &labv1.Script{Text: "Did it arrive?"}, cajun.Timer{Name: "ask", After: 72 * time.Hour}))
+	}}}
+	node := cajuntest.Start(t, 1, l.Host(), approval.Host()).Node(0)
+	for i, key := range []string{"alice", "bob", "carol", "dave", "=erin"} {
+		lab.Put(t, node, key, int64(500+i*i*1250))
+	}
+	mux, api := http.NewServeMux(), connect.NewServer()
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node,
+		Operator: func(context.Context) string { return "operator" }})
+	connecthttp.Mount(mux, api)
+	mux.Handle("/", ui.Handler())
+	site := httptest.NewServer(mux)
+	t.Cleanup(site.Close)
+	t.Cleanup(site.CloseClientConnections)
+
+	p := b.open(t, desktop, site.URL+"/#/actors/lab.v1.Account/alice")
+	p.sees("Pay moves money")
+	p.eval(`document.querySelector("textarea").value = '{"to":"bob","cents":100}'`)
+	p.press("Preview")
+	p.sees("cents: 500 → 400")
+	p.audit("wcag2a", "wcag2aa", "best-practice")
+	p.photograph("call")
+	lab.Put(t, node, "alice", 600)
+	p.press("Store exactly these changes")
+	p.sees("the changes are different now", "cents: 600 → 500")
+	p.press("Store exactly these changes")
+	p.sees("The call is stored.")
+
+	kind, _ := node.Runtime().Kind(t.Context(), "lab.v1.Account")
+	m, _ := kind.Method("Run")
+	c := effect.Call{Kind: kind, Method: m, Key: "alice", Request: &labv1.Script{Name: "order", Text: "<b>lamp</b>"}, Principal: "alice", Name: "tool"}
+	preview, err := node.Runtime().Effects().Try(t.Context(), c)
+	if _, asking := approval.Ask(t.Context(), node, c, preview); cmp.Or(err, asking) != nil {
+		t.Fatal(err, asking)
+	}
+	p.eval(`location.hash = "#/approvals?all=1"`)
+	p.sees("<b>lamp</b>", "cents: 500 → 380", "sets the timer ask in 72h")
+	p.audit("wcag2a", "wcag2aa", "best-practice")
+	p.photograph("approval")
+	p.press("Approve these changes")
+	p.sees("By operator")
+	p.eval(`location.hash = "#/tables?kind=lab.v1.Account&where=cents>200&sort=cents&down=1"`)
+	p.sees("380", "1 to 5 of 5")
+	p.photograph("table")
+}

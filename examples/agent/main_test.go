@@ -1,0 +1,42 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+)
+
+// TestChatModel runs the example with a server in place of a model. The server has the script.
+func TestChatModel(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		var request struct{ Messages []message }
+		if json.Unmarshal(body, &request) != nil || r.URL.Path != "/v1/chat/completions" || r.Header.Get("Authorization") != "Bearer key" ||
+			!bytes.Contains(body, []byte(`"name":"Hotel_Book"`)) || !bytes.Contains(body, []byte("Book books a room")) {
+			http.Error(w, "wrong request", http.StatusBadRequest)
+			return
+		}
+		next, _ := scripted(r.Context(), request.Messages, nil)
+		_ = json.NewEncoder(w).Encode(map[string]any{"choices": []any{map[string]any{"message": next}}})
+	}))
+	defer server.Close()
+	for answers, want := range map[string]string{"y y y": "8 3 4 1 3 31000 0", "y n y": "7 2 3 1 2 32500 0"} {
+		person := bufio.NewScanner(strings.NewReader(strings.ReplaceAll(answers, " ", "\n")))
+		r, err := run(t.Context(), &agent{model: chatModel(server.URL+"/v1/", "key", "name"), person: person, out: io.Discard})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(r.Calls, r.Timeouts, r.Replays, r.Bookings, r.Payments, r.Left, r.Violations); got != want {
+			t.Errorf("with the answers %s: %+v", answers, r)
+		}
+	}
+	if _, err := run(t.Context(), &agent{model: chatModel(server.URL, "wrong", ""), out: io.Discard}); !strings.Contains(fmt.Sprint(err), "MODEL_KEY") {
+		t.Errorf("with a wrong key: %v", err)
+	}
+}

@@ -1,0 +1,140 @@
+package approval
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	"google.golang.org/protobuf/types/known/timestamppb"
+
+	"github.com/cajun-go/cajun"
+	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
+	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
+	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/state"
+)
+
+// maxWaiting bounds the calls that wait for operators.
+const maxWaiting = 1000
+
+// Answer is what operators have said about a call so far.
+type Answer struct {
+	ID string
+	// IsWaiting is true until they decide. IsApproved is true if the call is stored. Reason is theirs.
+	IsWaiting, IsApproved bool
+	Reason                string
+}
+
+// Find returns the answer to an equal call of the last 24 hours. Its ID is empty without such a call.
+func Find(ctx context.Context, n *cajun.Node, c effect.Call) (Answer, error) {
+	for _, day := range []time.Time{time.Now().Add(-effect.OperatorTime), time.Now()} {
+		id, err := idOf(c, day)
+		if err != nil {
+			return Answer{}, err
+		}
+		r, err := approvalv1cajun.NewApprovalPid(n, id).Get(ctx, new(emptypb.Empty))
+		if err != nil {
+			return Answer{}, err
+		}
+		if status := statusOf(r); r.GetAsked() != nil && time.Since(r.GetAsked().AsTime()) < effect.OperatorTime {
+			return Answer{id, status == approvalv1.Status_STATUS_WAITING, status == approvalv1.Status_STATUS_APPROVED, r.GetQuestion().GetReason()}, nil
+		}
+	}
+	return Answer{}, nil
+}
+
+// idOf returns the ID of the question about a call on a day. An equal call on a later day has a record of its own.
+func idOf(c effect.Call, day time.Time) (string, error) {
+	hash, err := effect.Identity(c, c.Name)
+	return fmt.Sprintf("%s-%.10x", day.UTC().Format("20060102"), hash), err
+}
+
+// Ask stores a call for operators, with the result of its preview. It returns the ID of the question.
+func Ask(ctx context.Context, n *cajun.Node, c effect.Call, preview effect.Result) (string, error) {
+	waiting, err := approvalv1cajun.ApprovalsByStatusAndAsked(n, approvalv1.Status_STATUS_WAITING).Count(ctx)
+	if err != nil {
+		return "", err
+	}
+	if waiting >= maxWaiting {
+		return "", rpc.Refuse(connect.CodeResourceExhausted, "%d other calls wait for operators: try again later", waiting).Err()
+	}
+	id, err := idOf(c, time.Now())
+	if err != nil {
+		return "", err
+	}
+	q := &approvalv1.Question{Key: c.Key, Principal: c.Principal, Request: effect.Show(c.Request, c.Kind.Types()), Effect: forOperators(preview),
+		Subjects: subjects(preview.Existed)}
+	if q.Call, err = seal(ctx, n, id, c); err != nil {
+		return "", err
+	}
+	_, err = approvalv1cajun.NewApprovalPid(n, id).Ask(ctx, &approvalv1.Record{Status: approvalv1.Status_STATUS_WAITING, Asked: timestamppb.Now(),
+		Kind: string(c.Kind.Descriptor().FullName()), Method: c.Method.Spec().Name, Question: q})
+	return id, err
+}
+
+func forOperators(preview effect.Result) *cajun.Effect {
+	e := proto.CloneOf(preview.Effect)
+	e.Id = preview.ForOperators
+	return e
+}
+
+func subjects(actors []state.Actor) (all []*approvalv1.Subject) {
+	for _, a := range actors {
+		all = append(all, &approvalv1.Subject{Kind: a.Shard.Kind, Key: a.Key})
+	}
+	return all
+}
+
+// seal encrypts what is needed to make a call later.
+func seal(ctx context.Context, n *cajun.Node, id string, c effect.Call) ([]byte, error) {
+	aead, err := effect.Cipher(ctx, n.Runtime().Effects())
+	if err != nil {
+		return nil, err
+	}
+	request, err := proto.Marshal(c.Request)
+	if err != nil {
+		return nil, err
+	}
+	plain, err := proto.Marshal(&approvalv1.Call{Request: request, Headers: c.Headers, Name: c.Name})
+	return aead.Seal(nil, nil, plain, []byte(id)), err
+}
+
+// unseal returns the call of a question.
+func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) (c effect.Call, err error) {
+	q, stored := r.GetQuestion(), new(approvalv1.Call)
+	if c, err = newCall(ctx, n, r.GetKind(), r.GetMethod()); err != nil {
+		return c, err
+	}
+	aead, err := effect.Cipher(ctx, n.Runtime().Effects())
+	if err != nil {
+		return c, err
+	}
+	plain, err := aead.Open(nil, nil, q.GetCall(), []byte(id))
+	if err = cmp.Or(err, proto.Unmarshal(plain, stored), proto.Unmarshal(stored.GetRequest(), c.Request)); err != nil {
+		return c, connect.Errorf(connect.CodeFailedPrecondition, "the call was not made, because it cannot be read any more, for example "+
+			"after a restore: refuse it: %v", err)
+	}
+	c.Key, c.Principal, c.Headers, c.Name = q.GetKey(), q.GetPrincipal(), stored.GetHeaders(), stored.GetName()
+	return c, nil
+}
+
+// newCall returns a call of a method with an empty request.
+func newCall(ctx context.Context, n *cajun.Node, kind, method string) (c effect.Call, err error) {
+	if strings.HasPrefix(kind, "cajun.") {
+		return c, connect.Errorf(connect.CodePermissionDenied, "%s belongs to Cajun, and has no methods for operators", kind)
+	}
+	if c.Kind, err = n.Runtime().Kind(ctx, kind); err != nil {
+		return c, err
+	}
+	if c.Method, _ = c.Kind.Method(method); c.Method == nil {
+		return c, connect.Errorf(connect.CodeNotFound, "%s has no method %.60q", kind, method)
+	}
+	c.Request = c.Method.NewRequest(false)
+	return c, nil
+}

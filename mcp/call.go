@@ -1,0 +1,165 @@
+package mcp
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"connectrpc.com/connect/v2"
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/runtime/effect"
+)
+
+// question is the name of the one question that a user gets.
+const question = "approve"
+
+// toolCall is one request for a tool.
+type toolCall struct {
+	*tool
+	// repeat tells equal calls apart. approved is the ID of the effect that the user has approved.
+	repeat   uint64
+	approved string
+	asksUser bool
+	// answer replaces the reply of the actor. note follows it.
+	answer *sdk.CallToolResult
+	note   string
+}
+
+func (t *tool) call(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
+	e, c := ctx.Value(exchangeKey{}).(*exchange), &toolCall{tool: t, repeat: 1}
+	key, request, err := c.parse(r.Params.Arguments)
+	if err != nil {
+		return failed("Nothing has changed, because the arguments are invalid: %v", err), nil
+	}
+	c.asksUser = !t.asksOperators && canAsk(r) && (e.hasSession || r.ProtocolVersion() >= sessionless)
+	if answer, ok := r.Params.InputResponses[question].(*sdk.ElicitResult); ok && c.asksUser {
+		if c.approved = r.Params.RequestState; answer.Action != "accept" {
+			return failed("Nothing has changed, because the user has not approved the call. Do not repeat it unless the user asks for that."), nil
+		}
+	}
+	detour := gateway.Detour{Via: gateway.ViaTool}
+	if !t.method.NoSideEffects() {
+		detour.Call = c.try
+	}
+	reply, err := t.Call(ctx, e.Request, t.kind.Name(), t.method.Spec().Name, key, request, detour)
+	switch {
+	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():
+		return failed("%v. The call may have been executed. Repeat it with the same arguments, because it has its effect once.", err), nil
+	case err != nil:
+		return failed("%v. This call has changed nothing.", err), nil
+	case c.answer != nil:
+		return c.answer, nil
+	}
+	result := &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: string(reply)}}}
+	if c.note != "" {
+		result.Content = append(result.Content, &sdk.TextContent{Text: c.note})
+	}
+	return result, nil
+}
+
+func canAsk(r *sdk.CallToolRequest) bool {
+	c := r.ClientCapabilities()
+	return c != nil && c.Elicitation != nil && (c.Elicitation.Form != nil || c.Elicitation.URL == nil)
+}
+
+func failed(format string, args ...any) *sdk.CallToolResult {
+	return &sdk.CallToolResult{IsError: true, Content: []sdk.Content{&sdk.TextContent{Text: fmt.Sprintf(format, args...)}}}
+}
+
+// parse takes the key and the number of the repeat from the arguments. The rest is the request.
+func (c *toolCall) parse(arguments json.RawMessage) (key string, request []byte, err error) {
+	var all map[string]json.RawMessage
+	if len(arguments) > 0 && json.Unmarshal(arguments, &all) != nil {
+		return "", nil, errors.New("they are no JSON object")
+	}
+	if c.keyArgument != "" {
+		if json.Unmarshal(all[c.keyArgument], &key) != nil || key == "" {
+			return "", nil, fmt.Errorf("%s must be a string with the key of the actor", c.keyArgument)
+		}
+		delete(all, c.keyArgument)
+	}
+	if number, ok := all[c.repeatArgument]; ok && c.repeatArgument != "" {
+		if json.Unmarshal(number, &c.repeat) != nil {
+			return "", nil, fmt.Errorf("%s must be a whole number", c.repeatArgument)
+		}
+		c.repeat = max(c.repeat, 1)
+		delete(all, c.repeatArgument)
+	}
+	if request = []byte("{}"); len(all) > 0 {
+		request, _ = json.Marshal(all) // they were JSON before
+	}
+	// The gateway would skip unknown fields.
+	return key, request, protojson.UnmarshalOptions{Resolver: c.kind.Types()}.Unmarshal(request, c.method.NewRequest(false))
+}
+
+// try makes a call that can change something, or finds somebody who approves it.
+func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Message, error) {
+	if call.Principal == "" && !c.isSingleUser {
+		c.answer = failed("Nothing has changed, because the server does not know the user: log in first.")
+		return nil, nil
+	}
+	call.Name, call.Approved = fmt.Sprint("tool ", c.repeat), c.approved
+	if c.permit != nil {
+		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized, e) }
+	}
+	result, err := c.Node.Runtime().Effects().Try(ctx, call.Call)
+	switch {
+	case err != nil:
+		return nil, err
+	case result.IsReplayed:
+		c.note = c.replayNote()
+	case result.IsStored, result.IsEmpty():
+	case result.Effect.GetRefusal() != "":
+		c.answer = failed("Nothing has changed. Nobody can approve the changes of this call, because %s.", result.Effect.GetRefusal())
+	default:
+		if visible := call.ForClient(result.Effect); c.asksUser && visible.GetId() != "" {
+			c.askUser(call, visible)
+		} else if err := c.askOperators(ctx, call.Call, result); err != nil {
+			c.Logger.Warn("a call of a tool cannot wait for operators; a node with a state store needs mcp.Serve or mcp.HostApprovals", "error", err)
+			c.answer = failed("Nothing has changed. An operator has to approve the call, but it cannot be stored for them now (%v). Try again later.", connect.CodeOf(err))
+		}
+	}
+	return result.Reply, nil
+}
+
+func (c *toolCall) replayNote() string {
+	return fmt.Sprintf("This is the reply of an equal call, which is stored. It was not executed again; to do the same on purpose, add `%s: %d`.",
+		c.repeatArgument, c.repeat+1)
+}
+
+func (c *toolCall) askUser(call gateway.DetouredCall, visible *cajun.Effect) {
+	text := "Approve these changes?"
+	if c.approved != "" {
+		text = "The changes are different now, or the approval is too old. Approve these?"
+	}
+	text += "\n\n" + effect.ActorName(call.Authorized.Kind, call.Key) + " " + call.Authorized.Method + " " + effect.Show(call.Request, c.kind.Types())
+	if c.repeat > 1 {
+		text += fmt.Sprintf("\nThe agent says that this is the same call on purpose, number %d.", c.repeat)
+	}
+	c.answer = &sdk.CallToolResult{RequestState: visible.GetId(), InputRequests: sdk.InputRequestMap{
+		question: &sdk.ElicitParams{Message: text + "\n\n" + visible.GetText(), RequestedSchema: object{"type": "object", "properties": object{}}},
+	}}
+}
+
+func (c *toolCall) askOperators(ctx context.Context, call effect.Call, preview effect.Result) error {
+	a, err := approval.Find(ctx, c.Node, call)
+	if err == nil && a.ID == "" {
+		a.IsWaiting = true
+		a.ID, err = approval.Ask(ctx, c.Node, call, preview)
+	}
+	if a.IsWaiting || a.IsApproved { // the approval may have come after the preview
+		c.answer = failed("Not done yet: the call waits for the approval of an operator, for up to 24 hours (approval %s). "+
+			"Repeat it later with the same arguments to get the result.", a.ID)
+	} else {
+		c.answer = failed("Nothing has changed, because operators have not approved the call (approval %s). Do not repeat it. %s", a.ID, a.Reason)
+	}
+	return err
+}

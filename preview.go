@@ -1,0 +1,35 @@
+package cajun
+
+import (
+	"context"
+
+	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/runtime/effect"
+)
+
+// Effect is what a transaction changes. Its field Text is for people. The page docs/preview.md describes it.
+type Effect = effectv1.Effect
+
+// ErrNoPreview is the error of a preview with a call that nobody can undo. Find it with errors.Is.
+var ErrNoPreview = effect.ErrNoPreview
+
+// Preview runs fn like [Atomically], stores nothing, and returns what would be stored. All calls belong to the transaction, also those
+// at AT_MOST_ONCE. What a handler does outside of actors really happens.
+//
+// The name identifies the calls of fn, for example by a request number. Their handlers get the same [Call].ID in each run with this name.
+func Preview(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error) (*Effect, error) {
+	return n.engine.Effects().Preview(ctx, name, fn)
+}
+
+// AtomicallyIf is [Preview], but stores the changes if check returns nil. The actors are locked while check runs. Runs with the same
+// name and the same changes have the same Id:
+//
+//	err := cajun.AtomicallyIf(ctx, node, name, pay, func(e *cajun.Effect) error {
+//		if e.Id == "" || e.Id != approved {
+//			return errChanged
+//		}
+//		return nil
+//	})
+func AtomicallyIf(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error, check func(*Effect) error) error {
+	return n.engine.Effects().StoreIf(ctx, name, fn, check)
+}

@@ -1,0 +1,121 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+	emptypb "google.golang.org/protobuf/types/known/emptypb"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// This file has what differs in a transaction that is shown: a person sees its changes before they are stored. Nothing may leave
+// it, so all calls join it, and one-way calls become stored messages. What cannot be undone ends it.
+
+// Show is Atomically for a transaction that is shown. fn finds the changes so far with ShownParts, and returns an error unless
+// they are to be stored. The handlers get the same call IDs in all transactions with this name.
+func (sys *System) Show(ctx context.Context, name string, showing transaction.Showing, fn func(ctx context.Context) error) error {
+	return transact(ctx, sys, showing, "shown/"+name, fn)
+}
+
+// ShownParts returns the parts of the transaction whose function of Show has got ctx.
+func ShownParts(ctx context.Context) []transaction.Part {
+	_, s := Inside(ctx)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.view.Parts()
+}
+
+// ErrNotShown is the cause of the error of Show for a transaction that cannot be undone.
+var ErrNotShown = errors.New("cajun: the call has no preview")
+
+// notShown returns a failure that ends the whole transaction, even if a handler ignores it. It travels like a retry.
+func notShown(format string, args ...any) *rpc.Failure {
+	f := rpc.FailedPrecondition("the call has no preview, and nothing was stored: "+format, args...)
+	f.RetryTransaction = true
+	return f
+}
+
+// isNotShown reports whether a reason for a retry is a failure of notShown.
+func isNotShown(retry *rpc.Failure) bool { return retry.Code == connect.CodeFailedPrecondition }
+
+// isShown reports whether a call belongs to a transaction that is shown.
+func isShown(c *call) bool { return c.transaction != nil && c.transaction.IsShown() }
+
+// joinShown prepares a call that a handler or the function of Show makes. The function waits for the handler of a one-way method,
+// because a person wants to see what that does.
+func joinShown(s *Scope, o *rpc.Call) *rpc.Failure {
+	switch {
+	case o.Method.Streams:
+		fail := notShown("%s replies with a stream", o.Method.Path())
+		s.abort(fail)
+		return fail
+	case !o.Method.OneWay || o.Task.Kind.SetsTimer():
+	case s.turn != nil:
+		o.Task.Kind, o.Level = link.TaskAccept, max(o.Level, guarantee.AtLeastOnce)
+	default:
+		waits := *o.Method
+		waits.OneWay, waits.Reply = false, rpc.TypeOf[*emptypb.Empty]()
+		o.Method, o.Task.Kind = &waits, link.TaskCall
+	}
+	return nil
+}
+
+// refuseUnstored refuses a call that is shown if it may change an actor without a state.
+func refuseUnstored(c *call) *rpc.Failure {
+	if c.transaction.Showing != transaction.Shown || c.activation.shard.kind.newState != nil || c.method.spec.Options.NoSideEffects {
+		return nil
+	}
+	return notShown("%s may change an actor without a state, which nobody can undo: send it a message, or give the method the "+
+		"option NO_SIDE_EFFECTS", c.method.spec.Path())
+}
+
+// noteTask notes a message, a timer or a process of a turn, if a person may see it. The caller holds e.mu.
+func noteTask(c *call, e *effects, m *statev1.Message, task link.Task) {
+	if !isShown(c) && c.origin != originHook {
+		return
+	}
+	shown := &linkv1.ShownTask{Message: proto.CloneOf(m)}
+	if task.Kind == link.TaskSchedule && task.Due == 0 {
+		shown.Message.DueNanos, shown.AfterNanos = 0, int64(task.After)
+	}
+	e.shown = append(e.shown, shown)
+}
+
+// adoptHook makes the messages and timers of OnActivate a part of the turn for which the actor is activated.
+func adoptHook(c *call, hook *effects) {
+	e := c.turn.effects()
+	e.durable, e.hasActivated = hook.durable, true
+	e.reserved, e.outbox, e.changes, e.shown = hook.reserved, hook.outbox, hook.changes, hook.shown
+}
+
+// describeWrite returns what the transaction changes of a locked actor, after the write of a call.
+func describeWrite(c *call, l *actorLock, publishes bool) *linkv1.ShownPart {
+	d, w := c.activation.durable, &l.writes[l.present-1]
+	if w.previous > 0 {
+		w.shown = proto.CloneOf(l.writes[w.previous-1].shown)
+	} else {
+		d.member.Lock()
+		defer d.member.Unlock()
+		w.shown = &linkv1.ShownPart{Before: d.journal.State(), BeganNanos: c.began.UnixNano()}
+	}
+	p := w.shown
+	p.After, p.EndedNanos, p.Publishes = w.state, time.Now().UnixNano(), p.Publishes || publishes
+	if p.Tasks = append(p.Tasks, w.effect.shown...); w.effect.deletion.wanted {
+		p.IsDeleted = true
+		p.Tasks = slices.DeleteFunc(p.Tasks, func(t *linkv1.ShownTask) bool { // see clearActor
+			m := t.GetMessage()
+			return m.GetTimer() != "" && (rpc.Actor{Kind: m.GetKind(), Key: m.GetKey()}) == c.activation.id()
+		})
+	}
+	return p
+}

@@ -1,0 +1,93 @@
+package effect
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// clock tells which times in an effect derive from the time of its run.
+type clock struct {
+	// began and ended contain the clocks of all nodes during the run.
+	began, ended time.Time
+	// given has the times in the request and in the states before the run, in Unix nanoseconds. They derive from nothing.
+	given map[int64]bool
+	// isLearning is true while these are read.
+	isLearning bool
+}
+
+const (
+	// shortTime is the distance from now up to which a time may have any number of seconds.
+	shortTime = 10 * time.Minute
+	// longTime bounds the distance from now.
+	longTime = 100 * 365 * 24 * time.Hour
+)
+
+// text returns "now" for the time of the run, and a text such as "now+15m" for whole minutes from then. Otherwise it returns "".
+func (c *clock) text(t time.Time) string {
+	if c.isLearning {
+		c.given[t.UnixNano()] = true
+	}
+	if c.given[t.UnixNano()] || t.Sub(c.ended).Abs() > longTime {
+		return ""
+	}
+	began, isExact := c.began.Truncate(time.Millisecond), t.Nanosecond() != 0
+	if !isExact {
+		began = began.Truncate(time.Second)
+	}
+	for _, step := range []time.Duration{longTime * 2, time.Minute, time.Second} {
+		d := t.Sub(began).Truncate(step)
+		if d > t.Sub(began) && step <= time.Minute {
+			d -= step
+		}
+		switch from := t.Add(-d); {
+		case from.Before(began) || from.After(c.ended):
+		case d == 0:
+			return "now"
+		case !isExact && t.Second() == 0, step == time.Second && (!isExact || d.Abs() > shortTime): // probably a date
+		case d > 0:
+			return "now+" + span(d)
+		default:
+			return "now" + span(d)
+		}
+	}
+	return ""
+}
+
+// timeWords are the ends of the names of integer fields that may contain a time at a distance from now.
+const timeWords = "at time timestamp unix epoch seconds secs millis ms micros us nanos ns expires expiry deadline due until"
+
+// number is text for an integer that may be a time in one of the usual units.
+func (c *clock) number(n int64, field string) string {
+	isTime := slices.Contains(strings.Fields(timeWords), strings.ToLower(field[strings.LastIndexByte(field, '_')+1:]))
+	for _, t := range []time.Time{time.Unix(n, 0), time.UnixMilli(n), time.UnixMicro(n), time.Unix(0, n)} {
+		if t.Sub(c.ended).Abs() < 10*365*24*time.Hour {
+			if text := c.text(t); text == "now" || isTime {
+				return text
+			}
+		}
+	}
+	return ""
+}
+
+// string is text for a string that may be a time.
+func (c *clock) string(s string) string {
+	if len(s) < len(time.DateTime) || len(s) > len(time.RFC3339Nano) {
+		return ""
+	}
+	if t, err := time.Parse(time.RFC3339Nano, strings.Replace(s, " ", "T", 1)); err == nil {
+		return c.text(t)
+	}
+	return ""
+}
+
+// span returns a duration without zeros at its end, such as 24h.
+func span(d time.Duration) string {
+	text := d.String()
+	for _, end := range []string{"m0s", "h0m"} {
+		if strings.HasSuffix(text, end) {
+			text = text[:len(text)-2]
+		}
+	}
+	return text
+}

@@ -1,0 +1,206 @@
+package effect
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// maxBytes bounds an effect that can be approved, because an approval for operators is stored.
+const maxBytes = 200 << 10
+
+// description has the decoded changes of a run.
+type description struct {
+	actors []changedActor
+	clock  *clock
+	// request may be nil.
+	request proto.Message
+}
+
+type changedActor struct {
+	*linkv1.ShownPart
+	kind *schema.Kind
+	key  string
+	// before and after are nil without a state.
+	before, after protoreflect.Message
+	// receivers has an element for each task.
+	receivers []receiver
+}
+
+// receiver is the target of a message, a timer or a process. method and request are nil if the node does not know them.
+type receiver struct {
+	kind    *schema.Kind
+	method  *schema.Method
+	request protoreflect.Message
+}
+
+func newDescription(ctx context.Context, kinds *schema.Registry, parts []transaction.Part, request proto.Message, began time.Time) (*description, error) {
+	d := &description{request: request, clock: &clock{began: began, ended: time.Now(), given: make(map[int64]bool)}}
+	for _, p := range parts {
+		if !p.Writes() {
+			continue
+		}
+		a, err := decodePart(ctx, kinds, p)
+		if err != nil {
+			return nil, rpc.Unavailable("nothing was stored, because the changes of %s cannot be shown now: %v", p.Commit.Actor.Shard.Kind, err).Err()
+		}
+		d.actors = append(d.actors, a)
+		d.clock.began = time.Unix(0, min(d.clock.began.UnixNano(), a.GetBeganNanos()))
+		d.clock.ended = time.Unix(0, max(d.clock.ended.UnixNano(), a.GetEndedNanos()))
+	}
+	slices.SortFunc(d.actors, func(a, b changedActor) int {
+		return cmp.Or(cmp.Compare(nameOf(a.kind), nameOf(b.kind)), cmp.Compare(a.key, b.key))
+	})
+	return d, nil
+}
+
+func nameOf(k *schema.Kind) string { return string(k.Descriptor().FullName()) }
+
+func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part) (a changedActor, err error) {
+	a = changedActor{ShownPart: p.Shown, key: p.Commit.Actor.Key}
+	if a.kind, err = kinds.Kind(ctx, p.Commit.Actor.Shard.Kind); err != nil {
+		return a, err
+	}
+	if a.kind.HasState() {
+		t, err := a.kind.State()
+		if err != nil {
+			return a, err
+		}
+		a.before, a.after = t.New(), t.New()
+		if err := errors.Join(decode(a.GetBefore(), a.before), decode(a.GetAfter(), a.after)); err != nil {
+			return a, err
+		}
+	}
+	a.receivers = make([]receiver, len(a.GetTasks()))
+	for i, task := range a.GetTasks() {
+		m, to := task.GetMessage(), &a.receivers[i]
+		if m == nil {
+			continue
+		}
+		if to.kind, err = kinds.Kind(ctx, m.GetKind()); err != nil {
+			return a, err
+		}
+		if to.method, _ = to.kind.Method(m.GetMethod()); to.method != nil {
+			to.request = to.method.NewRequest(false).ProtoReflect()
+			if err := decode(m.GetPayload(), to.request); err != nil {
+				return a, err
+			}
+		}
+	}
+	return a, nil
+}
+
+// learn reads what the run has begun with. It returns the hidden values in it.
+func (d *description) learn() (secrets map[string]bool) {
+	secrets, d.clock.isLearning = make(map[string]bool), true
+	defer func() { d.clock.isLearning = false }()
+	for _, a := range d.actors {
+		w := &writer{types: a.kind.Types(), clock: d.clock, secrets: secrets}
+		if d.request != nil {
+			w.message(d.request.ProtoReflect())
+		}
+		if a.before != nil {
+			w.message(a.before)
+		}
+	}
+	return secrets
+}
+
+// effects returns the effect with all values, and the one without hidden values.
+func (d *description) effects() (whole, shown *effectv1.Effect) {
+	secrets := d.learn()
+	whole, shown = d.effect(false, secrets), d.effect(true, secrets)
+	if proto.Size(shown) > maxBytes {
+		whole.Refusal = fmt.Sprintf("they have more than %d KiB: change less in one call", maxBytes>>10)
+	}
+	Refuse(shown, whole.GetRefusal())
+	return whole, shown
+}
+
+func (d *description) effect(hides bool, secrets map[string]bool) *effectv1.Effect {
+	e := new(effectv1.Effect)
+	for _, a := range d.actors {
+		c := &comparison{writer: &writer{types: a.kind.Types(), clock: d.clock, hides: hides, secrets: secrets}, isDeleted: a.GetIsDeleted()}
+		if a.before != nil {
+			c.messages("", a.before, a.after)
+		}
+		out := &effectv1.Actor{Kind: nameOf(a.kind), Key: a.key, IsDeleted: a.GetIsDeleted(), Publishes: a.GetPublishes(), Changes: c.changes}
+		for i, task := range a.GetTasks() {
+			out.Tasks = append(out.Tasks, describeTask(c.writer, task, a.receivers[i]))
+		}
+		if c.isIncomplete {
+			e.Refusal = "those of " + out.Kind + " have fields that this node does not know: try again when all nodes run one version"
+		}
+		if c.isIncomplete || out.IsDeleted || out.Publishes || len(out.Changes)+len(out.Tasks) > 0 {
+			e.Actors = append(e.Actors, out)
+		}
+	}
+	return e
+}
+
+func describeTask(w *writer, shown *linkv1.ShownTask, to receiver) *effectv1.Task {
+	m := shown.GetMessage()
+	if m == nil {
+		return describeStatement(w, shown.GetStatement())
+	}
+	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
+	if link.TaskKind(m.GetTask()) == link.TaskUnschedule {
+		t.Type = effectv1.Task_TYPE_REMOVE_TIMER
+		return t
+	}
+	if t.Method = m.GetMethod(); to.method == nil {
+		w.isIncomplete = true
+		return t
+	}
+	t.Request = w.message(to.request)
+	if options, _ := proto.GetExtension(to.method.Descriptor().Options(), cajunv1.E_Method).(*cajunv1.Method); options.GetProcess() {
+		t.Type = effectv1.Task_TYPE_PROCESS
+	}
+	if t.Timer == "" {
+		return t
+	}
+	switch t.Type = effectv1.Task_TYPE_SET_TIMER; {
+	case m.GetCalendar() != "":
+		t.Due = "on " + strconv.Quote(m.GetCalendar())
+		return t
+	case m.GetDueNanos() != 0:
+		t.Due = "at " + strings.Trim(w.string(time.Unix(0, m.GetDueNanos()).UTC().Format(time.RFC3339Nano)), `"`)
+	default:
+		t.Due = "in " + span(time.Duration(shown.GetAfterNanos()))
+	}
+	if m.GetEveryNanos() != 0 {
+		t.Due += ", every " + span(time.Duration(m.GetEveryNanos()))
+	}
+	return t
+}
+
+// describeStatement hides the arguments that equal the value of a hidden field.
+func describeStatement(w *writer, s *linkv1.Statement) *effectv1.Task {
+	t := &effectv1.Task{Type: effectv1.Task_TYPE_STATEMENT, Sql: strings.ToValidUTF8(s.GetSql(), "?")}
+	for _, arg := range s.GetArgs() {
+		text := w.string(string(arg.GetValue()))
+		if arg.GetIsNull() {
+			text = "null"
+		} else if w.hides && w.secrets[string(arg.GetValue())] {
+			text = hidden
+		}
+		t.Arguments = append(t.Arguments, text)
+	}
+	return t
+}

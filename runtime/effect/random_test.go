@@ -1,0 +1,143 @@
+package effect_test
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/lab"
+	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/link"
+)
+
+const accounts = 6
+
+// step is a random program, which its text describes: an ID, a seed and a depth. Each account that it changes logs the ID with its cents
+// before and after. So the logs are the history of all stored effects.
+func step(ctx context.Context, a *lab.Account, text string) error {
+	var id, seed, depth int
+	if _, err := fmt.Sscan(text, &id, &seed, &depth); err != nil {
+		return err
+	}
+	r, before := rand.New(rand.NewPCG(uint64(seed), 0)), a.State.Cents
+	a.State.Cents = (before + r.Int64N(3)) % 5 // states come back
+	a.State.Log = append(a.State.Log, fmt.Sprintf("%d: %d to %d", id, before, a.State.Cents))
+	for range r.IntN(3 - depth) {
+		next := &labv1.Script{Name: "step", Text: fmt.Sprint(id, " ", r.IntN(1e6), " ", depth+1)}
+		_, err := a.Other(fmt.Sprint(r.IntN(accounts))).Run(cajun.WithLevel(ctx, guarantee.Level(r.IntN(3)+1)), next)
+		if err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition {
+			return err
+		}
+	}
+	if depth > 0 && r.IntN(4) == 0 {
+		return connect.NewError(connect.CodeFailedPrecondition, "the caller goes on without these changes")
+	}
+	return nil
+}
+
+// history has what was approved.
+type history struct {
+	mu sync.Mutex
+	// approved has the log entries of each approved effect, by the ID of its call. stored has the IDs of those that are known to be stored.
+	approved map[string][][]string
+	stored   map[string]bool
+}
+
+// TestRandomPreviews previews and approves random programs, while others change the same actors, and nodes die. Each stored effect must be
+// one that was approved.
+func TestRandomPreviews(t *testing.T) {
+	const people, each = 4, 125
+	seeds := 1
+	if thorough.On() {
+		seeds = 10_000 / (people * each)
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			inLab(t, map[string]lab.Script{"step": step}, func(s *site) {
+				h := &history{approved: make(map[string][][]string), stored: make(map[string]bool)}
+				s.Faults(link.Faults{Seed: uint64(seed), Delay: 3 * time.Millisecond, Duplicate: 0.02, Loss: 0.002})
+				var all sync.WaitGroup
+				for p := range people {
+					r := rand.New(rand.NewPCG(uint64(seed), uint64(p)))
+					all.Go(func() {
+						for i := range each {
+							h.ask(s, r, fmt.Sprint(p*each+i))
+						}
+					})
+				}
+				for i := range 6 {
+					time.Sleep(2 * time.Second)
+					s.Kill(i % 3)
+					time.Sleep(time.Second)
+					s.Restart(i % 3)
+				}
+				all.Wait()
+				s.Heal()
+				h.check(s)
+			})
+		})
+	}
+}
+
+// ask previews a call through any node, and approves half of the calls, up to three times.
+func (h *history) ask(s *site, r *rand.Rand, id string) {
+	c := s.call(3, fmt.Sprintf(`Account/%d Run {"name":"step","text":"%s %d 0"}`, r.IntN(accounts), id, r.IntN(1e6)))
+	for range 1 + 3*r.IntN(2) {
+		result, err := s.Node(r.IntN(4)).Runtime().Effects().Try(s.Context(), c)
+		time.Sleep(time.Duration(r.IntN(60)) * time.Millisecond)
+		h.mu.Lock()
+		if h.stored[id] = h.stored[id] || result.IsStored; err == nil && !result.IsStored && r.IntN(2) == 0 {
+			var entries []string
+			for _, a := range result.Effect.GetActors() {
+				for _, change := range a.GetChanges() {
+					if entry, err := strconv.Unquote(change.GetAfter()); err == nil {
+						entries = append(entries, a.GetKey()+" "+entry)
+					}
+				}
+			}
+			c.Approved, h.approved[id] = result.Effect.GetId(), append(h.approved[id], entries)
+		}
+		h.mu.Unlock()
+	}
+}
+
+func (h *history) check(s *site) {
+	found := make(map[string][]string)
+	for key := range accounts {
+		cents, state := int64(0), s.get(fmt.Sprint(key))
+		for _, entry := range state.GetLog() {
+			id, change, _ := strings.Cut(entry, ": ")
+			if found[id] = append(found[id], fmt.Sprint(key, " ", entry)); !strings.HasPrefix(change, fmt.Sprint(cents, " ")) {
+				s.Errorf("account %d had %d cents before %q", key, cents, entry)
+			}
+			cents = int64(entry[len(entry)-1] - '0')
+		}
+		if cents != state.GetCents() {
+			s.Errorf("account %d has %d cents, and its log ends with %d", key, state.GetCents(), cents)
+		}
+	}
+	for id, entries := range found {
+		if !slices.ContainsFunc(h.approved[id], func(approved []string) bool { return slices.Equal(approved, entries) }) {
+			s.Errorf("call %s has stored %q, but approved were %q", id, entries, h.approved[id])
+		}
+	}
+	for id, isStored := range h.stored {
+		if isStored && found[id] == nil {
+			s.Errorf("call %s is lost", id)
+		}
+	}
+	if s.Logf("%d calls, %d approved, %d stored", len(h.stored), len(h.approved), len(found)); len(found) < len(h.approved)/10 {
+		s.Error("too few calls are stored")
+	}
+}

@@ -1,0 +1,129 @@
+// Package effect is a part of the engine, and programs use package cajun instead.
+//
+// It shows what a call would change, and stores the call only with the changes that somebody has approved:
+//
+//  1. Runner.Try makes the call in a transaction that is shown (package actor). Its actors stay locked.
+//  2. describe compares their states, and lists their messages, timers and statements. A time that derives from the present
+//     is written relative to it (clock.go), so that equal changes have an equal text in each run.
+//  3. The transaction is stored if the ID of an approval is a signature of this text (id.go). Otherwise it is undone.
+//  4. A second run tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
+package effect
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// Runner runs the calls of a node whose effects people see. Set the exported fields before its first use.
+type Runner struct {
+	Calls *dispatch.Dispatcher
+	Kinds *schema.Registry
+	// secret is nil until it is read from the metadata store.
+	secret atomic.Pointer[[]byte]
+}
+
+// Dispatcher implements dispatch.Caller.
+func (r *Runner) Dispatcher() *dispatch.Dispatcher { return r.Calls }
+
+// ErrNoPreview is the cause of the error of a call whose effect cannot be shown.
+var ErrNoPreview = actor.ErrNotShown
+
+// errUndo ends a transaction that is not to be stored.
+var errUndo = errors.New("effect: the changes are not approved")
+
+// run is what one run of a transaction has changed.
+type run struct {
+	parts []transaction.Part
+	// shown has no values of hidden fields. whole has them, and only its signature leaves the node.
+	shown, whole *effectv1.Effect
+}
+
+// describeRun calls fn in a transaction that is shown, and describes its changes. request may be nil.
+func (r *Runner) describeRun(ctx context.Context, request proto.Message, fn func(context.Context) error) (*run, error) {
+	began := time.Now()
+	if err := fn(ctx); err != nil {
+		return nil, err
+	}
+	result := &run{parts: actor.ShownParts(ctx)}
+	d, err := newDescription(ctx, r.Kinds, result.parts, request, began)
+	if err != nil {
+		return nil, err
+	}
+	result.whole, result.shown = d.effects()
+	return result, nil
+}
+
+// StoreIf runs fn as one transaction, and stores it if check returns nil. The ID of the effect is the same in all runs with this name
+// and these changes.
+func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Context) error, check func(*effectv1.Effect) error) error {
+	if name == "" {
+		return rpc.Refuse(connect.CodeInvalidArgument, "the name of the calls is empty: use one that identifies them, such as a request number").Err()
+	}
+	key, err := loadSecret(ctx, r)
+	if err != nil {
+		return err
+	}
+	return r.Calls.Actors.Show(ctx, name, transaction.Shown, func(ctx context.Context) error {
+		result, err := r.describeRun(ctx, nil, fn)
+		if err != nil {
+			return err
+		}
+		if result.shown.GetRefusal() == "" {
+			result.shown.Id = hex.EncodeToString(key.sign([]byte(name), result.whole))
+		}
+		return check(result.shown)
+	})
+}
+
+// Preview is StoreIf without storing.
+func (r *Runner) Preview(ctx context.Context, name string, fn func(context.Context) error) (e *effectv1.Effect, err error) {
+	if err := r.StoreIf(ctx, name, fn, func(shown *effectv1.Effect) error { e = shown; return errUndo }); !errors.Is(err, errUndo) {
+		return nil, err
+	}
+	return e, nil
+}
+
+// randomPart returns what differs between two runs that have begun with the same actors, or "".
+func randomPart(first, second *run) string {
+	for _, p := range first.parts {
+		if slices.ContainsFunc(second.parts, func(q transaction.Part) bool {
+			return p.Commit.Actor == q.Commit.Actor && (p.Commit.Version != q.Commit.Version || p.Commit.Fence != q.Commit.Fence)
+		}) {
+			return "" // another transaction came between
+		}
+	}
+	if proto.Equal(first.whole, second.whole) {
+		return ""
+	}
+	for i, a := range first.whole.GetActors() {
+		if i >= len(second.whole.GetActors()) || second.whole.GetActors()[i].GetKey() != a.GetKey() {
+			break
+		}
+		b := second.whole.GetActors()[i]
+		for j, c := range a.GetChanges() {
+			if j >= len(b.GetChanges()) || !proto.Equal(c, b.GetChanges()[j]) {
+				field, _, _ := strings.Cut(c.GetField(), "[") // a key may be private
+				return "the field " + field + " of " + a.GetKind()
+			}
+		}
+		if !proto.Equal(a, b) {
+			return "a message, timer or statement of " + a.GetKind()
+		}
+	}
+	return "the key of an actor"
+}

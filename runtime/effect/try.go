@@ -1,0 +1,216 @@
+package effect
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/dynamicpb"
+
+	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+const (
+	// UserTime is how long the approval of a caller's own user is valid. OperatorTime is that for a call that waits for operators.
+	UserTime, OperatorTime = 15 * time.Minute, 24 * time.Hour
+)
+
+// Call is a call that is stored only with approved changes.
+type Call struct {
+	Kind    *schema.Kind
+	Method  *schema.Method
+	Key     string
+	Request proto.Message
+	// Principal is who calls. Headers go to the handler.
+	Principal string
+	Headers   map[string]string
+	// Name tells equal calls of the principal apart. All calls with one name have their effect once within a day. Without it, each
+	// new preview has a name of its own, which its ID contains.
+	Name string
+	// Approved is the ID of an effect that a person has approved, or "".
+	Approved string
+	// IsUnasked stores the call with any effect. Otherwise Permit may accept an effect in place of a person, unless it is nil.
+	IsUnasked bool
+	Permit    func(*effectv1.Effect) bool
+	// Then makes further calls in the transaction when the effect is accepted. It may be nil.
+	Then func(context.Context, Result) error
+}
+
+// Result is the result of Runner.Try.
+type Result struct {
+	// Effect is empty after a replay.
+	Effect *effectv1.Effect
+	// Reply is nil if the effect is unknown, and the call has not run.
+	Reply proto.Message
+	// IsStored is true if this or an earlier run is stored. IsReplayed is true for an earlier one.
+	IsStored, IsReplayed bool
+	// Existed and Exists have the changed actors that have a state before and after the transaction.
+	Existed, Exists []state.Actor
+	// ForOperators is the ID of the effect that lasts for OperatorTime. Clients must not get it.
+	ForOperators string
+}
+
+// IsEmpty reports whether the call changes nothing, and so needs no approval.
+func (r Result) IsEmpty() bool { return !r.Effect.GetIsUnknown() && len(r.Effect.GetActors()) == 0 }
+
+// trial is a Call on its way.
+type trial struct {
+	Call
+	runner *Runner
+	key    secret
+	// approval has the name of the call, also if nothing is approved. identity is a hash of it, the principal and the call.
+	approval id
+	identity []byte
+	result   Result
+	latest   *run
+}
+
+// Try makes a call, and stores it if its effect is approved. Otherwise the effect in the result has an ID for the approval.
+func (r *Runner) Try(ctx context.Context, c Call) (Result, error) {
+	t, err := newTrial(ctx, r, c)
+	if err != nil {
+		return Result{}, err
+	}
+	for name, value := range c.Headers {
+		ctx = dispatch.WithHeader(ctx, name, value)
+	}
+	if !c.Kind.HasState() && !c.Method.NoSideEffects() {
+		return t.tryUnknown(ctx)
+	}
+	showing := transaction.Shown
+	if c.IsUnasked {
+		showing = transaction.ShownUnasked
+	}
+	if err := t.run(ctx, showing, t.accepts); err != nil || t.result.IsStored || t.result.IsEmpty() {
+		return t.result, err
+	}
+	first := t.latest
+	if err := t.run(ctx, showing, func(*run) bool { return false }); err != nil || t.result.IsStored || t.result.IsEmpty() {
+		return t.result, err
+	}
+	if part := randomPart(first, t.latest); part != "" {
+		Refuse(t.result.Effect, part+" differs in each run: let the handler derive it from cajun.CallFrom(ctx).ID")
+	}
+	if t.result.Effect.GetRefusal() == "" {
+		t.sign(t.latest.whole)
+	}
+	return t.result, nil
+}
+
+func newTrial(ctx context.Context, r *Runner, c Call) (t *trial, err error) {
+	if c.Method.Streams() {
+		return nil, rpc.FailedPrecondition("%s replies with a stream, which has no preview", c.Method.Spec().Path()).WithCause(ErrNoPreview).Err()
+	}
+	t = &trial{Call: c, runner: r}
+	if t.key, err = loadSecret(ctx, r); err != nil {
+		return nil, err
+	}
+	if t.approval, err = parseID(c.Approved); err != nil {
+		return nil, err
+	}
+	name := c.Name
+	if name == "" {
+		name = "id " + string(t.approval.name[:])
+	}
+	t.identity, err = Identity(c, name)
+	return t, err
+}
+
+// Identity returns a hash of a call, its principal and a name. It is the same on all nodes.
+func Identity(c Call, name string) ([]byte, error) {
+	request := dynamicpb.NewMessage(c.Request.ProtoReflect().Descriptor()) // generated code encodes fields in another order
+	if err := rpc.Recode(request, c.Request); err != nil {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request cannot be encoded: %v", err).Err()
+	}
+	if f := c.Method.KeyField(); f != nil {
+		request.Clear(request.Descriptor().Fields().ByNumber(f.Number()))
+	}
+	return journal.RequestHash(fmt.Sprintf("%q %q %q %q", c.Principal, c.Method.Descriptor().FullName(), c.Key, name), request)
+}
+
+// run makes the call once, and stores it if accept returns true.
+func (t *trial) run(ctx context.Context, showing transaction.Showing, accept func(*run) bool) error {
+	name := hex.EncodeToString(t.identity)
+	err := t.runner.Calls.Actors.Show(ctx, name, showing, func(ctx context.Context) (err error) {
+		t.result = Result{}
+		t.latest, err = t.runner.describeRun(ctx, t.Request, func(ctx context.Context) error {
+			if !t.Method.NoSideEffects() {
+				ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+name)
+			}
+			reply, err := t.Method.Call(ctx, t.runner, t.Key, proto.Clone(t.Request))
+			t.result.Reply = reply.Message
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		if t.note(); !t.result.IsReplayed && !accept(t.latest) {
+			return errUndo
+		}
+		if t.Then != nil {
+			return t.Then(ctx, t.result)
+		}
+		return nil
+	})
+	if t.result.IsStored = err == nil; errors.Is(err, errUndo) {
+		return nil
+	}
+	return err
+}
+
+// note adds the latest run to the result.
+func (t *trial) note() {
+	t.result.Effect, t.result.IsReplayed = t.latest.shown, !t.Method.NoSideEffects()
+	for _, p := range t.latest.parts {
+		if p.Writes() { // at least the reply of a new call
+			t.result.IsReplayed = false
+		}
+		if len(p.Shown.GetBefore()) > 0 {
+			t.result.Existed = append(t.result.Existed, p.Commit.Actor)
+		}
+		if len(p.Shown.GetAfter()) > 0 {
+			t.result.Exists = append(t.result.Exists, p.Commit.Actor)
+		}
+	}
+}
+
+// accepts reports whether a run is to be stored. One without changes is not, so that its reply is not kept for a day.
+func (t *trial) accepts(r *run) bool {
+	switch {
+	case t.result.IsEmpty():
+		return false
+	case t.IsUnasked:
+		return true
+	case r.whole.GetRefusal() != "":
+		return false
+	}
+	return t.approval.approves(t.key, t.identity, r.whole) || t.Permit != nil && t.Permit(proto.CloneOf(r.shown))
+}
+
+// sign gives the result its IDs.
+func (t *trial) sign(whole *effectv1.Effect) {
+	t.result.Effect.Id = t.approval.renew(t.key, t.identity, whole, UserTime).String()
+	t.result.ForOperators = t.approval.renew(t.key, t.identity, whole, OperatorTime).String()
+}
+
+// tryUnknown is Try for an actor without a state. Nobody can undo its call, so it runs only after the approval of its request.
+func (t *trial) tryUnknown(ctx context.Context) (Result, error) {
+	whole, shown := &effectv1.Effect{IsUnknown: true}, &effectv1.Effect{IsUnknown: true}
+	shown.Text = Text(shown)
+	if t.result.Effect = shown; t.accepts(&run{whole: whole, shown: shown}) {
+		err := t.run(ctx, transaction.ShownUnasked, func(*run) bool { return true })
+		return t.result, err
+	}
+	t.sign(whole)
+	return t.result, nil
+}
