@@ -49,11 +49,6 @@ func (r Request) PeerCertificate() *x509.Certificate {
 	return r.TLS.PeerCertificates[0]
 }
 
-// asking returns the question whether the client may call a method of an actor.
-func (in *inbound) asking(kind, method, key string) Request {
-	return Request{Kind: kind, Method: method, Key: key, Via: in.detour.Via, Header: in.request.Header, PeerAddr: in.request.RemoteAddr, TLS: in.request.TLS}
-}
-
 // authorize calls the function of WithAuthorize, unless f is nil. It returns the principal of the call.
 func authorize(ctx context.Context, f Authorizer, r Request) (string, error) {
 	if f == nil {
@@ -67,20 +62,4 @@ func authorize(ctx context.Context, f Authorizer, r Request) (string, error) {
 		return "", refuse(connect.CodeInternal, "the principal of the call is not UTF-8")
 	}
 	return principal, nil
-}
-
-// authorizeOwnService returns the innermost interceptor of the reflection and health services.
-func authorizeOwnService(f Authorizer) connect.ServerInterceptor {
-	return func(next connect.ServerFunc) connect.ServerFunc {
-		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
-			in, err := inboundFrom(ctx)
-			if err == nil {
-				_, err = authorize(ctx, f, in.asking(in.service, in.method, ""))
-			}
-			if err != nil {
-				return err
-			}
-			return next(ctx, spec, stream)
-		}
-	}
 }

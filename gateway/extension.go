@@ -1,19 +1,13 @@
 package gateway
 
 import (
-	"bytes"
-	"cmp"
 	"context"
-	"fmt"
-	"io"
-	"log/slog"
 	"net/http"
 
-	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/types/known/emptypb"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/runtime/effect"
 	"github.com/cajun-go/cajun/runtime/schema"
 )
 
@@ -22,7 +16,7 @@ type Extension struct {
 	Path string
 	// Node is an option for the node of With.
 	Node  cajun.Option
-	Start func(Port) (ExtensionHandler, error)
+	Start func(*cajun.Node, Port) (ExtensionHandler, error)
 }
 
 // ExtensionHandler serves an Extension until the gateway closes.
@@ -31,78 +25,30 @@ type ExtensionHandler interface {
 	Close()
 }
 
-// Extend adds an extension. It includes WithPreviews.
-func Extend(e Extension) Option {
-	return optionFunc(func(c *config) { c.extensions, c.previews = append(c.extensions, e), true })
-}
-
-func startExtensions(h *handler, n *cajun.Node) (err error) {
-	h.extensions = make(map[string]ExtensionHandler)
-	for _, e := range h.config.extensions {
-		if h.extensions[e.Path] != nil {
-			return fmt.Errorf("gateway: two options serve %s: remove one", e.Path)
-		}
-		port := Port{Node: n, Logger: h.config.logger, HasAuthorizer: h.config.authorize != nil, MaxMessage: h.config.maxMessage, handler: h}
-		if h.extensions[e.Path], err = e.Start(port); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // Port lets an Extension make calls as a client of the gateway. So interceptors, the authorizer and the option internal hold for it.
-type Port struct {
-	Node          *cajun.Node
-	Logger        *slog.Logger
-	HasAuthorizer bool
-	MaxMessage    int
-	handler       *handler
+type Port interface {
+	HasAuthorizer() bool
+	MaxMessage() int
+	// Methods returns a kind and its public methods. It has none if the kind is internal.
+	Methods(ctx context.Context, kind string) (*schema.Kind, []*schema.Method, error)
+	// Admit returns the error of a client that may not list the methods.
+	Admit(*http.Request) error
+	// Call makes a call with JSON for the client of r. key is empty if the request contains it.
+	Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error)
 }
 
-// Methods returns a kind and its public methods. It has none if the kind is internal.
-func (p Port) Methods(ctx context.Context, name string) (kind *schema.Kind, public []*schema.Method, err error) {
-	if kind, err = p.handler.node.Kind(ctx, name); err != nil || reserved(name) || isInternal(kind, kind.Descriptor()) {
-		return kind, nil, err
-	}
-	methods := kind.Descriptor().Methods()
-	for i := range methods.Len() {
-		if m, ok := kind.Method(string(methods.Get(i).Name())); ok && !isInternal(kind, m.Descriptor()) {
-			public = append(public, m)
-		}
-	}
-	return kind, public, nil
+// Detour makes a call in another way, after the interceptors and the authorizer have accepted it.
+type Detour struct {
+	Via string
+	// Call returns the reply, or nil without one. Its errors are those of calls.
+	Call func(context.Context, DetouredCall) (proto.Message, error)
 }
 
-// Call makes a call with JSON for the client of r. key is empty if the request contains it.
-func (p Port) Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error) {
-	inner := r.Clone(ctx)
-	inner.Method, inner.Body, inner.ContentLength = http.MethodPost, io.NopCloser(bytes.NewReader(request)), int64(len(request))
-	for _, name := range []string{"Content-Encoding", "Content-Length", "Connect-Timeout-Ms", "Connect-Protocol-Version", cajun.IdempotencyKeyHeader, KeyHeader} {
-		inner.Header.Del(name)
-	}
-	inner.Header.Set("Content-Type", "application/json")
-	got := record(p.handler, inner, address{service: kind, method: method, key: key, keyed: key != ""}, d)
-	if got.status == http.StatusOK {
-		return got.Bytes(), nil
-	}
-	code, message, _ := (&refusal{status: got.status, body: got.Buffer}).error(got.header)
-	outcome := cajunv1.Outcome(cajunv1.Outcome_value["OUTCOME_"+got.header.Get(OutcomeHeader)])
-	return nil, withOutcome(connect.NewError(code, message), outcome)
-}
-
-// ToolsService is the Kind of the Request for a list of tools. The Key is empty.
-const ToolsService = "cajun.gateway.Tools"
-
-// Admit returns the error of a client that may not list the methods.
-func (p Port) Admit(r *http.Request) error {
-	_, err := p.Call(r.Context(), r, ToolsService, "List", "", []byte("{}"), Detour{Via: ViaTool})
-	return err
-}
-
-// admission is the method behind Admit, which does nothing.
-func admission() connect.Method {
-	return connect.Method{Spec: connect.Spec{Procedure: "/" + ToolsService + "/List", IdempotencyLevel: connect.IdempotencyNoSideEffects},
-		Handler: func(_ context.Context, _ connect.Spec, stream connect.ServerStream) error {
-			return cmp.Or(stream.Receive(new(emptypb.Empty)), stream.Send(new(emptypb.Empty)))
-		}}
+// DetouredCall is the call that a Detour gets.
+type DetouredCall struct {
+	effect.Call
+	// Authorized is what the authorizer has accepted.
+	Authorized Request
+	// ForClient returns what the client may see of an effect.
+	ForClient func(*cajun.Effect) *cajun.Effect
 }

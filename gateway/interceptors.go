@@ -7,47 +7,12 @@ import (
 	"net/http"
 	"runtime/debug"
 	"slices"
-	"sync/atomic"
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
-
-// inbound is the HTTP request of a call.
-type inbound struct {
-	address
-	request  *http.Request
-	response *response
-	detour   Detour
-	// noCallStatus leaves the CallStatus out of errors.
-	noCallStatus bool
-	// calledNext reports whether the user's interceptors have passed the call on. nextError is the
-	// error that they got then.
-	calledNext atomic.Bool
-	nextError  atomic.Pointer[error]
-}
-
-// outcomeWithoutReply returns the outcome of a call that failed outside of the actor.
-func (in *inbound) outcomeWithoutReply() cajunv1.Outcome {
-	if in.calledNext.Load() {
-		return cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED
-	}
-	return cajunv1.Outcome_OUTCOME_NOT_EXECUTED
-}
-
-type inboundKey struct{}
-
-func inboundFrom(ctx context.Context) (*inbound, error) {
-	in, ok := ctx.Value(inboundKey{}).(*inbound)
-	if !ok {
-		return nil, refuse(connect.CodeInternal,
-			"an interceptor has replaced the context of the request: derive the new context from the one that the interceptor "+
-				"got")
-	}
-	return in, nil
-}
 
 // interceptors returns the gateway's own interceptors with the user's interceptors between them.
 func interceptors(logger *slog.Logger, users []connect.ServerInterceptor,
@@ -124,4 +89,20 @@ func (in *inbound) complete(err error) (e *connect.Error, unexpected bool) {
 		return e, unexpected
 	}
 	return replaceOutcome(e, in.outcomeWithoutReply()), unexpected
+}
+
+// authorizeOwnService returns the innermost interceptor of the reflection and health services.
+func authorizeOwnService(f Authorizer) connect.ServerInterceptor {
+	return func(next connect.ServerFunc) connect.ServerFunc {
+		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
+			in, err := inboundFrom(ctx)
+			if err == nil {
+				_, err = authorize(ctx, f, in.asking(in.service, in.method, ""))
+			}
+			if err != nil {
+				return err
+			}
+			return next(ctx, spec, stream)
+		}
+	}
 }

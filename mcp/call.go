@@ -33,7 +33,7 @@ type toolCall struct {
 	note   string
 }
 
-func (t *tool) call(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
+func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
 	e, c := ctx.Value(exchangeKey{}).(*exchange), &toolCall{tool: t, repeat: 1}
 	key, request, err := c.parse(r.Params.Arguments)
 	if err != nil {
@@ -49,7 +49,10 @@ func (t *tool) call(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolR
 	if !t.method.NoSideEffects() {
 		detour.Call = c.try
 	}
-	reply, err := t.Call(ctx, e.Request, t.kind.Name(), t.method.Spec().Name, key, request, detour)
+	own, cancel := context.WithCancel(e.Context()) // in a session, ctx has the values of its first request
+	defer cancel()
+	defer context.AfterFunc(ctx, cancel)()
+	reply, err := t.Call(own, e.Request, t.kind.Name(), t.method.Spec().Name, key, request, detour)
 	switch {
 	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():
 		return failed("%v. The call may have been executed. Repeat it with the same arguments, because it has its effect once.", err), nil
@@ -110,7 +113,7 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 	if c.permit != nil {
 		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized, e) }
 	}
-	result, err := c.Node.Runtime().Effects().Try(ctx, call.Call)
+	result, err := c.node.Runtime().Effects().Try(ctx, call.Call)
 	switch {
 	case err != nil:
 		return nil, err
@@ -123,7 +126,7 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 		if visible := call.ForClient(result.Effect); c.asksUser && visible.GetId() != "" {
 			c.askUser(call, visible)
 		} else if err := c.askOperators(ctx, call.Call, result); err != nil {
-			c.Logger.Warn("a call of a tool cannot wait for operators; a node with a state store needs mcp.Serve or mcp.HostApprovals", "error", err)
+			c.node.Logger().Warn("a call of a tool cannot wait for operators; a node with a state store needs mcp.Serve or mcp.HostApprovals", "error", err)
 			c.answer = failed("Nothing has changed. An operator has to approve the call, but it cannot be stored for them now (%v). Try again later.", connect.CodeOf(err))
 		}
 	}
@@ -150,10 +153,10 @@ func (c *toolCall) askUser(call gateway.DetouredCall, visible *cajun.Effect) {
 }
 
 func (c *toolCall) askOperators(ctx context.Context, call effect.Call, preview effect.Result) error {
-	a, err := approval.Find(ctx, c.Node, call)
+	a, err := approval.Find(ctx, c.node, call)
 	if err == nil && a.ID == "" {
 		a.IsWaiting = true
-		a.ID, err = approval.Ask(ctx, c.Node, call, preview)
+		a.ID, err = approval.Ask(ctx, c.node, call, preview)
 	}
 	if a.IsWaiting || a.IsApproved { // the approval may have come after the preview
 		c.answer = failed("Not done yet: the call waits for the approval of an operator, for up to 24 hours (approval %s). "+

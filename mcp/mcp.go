@@ -17,16 +17,6 @@ import (
 // Path is where the gateway serves the tools.
 const Path = "/mcp"
 
-// Option is an option of Serve.
-type Option func(*config)
-
-type config struct {
-	only                        []string
-	permit                      func(gateway.Request, *cajun.Effect) bool
-	asksOperators, isSingleUser bool
-	errs                        []error
-}
-
 // Serve returns the option of a gateway that serves tools at Path. It includes gateway.WithPreviews. The function of
 // gateway.WithAuthorize must return a principal for each user, unless there is a SingleUser.
 //
@@ -36,41 +26,15 @@ func Serve(options ...Option) gateway.Option {
 	for _, o := range options {
 		o(c)
 	}
-	return gateway.Extend(gateway.Extension{Path: Path, Node: HostApprovals(), Start: func(p gateway.Port) (gateway.ExtensionHandler, error) {
-		if !p.HasAuthorizer && !c.isSingleUser {
+	return gateway.Extend(gateway.Extension{Path: Path, Node: HostApprovals(), Start: func(n *cajun.Node, p gateway.Port) (gateway.ExtensionHandler, error) {
+		if !p.HasAuthorizer() && !c.isSingleUser {
 			return nil, errors.New("mcp: without a login, equal calls of two users would count as one: add gateway.WithAuthorize with a " +
 				"principal for each user, or write mcp.Serve(mcp.SingleUser())")
 		}
-		return newServer(p, c), errors.Join(c.errs...)
+		return newServer(&site{p, c, n}), errors.Join(c.errs...)
 	}})
 }
 
 // HostApprovals makes a node with a state store host the calls that wait for operators. Use it if Serve runs only on nodes that host no
 // actors, or in gateway.NewHandler.
 func HostApprovals() cajun.Option { return approval.Host() }
-
-// SingleUser serves clients without a principal. They all count as one user, so their equal calls have one effect.
-func SingleUser() Option { return func(c *config) { c.isSingleUser = true } }
-
-// Only serves the methods of these kinds, such as bankv1cajun.AccountKind.
-func Only(kinds ...string) Option {
-	return func(c *config) {
-		if c.only = append(c.only, kinds...); len(kinds) == 0 {
-			c.errs = append(c.errs, errors.New("mcp: Only needs the name of a kind"))
-		}
-	}
-}
-
-// Permit stores a call without a question if f returns true. f sees all changed actors, which are locked while it runs. It may be
-// called several times for one call.
-func Permit(f func(gateway.Request, *cajun.Effect) bool) Option {
-	return func(c *config) {
-		if c.permit = f; f == nil {
-			c.errs = append(c.errs, errors.New("mcp: the function of Permit is nil"))
-		}
-	}
-}
-
-// AskOperators asks operators in the console and in "cajun approvals", and never the user of the client. Use it unless you trust all
-// clients, because a client can approve by itself. The agent repeats its call to get the result.
-func AskOperators() Option { return func(c *config) { c.asksOperators = true } }

@@ -72,6 +72,10 @@ func TestOperatorsApprove(t *testing.T) {
 	}
 	a.wants(pay, payBob, "Do not repeat it. Too much.", 400)
 
+	a.wants("Printer_Print", `{"name":"p"}`, "waits for", 400) // has no state
+	s.decide(s.latest(), "")
+	a.wants("Printer_Print", `{"name":"p"}`, "not executed again", 400)
+
 	a.wants("Account_Run", `{"account":"alice","name":"who"}`, "waits for", 400)
 	if s.decide(s.latest(), ""); fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice]" {
 		t.Error("the handler has not got the principal of the agent")

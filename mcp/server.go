@@ -18,7 +18,6 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/runtime/effect"
 )
 
@@ -35,8 +34,7 @@ const (
 // server serves the tools of one gateway. It keeps nothing about calls, so each gateway can take each request. Only older clients that
 // can ask their user get a session. At another gateway, their calls wait for operators.
 type server struct {
-	gateway.Port
-	*config
+	*site
 	sdk                 *sdk.Server
 	stateless, stateful http.Handler
 	tools               toolList
@@ -45,17 +43,8 @@ type server struct {
 	last      atomic.Uint64
 }
 
-// exchange is an HTTP request. refusal is not nil if its client may not list tools.
-type exchange struct {
-	*http.Request
-	refusal    error
-	hasSession bool
-}
-
-type exchangeKey struct{}
-
-func newServer(p gateway.Port, c *config) *server {
-	s := &server{Port: p, config: c}
+func newServer(shared *site) *server {
+	s := &server{site: shared}
 	s.sdk = sdk.NewServer(&sdk.Implementation{Name: "cajun", Version: cajun.Version}, &sdk.ServerOptions{
 		Capabilities: &sdk.ServerCapabilities{Tools: new(sdk.ToolCapabilities)},
 		Instructions: "Each tool calls an actor. A person approves changes before they are stored. It is safe to repeat a call with the " +
@@ -65,9 +54,9 @@ func newServer(p gateway.Port, c *config) *server {
 	own := func(*http.Request) *sdk.Server { return s.sdk }
 	// The gateway has checked the host.
 	s.stateless = sdk.NewStreamableHTTPHandler(own, &sdk.StreamableHTTPOptions{Stateless: true, JSONResponse: true,
-		DisableLocalhostProtection: true, MaxRequestBodyBytes: int64(p.MaxMessage)})
+		DisableLocalhostProtection: true, MaxRequestBodyBytes: int64(s.MaxMessage())})
 	s.stateful = sdk.NewStreamableHTTPHandler(own, &sdk.StreamableHTTPOptions{SessionTimeout: sessionTimeout,
-		DisableLocalhostProtection: true, MaxRequestBodyBytes: int64(p.MaxMessage)})
+		DisableLocalhostProtection: true, MaxRequestBodyBytes: int64(s.MaxMessage())})
 	return s
 }
 
@@ -80,13 +69,13 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, e.refusal.Error(), http.StatusUnauthorized)
 		return
 	}
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(s.MaxMessage)))
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(s.MaxMessage())))
 	if err != nil {
-		http.Error(w, fmt.Sprintf("the request has more than %d bytes, or came too slowly", s.MaxMessage), http.StatusRequestEntityTooLarge)
+		http.Error(w, fmt.Sprintf("the request has more than %d bytes, or came too slowly", s.MaxMessage()), http.StatusRequestEntityTooLarge)
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
-	s.tools.update(r.Context(), s)
+	s.tools.update(r.Context(), s.site, s.sdk)
 	number := strconv.FormatUint(s.last.Add(1), 10)
 	r.Header.Set(exchangeHeader, number)
 	e.hasSession = r.Method != http.MethodGet && s.needsSession(e, body) // a GET would hold a request of the gateway for ever

@@ -93,7 +93,7 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 			template(c.Method.Descriptor().Input(), c.Method.KeyField(), nil)).Err()
 	}
 	c.Key, c.Approved, c.IsUnasked, c.Principal = r.GetKey(), r.GetEffectId(), r.GetAnyEffect(), "operator:"+a.Operator(ctx)
-	c.Headers = map[string]string{rpc.PrincipalHeader: c.Principal}
+	c.IsOperator, c.Headers = true, map[string]string{rpc.PrincipalHeader: c.Principal}
 	result, err := a.Node.Runtime().Effects().Try(ctx, c)
 	if err != nil {
 		return nil, err
@@ -197,6 +197,10 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 	result, err := n.Runtime().Effects().Try(ctx, c)
 	if err != nil || result.IsStored {
 		return decided, err
+	}
+	if result.ForOperators == "" {
+		return nil, connect.Errorf(connect.CodeFailedPrecondition, "nothing was stored, because the call cannot be approved now: %s",
+			cmp.Or(result.Effect.GetRefusal(), "it changes nothing"))
 	}
 	asked.Status, asked.Decision = approvalv1.Status_STATUS_WAITING, nil
 	asked.Question.Effect, asked.Question.Subjects, asked.Question.Reason = forOperators(result), subjects(result.Existed), ""

@@ -32,8 +32,12 @@ func (l *Lab) Host() cajun.Option {
 	account := func(self *cajun.Self, s *labv1.State) (*Account, error) {
 		return &Account{Self: self, State: s, lab: l}, nil
 	}
-	return cajun.Options(labv1cajun.HostAccount(account, shipping{}), labv1cajun.HostLedger(account),
-		labv1cajun.HostPrinter(func(*cajun.Self) (printer, error) { return printer{l}, nil }))
+	return cajun.Options(labv1cajun.HostAccount(account, shipping{}), labv1cajun.HostLedger(account), l.HostPrinter())
+}
+
+// HostPrinter returns the option that hosts the kind without a state.
+func (l *Lab) HostPrinter() cajun.Option {
+	return labv1cajun.HostPrinter(func(*cajun.Self) (printer, error) { return printer{l}, nil })
 }
 
 // Account implements the kinds Account and Ledger.

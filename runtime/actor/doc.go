@@ -9,8 +9,9 @@
 //  2. enqueue puts it into the mailbox (mailbox.go). activation.runTurns takes one call at a time (run.go).
 //  3. call.runStages runs its turn (turn.go). A repeat gets the stored reply instead (recall.go).
 //  4. stage ends the turn (stage.go), and encodeTurn encodes its changes (delta.go).
-//  5. durable.handOver passes them to package group, which stores them (handover.go).
-//  6. answerStored sends the reply after the commit (reply.go).
+//  5. durable.handOver passes them to package group (handover.go). That launches them when the mailbox is empty (closeGroup in
+//     run.go), and package journal writes them with state.Store.Commit.
+//  6. answerStored sends the reply after the commit (reply.go), with call.answer (call.go).
 //
 // # A transaction
 //
@@ -19,6 +20,8 @@
 //  3. The root's turn ends. The called actors of its node are handed over with it (root.go). If a busy actor is on another
 //     node, that node stores the transaction instead (storer.go).
 //  4. node.Decide tells the result to the actors that are still locked (unlock.go).
+//
+// A preview is a transaction that describes its changes before the decision (shown.go).
 //
 // # A message
 //

@@ -141,7 +141,7 @@ func mustRetry(c *call, r rpc.Result) bool {
 }
 
 // turnBackoff is the backoff of a turn that was undone because its transaction was in the way of
-// others. The first retry follows at once.
+// others. The first retry of a turn follows at once. Atomically pauses before each one.
 var turnBackoff = guarantee.RetryPolicy{InitialBackoff: time.Millisecond, MaxBackoff: 200 * time.Millisecond}
 
 // retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.

@@ -21,12 +21,6 @@ import (
 // This file has what differs in a transaction that is shown: a person sees its changes before they are stored. Nothing may leave
 // it, so all calls join it, and one-way calls become stored messages. What cannot be undone ends it.
 
-// Show is Atomically for a transaction that is shown. fn finds the changes so far with ShownParts, and returns an error unless
-// they are to be stored. The handlers get the same call IDs in all transactions with this name.
-func (sys *System) Show(ctx context.Context, name string, showing transaction.Showing, fn func(ctx context.Context) error) error {
-	return transact(ctx, sys, showing, "shown/"+name, fn)
-}
-
 // ShownParts returns the parts of the transaction whose function of Show has got ctx.
 func ShownParts(ctx context.Context) []transaction.Part {
 	_, s := Inside(ctx)
@@ -70,11 +64,12 @@ func joinShown(s *Scope, o *rpc.Call) *rpc.Failure {
 	return nil
 }
 
-// refuseUnstored refuses a call that is shown if it may change an actor without a state.
+// cannotUndo reports whether the call of a preview may change an actor without a state.
+func cannotUndo(c *call) bool {
+	return c.transaction.Showing == transaction.Shown && c.activation.shard.kind.newState == nil && !c.method.spec.Options.NoSideEffects
+}
+
 func refuseUnstored(c *call) *rpc.Failure {
-	if c.transaction.Showing != transaction.Shown || c.activation.shard.kind.newState != nil || c.method.spec.Options.NoSideEffects {
-		return nil
-	}
 	return notShown("%s may change an actor without a state, which nobody can undo: send it a message, or give the method the "+
 		"option NO_SIDE_EFFECTS", c.method.spec.Path())
 }

@@ -56,7 +56,7 @@ func claimAll(d *durable, t journal.Delta) (err error) {
 		return errOlderNode
 	}
 	t.Alone = true
-	d.stage(t, func(result error) { err = result })
+	d.stageDelta(t, func(result error) { err = result })
 	_ = d.member.Settle()
 	if err != nil {
 		d.activation.retryBackground()

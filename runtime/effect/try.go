@@ -12,7 +12,9 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/schema"
@@ -42,6 +44,8 @@ type Call struct {
 	// IsUnasked stores the call with any effect. Otherwise Permit may accept an effect in place of a person, unless it is nil.
 	IsUnasked bool
 	Permit    func(*effectv1.Effect) bool
+	// IsOperator allows calls of actors whose node has no state store, although nothing then keeps an approval from working twice.
+	IsOperator bool
 	// Then makes further calls in the transaction when the effect is accepted. It may be nil.
 	Then func(context.Context, Result) error
 }
@@ -73,6 +77,8 @@ type trial struct {
 	identity []byte
 	result   Result
 	latest   *run
+	// hasNoStore is true if the actor cannot remember the call.
+	hasNoStore bool
 }
 
 // Try makes a call, and stores it if its effect is approved. Otherwise the effect in the result has an ID for the approval.
@@ -140,11 +146,16 @@ func Identity(c Call, name string) ([]byte, error) {
 
 // run makes the call once, and stores it if accept returns true.
 func (t *trial) run(ctx context.Context, showing transaction.Showing, accept func(*run) bool) error {
+	if timeout := t.Method.Spec().Options.Timeout; timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
 	name := hex.EncodeToString(t.identity)
-	err := t.runner.Calls.Actors.Show(ctx, name, showing, func(ctx context.Context) (err error) {
+	err := actor.Show(ctx, t.runner.Calls.Actors, name, showing, func(ctx context.Context) (err error) {
 		t.result = Result{}
 		t.latest, err = t.runner.describeRun(ctx, t.Request, func(ctx context.Context) error {
-			if !t.Method.NoSideEffects() {
+			if t.isRemembered() {
 				ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+name)
 			}
 			reply, err := t.Method.Call(ctx, t.runner, t.Key, proto.Clone(t.Request))
@@ -168,9 +179,12 @@ func (t *trial) run(ctx context.Context, showing transaction.Showing, accept fun
 	return err
 }
 
+// isRemembered reports whether the call has an idempotency key.
+func (t *trial) isRemembered() bool { return !t.Method.NoSideEffects() && !t.hasNoStore }
+
 // note adds the latest run to the result.
 func (t *trial) note() {
-	t.result.Effect, t.result.IsReplayed = t.latest.shown, !t.Method.NoSideEffects()
+	t.result.Effect, t.result.IsReplayed = t.latest.shown, t.isRemembered()
 	for _, p := range t.latest.parts {
 		if p.Writes() { // at least the reply of a new call
 			t.result.IsReplayed = false
@@ -187,11 +201,9 @@ func (t *trial) note() {
 // accepts reports whether a run is to be stored. One without changes is not, so that its reply is not kept for a day.
 func (t *trial) accepts(r *run) bool {
 	switch {
-	case t.result.IsEmpty():
-		return false
-	case t.IsUnasked:
+	case t.IsUnasked && !t.Method.NoSideEffects():
 		return true
-	case r.whole.GetRefusal() != "":
+	case t.result.IsEmpty(), r.whole.GetRefusal() != "":
 		return false
 	}
 	return t.approval.approves(t.key, t.identity, r.whole) || t.Permit != nil && t.Permit(proto.CloneOf(r.shown))
@@ -205,10 +217,16 @@ func (t *trial) sign(whole *effectv1.Effect) {
 
 // tryUnknown is Try for an actor without a state. Nobody can undo its call, so it runs only after the approval of its request.
 func (t *trial) tryUnknown(ctx context.Context) (Result, error) {
+	err := t.run(ctx, transaction.Shown, func(*run) bool { return false }) // returns the reply of an equal call, or is refused
+	t.hasNoStore = t.IsOperator && connect.CodeOf(err) == connect.CodeFailedPrecondition && rpc.OutcomeOf(err) == guarantee.NotExecuted
+	if !errors.Is(err, ErrNoPreview) && !t.hasNoStore {
+		return t.result, err
+	}
 	whole, shown := &effectv1.Effect{IsUnknown: true}, &effectv1.Effect{IsUnknown: true}
 	shown.Text = Text(shown)
 	if t.result.Effect = shown; t.accepts(&run{whole: whole, shown: shown}) {
-		err := t.run(ctx, transaction.ShownUnasked, func(*run) bool { return true })
+		err = t.run(ctx, transaction.ShownUnasked, func(*run) bool { return true })
+		t.result.Effect = shown
 		return t.result, err
 	}
 	t.sign(whole)

@@ -116,3 +116,15 @@ func TestApprovals(t *testing.T) {
 		e.check(t, node)
 	}
 }
+
+func TestCallWithoutStore(t *testing.T) {
+	l := new(lab.Lab)
+	node := cajuntest.Start(t, 1, framework.WithState(nil), l.HostPrinter()).Node(0)
+	start(t, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
+	typing(t, "y")
+	for i, flag := range []string{" --preview", "", " --yes"} {
+		if code, stdout, stderr := cajun(t, "call Printer/p Print {}"+flag); code != 0 || l.Printed.Load() != int64(i) {
+			t.Errorf("%q: exit code %d after %d prints\n%s%s", flag, code, l.Printed.Load(), stderr, stdout)
+		}
+	}
+}

@@ -1,0 +1,81 @@
+package gateway
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/types/known/emptypb"
+
+	"github.com/cajun-go/cajun"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/runtime/schema"
+)
+
+func startExtensions(h *handler, n *cajun.Node) (err error) {
+	h.extensions = make(map[string]ExtensionHandler)
+	for _, e := range h.config.extensions {
+		if h.extensions[e.Path] != nil {
+			return fmt.Errorf("gateway: two options serve %s: remove one", e.Path)
+		}
+		if h.extensions[e.Path], err = e.Start(n, port{h}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// port implements Port.
+type port struct{ handler *handler }
+
+func (p port) HasAuthorizer() bool { return p.handler.config.authorize != nil }
+func (p port) MaxMessage() int     { return p.handler.config.maxMessage }
+
+func (p port) Methods(ctx context.Context, name string) (kind *schema.Kind, public []*schema.Method, err error) {
+	if kind, err = p.handler.node.Kind(ctx, name); err != nil || reserved(name) || isInternal(kind, kind.Descriptor()) {
+		return kind, nil, err
+	}
+	methods := kind.Descriptor().Methods()
+	for i := range methods.Len() {
+		if m, ok := kind.Method(string(methods.Get(i).Name())); ok && !isInternal(kind, m.Descriptor()) {
+			public = append(public, m)
+		}
+	}
+	return kind, public, nil
+}
+
+func (p port) Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error) {
+	inner := r.Clone(ctx)
+	inner.Method, inner.Body, inner.ContentLength = http.MethodPost, io.NopCloser(bytes.NewReader(request)), int64(len(request))
+	for _, name := range []string{"Content-Encoding", "Content-Length", "Connect-Timeout-Ms", "Connect-Protocol-Version", cajun.IdempotencyKeyHeader, KeyHeader} {
+		inner.Header.Del(name)
+	}
+	inner.Header.Set("Content-Type", "application/json")
+	got := record(p.handler, inner, address{service: kind, method: method, key: key, keyed: key != ""}, d)
+	if got.status == http.StatusOK {
+		return got.Bytes(), nil
+	}
+	code, message, _ := (&refusal{status: got.status, body: got.Buffer}).error(got.header)
+	outcome := cajunv1.Outcome(cajunv1.Outcome_value["OUTCOME_"+got.header.Get(OutcomeHeader)])
+	return nil, withOutcome(connect.NewError(code, message), outcome)
+}
+
+// ToolsService is the Kind of the Request for a list of tools. The Key is empty.
+const ToolsService = "cajun.gateway.Tools"
+
+func (p port) Admit(r *http.Request) error {
+	_, err := p.Call(r.Context(), r, ToolsService, "List", "", []byte("{}"), Detour{Via: ViaTool})
+	return err
+}
+
+// admission is the method behind Admit, which does nothing.
+func admission() connect.Method {
+	return connect.Method{Spec: connect.Spec{Procedure: "/" + ToolsService + "/List", IdempotencyLevel: connect.IdempotencyNoSideEffects},
+		Handler: func(_ context.Context, _ connect.Spec, stream connect.ServerStream) error {
+			return cmp.Or(stream.Receive(new(emptypb.Empty)), stream.Send(new(emptypb.Empty)))
+		}}
+}

@@ -1,0 +1,26 @@
+package gateway
+
+import (
+	"bytes"
+	"net/http"
+)
+
+// recorded is a response in memory.
+type recorded struct {
+	bytes.Buffer
+	header http.Header
+	status int
+}
+
+func (r *recorded) Header() http.Header    { return r.header }
+func (r *recorded) WriteHeader(status int) { r.status = status }
+
+// record serves a request with JSON, which it changes, and returns the response.
+func record(h *handler, r *http.Request, a address, d Detour) *recorded {
+	got := &recorded{header: make(http.Header), status: http.StatusOK}
+	r.Header.Del("Accept-Encoding")
+	t := newTransfer(got, r, h.config.transferTimeout)
+	defer t.end()
+	h.serve(t, r, a, d)
+	return got
+}

@@ -1,0 +1,51 @@
+package mcp
+
+import (
+	"errors"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/gateway"
+)
+
+// Option is an option of Serve.
+type Option func(*config)
+
+type config struct {
+	only                        []string
+	permit                      func(gateway.Request, *cajun.Effect) bool
+	asksOperators, isSingleUser bool
+	errs                        []error
+}
+
+// SingleUser serves clients without a principal. They all count as one user, so their equal calls have one effect.
+func SingleUser() Option { return func(c *config) { c.isSingleUser = true } }
+
+// Only serves the methods of these kinds, such as bankv1cajun.AccountKind.
+func Only(kinds ...string) Option {
+	return func(c *config) {
+		if c.only = append(c.only, kinds...); len(kinds) == 0 {
+			c.errs = append(c.errs, errors.New("mcp: Only needs the name of a kind"))
+		}
+	}
+}
+
+// Permit stores a call without a question if f returns true. f sees all changed actors, which are locked while it runs. It may be
+// called several times for one call. The effect of an actor without a state has IsUnknown, and no actors.
+func Permit(f func(gateway.Request, *cajun.Effect) bool) Option {
+	return func(c *config) {
+		if c.permit = f; f == nil {
+			c.errs = append(c.errs, errors.New("mcp: the function of Permit is nil"))
+		}
+	}
+}
+
+// AskOperators asks operators in the console and in "cajun approvals", and never the user of the client. Use it unless you trust all
+// clients, because a client can approve by itself. The agent repeats its call to get the result.
+func AskOperators() Option { return func(c *config) { c.asksOperators = true } }
+
+// site is what all tools of a gateway share.
+type site struct {
+	gateway.Port
+	*config
+	node *cajun.Node
+}
