@@ -39,23 +39,24 @@ func aVisit(i int) *benchv1.VisitState {
 // clinic is a node with visits, whose store has the schema name.
 type clinic struct {
 	*cajun.Node
-	name string
+	name  string
+	store *pgstate.Store
 }
 
 // viewing changes the tables that a node shows.
 type viewing struct {
 	*pgstate.Store
-	hasView, hasCopy bool
+	hasCopy bool
 }
 
 func (v viewing) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
-	if tables[0].HasCopy = v.hasCopy; v.hasView {
-		v.Store.View(ctx, tables, log)
-	}
+	tables[0].HasCopy = v.hasCopy
+	v.Store.View(ctx, tables, log)
 }
 
-func startClinic(b *testing.B, postgres, name string, v viewing) clinic {
+func startClinic(b *testing.B, postgres, name string, hasCopy bool) clinic {
 	var err error
+	v := viewing{hasCopy: hasCopy}
 	if v.Store, err = pgstate.Open(b.Context(), postgres, pgstate.WithSchema(name)); err != nil {
 		b.Fatal(err)
 	}
@@ -65,7 +66,7 @@ func startClinic(b *testing.B, postgres, name string, v viewing) clinic {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { n.Close(); v.Close() })
-	return clinic{n, name}
+	return clinic{n, name, v.Store}
 }
 
 // merge calls the first n visits, and returns how long that takes.
@@ -118,20 +119,9 @@ func connectPostgres(b *testing.B) (string, *pgx.Conn) {
 func BenchmarkTables(b *testing.B) {
 	const n = 10_000
 	postgres, db := connectPostgres(b)
-	plain, viewed := startClinic(b, postgres, "plain", viewing{}), startClinic(b, postgres, "viewed", viewing{hasView: true})
-	plain.merge(b, 64, n, aVisit)
+	viewed := startClinic(b, postgres, "viewed", false)
 	viewed.merge(b, 64, n, aVisit)
-	round := int64(0)
-	change := func(c clinic) float64 {
-		round++
-		return c.merge(b, 16, 500, func(int) *benchv1.VisitState { return &benchv1.VisitState{Cents: round} }).Seconds()
-	}
-	b.ReportMetric(middle(201, func() float64 {
-		if round%4 == 0 { // each goes first in half of the rounds
-			return change(plain) / change(viewed)
-		}
-		return 1 / change(viewed) * change(plain)
-	}), "commits-with/without")
+	b.ReportMetric(costOfView(b, viewed, db), "commits-with/without")
 	if _, err := db.Exec(b.Context(), "vacuum analyze"); err != nil { // as PostgreSQL does by itself within a minute
 		b.Fatal(err)
 	}
@@ -148,7 +138,7 @@ func BenchmarkTables(b *testing.B) {
 	b.ReportMetric(middle(9, states)*1000, "ms/states")
 	b.ReportMetric(middle(5, func() float64 { // a new node has no actor in memory, as at night
 		viewed.Close()
-		viewed = startClinic(b, postgres, viewed.name, viewing{hasView: true})
+		viewed = startClinic(b, postgres, viewed.name, false)
 		return viewed.merge(b, 1, n, func(int) *benchv1.VisitState { return new(benchv1.VisitState) }).Seconds() / states()
 	}), "calls/states")
 	b.ReportMetric(0, "ns/op")
@@ -166,7 +156,7 @@ func BenchmarkTableCopy(b *testing.B) {
 				_ = db.QueryRow(b.Context(), sql).Scan(&n) // the table may not exist yet
 				return n
 			}
-			c := startClinic(b, postgres, "many", viewing{hasView: true})
+			c := startClinic(b, postgres, "many", false)
 			c.merge(b, 64, 1000, aVisit)
 			if _, err := db.Exec(b.Context(), fmt.Sprintf(`insert into many.actors (kind, shard, key, version, record)
 select kind, shard, key || convert_to('-' || i, 'UTF8'), 1, overlay(record placing uuid_send(gen_random_uuid()) from 3)
@@ -177,7 +167,7 @@ from many.actors, generate_series(2, %d) i where kind = 'bench.v1.Visit'; analyz
 			b.ReportMetric(middle(3, report), "ms/group-by")
 			c.Close()
 			began, table := time.Now(), ""
-			startClinic(b, postgres, c.name, viewing{hasView: true, hasCopy: true})
+			startClinic(b, postgres, c.name, true)
 			for ; number("select count(*) from many."+table) < n; time.Sleep(time.Duration(n) * 5 * time.Microsecond) {
 				_ = db.QueryRow(b.Context(), "select tablename from pg_tables where tablename ~ '_copy$'").Scan(&table)
 			}
@@ -187,4 +177,29 @@ from many.actors, generate_series(2, %d) i where kind = 'bench.v1.Visit'; analyz
 			b.ReportMetric(0, "ns/op")
 		})
 	}
+}
+
+// costOfView returns the rate of commits with the view, divided by that without it. Each goes first in half of the rounds.
+func costOfView(b *testing.B, c clinic, db *pgx.Conn) float64 {
+	table := state.Table{Kind: benchv1cajun.VisitKind, Name: benchv1cajun.VisitKind, State: new(benchv1.VisitState).ProtoReflect().Descriptor()}
+	round := int64(0)
+	seconds := func(hasView bool) float64 {
+		if hasView {
+			c.store.View(b.Context(), []state.Table{table}, quiet())
+		} else if _, err := db.Exec(b.Context(), "drop schema if exists "+c.name+"_actors cascade"); err != nil {
+			b.Fatal(err)
+		}
+		change := func(int) *benchv1.VisitState { return &benchv1.VisitState{Cents: round} }
+		round++
+		c.merge(b, 16, 100, change) // the server has ended its work on the view
+		round++
+		return c.merge(b, 16, 1000, change).Seconds()
+	}
+	defer seconds(true)
+	return middle(151, func() float64 {
+		if round%8 == 0 {
+			return seconds(false) / seconds(true)
+		}
+		return 1 / seconds(true) * seconds(false)
+	})
 }

@@ -4,7 +4,8 @@ import "github.com/cajun-go/cajun/internal/pgclient"
 
 // migrations returns the steps from one version of the schema to the next. The first step starts with an empty schema.
 // A released step is never changed. A step must keep everything that older versions of this package use, because their
-// nodes still run when the first new node starts. Therefore functions have their version in their name.
+// nodes still run when the first new node starts. Therefore functions have their version in their name. The views of the
+// kinds depend on the columns of actors and actor_rows, so PostgreSQL refuses to change their types.
 func migrations() []string { return []string{schema1, schema2, schema3, schema4, schema5} }
 
 // tables describes the tables of a store for their migration.
