@@ -83,3 +83,36 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 		w.sumOf(t, shop, 2)
 	})
 }
+
+// TestTwoRootsInOneCommit lets a turn call an actor of another node, which another root has locked until their common commit
+// is stored. That commit must not wait for the turn.
+func TestTwoRootsInOneCommit(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+		first, second := w.counterOn(0, 0, "first"), w.counterOn(0, 0, "second")
+		ledger, locked := w.counterOn(0, 1, "ledger"), w.counterOn(0, 1, "locked")
+		one := &probev1.AddRequest{Amount: 1}
+		w.chain("lock", step{locked, one})
+		w.chain("merge", step{ledger, one}, step{first, one})
+		w.on("merge later", func(ctx context.Context, self *cajun.Self) error {
+			during(time.Millisecond) // the next call arrives meanwhile
+			return w.play(ctx, self, "merge")
+		})
+		began := time.Now()
+		var all sync.WaitGroup
+		for _, c := range []step{{first, one}, {first, &probev1.AddRequest{Script: "lock"}},
+			{second, &probev1.AddRequest{Script: "merge later"}}, {second, &probev1.AddRequest{Script: "lock"}}} {
+			all.Go(func() {
+				if _, err := c.to.Add(testContext(t), c.request); err != nil {
+					t.Error(err)
+				}
+			})
+			synctest.Wait()
+		}
+		if all.Wait(); time.Since(began) > 3100*time.Millisecond {
+			t.Errorf("three commits of a second each took %v", time.Since(began))
+		}
+		w.sumOf(t, locked, 2)
+	})
+}

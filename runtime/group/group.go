@@ -95,13 +95,24 @@ func (g *group) gather() {
 		defer g.mu.Unlock()
 		switch {
 		case g.size.Turns == 0:
-		// Actors on other nodes are locked until awaited turns are stored, and a running handler may call them.
-		case g.size.Awaited == 0 && slices.ContainsFunc(g.members, func(m *Member) bool { return m.owner.IsShared() }):
+		case g.waitsForHandler():
 			g.gather()
 		default:
 			g.launch()
 		}
 	})
+}
+
+// waitsForHandler reports whether the commit waits for a running handler that shares it. It must not wait while it locks
+// actors of other nodes for another transaction, because the handler may call them.
+func (g *group) waitsForHandler() bool {
+	roots, isShared := 0, false
+	for _, m := range g.members {
+		if m.owner.LocksOthers() {
+			roots, isShared = roots+1, m.owner.IsShared()
+		}
+	}
+	return g.size.Awaited == 0 && roots == 1 && isShared
 }
 
 // launchIfClosed launches the group if no member is about to add turns.

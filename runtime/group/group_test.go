@@ -160,6 +160,7 @@ func (w *world) load(key string, shard uint32) *journal.Actor {
 
 func (a *actor) Go(flight func())         { a.world.flights.Go(flight) }
 func (a *actor) Context() context.Context { return a.ctx }
+func (a *actor) LocksOthers() bool        { return false }
 func (a *actor) IsShared() bool           { return false }
 func (a *actor) Launched()                {}
 func (a *actor) Failed(error)             {}

@@ -37,6 +37,8 @@ type Owner interface {
 	Go(func())
 	// Context ends when the node does not own the actor any more.
 	Context() context.Context
+	// LocksOthers reports whether actors of other nodes may be locked until the staged turns of this actor are stored.
+	LocksOthers() bool
 	// IsShared reports whether the running handler adds to the transaction of staged turns. Then they wait for it.
 	IsShared() bool
 	// Launched is called when the staged turns are on their way. A running handler cannot add to their transaction.
