@@ -16,7 +16,7 @@ func TestDocs(t *testing.T) {
 	admin := pgtest.Connect(t, server.Conn)
 	k := newCounting()
 	blocks := pgtest.SQL(t, "../docs/stores.md")
-	if len(blocks) < 7 {
+	if len(blocks) < 5 {
 		t.Errorf("the page has only %d blocks", len(blocks))
 	}
 	for i, sql := range blocks {

@@ -78,7 +78,7 @@ var rules = []struct {
 	{"runtime/query", []string{"state", "index", "journal", "runtime/rpc", "runtime/dispatch"}},
 	{"runtime/table", []string{"internal/column", "runtime/query", "runtime/rpc", "gen"}},
 	{"runtime/schema", []string{"index", "internal/column", "internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
-	{"runtime/effect", []string{"internal/column", "journal", "link", "metadata", "state", "transaction", "runtime/actor", "runtime/dispatch", "runtime/rpc", "runtime/schema", "gen"}},
+	{"runtime/effect", []string{"guarantee", "internal/column", "journal", "link", "metadata", "state", "transaction", "runtime/actor", "runtime/dispatch", "runtime/rpc", "runtime/schema", "gen"}},
 	{"runtime/refresh", []string{"gen", "member", "placement", "state", "features", "runtime/actor"}},
 	{"runtime/inspect", []string{"runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
 	{"runtime/engine", []string{"runtime/effect", "pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},

@@ -10,7 +10,7 @@
 //  3. call.runStages runs its turn (turn.go). A repeat gets the stored reply instead (recall.go).
 //  4. stage ends the turn (stage.go), and encodeTurn encodes its changes (delta.go).
 //  5. durable.handOver passes them to package group (handover.go). That launches them when the mailbox is empty (closeGroup in
-//     run.go), and package journal writes them with state.Store.Commit.
+//     run.go), and package journal writes them with Commit of the state store.
 //  6. answerStored sends the reply after the commit (reply.go), with call.answer (call.go).
 //
 // # A transaction
