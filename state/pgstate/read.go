@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -43,7 +44,10 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 		order = "desc"
 	}
 	sql := inSchema(s.schema, strings.ReplaceAll(readActors, "{order}", order))
-	result := &reading{kind: r.Kind, row: row, yield: yield}
+	result := &reading{kind: r.Kind, row: row, yield: yield, most: readAhead}
+	if s.connections.Pool.Stat().MaxConns() == 1 {
+		result.most = math.MaxInt // commits need the only connection, so the whole result arrives first
+	}
 	err := readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
 		if result.hasYielded {
 			return errors.New("the connection broke during the loop")
@@ -81,6 +85,7 @@ type reading struct {
 	kind, row  string
 	yield      func(state.FoundActor) bool
 	ahead      []state.FoundActor
+	most       int // the size of ahead from which it is yielded
 	hasYielded bool
 }
 
@@ -97,7 +102,7 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 			a.Rows = []state.Row{{Name: r.row, Value: row}}
 		}
 		r.ahead = append(r.ahead, a)
-		if size += len(value) + len(key) + len(a.Record) + len(row) + 128; size > readAhead && !r.flush() {
+		if size += len(value) + len(key) + len(a.Record) + len(row) + 128; size > r.most && !r.flush() {
 			return false, nil
 		}
 	}
