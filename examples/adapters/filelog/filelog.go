@@ -76,8 +76,8 @@ func (l Log) Read(ctx context.Context, from int64) (int64, [][]byte, bool, error
 		if !errors.Is(err, fs.ErrNotExist) || missing != nil {
 			return 0, nil, false, errors.Join(err, missing)
 		}
-		if len(records) > 0 || first <= from {
-			break
+		if next := from + int64(len(records)); len(records) > 0 || first <= next {
+			return from, records, first > next, nil // a Trim may have overtaken this Read
 		}
 		from = first
 	}
