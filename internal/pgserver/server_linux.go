@@ -1,6 +1,7 @@
 package pgserver
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -139,16 +140,37 @@ func (s *Server) Start() error {
 	return nil
 }
 
-// Kill kills all processes of the server, like a crash of its machine.
+// Kill kills all processes of the server, like a crash of its machine. It waits for their end, because a new server does not
+// start while one of them has the shared memory.
 func (s *Server) Kill() {
-	children, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/children", s.process.Pid, s.process.Pid))
-	_ = s.process.Kill()
-	for _, child := range strings.Fields(string(children)) {
+	_ = s.process.Signal(syscall.SIGSTOP) // so that it starts no further children
+	awaitState(s.process.Pid, "TZ")
+	list, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/children", s.process.Pid, s.process.Pid))
+	var children []int
+	for _, child := range strings.Fields(string(list)) {
 		if pid, err := strconv.Atoi(child); err == nil {
+			children = append(children, pid)
 			_ = syscall.Kill(pid, syscall.SIGKILL)
 		}
 	}
+	for _, pid := range children {
+		awaitState(pid, "Z")
+	}
+	_ = s.process.Kill()
 	<-s.ended
+}
+
+// awaitState waits until a process is gone, or has one of these states of /proc/PID/stat. It gives up after 20 s.
+func awaitState(pid int, states string) {
+	tick := time.NewTicker(time.Millisecond)
+	defer tick.Stop()
+	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); <-tick.C {
+		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+		fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
+		if err != nil || len(fields) == 0 || strings.Contains(states, fields[0]) {
+			return
+		}
+	}
 }
 
 // Stop ends the server, and deletes its data.
