@@ -93,6 +93,9 @@ func (s *Session) CheckAt(now time.Time) error {
 	}
 }
 
+// WasActive reports whether the session was active at the latest Check. It does not read the clock.
+func (s *Session) WasActive() bool { return s.status.Load().err == nil }
+
 // LeaseLeft returns the time for which the node may act without another renewal of its lease. It returns 0 if the
 // session is not active.
 func (s *Session) LeaseLeft() time.Duration {

@@ -69,7 +69,7 @@ func TestEncode(t *testing.T) {
 	full := wrote("a", 1)
 	full.Commit.Put, full.Commit.Delete = []state.Row{{Name: "\xff", Value: []byte("v")}}, []string{"\x00"}
 	full.Commit.Agenda = &state.Agenda{Due: 5, Dead: 6}
-	reply := Reply{Parts: []Part{full, read("b")}, Retry: true}
+	reply := Changes{Parts: []Part{full, read("b")}, Retry: true}
 	if b, err = EncodeReply(reply, nil); err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,7 @@ package deadline
 
 import (
 	"context"
-	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -18,8 +18,12 @@ type Context struct {
 	// IsUnlimited disables MaxWait if it returns true at the first call of Done. It may be nil.
 	IsUnlimited func() bool
 
-	mu     sync.Mutex
-	inner  context.Context
+	inner atomic.Pointer[timed] // nil until Done needs a timer
+}
+
+// timed is a context with a timer.
+type timed struct {
+	context.Context
 	cancel context.CancelFunc
 }
 
@@ -35,10 +39,7 @@ func (c *Context) Deadline() (time.Time, bool) {
 // Value implements context.Context. It uses the inner context, so that contexts derived from c need
 // no goroutine and hold no reference to c after their end.
 func (c *Context) Value(key any) any {
-	c.mu.Lock()
-	inner := c.inner
-	c.mu.Unlock()
-	if inner != nil {
+	if inner := c.inner.Load(); inner != nil {
 		return inner.Value(key)
 	}
 	return c.Context.Value(key)
@@ -46,9 +47,7 @@ func (c *Context) Value(key any) any {
 
 // Done implements context.Context.
 func (c *Context) Done() <-chan struct{} {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.inner == nil {
+	if c.inner.Load() == nil {
 		end := c.At
 		if c.MaxWait > 0 && (c.IsUnlimited == nil || !c.IsUnlimited()) {
 			if soon := time.Now().Add(c.MaxWait); end.IsZero() || soon.Before(end) {
@@ -58,18 +57,17 @@ func (c *Context) Done() <-chan struct{} {
 		if end.IsZero() {
 			return c.Context.Done()
 		}
-		c.inner, c.cancel = context.WithDeadline(c.Context, end)
+		if ctx, cancel := context.WithDeadline(c.Context, end); !c.inner.CompareAndSwap(nil, &timed{ctx, cancel}) {
+			cancel() // another goroutine was first
+		}
 	}
-	return c.inner.Done()
+	return c.inner.Load().Done()
 }
 
 // Err implements context.Context. It does not read the clock, so it returns nil after the deadline
 // if Done was never called.
 func (c *Context) Err() error {
-	c.mu.Lock()
-	inner := c.inner
-	c.mu.Unlock()
-	if inner != nil {
+	if inner := c.inner.Load(); inner != nil {
 		return inner.Err()
 	}
 	return c.Context.Err()
@@ -77,9 +75,7 @@ func (c *Context) Err() error {
 
 // Release frees the timer.
 func (c *Context) Release() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.cancel != nil {
-		c.cancel()
+	if inner := c.inner.Load(); inner != nil {
+		inner.cancel()
 	}
 }

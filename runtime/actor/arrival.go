@@ -28,7 +28,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 			return rpc.Failed(fail)
 		}
 	}
-	if size := o.RequestSize(); size > s.node.MaxMessage {
+	if size := len(o.Payload) + proto.Size(o.Request); size > s.node.MaxMessage {
 		return rpc.Failed(rpc.RequestTooLarge(o.Method, size, s.node.MaxMessage))
 	}
 	c := &call{method: m, Envelope: o.Envelope, repeat: o.Repeat, nested: o.Nested,
@@ -69,7 +69,7 @@ func takeRequest(c *call, o *rpc.Call) *rpc.Failure {
 		return nil // the actor's handlers do not get the request
 	}
 	if spec != o.Method && !spec.OneWay && !o.Method.OneWay && spec.Reply() != o.Method.Reply() {
-		c.extras().convert = o.Method.Reply
+		c.extras().converts = true
 	}
 	switch {
 	case req == nil:
@@ -92,11 +92,10 @@ func takeRequest(c *call, o *rpc.Call) *rpc.Failure {
 
 // await puts a call into the mailbox of its actor, and waits for the result.
 func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
-	w := s.node.waiters.Get().(*waiter)
-	c.waiter = w
-	c.inline = o.Transaction == nil && c.storesNothing(s.kind)
+	w := s.node.waiters.Get().(*rpc.Waiter)
+	c.waiter, c.inline = w, o.Transaction == nil
 	if fail := deliver(s, o.Key, c); fail != nil {
-		s.node.release(w)
+		s.node.waiters.Put(w)
 		return rpc.Failed(fail)
 	}
 	answered := false
@@ -104,12 +103,17 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 		answered, o.HasWaited = c.activation.runInline(c), true
 	}
 	if !answered {
-		if cause := w.wait(ctx, o); cause != nil {
+		timeout := rpc.NoTimeout
+		if o.OwnDeadline {
+			timeout = o.Remaining()
+		}
+		if cause := w.Wait(ctx, timeout); cause != nil {
 			return rpc.Failed(abandon(c, cause)) // the turn may still deliver its result to w
 		}
 	}
-	r := w.result
-	s.node.release(w)
+	r := w.Take()
+	s.node.waiters.Put(w)
+	r.Decode(o.Method)
 	return r
 }
 

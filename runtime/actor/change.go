@@ -28,10 +28,8 @@ func changeTasks(d *durable, c *call) rpc.Result {
 	if c.stores != nil {
 		return c.storeTransaction()
 	}
-	turn := journal.Delta{
-		State: d.base, Call: c.CallID, Method: c.method.spec.Name, Watermark: c.watermark, Open: c.open,
-		UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess(), Reply: &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash},
-	}
+	turn := journal.Delta{State: d.base, UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess()}
+	addReply(&turn, c, rpc.Result{})
 	if c.task.Kind == link.TaskDelete {
 		return deleteFor(d, c, turn)
 	}

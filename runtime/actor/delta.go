@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
@@ -16,9 +15,8 @@ import (
 
 // encodeTurn returns what a turn changes at its actor, with the reply if that must be stored. changes is false if there is
 // nothing to store. The state and the effects of a turn that has failed are undone already.
-func encodeTurn(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *effects) (
-	delta journal.Delta, changes bool, unstorable *rpc.Failure,
-) {
+func encodeTurn(d *durable, c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
+	fail := r.Fail
 	deletes := fail == nil && e != nil && e.deletion.wanted
 	delta = journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.step == ""}
 	switch {
@@ -43,7 +41,8 @@ func encodeTurn(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *
 		}
 	}
 	if isRemembered(c) {
-		return delta, true, addReply(&delta, c, reply, fail)
+		addReply(&delta, c, r)
+		return delta, true, nil
 	}
 	return delta, changes || len(delta.Changes) > 0 || delta.Clear || d.mustStoreUse(), nil
 }

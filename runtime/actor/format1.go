@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
@@ -153,20 +152,17 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	answer.Outcome = guarantee.Answered
 	turn := journal.Delta{State: d.base, UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
 	if isRemembered(c) {
-		if addReply(&turn, c, nil, &answer) != nil {
-			return false
-		}
+		addReply(&turn, c, rpc.Failed(&answer))
 		turn.Method = u.GetMethod()
 	}
 	return stageUpkeep(a, turn)
 }
 
-// earlierReply returns the result of a call that the turn has made before its node was killed. If known is false, the
+// earlierResult returns the result of a call that the turn has made before its node was killed. If known is false, the
 // call had no effect yet, and must be made.
-func (u *unfinishedTurn) earlierReply(ctx context.Context, a *activation, o *rpc.Call) (
-	reply proto.Message, known bool, fail *rpc.Failure) {
+func (u *unfinishedTurn) earlierResult(ctx context.Context, a *activation, o *rpc.Call) (r rpc.Result, known bool) {
 	if o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
-		return nil, false, nil
+		return r, false
 	}
 	id := methodOf{o.Actor, o.Method.Name}
 	u.calls[id]++
@@ -174,24 +170,18 @@ func (u *unfinishedTurn) earlierReply(ctx context.Context, a *activation, o *rpc
 	stored, err := a.shard.node.journal.ReplyToTurn(ctx, o.StateActor(), o.Method.Name, earlier)
 	switch {
 	case errors.Is(err, journal.ErrUnfinished):
-		return nil, true, retryTransaction("%s must first end the same call", o.Path())
+		return rpc.Failed(retryTransaction("%s must first end the same call", o.Path())), true
 	case err != nil:
-		return nil, true, retryTransaction("the reply of %s to an earlier run cannot be read: %v", o.Path(), err)
+		return rpc.Failed(retryTransaction("the reply of %s to an earlier run cannot be read: %v", o.Path(), err)), true
 	case stored == nil:
-		return nil, false, nil
+		return r, false
 	}
 	hash, err := journal.RequestHash(o.Method.Name, o.Request)
 	if err != nil || !bytes.Equal(hash, stored.GetRequestHash()) {
-		return nil, true, rpc.FailedPrecondition("the handler has called %s with another request before its node was killed",
-			o.Method.Path())
+		return rpc.Failed(rpc.FailedPrecondition("the handler has called %s with another request before its node was killed",
+			o.Method.Path())), true
 	}
-	r := storedResult(stored)
-	if r.Fail != nil {
-		return nil, true, r.Fail
-	}
-	reply = o.Method.Reply().New().Interface()
-	if err := proto.Unmarshal(r.Payload, reply); err != nil {
-		return nil, true, rpc.UnreadableReply(err)
-	}
-	return reply, true, nil
+	r = storedResult(stored)
+	r.Decode(o.Method)
+	return r, true
 }

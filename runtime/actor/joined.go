@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -123,13 +124,13 @@ func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
 	return hex.EncodeToString(hash[:16])
 }
 
-// EarlierReply returns the result of a call that had its effect before an update from release dd38a1a. Otherwise known is
+// EarlierResult returns the result of a call that had its effect before an update from release dd38a1a. Otherwise known is
 // false, and the call must be made.
-func (s *Scope) EarlierReply(ctx context.Context, o *rpc.Call) (reply proto.Message, known bool, fail *rpc.Failure) {
+func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool) {
 	if s.turn == nil || s.turn.call.unfinished == nil {
-		return nil, false, nil
+		return r, false
 	}
-	return s.turn.call.unfinished.earlierReply(ctx, s.turn.call.activation, o)
+	return s.turn.call.unfinished.earlierResult(ctx, s.turn.call.activation, o)
 }
 
 // Calls registers that a call of the transaction goes to the node with this session.
@@ -139,9 +140,10 @@ func (s *Scope) Calls(session string) { s.node.transactions.calls(s.ID, session)
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	defer func() { <-s.slot }()
-	parts, fail := r.Parts, r.Fail
+	changes := cmp.Or(r.Changes, new(transaction.Changes))
+	parts, fail := changes.Parts, r.Fail
 	if fail == nil {
-		fail = addReturned(s, o, r.Statements)
+		fail = addReturned(s, o, changes.Statements)
 	} else if s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
 		fail = notShown("%s: update all nodes", fail.Message)
 	}

@@ -21,13 +21,16 @@ import (
 // deliver puts a call into the mailbox of its actor. A failure means that the call has not run and
 // will not run.
 func deliver(s *Shard, key string, c *call) *rpc.Failure {
+	spec := c.method.spec
+	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams &&
+		(s.kind.newState == nil || spec.Options.NoSideEffects)
 	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
 	}
 	if c.Level == guarantee.ExactlyOnce {
 		var err error
 		if c.extras().hash, err = journal.RequestHash(hashedName(c), c.req); err != nil {
-			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", c.method.spec.Path(), err)
+			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
 		}
 	}
 	if c.task.Kind == link.TaskStore {
@@ -35,7 +38,7 @@ func deliver(s *Shard, key string, c *call) *rpc.Failure {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the transaction that is to be stored cannot be read")
 		}
 	}
-	if needsRequestCopy(c, s.kind) {
+	if needsRequestCopy(c) {
 		c.extras().requestCopy = proto.Clone(c.req)
 	}
 	for {
@@ -96,14 +99,14 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 			"the mailbox of %s is full (%d messages): "+
 				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
 	}
-	if inline && isReady(a) && c.method.inline.begin(c.began) {
+	quick := c.storesNothing && c.method.inline.isQuick() && isReady(a)
+	if quick && inline && c.method.inline.begin(c.began) {
 		c.inline = true
 		a.phase = phaseRunning
 		a.current = c
 		a.shard.enter()
 		return false, nil
 	}
-	quick := c.method.inline.isQuick() && c.storesNothing(a.shard.kind) && isReady(a)
 	if a.tail == nil {
 		a.head = c
 	} else {
@@ -367,7 +370,7 @@ func hashedName(c *call) string {
 
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The
 // handler may change the request, call other actors, and then have to run again.
-func needsRequestCopy(c *call, h *Kind) bool {
+func needsRequestCopy(c *call) bool {
 	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && !c.method.spec.Options.Immutable &&
-		(c.method.inline.excluded.Load() || !c.storesNothing(h))
+		(c.method.inline.excluded.Load() || !c.storesNothing)
 }

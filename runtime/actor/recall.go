@@ -4,7 +4,6 @@ import (
 	"bytes"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -12,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/telemetry"
+	"github.com/cajun-go/cajun/transaction"
 )
 
 // This file stores replies, and returns them to repeated calls.
@@ -36,7 +36,7 @@ func recall(c *call) (r rpc.Result, done bool) {
 	case guarantee.Known:
 		d.activation.shard.kind.metrics.Count(telemetry.Repeat)
 		if r = replay(c, reply); c.transaction != nil {
-			r.Parts = readParts(c)
+			r.Changes = &transaction.Changes{Parts: readParts(c)}
 		}
 		return r, true
 	case guarantee.Forgotten:
@@ -113,38 +113,25 @@ func isRemembered(c *call) bool {
 	return c.isDeduplicated && (c.Level == guarantee.ExactlyOnce || c.turn.scope() != nil)
 }
 
-// addReply adds the reply to a turn that must be deduplicated. It returns a failure if the reply
-// cannot be stored.
-func addReply(turn *journal.Delta, c *call, reply proto.Message, fail *rpc.Failure) *rpc.Failure {
+// addReply adds the result of a call to a turn that must be deduplicated. The reply is encoded.
+func addReply(turn *journal.Delta, c *call, r rpc.Result) {
 	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.spec.Name, c.watermark, c.open
-	var err error
-	if turn.Reply, err = storedReply(c, reply, fail); err != nil {
-		return rpc.Unstorable(connect.CodeInternal, "the reply of %s cannot be encoded: %v", c.method.spec.Path(), err)
+	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, Payload: r.Payload}
+	if fail := r.Fail; fail != nil {
+		stored := &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,
+			Outcome: uint32(rpc.EncodeOutcome(fail.Outcome))}
+		for _, d := range fail.Details {
+			stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
+		}
+		turn.Reply.Failure = stored
 	}
-	return nil
-}
-
-// storedReply encodes the result of a call for the store.
-func storedReply(c *call, reply proto.Message, fail *rpc.Failure) (*statev1.Reply, error) {
-	r := &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash}
-	if fail == nil {
-		var err error
-		r.Payload, err = proto.Marshal(reply)
-		return r, err
-	}
-	r.Failure = &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,
-		Outcome: uint32(rpc.EncodeOutcome(fail.Outcome))}
-	for _, d := range fail.Details {
-		r.Failure.Details = append(r.Failure.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
-	}
-	return r, nil
 }
 
 // storedResult returns the result that a stored reply contains.
 func storedResult(stored *statev1.Reply) rpc.Result {
 	f := stored.GetFailure()
 	if f == nil {
-		return rpc.Result{Payload: stored.GetPayload(), Stored: true}
+		return rpc.Result{Payload: stored.GetPayload()}
 	}
 	fail := &rpc.Failure{Code: connect.Code(f.GetCode()), Message: f.GetMessage(),
 		Outcome: rpc.DecodeOutcome(cajunv1.Outcome(f.GetOutcome())), InternalText: f.GetInternalText(), Final: true}

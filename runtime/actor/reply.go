@@ -80,15 +80,6 @@ func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 
 // replyAfterCommit ends the turn of c, and returns a function that sends its result after the commit.
 func replyAfterCommit(d *durable, c *call, r rpc.Result) func(group.Result) {
-	// The next turn may change memory that the reply shares with the actor.
-	if r.Message != nil && !c.method.spec.Options.Immutable {
-		payload, err := proto.Marshal(r.Message)
-		if err != nil {
-			r = rpc.Failed(rpc.UnreadableReply(err))
-		} else {
-			r = rpc.Result{Payload: payload, Stored: true}
-		}
-	}
 	joined := c.release()
 	return func(s group.Result) { answerStored(d, c, joined, r, s) }
 }
@@ -158,8 +149,7 @@ func retryTurn(c *call) {
 	}
 	next := &call{
 		method: c.method, req: originalRequest(c), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
-		nested: c.nested, waiter: c.waiter, peer: c.peer, requestID: c.requestID,
-		began: time.Now(),
+		nested: c.nested, replyTo: c.replyTo, began: time.Now(),
 	}
 	extras := *c.callExtras
 	next.callExtras = &extras

@@ -1,8 +1,6 @@
 package actor
 
 import (
-	"google.golang.org/protobuf/proto"
-
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/transaction"
 )
@@ -11,7 +9,7 @@ import (
 
 // stage ends the turn of a call that belongs to no transaction of another actor. It hands the changes over, unless the turn has
 // no answer.
-func stage(c *call, reply proto.Message, fail *rpc.Failure) (r rpc.Result) {
+func stage(c *call, r rpc.Result) rpc.Result {
 	a := c.activation
 	e, retry := c.turn.end()
 	var s *Scope
@@ -20,10 +18,10 @@ func stage(c *call, reply proto.Message, fail *rpc.Failure) (r rpc.Result) {
 			defer s.leave()
 		}
 	}
-	if fail != nil || retry != nil {
-		if fail = turnFailure(c, fail, retry, s); !fail.IsAnswer() {
+	if r.Fail != nil || retry != nil {
+		if r = rpc.Failed(turnFailure(c, r.Fail, retry, s)); !r.Fail.IsAnswer() {
 			undoTurn(a, e)
-			return rpc.Failed(c.notStored(fail))
+			return rpc.Failed(c.notStored(r.Fail))
 		}
 	}
 	if s != nil && a.durable == nil && s.isStored() {
@@ -34,11 +32,10 @@ func stage(c *call, reply proto.Message, fail *rpc.Failure) (r rpc.Result) {
 	}
 	switch d := a.durable; {
 	case d == nil:
-		r = rpc.Result{Message: reply, Fail: fail}
 	case s != nil && s.isLeft():
-		r = leaveToStorer(d, c, reply, fail, e)
+		r = leaveToStorer(d, c, r, e)
 	default:
-		r = stageTurn(d, c, reply, fail, e)
+		r = stageTurn(d, c, r, e)
 	}
 	if r.Fail != nil {
 		if !r.Fail.IsAnswer() {
@@ -74,8 +71,8 @@ func turnFailure(c *call, fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 
 // stageTurn hands over the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
 // commit, it is undone, and the caller gets the reason.
-func stageTurn(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *effects) rpc.Result {
-	a, r := d.activation, rpc.Result{Message: reply, Fail: fail}
+func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
+	a, fail := d.activation, r.Fail
 	var s *Scope
 	var parts []transaction.Part
 	if e != nil {
@@ -91,7 +88,7 @@ func stageTurn(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *e
 			return r
 		}
 	}
-	delta, changes, unstorable := encodeTurn(d, c, reply, fail, e)
+	delta, changes, unstorable := encodeTurn(d, c, r, e)
 	if unstorable == nil {
 		if e != nil {
 			delta.Statements = e.statements
@@ -111,10 +108,10 @@ func stageTurn(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *e
 		case a.durable != d || fail != nil || !unstorable.Final:
 			return rpc.Failed(unstorable)
 		}
-		return stageTurn(d, c, nil, c.actualOutcome(unstorable), e) // the reason is the stored result
+		return stageTurn(d, c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
 	}
-	if delta.Reply != nil {
-		r = storedResult(delta.Reply)
+	if delta.Reply != nil && fail != nil {
+		r = storedResult(delta.Reply) // the same error as for a repeat
 	}
 	after := d.afterTurn(c, delta, e, fail == nil)
 	if c.turn.span != nil {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/deadline"
@@ -46,17 +45,17 @@ func mayBeKept(c *call) bool {
 }
 
 // leaveToStorer is stageTurn for a turn whose transaction another node stores. The actor is locked until the decision.
-func leaveToStorer(d *durable, c *call, reply proto.Message, fail *rpc.Failure, e *effects) rpc.Result {
+func leaveToStorer(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 	a, s := d.activation, e.scope.Load()
 	parts := s.close(false)
 	undo := func(why *rpc.Failure) rpc.Result {
 		undoTurn(a, e)
 		return rpc.Failed(why)
 	}
-	if fail != nil || e.deletion.wanted || len(e.statements) > 0 || s.root.isTooOld() {
+	if r.Fail != nil || e.deletion.wanted || len(e.statements) > 0 || s.root.isTooOld() {
 		return undo(s.storeItself("only the node of its first actor can store this result"))
 	}
-	delta, _, unstorable := encodeTurn(d, c, reply, nil, e)
+	delta, _, unstorable := encodeTurn(d, c, r, e)
 	if unstorable == nil {
 		if flush(d) != nil { // the other node must not store turns that may still fail
 			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
@@ -75,10 +74,7 @@ func leaveToStorer(d *durable, c *call, reply proto.Message, fail *rpc.Failure, 
 	d.member.Unlock()
 	l.isSent, l.root = true, &remoteRoot{call: c}
 	a.shard.node.workers.run(&storing{scope: s, parts: append(parts, own)})
-	if delta.Reply != nil {
-		return storedResult(delta.Reply)
-	}
-	return rpc.Result{Message: reply}
+	return r
 }
 
 // storing is a transaction on its way to the node that has kept the changes of an actor. It is a job of the workers, because
@@ -124,7 +120,7 @@ func (n *node) storeParts(ctx context.Context, info transaction.Info, level guar
 		first = max(0, slices.IndexFunc(parts, func(p transaction.Part) bool { return p.Writes() }))
 	}
 	parts[0], parts[first] = parts[first], parts[0]
-	payload, err := transaction.EncodeReply(transaction.Reply{Parts: parts, Statements: statements}, nil)
+	payload, err := transaction.EncodeReply(transaction.Changes{Parts: parts, Statements: statements}, nil)
 	if err == nil {
 		payload, err = transaction.EncodeCall(&transaction.Call{Info: info}, payload)
 	}

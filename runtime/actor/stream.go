@@ -53,7 +53,7 @@ func openStream(c *call) (*stream.Producer, *rpc.Failure) {
 	p := stream.NewProducer(config)
 	switch {
 	case c.stream != nil && c.stream.reader != nil:
-		p.SendToReader(c.stream.reader, c.copyReply, c.convert != nil)
+		p.SendToReader(c.stream.reader, c.copyReply, c.converts)
 	case c.peer != nil:
 		p.SendToPeer(c.peer.Streams(), c.requestID)
 	}

@@ -31,9 +31,10 @@ func (rt *router) claimHere(ctx context.Context, o *outgoing) *rpc.Failure {
 
 // claimThere asks another node to claim the shard. The answer names the owner.
 func (rt *router) claimThere(ctx context.Context, o *outgoing, to *member.Member) *rpc.Failure {
-	r := rt.routeTo(to, 0)
-	fail := rt.Peers.Exchange(ctx, peer.Request{To: to, Peer: r.peer, Frame: &link.Request{Kind: o.Kind, Shard: o.Shard},
-		Call: &o.Call, Grace: o.grace, Resend: o.resendPause()}).Fail
+	claim := rpc.NodeCall(ctx, link.TaskCall, nil, nil)
+	claim.Kind, claim.Shard, claim.Timing = o.Kind, o.Shard, o.Timing
+	claim.Resend = o.resendPause()
+	fail := peer.Call(ctx, rt.Peers.Peer(to.Session), claim, nil).Fail
 	if fail == nil {
 		return rpc.Unavailable("node %s did not name the owner of the actor's shard", to.Name)
 	}

@@ -247,16 +247,8 @@ func Ask(ctx context.Context, d *Dispatcher, to *member.Member, question, answer
 	if err != nil {
 		return rpc.Unreadable(err)
 	}
-	payload, err := proto.Marshal(packed)
-	if err != nil {
-		return rpc.Unreadable(err)
-	}
-	end, _ := ctx.Deadline()
-	got := d.Peers.Exchange(ctx, peer.Request{
-		To: to, Peer: d.Peers.Peer(to.Session), Reply: rpc.FixedType(answer.ProtoReflect().Type()),
-		Frame: &link.Request{Task: &link.Task{Kind: link.TaskInspect}, Payload: payload},
-		Call:  &rpc.Call{Timing: rpc.Timing{Deadline: end, HasWaited: true}},
-	})
+	call := rpc.NodeCall(ctx, link.TaskInspect, packed, rpc.FixedType(answer.ProtoReflect().Type()))
+	got := peer.Call(ctx, d.Peers.Peer(to.Session), call, nil)
 	if got.Fail == nil {
 		proto.Merge(answer, got.Message)
 	}

@@ -45,7 +45,7 @@ func sendOpening(ctx context.Context, d *Dispatcher, o *outgoing) *rpc.Failure {
 		o.events.Close() // an interceptor repeats the call
 	}
 	o.events = stream.NewReader(o.openCtx, d.Context, o.Method)
-	_, fail := d.callWithRetries(ctx, o)
+	fail := d.callWithRetries(ctx, o).Fail
 	if fail == nil && !o.events.IsOpen() {
 		fail = rpc.Refuse(connect.CodeUnimplemented,
 			"the actor's node returned one reply to %s instead of a stream: it runs another version of the service", o.Method.Path())

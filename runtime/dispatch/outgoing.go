@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/deadline"
@@ -16,8 +15,6 @@ import (
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/stream"
 	"github.com/cajun-go/cajun/runtime/telemetry"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/transaction"
 )
 
 const (
@@ -37,17 +34,14 @@ type outgoing struct {
 	options   callOptions
 	// outstanding is true if the sequencer has to learn the end of the call.
 	outstanding bool
-	// replayed is true if the reply was stored for an earlier call with the same idempotency key.
-	replayed bool
-	// grace is how much longer than the deadline the caller waits. So the actor's node can still
-	// answer that the deadline has passed.
-	grace   time.Duration
-	limited *deadline.Context // see withDeadline
+	limited     *deadline.Context // see withDeadline
 	// visit takes the place of the request to the owner's node. See Dispatcher.Visit.
 	visit func(ctx context.Context, owner *member.Member) *rpc.Failure
 	attempts
 	ownerSearch
-	joinedCall
+	// turn is the handler that makes the call, and joined the transaction that the call belongs to. Both may be nil.
+	turn   *actor.Turn
+	joined *actor.Scope
 	// openCtx is the context of the caller that opens a stream. events reads the stream.
 	openCtx context.Context
 	events  *stream.Reader
@@ -86,17 +80,6 @@ type ownerSearch struct {
 	// claimed is true if the owner has just begun to serve the shard. The next attempt then follows at
 	// once.
 	claimed bool
-}
-
-// joinedCall is the part that an outgoing call has in a transaction.
-type joinedCall struct {
-	// turn is the handler that makes the call, or nil.
-	turn *actor.Turn
-	// joined is the transaction that the call belongs to, or nil. The fields parts and statements have what
-	// the called actor has returned for it.
-	joined     *actor.Scope
-	parts      []transaction.Part
-	statements []state.Statement
 }
 
 // interception is what the outbound interceptors have done with a call.
@@ -160,12 +143,6 @@ func (o *outgoing) withDeadline(ctx context.Context) context.Context {
 
 // resendPause returns how long an attempt waits for its answer before the next one.
 func (o *outgoing) resendPause() time.Duration { return min(firstResend<<min(o.tries, 10), maxResend) }
-
-// take returns a result, and keeps the part of it that belongs to the call.
-func (o *outgoing) take(r rpc.Result) (proto.Message, *rpc.Failure) {
-	o.replayed, o.parts, o.statements = r.Replayed, r.Parts, r.Statements
-	return r.Message, r.Fail
-}
 
 // mayRetry reports whether the call may be repeated after a failed attempt.
 func (o *outgoing) mayRetry(fail *rpc.Failure) bool {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/runtime/rpc"
@@ -25,8 +24,7 @@ const (
 
 // callWithRetries finds the owner of the actor and sends the call to it. It retries as far as the
 // delivery level allows.
-func (s *sender) callWithRetries(ctx context.Context, o *outgoing) (proto.Message, *rpc.Failure) {
-	o.passedOn = true
+func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 	waiting := false
 	defer func() {
 		if waiting {
@@ -37,12 +35,12 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) (proto.Messag
 	// that is missed costs only a short pause.
 	var changed <-chan struct{}
 	for attempt := 1; ; attempt++ {
-		reply, fail := s.attempt(ctx, o)
-		if fail == nil {
-			return reply, nil
+		r := s.attempt(ctx, o)
+		if r.Fail == nil {
+			return r
 		}
-		own := *fail // other calls may share the failure
-		fail = &own
+		fail := new(*r.Fail) // other calls may share the failure
+		r.Fail = fail
 		if o.failed != nil {
 			o.failed(fail)
 		}
@@ -56,19 +54,20 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) (proto.Messag
 		}
 		fail.Outcome = o.outcome
 		if !o.mayRetry(fail) {
-			return nil, fail
+			return r
 		}
 		if !waiting {
 			if waiting = true; s.waitingCalls.Add(1) > maxWaitingCalls {
 				fail.Code = connect.CodeResourceExhausted
 				fail.Message = "too many calls wait for owners of their actors: " + fail.Message
-				return nil, fail
+				return r
 			}
 		}
 		if cause := s.waitForRetry(ctx, o, changed, attempt); cause != nil {
 			late := rpc.Interrupted(cause, o.outcome, "while the call was retried; the last attempt failed: "+fail.Message)
 			late.Retryable = true // the sender of a message retries
-			return nil, late.WithCause(cause)
+			r.Fail = late.WithCause(cause)
+			return r
 		}
 		if o.target != nil {
 			o.target.metrics.Retried()

@@ -28,11 +28,14 @@ type Config struct {
 	View     *member.View
 	Endpoint *Endpoint
 	Handler  Handler
-	Logger   *slog.Logger
+	// MaxMessage is the maximum size of a request in bytes.
+	MaxMessage int
+	Logger     *slog.Logger
 }
 
 // shared is what all peers of a node share.
 type shared struct {
 	Config
-	responses sync.Pool // of *response
+	self                string // the session of this node
+	requests, responses sync.Pool
 }

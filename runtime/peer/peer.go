@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/runtime/stream"
 )
 
@@ -17,9 +18,9 @@ type Peer struct {
 	streams *stream.Set
 	// isConnected reports whether a stream of the link to the session is open.
 	isConnected func() bool
-	// memo stores data of the link. address is the address of the session.
-	memo    atomic.Value
-	address atomic.Pointer[address]
+	// memo stores data of the link.
+	memo   atomic.Value
+	member atomic.Pointer[foundMember]
 	// gone is true after the end of the session. No more frames arrive then.
 	gone atomic.Bool
 
@@ -38,7 +39,7 @@ type Peer struct {
 type canceler = interface{ Cancel() }
 
 func newPeer(s *shared, session string) *Peer {
-	p := &Peer{shared: s, session: session, pending: pending{waiters: make(map[uint64]*waiter)},
+	p := &Peer{shared: s, session: session, pending: pending{requests: make(map[uint64]*request)},
 		running: make(map[uint64]canceler)}
 	p.streams = stream.NewSet(streamPeer{p})
 	p.isConnected = func() bool { return s.Endpoint.Connected(session) }
@@ -51,24 +52,37 @@ func (p *Peer) Session() string { return p.session }
 // Streams returns the streams between the two nodes.
 func (p *Peer) Streams() *stream.Set { return p.streams }
 
-// address caches the address of a session until the members change.
-type address struct {
-	dial    string
+// foundMember is the result of a search for a session. It holds until the members change.
+type foundMember struct {
+	*member.Member
 	members <-chan struct{}
+}
+
+// Member returns the member with the peer's session, or nil if the view of this node has none.
+func (p *Peer) Member() *member.Member {
+	members, found := p.View.Changed(), p.member.Load()
+	if found == nil || found.members != members {
+		found = &foundMember{p.View.Find(p.session), members}
+		p.member.Store(found)
+	}
+	return found.Member
+}
+
+// name returns the name of the peer's node for texts, or its session if that is no member.
+func (p *Peer) name() string {
+	if m := p.Member(); m != nil {
+		return m.Name
+	}
+	return p.session
 }
 
 // linkPeer returns the address of the session for the link.
 func (p *Peer) linkPeer() link.Peer {
-	members := p.View.Changed()
-	a := p.address.Load()
-	if a == nil || a.members != members {
-		a = &address{members: members}
-		if m := p.View.Find(p.session); m != nil {
-			a.dial = m.Address
-		}
-		p.address.Store(a)
+	to := link.Peer{Session: p.session, Memo: &p.memo}
+	if m := p.Member(); m != nil {
+		to.Address = m.Address
 	}
-	return link.Peer{Session: p.session, Address: a.dial, Memo: &p.memo}
+	return to
 }
 
 // Register registers a request that runs on this node, so that the peer can cancel it.

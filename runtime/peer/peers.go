@@ -7,6 +7,7 @@ import (
 
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Peers holds the other nodes that this node has exchanged frames with.
@@ -14,15 +15,14 @@ type Peers struct {
 	*shared
 	mu        sync.RWMutex
 	bySession map[string]*Peer
-	waiters   sync.Pool // of *waiter
 }
 
 var _ link.Receiver = (*Peers)(nil)
 
 // New returns the exchange with the other nodes.
 func New(c Config) *Peers {
-	ps := &Peers{shared: &shared{Config: c}, bySession: make(map[string]*Peer)}
-	ps.waiters.New = newWaiter
+	ps := &Peers{shared: &shared{Config: c, self: c.Session.ID()}, bySession: make(map[string]*Peer)}
+	ps.requests.New = func() any { return &request{Waiter: rpc.NewWaiter()} }
 	ps.responses.New = func() any { return new(response) }
 	c.Tasks.Go(ps.followMembers)
 	return ps

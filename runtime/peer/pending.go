@@ -27,63 +27,58 @@ const (
 type pending struct {
 	mu       sync.Mutex
 	lastID   uint64 // the ID of the latest request
-	waiters  map[uint64]*waiter
+	requests map[uint64]*request
 	timerSet bool // true while timer is running
 	timer    *time.Timer
 }
 
-// Number implements link.Numberer for requests without a response.
-func (p *pending) Number() uint64 {
+// Number implements link.Numberer. It returns the ID of the next request, and registers r for the response.
+func (r *request) Number() uint64 {
+	p := &r.peer.pending
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.lastID++
-	return p.lastID
-}
-
-// add registers a waiter, and returns the ID of its request.
-func (p *pending) add(w *waiter) uint64 {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.lastID++
-	p.waiters[p.lastID] = w
-	if !w.deadline.IsZero() && !p.timerSet {
+	if p.lastID++; r.frame.OneWay {
+		return p.lastID
+	}
+	p.requests[p.lastID] = r
+	if !r.deadline.IsZero() && !p.timerSet {
 		p.watchDeadlines()
 	}
 	return p.lastID
 }
 
-// take removes and returns the waiter for a response. After that, only the caller of take may deliver a result to the
-// waiter or release it.
-func (p *pending) take(id uint64) (*waiter, bool) {
+// take removes and returns the request that waits for a response, or nil. After that, only the caller of take may deliver a
+// result to the request or reuse it.
+func (p *pending) take(id uint64) *request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	w, ok := p.waiters[id]
-	delete(p.waiters, id)
-	return w, ok
+	r := p.requests[id]
+	delete(p.requests, id)
+	return r
 }
 
-// takeStream is take for a request that opens a stream. It calls connect with the reader before it removes the waiter,
+// takeStream is take for a request that opens a stream. It calls connect with the reader before it removes the request,
 // so that each part of the stream finds one of them. It returns nil for other requests.
-func (p *pending) takeStream(id uint64, connect func(*stream.Reader)) *waiter {
+func (p *pending) takeStream(id uint64, connect func(*stream.Reader)) *request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	w := p.waiters[id]
-	if w == nil || w.events == nil {
+	r := p.requests[id]
+	if r == nil || r.events == nil {
 		return nil
 	}
-	connect(w.events)
-	delete(p.waiters, id)
-	return w
+	connect(r.events)
+	delete(p.requests, id)
+	return r
 }
 
 // fail ends all requests, because their responses may be lost.
 func (p *pending) fail(why string) {
 	p.mu.Lock()
-	all := p.waiters
-	p.waiters = make(map[uint64]*waiter)
+	all := p.requests
+	p.requests = make(map[uint64]*request)
 	p.mu.Unlock()
-	for _, w := range all {
-		w.deliver(rpc.Failed(rpc.Lost("%s", why)))
+	for _, r := range all {
+		r.Deliver(rpc.Failed(rpc.Lost("%s", why)))
 	}
 }
 
@@ -99,30 +94,30 @@ func (p *pending) watchDeadlines() {
 
 // failOverdue ends the requests whose deadlines have passed, and sets the timer for the others.
 func (p *pending) failOverdue() {
-	var over []*waiter
+	var over []*request
 	p.mu.Lock()
 	now, next := time.Now(), overdueScan
 	p.timerSet = false
-	for id, w := range p.waiters {
-		switch left := w.deadline.Sub(now); {
-		case w.deadline.IsZero():
+	for id, r := range p.requests {
+		switch left := r.deadline.Sub(now); {
+		case r.deadline.IsZero():
 		case left > 0:
 			p.timerSet = true
 			next = min(next, left)
 		default:
-			delete(p.waiters, id)
-			over = append(over, w)
+			delete(p.requests, id)
+			over = append(over, r)
 		}
 	}
 	if p.timerSet {
-		p.timer.Reset(max(next, minScanPause+time.Duration(len(p.waiters))*scanPausePerCall))
+		p.timer.Reset(max(next, minScanPause+time.Duration(len(p.requests))*scanPausePerCall))
 	}
 	p.mu.Unlock()
-	for _, w := range over {
-		if w.resends {
-			w.deliver(rpc.Failed(rpc.Lost("node %s did not answer yet", w.node)))
+	for _, r := range over {
+		if r.resends {
+			r.Deliver(rpc.Failed(rpc.Lost("node %s did not answer yet", r.peer.name())))
 		} else {
-			w.deliver(rpc.Failed(w.abandoned(context.DeadlineExceeded)))
+			r.Deliver(r.abandoned(context.DeadlineExceeded))
 		}
 	}
 }

@@ -2,11 +2,16 @@ package peer
 
 import (
 	"context"
+	"log/slog"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
@@ -14,22 +19,28 @@ import (
 // at different times with different deadlines.
 func TestWaitsEndAtDeadline(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		p := &pending{waiters: make(map[uint64]*waiter)}
+		view, err := member.NewView(t.Context(), memmeta.New(), metadata.Space{}, slog.Default())
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer view.Close()
+		there := newPeer(&shared{Config: Config{View: view}}, "there")
+		p := &there.pending
 		type end struct{ want, got time.Duration }
 		ends := make(chan end, 100)
 		for i := range cap(ends) {
-			w := newWaiter().(*waiter)
-			w.pending, w.node = p, "there"
 			want := minSharedTimer + time.Duration(i*i)*7*time.Millisecond
 			began := time.Now()
-			if short := (&Request{Call: &rpc.Call{Timing: rpc.Timing{Deadline: began.Add(want), OwnDeadline: true}}}).setDeadline(w, began); !short.IsZero() {
+			w := &request{Waiter: rpc.NewWaiter(), peer: there, call: &rpc.Call{Timing: rpc.Timing{OwnDeadline: true}},
+				frame: link.Request{Timeout: want}}
+			if w.setDeadline(began) != rpc.NoTimeout {
 				t.Fatalf("a wait of %v does not use the shared timer", want)
 			}
 			w.Number()
 			go func() {
-				err := w.wait(context.Background(), time.Time{})
-				if err != nil || w.result.Fail == nil || !w.result.Fail.Interrupted {
-					t.Errorf("the wait ended with %v, %+v", err, w.result)
+				err := w.Wait(context.Background(), rpc.NoTimeout)
+				if err != nil || w.Result.Fail == nil || !w.Result.Fail.Interrupted {
+					t.Errorf("the wait ended with %v, %+v", err, w.Result)
 				}
 				ends <- end{want, time.Since(began)}
 			}()
@@ -41,8 +52,8 @@ func TestWaitsEndAtDeadline(t *testing.T) {
 			}
 		}
 		synctest.Wait()
-		if p.timerSet || len(p.waiters) > 0 {
-			t.Errorf("the timer is still set: %v; %d requests are left, want none", p.timerSet, len(p.waiters))
+		if p.timerSet || len(p.requests) > 0 {
+			t.Errorf("the timer is still set: %v; %d requests are left, want none", p.timerSet, len(p.requests))
 		}
 	})
 }

@@ -42,11 +42,9 @@ func (p *Peer) receiveResponse(r *link.Response) {
 		p.receivePart(r)
 		return
 	}
-	w, ok := p.pending.take(r.ID)
-	if !ok {
-		return // the caller does not wait any more, or the response has arrived twice
+	if waiting := p.pending.take(r.ID); waiting != nil { // otherwise the caller has left, or the response has arrived twice
+		waiting.Deliver(waiting.resultOf(r))
 	}
-	w.deliver(w.resultOf(r))
 }
 
 // receivePart passes a part of a stream to its reader. The first part is the response to the request that has opened
@@ -60,6 +58,6 @@ func (p *Peer) receivePart(part *link.Response) {
 		p.cancel(part.ID) // the reader is closed
 	}
 	if opened != nil {
-		opened.deliver(rpc.Result{})
+		opened.Deliver(rpc.Result{})
 	}
 }

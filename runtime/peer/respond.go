@@ -22,7 +22,6 @@ import (
 // response holds the memory that a node needs to send a response. Peers reuses it.
 type response struct {
 	frame   link.Response
-	buffer  []byte
 	sending deadline.Context
 }
 
@@ -30,14 +29,14 @@ type response struct {
 // is lost, and the caller's node notices that.
 func (p *Peer) Respond(id uint64, r rpc.Result) {
 	p.takeRunning(id)
-	if !p.shared.Session.UntilActive(p.Context) {
+	if session := p.shared.Session; !session.WasActive() && !session.UntilActive(p.Context) { // the turn has checked the time
 		return
 	}
 	s := p.responses.Get().(*response)
 	defer p.responses.Put(s)
 	frame := &s.frame
 	*frame = link.Response{ID: id}
-	if err := fillResponse(frame, r, &s.buffer); err != nil {
+	if err := fillResponse(frame, r); err != nil {
 		frame = unsendable(frame, err)
 	}
 	s.sending = deadline.Context{Context: p.Context, MaxWait: promptSendTimeout}
@@ -72,32 +71,22 @@ func unsendable(frame *link.Response, why error) *link.Response {
 	return instead
 }
 
-// fillResponse encodes a result into a response. buffer provides the memory for the reply.
-func fillResponse(frame *link.Response, r rpc.Result, buffer *[]byte) error {
-	frame.Replayed = r.Replayed
-	switch f := r.Fail; {
-	case f != nil:
-		rpc.FillFailure(frame, f)
-	case r.Stored:
-		frame.Payload = r.Payload
+// fillResponse encodes a result into a response.
+func fillResponse(frame *link.Response, r rpc.Result) (err error) {
+	switch frame.Replayed = r.Replayed; {
+	case r.Fail != nil:
+		rpc.FillFailure(frame, r.Fail)
 	case r.Message != nil:
-		b, err := proto.MarshalOptions{}.MarshalAppend((*buffer)[:0], r.Message)
-		if err != nil {
-			return err
-		}
-		*buffer = b
-		frame.Payload = b
+		frame.Payload, err = proto.Marshal(r.Message)
+	default:
+		frame.Payload = r.Payload
 	}
-	if r.Joined {
-		b, err := transaction.EncodeReply(transaction.Reply{Parts: r.Parts, Statements: r.Statements,
-			Retry: r.Fail != nil && r.Fail.RetryTransaction},
-			frame.Payload)
-		if err != nil {
-			return err
-		}
-		frame.Payload = b
+	if r.Changes != nil && err == nil {
+		changes := *r.Changes
+		changes.Retry = r.Fail != nil && r.Fail.RetryTransaction
+		frame.Payload, err = transaction.EncodeReply(changes, frame.Payload)
 	}
-	return nil
+	return err
 }
 
 const (

@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"context"
 	"maps"
 	"time"
 
@@ -28,6 +29,8 @@ type Call struct {
 	Actor
 	// Shard is the number of the actor's shard.
 	Shard uint32
+	// Epoch is that of the shard's owner, if the attempt goes to another node.
+	Epoch uint64
 	// Task is the task of the actor's owner, if that is not just to run the method and to reply.
 	Task link.Task
 	Timing
@@ -49,6 +52,13 @@ type Call struct {
 	Transaction *transaction.Call
 }
 
+// NodeCall returns a call that another node answers itself, with a reply of this type. It ends with the deadline of ctx.
+func NodeCall(ctx context.Context, task link.TaskKind, request proto.Message, reply func() protoreflect.MessageType) *Call {
+	end, _ := ctx.Deadline()
+	return &Call{Method: &Method{Kind: new(Kind), Reply: reply}, Task: link.Task{Kind: task}, Request: request,
+		Timing: Timing{Deadline: end, HasWaited: true}}
+}
+
 // StateActor returns the actor's ID in the state store.
 func (c *Call) StateActor() state.Actor {
 	return state.Actor{Shard: state.Shard{Kind: c.Kind, Number: c.Shard}, Key: c.Key}
@@ -61,14 +71,6 @@ func (c *Call) IsOneWay() bool { return c.Method.OneWay && c.Task.Kind == link.T
 // shard of its sender, and not to the node that has sent it.
 func IsMessage(task link.TaskKind, id guarantee.CallID) bool {
 	return task != link.TaskCall && guarantee.IsShardCaller(id.Session)
-}
-
-// RequestSize returns the size of the encoded request.
-func (c *Call) RequestSize() int { return len(c.Payload) + proto.Size(c.Request) }
-
-// AppendRequest appends the encoded request to b.
-func (c *Call) AppendRequest(b []byte) ([]byte, error) {
-	return proto.MarshalOptions{}.MarshalAppend(append(b, c.Payload...), c.Request)
 }
 
 // BindKey is CheckKeyField for the request of a call. If the key field is required and empty, the call gets a copy with the
@@ -106,6 +108,12 @@ type Timing struct {
 	// Began is the time at which the call was made. It serves as the present time while HasWaited is false.
 	Began    time.Time
 	Deadline time.Time
+	// Grace is how much longer than the deadline the caller waits for another node. So that node can still answer that the
+	// deadline has passed.
+	Grace time.Duration
+	// Resend ends the wait for another node after this time, so that the caller can send the call again. Zero means that the
+	// caller waits until the deadline.
+	Resend time.Duration
 	// OwnDeadline is true if the caller's context does not have the deadline. Then the call watches the deadline.
 	OwnDeadline bool
 	// HasWaited is true if the call may have waited since Began.

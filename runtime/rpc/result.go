@@ -1,36 +1,97 @@
 package rpc
 
 import (
+	"context"
+	"math"
+	"time"
+
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/transaction"
 )
 
 // Result is the result of a call.
 type Result struct {
-	// Message is the reply. If Stored is true, Payload is its encoding instead, so that every repeat of the call gets
-	// the same bytes.
+	// Message is the reply. If it is nil, Payload is the encoded reply.
 	Message proto.Message
 	Payload []byte
-	Stored  bool
 	// Fail is the reason if the call has failed, and otherwise nil.
 	Fail *Failure
 	// Replayed is true if the reply was stored for an earlier call.
 	Replayed bool
-	// Joined is true for a call that belongs to a transaction. Parts are the changes that the call adds to the
-	// transaction.
-	Joined bool
-	Parts  []transaction.Part
-	// Statements run in the commit of the transaction.
-	Statements []state.Statement
+	// Changes is what a call adds to the transaction that it belongs to. It may be nil if that is nothing.
+	Changes *transaction.Changes
 }
 
 // Failed returns the result of a call that has failed.
 func Failed(f *Failure) Result { return Result{Fail: f} }
+
+// Decode sets Message for a caller of this method, if the reply is encoded.
+func (r *Result) Decode(m *Method) {
+	if r.Fail != nil || r.Message != nil || m.Reply == nil || m.Streams {
+		return
+	}
+	reply := m.Reply().New().Interface()
+	if err := proto.Unmarshal(r.Payload, reply); err != nil {
+		r.Fail = UnreadableReply(err)
+		return
+	}
+	r.Message, r.Payload = reply, nil
+}
+
+// NoTimeout is a timeout of Waiter.Wait that never ends.
+const NoTimeout time.Duration = math.MaxInt64
+
+// Waiter passes the result of a call to the goroutine of its caller. It can be used again if no result is on its way.
+type Waiter struct {
+	Result Result
+	ready  chan struct{}
+	timer  *time.Timer
+}
+
+// NewWaiter returns a waiter without a result.
+func NewWaiter() *Waiter { return &Waiter{ready: make(chan struct{}, 1)} }
+
+// Deliver sets the result, and ends the wait. It does not block.
+func (w *Waiter) Deliver(r Result) {
+	w.Result = r
+	w.ready <- struct{}{}
+}
+
+// Take returns the result, and forgets it.
+func (w *Waiter) Take() (r Result) {
+	r, w.Result = w.Result, Result{}
+	return r
+}
+
+// Wait returns nil when the result has arrived, or the reason why the caller stops waiting.
+func (w *Waiter) Wait(ctx context.Context, timeout time.Duration) error {
+	var expired <-chan time.Time
+	done := ctx.Done()
+	if timeout != NoTimeout {
+		if w.timer == nil {
+			w.timer = time.NewTimer(timeout)
+		} else {
+			w.timer.Reset(timeout)
+		}
+		defer w.timer.Stop()
+		expired = w.timer.C
+	} else if done == nil { // a plain receive costs much less than a select
+		<-w.ready
+		return nil
+	}
+	select {
+	case <-w.ready:
+		return nil
+	case <-done:
+		return CauseOf(ctx)
+	case <-expired:
+		return context.DeadlineExceeded
+	}
+}
 
 // Recode sets to from the encoding of m. The types can be different versions of one proto message.
 func Recode(to, m proto.Message) error {

@@ -180,11 +180,10 @@ func (t *Types) fetch(name protoreflect.FullName) (protoreflect.MessageType, err
 func (r *Registry) fetchType(
 	ctx context.Context, to member.Member, identity string, name protoreflect.FullName,
 ) (protoreflect.MessageType, error) {
-	end, _ := ctx.Deadline()
-	call := &rpc.Call{Timing: rpc.Timing{Deadline: end, HasWaited: true}}
-	for pause := firstTypePause; ; pause *= 2 { // each attempt waits longer for the answer
-		got := r.Peers.Exchange(ctx, peer.Request{To: &to, Peer: r.Peers.Peer(to.Session), Call: call, Resend: pause,
-			Frame: &link.Request{Kind: identity, Key: string(name)}, Reply: rpc.TypeOf[*wrapperspb.BytesValue]()})
+	call := rpc.NodeCall(ctx, link.TaskCall, nil, rpc.TypeOf[*wrapperspb.BytesValue]())
+	call.Kind, call.Key = identity, string(name)
+	for call.Resend = firstTypePause; ; call.Resend *= 2 { // each attempt waits longer for the answer
+		got := peer.Call(ctx, r.Peers.Peer(to.Session), call, nil)
 		if got.Fail == nil {
 			d, err := decode(got.Message.(*wrapperspb.BytesValue).GetValue())
 			if err != nil {
@@ -192,7 +191,7 @@ func (r *Registry) fetchType(
 			}
 			return dynamicpb.NewTypes(d.files).FindMessageByName(name)
 		}
-		if got.Fail.Outcome != guarantee.MaybeExecuted || pause == firstTypePause<<(typeTries-1) || ctx.Err() != nil {
+		if got.Fail.Outcome != guarantee.MaybeExecuted || call.Resend == firstTypePause<<(typeTries-1) || ctx.Err() != nil {
 			return nil, got.Fail.Err()
 		}
 	}
