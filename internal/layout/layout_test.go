@@ -62,7 +62,7 @@ var rules = []struct {
 	{"leader", []string{"internal/sleep", "member", "placement", "metadata"}},
 	{"clustertime", []string{"member", "metadata", "gen"}},
 	{"transaction", []string{"state", "gen"}},
-	{"journal", []string{"guarantee", "state", "gen", "state/format1"}},
+	{"journal", []string{"internal/sleep", "guarantee", "state", "gen", "state/format1"}},
 	{"internal/tasks", nil},
 	{"internal/deadline", nil},
 	{"runtime/rpc", []string{"internal/ended", "guarantee", "link", "state", "transaction", "gen"}},

@@ -56,7 +56,7 @@ func (e *endpoint) Send(ctx context.Context, to link.Peer, f link.Frame) error {
 		return err
 	}
 	if s := e.peers.open(to); s != nil {
-		if err := s.send(ctx, &f); err != errEnded {
+		if err := s.out.add(ctx, &f); err != errEnded {
 			return err
 		}
 	} else if _, err := link.NewEncoder(e.peers.cfg.MaxMessage, false).Encode(nil, &f); err != nil {
@@ -72,7 +72,7 @@ func (e *endpoint) Send(ctx context.Context, to link.Peer, f link.Frame) error {
 		if err != nil {
 			return err
 		}
-		if err := s.send(ctx, &f); err != errEnded {
+		if err := s.out.add(ctx, &f); err != errEnded {
 			return err
 		}
 	}

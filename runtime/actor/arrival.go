@@ -130,10 +130,10 @@ func abandon(c *call, cause error) *rpc.Failure {
 // the call has not run and will not run. Accept does not block.
 func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failure {
 	to := sys.callee(r)
-	if to.host == nil || int(r.Shard) >= to.host.shards.len() {
+	if to.host == nil || int(r.Shard) >= len(to.host.shards) {
 		return rpc.Refuse(connect.CodeFailedPrecondition, "node %s does not host shard %d of %s", sys.Node, r.Shard, r.Kind)
 	}
-	s := to.host.shards.get(r.Shard)
+	s := to.host.Shard(r.Shard)
 	if s == nil || s.epoch != r.Epoch {
 		return sys.notOwner(r.Kind, r.Shard)
 	}
@@ -223,7 +223,7 @@ func (sys *System) callee(r *link.Request) *callee {
 			return known
 		}
 	}
-	to := &callee{host: sys.hosted[r.Kind]}
+	to := &callee{host: sys.Kinds[r.Kind]}
 	if to.host != nil {
 		to.method = to.host.methods[r.Method]
 	}

@@ -56,12 +56,7 @@ func changeTasks(d *durable, c *call) rpc.Result {
 		if after != nil {
 			after(err)
 		}
-		if err != nil {
-			a.retryBackground()
-			return
-		}
-		a.failures.Store(0)
-		a.wakeBackground()
+		a.whenStored(a.wakeBackground)(err)
 	}, nil, nil)
 }
 

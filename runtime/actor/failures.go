@@ -24,9 +24,7 @@ func turnHasEnded() *rpc.Failure {
 // turnIsRetried returns the answer to the repeats of a call whose turn is retried. The caller's
 // node sends them again, and then gets the result of the retry.
 func turnIsRetried() *rpc.Failure {
-	f := rpc.Unavailable("the turn was undone because of another transaction, and runs again")
-	f.Outcome = guarantee.NotCommitted
-	return f
+	return rpc.Unavailable("the turn was undone because of another transaction, and runs again").WithOutcome(guarantee.NotCommitted)
 }
 
 // deadlockSuspected returns the answer to a message whose handler waits for an earlier message of
@@ -106,10 +104,8 @@ func notCommitted(err error) *rpc.Failure {
 
 // endedGoroutine returns the failure of a turn whose handler has called runtime.Goexit.
 func endedGoroutine(m *rpc.Method) *rpc.Failure {
-	f := rpc.Refuse(connect.CodeInternal, "the handler of %s ended its goroutine instead of returning",
-		m.Path())
-	f.Outcome = guarantee.NotCommitted
-	return f
+	return rpc.Refuse(connect.CodeInternal, "the handler of %s ended its goroutine instead of returning",
+		m.Path()).WithOutcome(guarantee.NotCommitted)
 }
 
 // isContextError reports whether err is a timeout or a cancellation.

@@ -155,7 +155,7 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 		addReply(&turn, c, rpc.Failed(&answer))
 		turn.Method = u.GetMethod()
 	}
-	return stageUpkeep(a, turn)
+	return d.stageDelta(turn, a.whenStored(nil)) == nil
 }
 
 // earlierResult returns the result of a call that the turn has made before its node was killed. If known is false, the

@@ -41,7 +41,7 @@ type Load struct {
 // count returns the load of a kind. It takes the lock of each actor for a moment, like a sweep.
 func (h *Hosted) count() (l Load) {
 	now := time.Now()
-	for s := range h.shards.all {
+	for s := range h.served {
 		l.Shards++
 		l.undelivered += int(s.outbox.Undelivered())
 		scheduled, late := s.agenda.count()
@@ -100,10 +100,10 @@ var (
 )
 
 // observe registers the values that are read from the actors.
-func observe(n *node, hosted map[string]*Hosted) {
+func observe(n *node) {
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
 		&scheduled, &overdue, &streamsSent}, func(yield func(telemetry.Sample)) {
-		for _, h := range hosted {
+		for _, h := range n.Kinds {
 			h.count().collect(h.spec.Name, yield)
 		}
 		yield(telemetry.Sample{Metric: &streamsSent, Value: float64(n.Streams())})

@@ -132,7 +132,7 @@ func (h *history) pastCall(id state.Shard, r *record) PastCall {
 }
 
 // calls returns the latest calls of an actor. The newest one is the first.
-func (h *history) calls(kind *Kind, id state.Actor) (found []PastCall) {
+func (h *history) calls(kind *Hosted, id state.Actor) (found []PastCall) {
 	if h == nil {
 		return nil
 	}

@@ -81,27 +81,28 @@ func loadAgain(a *activation) *rpc.Failure {
 	return load(a)
 }
 
-// needDurable makes sure that the actor's stored part is loaded. what names the effect in an error.
-// The caller holds e.mu.
-func (e *effects) needDurable(t *Turn, what string) *rpc.Failure {
-	c := t.call
-	if e.closed || t.IsOver() {
+// change calls f with the effects of a handler that is running, while they are locked. The actor's stored part is loaded then.
+// what names the effect in an error.
+func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
+	c, e := t.call, t.effects()
+	if e == nil {
 		return turnHasEnded()
 	}
-	if c.method.spec.Options.NoSideEffects {
-		return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: "+
-			"remove the option from the method",
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	switch {
+	case e.closed || t.IsOver():
+		return turnHasEnded()
+	case c.method.spec.Options.NoSideEffects:
+		return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: remove the option from the method",
 			c.method.spec.Path(), what)
+	case e.durable == nil:
+		if fail := load(c.activation); fail != nil {
+			return fail
+		}
+		e.durable = c.activation.durable
 	}
-	if e.durable != nil {
-		return nil
-	}
-	a := c.activation
-	if fail := load(a); fail != nil {
-		return fail
-	}
-	e.durable = a.durable
-	return nil
+	return f(e)
 }
 
 // flush stores the turns of the actor, and waits for them. It returns the error if the actor's memory was dropped because

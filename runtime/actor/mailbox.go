@@ -3,6 +3,7 @@ package actor
 import (
 	"bytes"
 	"fmt"
+	"math"
 	"slices"
 
 	"connectrpc.com/connect/v2"
@@ -92,7 +93,7 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 	}
 	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
 	if int(a.queued) >= limit {
-		dropWithdrawn(a)
+		removeQueued(a, maxDropped, func(c *call) bool { return c.isWithdrawn() && c.joined == nil }) // a repeat may have a caller
 	}
 	if int(a.queued) >= limit && !isAwaited {
 		return false, rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX,
@@ -175,11 +176,7 @@ func pop(a *activation) (c *call, next int) {
 		return nil, nextBackground
 	}
 	if c = a.head; c != nil {
-		if a.head = c.next; a.head == nil {
-			a.tail = nil
-		}
-		c.next = nil
-		a.queued--
+		unlink(a, c, nil)
 		a.current = c
 		if a.departure == departIfUnused {
 			a.departure = departNever
@@ -211,7 +208,6 @@ func popLocked(a *activation) (c *call, next int) {
 		return nil, nextNothing
 	}
 	unlink(a, c, before)
-	c.next = nil
 	a.current = c
 	return c, nextTurn
 }
@@ -221,32 +217,14 @@ func popLocked(a *activation) (c *call, next int) {
 func rejectQueued(a *activation, why *rpc.Failure) {
 	a.mu.Lock()
 	gone := a.shard.phase.Load() == shardGone
-	var away *call
-	var kept, last *call
-	for c := a.head; c != nil; {
-		next := c.next
-		c.next = nil
-		if gone || !mayPassDrain(c) {
-			c.next, away = away, c
-			a.queued--
-		} else if last == nil {
-			kept, last = c, c
-		} else {
-			last.next, last = c, c
-		}
-		c = next
-	}
-	a.head, a.tail = kept, last
+	away := removeQueued(a, math.MaxInt, func(c *call) bool { return gone || !mayPassDrain(c) })
 	a.mu.Unlock()
-	for c := away; c != nil; {
-		next := c.next
-		c.next = nil
+	for _, c := range away {
 		if c.start() {
 			c.send(c.detach(), rpc.Failed(why))
 		} else {
 			c.skipWithdrawn()
 		}
-		c = next
 	}
 }
 
@@ -262,20 +240,24 @@ func putBack(a *activation, c *call) {
 	a.queued++
 }
 
-// maxDropped bounds how many calls dropWithdrawn checks, from the oldest on.
+// maxDropped bounds how many calls of a full mailbox are checked for being withdrawn. Retries of transactions leave such calls
+// there while the actor is locked or its handler runs.
 const maxDropped = 64
 
-// dropWithdrawn removes withdrawn calls from a full mailbox. Retries of transactions leave such
-// calls there while the actor is locked or its handler runs. The caller holds a.mu.
-func dropWithdrawn(a *activation) {
+// removeQueued checks the oldest n calls in the mailbox. It removes those that match, and returns them. The caller holds a.mu.
+func removeQueued(a *activation, n int, matches func(*call) bool) (removed []*call) {
 	var kept *call
-	for c, n := a.head, 0; c != nil && n < maxDropped; c, n = c.next, n+1 {
-		if !c.isWithdrawn() || c.joined != nil { // another caller may wait for a repeat
+	for c := a.head; c != nil && n > 0; n-- {
+		next := c.next
+		if matches(c) {
+			unlink(a, c, kept)
+			removed = append(removed, c)
+		} else {
 			kept = c
-			continue
 		}
-		unlink(a, c, kept)
+		c = next
 	}
+	return removed
 }
 
 // unlink removes a call from the mailbox. before is the previous call, or nil. The caller holds
@@ -289,6 +271,7 @@ func unlink(a *activation, c, before *call) {
 	if a.tail == c {
 		a.tail = before
 	}
+	c.next = nil
 	a.queued--
 }
 

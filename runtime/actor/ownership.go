@@ -17,7 +17,7 @@ import (
 
 // This file begins and ends the ownership of a shard.
 
-func newShard(n *node, k *Kind, id state.Shard, epoch uint64) *Shard {
+func newShard(n *node, k *Hosted, id state.Shard, epoch uint64) *Shard {
 	s := &Shard{node: n, kind: k, id: id, epoch: epoch, ownership: n.members.ownerships.Add(1),
 		idle: make(chan struct{}, 1), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)

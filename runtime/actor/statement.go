@@ -48,16 +48,7 @@ func addToTurn(t *Turn, statements ...state.Statement) *rpc.Failure {
 		return rpc.FailedPrecondition("the statement was not run, because the state of the actors is not in one PostgreSQL " +
 			"database: start the nodes with cajunpg.With or cajunpg.State")
 	}
-	e := t.effects()
-	if e == nil {
-		return turnHasEnded()
-	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if fail := e.needDurable(t, "a statement on a table"); fail != nil {
-		return fail
-	}
-	return addStatements(&e.statements, statements)
+	return t.change("a statement on a table", func(e *effects) *rpc.Failure { return addStatements(&e.statements, statements) })
 }
 
 // addStatements adds statements to those of a transaction.

@@ -51,8 +51,8 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 	c.method = newHostedMethod(Handler{method: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {
 		turn := TurnFrom(ctx)
 		renewDeadline(turn.call, time.Now())
-		d, fail := storedPart(turn)
-		if fail != nil {
+		var d *durable
+		if fail := turn.change("a step", func(e *effects) *rpc.Failure { d = e.durable; return nil }); fail != nil {
 			return nil, fail.Err()
 		}
 		return nil, t.Run(ctx, &processActor{durable: d, turn: turn, before: d.base})
@@ -61,16 +61,4 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 	o := &rpc.Call{Method: spec, Actor: rpc.Actor{Kind: s.id.Kind, Key: key}, Shard: s.id.Number,
 		Timing: rpc.Timing{Began: c.began, Deadline: c.turn.deadline}}
 	return finalRefusal(s.await(ctx, o, c).Fail)
-}
-
-// storedPart returns the stored part of the actor of a turn.
-func storedPart(t *Turn) (*durable, *rpc.Failure) {
-	e := t.effects()
-	if e == nil {
-		return nil, turnHasEnded()
-	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	fail := e.needDurable(t, "a step")
-	return e.durable, fail
 }

@@ -57,7 +57,7 @@ func keepUp(a *activation) {
 		d.member.Lock()
 		d.journal.ReplaceAgenda()
 		d.member.Unlock()
-		stageUpkeep(a, journal.Delta{State: d.base, Unused: true})
+		d.stageDelta(journal.Delta{State: d.base, Unused: true}, a.whenStored(nil))
 	}
 	if a.actor == nil {
 		a.leaveUnlessUsed()
@@ -75,7 +75,7 @@ func isUsed(a *activation) bool {
 // expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
 // kept it.
 func expire(a *activation) {
-	if stageUpkeep(a, journal.Delta{}) {
+	if a.durable.stageDelta(journal.Delta{}, a.whenStored(nil)) == nil {
 		a.durable.base = nil
 		a.retire()
 	}

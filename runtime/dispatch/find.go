@@ -58,9 +58,10 @@ type searchFunc func(context.Context, *search) *rpc.Failure
 // The answer contains every change that was acknowledged before the call. Without a timeout, that of calls applies.
 func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range, timeout time.Duration,
 	here, elsewhere searchFunc) error {
-	d, fail := Pid{from: from, kind: kind}.dispatcher()
-	if fail != nil {
-		return fail.Err()
+	p := NewPid(from, kind, "")
+	d := p.from
+	if d == nil || kind == nil {
+		return p.unusable()
 	}
 	info, ok := d.kindInfo(kind)
 	if !ok {
@@ -73,7 +74,8 @@ func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r 
 	if d.State == nil {
 		here = elsewhere
 	}
-	if fail = here(limited, s); s.building != nil {
+	fail := here(limited, s)
+	if s.building != nil {
 		building := &IndexBuildingError{Kind: kind.Name, Index: x.Fields, Done: int(s.building.GetDone()), Total: int(s.building.GetShards())}
 		fail = rpc.Unavailable("%v", building).WithCause(building)
 	}

@@ -31,16 +31,12 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (proto.Message,
 	case err != nil:
 		return nil, err
 	case o.Method.Replies() && (reply == nil || reply.ProtoReflect().Type() != o.Method.Reply()):
-		f := rpc.Refuse(connect.CodeInternal,
-			"an outbound interceptor returned no reply of %s: return what next returned, or an error", o.Method.Path())
-		f.Outcome = guarantee.MaybeExecuted
-		return nil, f.Err()
+		return nil, rpc.Refuse(connect.CodeInternal,
+			"an outbound interceptor returned no reply of %s: return what next returned, or an error", o.Method.Path()).WithOutcome(guarantee.MaybeExecuted).Err()
 	case o.Method.Streams && (o.events == nil || !o.events.IsOpen()):
-		f := rpc.Refuse(connect.CodeInternal,
+		return nil, rpc.Refuse(connect.CodeInternal,
 			"an outbound interceptor returned no error, although there is no stream of %s: "+
-				"return what next returned, or an error", o.Method.Path())
-		f.Outcome = guarantee.MaybeExecuted
-		return nil, f.Err()
+				"return what next returned, or an error", o.Method.Path()).WithOutcome(guarantee.MaybeExecuted).Err()
 	}
 	return reply, nil
 }

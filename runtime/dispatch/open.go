@@ -24,13 +24,13 @@ func Open(ctx context.Context, p Pid, m *rpc.Method, req proto.Message) (iter.Se
 
 // openStream calls a method that replies with a stream, and returns its reader.
 func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
-	d, o, err := p.newCall(ctx, spec, req, link.Task{})
+	o, err := p.newCall(ctx, spec, req, link.TaskCall)
 	if err != nil {
 		return nil, err
 	}
-	defer d.recycle(o)
+	defer p.from.recycle(o)
 	o.openCtx = ctx
-	if _, err := d.call(ctx, o); err != nil {
+	if _, err := p.from.call(ctx, o); err != nil {
 		if o.events != nil { // an interceptor has returned an error although the stream is open
 			o.events.Close()
 		}

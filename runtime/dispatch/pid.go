@@ -8,14 +8,18 @@ import (
 
 // Pid is the address of an actor, together with the node that makes the calls.
 type Pid struct {
-	from Caller
+	from *Dispatcher // nil if the Caller has no node
 	kind *rpc.Kind
 	key  string
 }
 
 // NewPid returns the address of an actor.
 func NewPid(from Caller, kind *rpc.Kind, key string) Pid {
-	return Pid{from: from, kind: kind, key: key}
+	p := Pid{kind: kind, key: key}
+	if from != nil {
+		p.from = from.Dispatcher()
+	}
+	return p
 }
 
 // String returns "kind/key".
@@ -38,18 +42,11 @@ type Caller interface {
 	Dispatcher() *Dispatcher
 }
 
-// dispatcher returns the dispatcher that makes the calls.
-func (p Pid) dispatcher() (*Dispatcher, *rpc.Failure) {
+// unusable returns the error of a Pid without a node.
+func (p Pid) unusable() error {
 	if p.kind == nil {
-		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the Pid is empty: make it with the generated New…Pid function")
+		return rpc.Refuse(connect.CodeInvalidArgument, "the Pid is empty: make it with the generated New…Pid function").Err()
 	}
-	var d *Dispatcher
-	if p.from != nil {
-		d = p.from.Dispatcher()
-	}
-	if d == nil {
-		return nil, rpc.Refuse(connect.CodeInvalidArgument,
-			"the Pid of %s has no node to call through: make it from a running Node or a handler's Self", p.kind.Name)
-	}
-	return d, nil
+	return rpc.Refuse(connect.CodeInvalidArgument,
+		"the Pid of %s has no node to call through: make it from a running Node or a handler's Self", p.kind.Name).Err()
 }

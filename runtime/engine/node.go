@@ -41,7 +41,7 @@ type Node struct {
 	coordination
 
 	// hosted are the kinds that this node hosts, by identity.
-	hosted  map[string]*actor.Kind
+	hosted  map[string]*actor.Hosted
 	schemas schema.Publisher
 	metrics *telemetry.Recorder // nil without metrics
 	tracer  *telemetry.Tracer   // nil without traces

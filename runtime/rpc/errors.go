@@ -29,9 +29,7 @@ const statusType = "cajun.v1.CallStatus"
 
 // NewError returns the error of a call with this outcome.
 func NewError(code connect.Code, outcome guarantee.Outcome, format string, args ...any) error {
-	f := Refuse(code, format, args...)
-	f.Outcome = outcome
-	return f.Err()
+	return Refuse(code, format, args...).WithOutcome(outcome).Err()
 }
 
 // OutcomeOf returns the outcome of a failed call. It returns MaybeExecuted for errors that do not
@@ -147,6 +145,12 @@ func Lost(format string, args ...any) *Failure {
 // WithCause sets the cause and returns f.
 func (f *Failure) WithCause(err error) *Failure {
 	f.Cause = err
+	return f
+}
+
+// WithOutcome sets the outcome and returns f.
+func (f *Failure) WithOutcome(o guarantee.Outcome) *Failure {
+	f.Outcome = o
 	return f
 }
 

@@ -115,7 +115,5 @@ func Unreadable(err error) *Failure {
 
 // UnreadableReply returns the failure of a call whose reply cannot be decoded. The handler has run.
 func UnreadableReply(err error) *Failure {
-	f := Unreadable(err)
-	f.Outcome = guarantee.MaybeExecuted
-	return f
+	return Unreadable(err).WithOutcome(guarantee.MaybeExecuted)
 }

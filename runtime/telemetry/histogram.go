@@ -53,7 +53,9 @@ func (h *histogram) add(s *scale, value int64) {
 		i++
 	}
 	h.counts[i].Add(1)
-	h.sum.Add(value)
+	if value != 0 { // most calls do not wait
+		h.sum.Add(value)
+	}
 }
 
 // Distribution is the content of a histogram.

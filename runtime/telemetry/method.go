@@ -62,45 +62,26 @@ func (m *Method) stripe(shard uint32) *stripe { return &m.stripes[int(shard)&(le
 
 // Begin records that a call begins after it has waited in the mailbox of an actor.
 func (m *Method) Begin(shard uint32, waited time.Duration) {
-	if m != nil { // so short that the compiler inlines it
-		m.begin(shard, int64(waited))
-	}
-}
-
-func (m *Method) begin(shard uint32, waited int64) {
-	m.stripe(shard).waited.add(&durations, max(0, waited))
-	m.waited.record(max(0, waited))
-}
-
-// BeginAtOnce is Begin for a call that has not waited.
-func (m *Method) BeginAtOnce(shard uint32) {
 	if m != nil {
-		m.beginAtOnce(shard)
+		m.stripe(shard).waited.add(&durations, int64(max(0, waited)))
+		m.waited.record(int64(max(0, waited)))
 	}
-}
-
-func (m *Method) beginAtOnce(shard uint32) {
-	m.stripe(shard).waited.counts[0].Add(1)
-	m.waited.record(0)
 }
 
 // End records the answer to a call. The code is 0 for a success. The parameter took is the time of the handler and its
 // commit.
 func (m *Method) End(shard uint32, level guarantee.Level, code connect.Code, took time.Duration) {
-	if m != nil {
-		m.end(shard, level, code, int64(took))
+	if m == nil {
+		return
 	}
-}
-
-func (m *Method) end(shard uint32, level guarantee.Level, code connect.Code, took int64) {
 	level = min(level, guarantee.ExactlyOnce)
 	taken := &m.stripe(shard).succeeded[level]
 	if code != 0 {
 		m.failures[level][min(int(code), codes-1)].Add(1)
 		taken = &m.stripe(shard).failed
 	}
-	taken.add(&durations, max(0, took))
-	m.taken.record(max(0, took))
+	taken.add(&durations, int64(max(0, took)))
+	m.taken.record(int64(max(0, took)))
 }
 
 // attributes returns the attributes of the method, followed by others.

@@ -20,7 +20,7 @@ import (
 // record records two successful calls and a failed one.
 func record(r *telemetry.Recorder) {
 	m := r.Kind("bank.v1.Account").Method("Pay")
-	m.BeginAtOnce(7)
+	m.Begin(7, 0)
 	m.End(7, guarantee.ExactlyOnce, 0, 3*time.Millisecond)
 	m.Begin(8, 20*time.Microsecond)
 	m.End(8, guarantee.ExactlyOnce, 0, 40*time.Second)
@@ -152,7 +152,7 @@ func BenchmarkCall(b *testing.B) {
 	b.Run("at once", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {
-			m.BeginAtOnce(1)
+			m.Begin(1, 0)
 			m.End(1, guarantee.AtMostOnce, 0, time.Microsecond)
 		}
 	})

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -40,7 +41,7 @@ func TestCachedRoutesExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer table.Close()
-	d := &router{Config: Config{View: view, Table: table, Actors: new(actor.System)}}
+	d := &router{Config: Config{View: view, Table: table, Actors: actor.New(actor.Config{Session: new(member.Session), Tasks: new(tasks.Group)})}}
 	method := &rpc.Method{Kind: &rpc.Kind{Name: "test.Echo"}, Name: "Echo"}
 	to := d.target(method)
 	const shard = 1
