@@ -41,11 +41,14 @@ func (e *Error) Unwrap() error { return e.Err }
 
 // notWritten reports whether a store's error guarantees that nothing was written.
 func notWritten(err error) bool {
-	fenced, conflict, statement := new(state.FencedError), new(state.ConflictError), new(state.StatementError)
-	return errors.As(err, &fenced) || errors.As(err, &conflict) || errors.As(err, &statement) ||
-		errors.As(err, new(*TakenError)) ||
+	return isOvertaken(err) || errors.As(err, new(*state.StatementError)) || errors.As(err, new(*TakenError)) ||
 		errors.Is(err, state.ErrTooLarge) || errors.Is(err, state.ErrFull) || errors.Is(err, state.ErrInvalid) ||
 		errors.Is(err, state.ErrClosed) || errors.Is(err, ErrClosed)
+}
+
+// isOvertaken reports whether the store has refused a commit because another transaction or another owner was first.
+func isOvertaken(err error) bool {
+	return errors.As(err, new(*state.FencedError)) || errors.As(err, new(*state.ConflictError))
 }
 
 // tooLarge returns the error of turns that do not fit into a commit. The flag crowded means that they would fit without

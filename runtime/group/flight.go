@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"runtime"
+	"slices"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/journal"
@@ -64,8 +65,10 @@ func (f *flight) run() {
 		}
 	}
 	close(f.done)
-	for range CallerSwitches {
-		runtime.Gosched() // callers that were just answered may call again, and share the next commit
+	if slices.ContainsFunc(f.members, (*Member).IsPending) {
+		for range CallerSwitches {
+			runtime.Gosched() // callers that were just answered may call again, and share the next commit
+		}
 	}
 	for _, m := range f.members {
 		g := m.lock()

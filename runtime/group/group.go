@@ -79,7 +79,7 @@ func (g *group) sendHome() {
 	members := g.members
 	g.disband()
 	for _, m := range members {
-		m.home.members = []*Member{m}
+		m.home.members = m.alone[:]
 		m.in.Store(&m.home)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/state"
 )
 
 // Part is what a transaction has done with an actor that it has called.
@@ -25,8 +26,8 @@ type Part struct {
 
 // Joiner is a transaction that several turns of an actor share.
 type Joiner interface {
-	// Join adds the commits of other nodes to the turn. An error ends the hand-over.
-	Join(*journal.Delta) error
+	// Join returns the commits of other nodes for Delta.With. An error ends the hand-over.
+	Join() ([]state.Commit, error)
 	// Staged is called when the turn was staged.
 	Staged()
 }
@@ -66,7 +67,7 @@ func (m *Member) handOver(t journal.Delta, called []Part, shared Joiner) (ahead 
 		return nil, m.failed
 	}
 	if shared != nil {
-		if err := shared.Join(&t); err != nil {
+		if t.With, err = shared.Join(); err != nil {
 			return nil, err
 		}
 	}

@@ -17,6 +17,8 @@ type Member struct {
 	// in is the group that the actor belongs to. Without others, that is home.
 	in   atomic.Pointer[group]
 	home group
+	// alone has only this member.
+	alone [1]*Member
 
 	// isOpen is true while the actor may soon add turns to those that are staged, and isPending while turns or replies
 	// wait for a commit. Both are true after a failure. isContended is true if several replies have waited for the last
@@ -114,7 +116,8 @@ var errGone = errors.New("the actor has left memory")
 // New returns a member without unstored turns.
 func New(j *journal.Actor, owner Owner) *Member {
 	m := &Member{Journal: j, owner: owner}
-	m.home.order, m.home.members = j.Number(), []*Member{m}
+	m.alone[0] = m
+	m.home.order, m.home.members = j.Number(), m.alone[:]
 	m.in.Store(&m.home)
 	return m
 }
