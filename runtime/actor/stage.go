@@ -31,7 +31,7 @@ func stage(c *call, r rpc.Result) rpc.Result {
 		e.durable = a.durable
 	}
 	switch d := a.durable; {
-	case d == nil:
+	case d == nil, e == nil && c.storesNothing && d.state == nil: // there is nothing to compare or to store
 	case s != nil && s.isLeft():
 		r = leaveToStorer(d, c, r, e)
 	default:

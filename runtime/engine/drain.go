@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
@@ -34,8 +35,6 @@ func (n *Node) drain(ctx context.Context) error {
 	}
 	if err == nil {
 		n.linger(ctx)
-	}
-	if err == nil {
 		n.stop(nil)
 		return n.err
 	}
@@ -79,14 +78,7 @@ func (n *Node) undoDrain() {
 	n.logger.Error("the node cannot take shards, because the metadata store cannot be written; trying again", "error", err)
 	n.tasks.Go(func() {
 		pauses := guarantee.RetryPolicy{InitialBackoff: 100 * time.Millisecond, MaxBackoff: 5 * time.Second}
-		for attempt := 1; err != nil; attempt++ {
-			timer := time.NewTimer(pauses.Pause(attempt, rand.Float64()))
-			select {
-			case <-timer.C:
-			case <-n.ctx.Done():
-				timer.Stop()
-				return
-			}
+		for attempt := 1; err != nil && sleep.For(n.ctx, pauses.Pause(attempt, rand.Float64())); attempt++ {
 			// If a new Drain is running, it undoes itself after a failure. This goroutine must not wait for
 			// it, because after a success Drain waits for this goroutine.
 			if n.drainMu.TryLock() {
