@@ -98,3 +98,13 @@ func oneActor(_ *cobra.Command, args []string) error {
 	_, _, err := splitActor(args[0])
 	return err
 }
+
+// actorAndPart accepts two arguments: KIND/KEY, and a part of the actor. usage is the error for another number.
+func actorAndPart(usage string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) != 2 {
+			return errors.New(usage)
+		}
+		return oneActor(cmd, args[:1])
+	}
+}

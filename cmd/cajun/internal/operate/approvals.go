@@ -2,7 +2,6 @@ package operate
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"strings"
 
@@ -22,7 +21,7 @@ func newApprovals(g *globals) *cobra.Command {
 		Long: `List the calls that wait for an operator, or show one with its changes. A call waits for
 24 hours. Decisions stay for 90 days.`,
 		Args:              cobra.MaximumNArgs(1),
-		ValidArgsFunction: first(waitingCalls(completer{g})),
+		ValidArgsFunction: g.complete(suggestApprovals),
 		RunE: g.run(func(s *session, args []string) error {
 			if len(args) == 0 {
 				return printApprovals(s, request, most)
@@ -44,7 +43,7 @@ func newDecision(g *globals, verb, short string) *cobra.Command {
 	var sure consent
 	request := &adminv1.DecideApprovalRequest{Refuse: verb == "refuse"}
 	cmd := &cobra.Command{
-		Use: verb + " ID", Short: short, Args: cobra.ExactArgs(1), ValidArgsFunction: first(waitingCalls(completer{g})),
+		Use: verb + " ID", Short: short, Args: cobra.ExactArgs(1), ValidArgsFunction: g.complete(suggestApprovals),
 		RunE: g.run(func(s *session, args []string) error {
 			request.Id = args[0]
 			return decide(s, request, &sure)
@@ -72,7 +71,7 @@ func decide(s *session, request *adminv1.DecideApprovalRequest, sure *consent) e
 			request.EffectId = a.GetEffect().GetId()
 		}
 		var reply *adminv1.DecideApprovalResponse
-		if reply, err = remote.Change(s.ctx(), s.Client, s.DecideApproval, request); err != nil {
+		if reply, err = remote.Change(s.ctx, s.Client, s.DecideApproval, request); err != nil {
 			break
 		}
 		if a = reply.GetApproval(); a.GetStatus() != "waiting" {
@@ -86,7 +85,7 @@ func decide(s *session, request *adminv1.DecideApprovalRequest, sure *consent) e
 }
 
 func findApproval(s *session, id string) (*adminv1.Approval, error) {
-	list, err := remote.Call(s.ctx(), s.Client, s.ListApprovals, &adminv1.ListApprovalsRequest{Id: id})
+	list, err := remote.Call(s.ctx, s.Client, s.ListApprovals, &adminv1.ListApprovalsRequest{Id: id})
 	if err == nil && (id == "" || len(list.GetApprovals()) == 0) {
 		err = fmt.Errorf("there is no approval %q: see cajun approvals --all", id)
 	}
@@ -111,51 +110,33 @@ func decision(a *adminv1.Approval) string {
 }
 
 func printApproval(s *session, a *adminv1.Approval, withCall bool) error {
-	if s.output == asJSON {
-		return printJSON(s.out, a)
-	}
 	text := ""
 	if withCall {
 		text = describeCall(a) + "\n" + cleanLines(a.GetEffect().GetText())
 	}
-	_, err := fmt.Fprintln(s.out, text+human.Clean(strings.TrimSpace("The call is "+decision(a)+". "+a.GetReason())))
-	return err
+	return s.print(a, "%s%s\n", text, human.Clean(strings.TrimSpace("The call is "+decision(a)+". "+a.GetReason())))
 }
 
 func printApprovals(s *session, request *adminv1.ListApprovalsRequest, most limit) (err error) {
 	list := new(adminv1.ListApprovalsResponse)
 	list.Approvals, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Approval, string, error) {
 		request.PageSize, request.PageToken = size, token
-		page, err := remote.Call(s.ctx(), s.Client, s.ListApprovals, request)
+		page, err := remote.Call(s.ctx, s.Client, s.ListApprovals, request)
 		return page.GetApprovals(), page.GetNextPageToken(), err
 	})
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case s.output == asJSON:
-		return printJSON(s.out, list)
-	case len(list.GetApprovals()) == 0:
-		s.warn("No call waits for an operator.")
-		return nil
 	}
 	t := human.NewTable("ID", "AGE", "STATUS", "CALL")
 	for _, a := range list.GetApprovals() {
 		t.Row(a.GetId(), age(a.GetAsked()), decision(a), describeCall(a))
 	}
-	defer warnMore(s, list.GetNextPageToken(), most, "calls")
-	return t.Print(s.out, "")
+	return printPage(s, list, t, most, "calls", "No call waits for an operator.")
 }
 
-func waitingCalls(c completer) completion {
-	return func(cmd *cobra.Command, _ []string, typed string) (found []cobra.Completion, _ cobra.ShellCompDirective) {
-		c.ask(cmd, func(ctx context.Context, client *remote.Client) {
-			list, _ := remote.Call(ctx, client, client.ListApprovals, &adminv1.ListApprovalsRequest{PageSize: suggestions})
-			for _, a := range list.GetApprovals() {
-				if strings.HasPrefix(a.GetId(), typed) {
-					found = append(found, cobra.CompletionWithDesc(a.GetId(), describeCall(a)))
-				}
-			}
-		})
-		return found, cobra.ShellCompDirectiveNoFileComp
+func suggestApprovals(c *completion) {
+	list, _ := remote.Call(c.ctx, c.Client, c.ListApprovals, &adminv1.ListApprovalsRequest{PageSize: suggestions})
+	for _, a := range list.GetApprovals() {
+		c.suggest(cobra.CompletionWithDesc(a.GetId(), describeCall(a)))
 	}
 }

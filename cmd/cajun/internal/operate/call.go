@@ -3,7 +3,6 @@ package operate
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -19,7 +18,7 @@ import (
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 )
 
-func newCall(g *globals, c completer) *cobra.Command {
+func newCall(g *globals) *cobra.Command {
 	var sure consent
 	var onlyShows bool
 	cmd := &cobra.Command{
@@ -36,7 +35,7 @@ JSON, read it from standard input.`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			return cmp.Or(cobra.RangeArgs(1, 3)(cmd, args), oneActor(cmd, args[:min(len(args), 1)]))
 		},
-		ValidArgsFunction: completeCall(c),
+		ValidArgsFunction: g.complete(suggestActors, suggestMethods, suggestRequest),
 		RunE: g.run(func(s *session, args []string) error {
 			request, err := prepareCall(s, args)
 			if request == nil {
@@ -52,16 +51,16 @@ JSON, read it from standard input.`,
 	return cmd
 }
 
-func listMethods(ctx context.Context, client *remote.Client, actor string) (kind, key string, list *adminv1.ListMethodsResponse, err error) {
-	if kind, key, err = fullActor(ctx, client, actor); err == nil {
-		list, err = remote.Call(ctx, client, client.ListMethods, &adminv1.ListMethodsRequest{Kind: kind})
+func listMethods(s *session, actor string) (kind, key string, list *adminv1.ListMethodsResponse, err error) {
+	if kind, key, err = fullActor(s, actor); err == nil {
+		list, err = remote.Call(s.ctx, s.Client, s.ListMethods, &adminv1.ListMethodsRequest{Kind: kind})
 	}
 	return kind, key, list, err
 }
 
 // prepareCall returns the request for the arguments. If they are incomplete, it prints what is missing, and returns nil.
 func prepareCall(s *session, args []string) (*adminv1.CallActorRequest, error) {
-	kind, key, list, err := listMethods(s.ctx(), s.Client, args[0])
+	kind, key, list, err := listMethods(s, args[0])
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +104,7 @@ func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
 		if request.GetAnyEffect() || request.GetEffectId() != "" {
 			send = remote.Change
 		}
-		reply, err := send(s.ctx(), s.Client, s.CallActor, request)
+		reply, err := send(s.ctx, s.Client, s.CallActor, request)
 		if err != nil {
 			return err
 		}
@@ -132,17 +131,16 @@ func approveEffect(s *session, sure *consent, e *effectv1.Effect) error {
 	return sure.ask(s, func() (string, error) { return "Store exactly these changes?", nil })
 }
 
-func cleanLines(text string) (clean string) {
+// cleanLines returns a text that a terminal may show, with a line break after each line.
+func cleanLines(text string) string {
+	var clean strings.Builder
 	for line := range strings.Lines(text) {
-		clean += human.Clean(strings.TrimSuffix(line, "\n")) + "\n"
+		clean.WriteString(human.Clean(line) + "\n")
 	}
-	return clean
+	return clean.String()
 }
 
 func printCall(s *session, reply *adminv1.CallActorResponse, withEffect bool) error {
-	if s.output == asJSON {
-		return printJSON(s.out, reply)
-	}
 	text := ""
 	if withEffect {
 		text = reply.GetEffect().GetText()
@@ -154,26 +152,22 @@ func printCall(s *session, reply *adminv1.CallActorResponse, withEffect bool) er
 	if reply.GetIsStored() {
 		text += "The call is stored.\n"
 	}
-	_, err := fmt.Fprint(s.out, cleanLines(text))
-	return err
+	return s.print(reply, "%s", cleanLines(text))
 }
 
-// completeCall completes the actor, the method, and a template of the request.
-func completeCall(c completer) completion {
-	return func(cmd *cobra.Command, args []string, typed string) (found []cobra.Completion, _ cobra.ShellCompDirective) {
-		if len(args) == 0 {
-			return c.actors(cmd, args, typed)
+func suggestMethods(c *completion) {
+	_, _, list, _ := listMethods(c.session, c.args[0])
+	for _, m := range list.GetMethods() {
+		c.suggest(cobra.CompletionWithDesc(m.GetName(), human.Clean(m.GetComment())))
+	}
+}
+
+// suggestRequest suggests a template of the request.
+func suggestRequest(c *completion) {
+	_, _, list, _ := listMethods(c.session, c.args[0])
+	for _, m := range list.GetMethods() {
+		if c.args[1] == m.GetName() && c.typed == "" {
+			c.suggest(m.GetRequestTemplate())
 		}
-		c.ask(cmd, func(ctx context.Context, client *remote.Client) {
-			_, _, list, _ := listMethods(ctx, client, args[0])
-			for _, m := range list.GetMethods() {
-				if len(args) == 1 && strings.HasPrefix(m.GetName(), typed) {
-					found = append(found, cobra.CompletionWithDesc(m.GetName(), human.Clean(m.GetComment())))
-				} else if len(args) == 2 && args[1] == m.GetName() && typed == "" {
-					found = append(found, m.GetRequestTemplate())
-				}
-			}
-		})
-		return found, cobra.ShellCompDirectiveNoFileComp
 	}
 }

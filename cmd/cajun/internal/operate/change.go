@@ -10,37 +10,29 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-func newPassivate(g *globals, c completer) *cobra.Command {
+func newPassivate(g *globals) *cobra.Command {
 	return &cobra.Command{
 		Use:   "passivate KIND/KEY",
 		Short: "Remove an actor from memory",
 		Long: `Remove an actor from memory, after the calls that wait for it. Its state stays stored, and
 the next call loads it again.`,
 		Args:              oneActor,
-		ValidArgsFunction: first(c.actors),
-		RunE: g.run(func(s *session, args []string) error {
-			kind, key, err := fullActor(s.ctx(), s.Client, args[0])
+		ValidArgsFunction: g.complete(suggestActors),
+		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
+			reply, err := remote.Change(s.ctx, s.Client, s.PassivateActor, &adminv1.PassivateActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err
-			}
-			reply, err := remote.Change(s.ctx(), s.Client, s.PassivateActor, &adminv1.PassivateActorRequest{Kind: kind, Key: key})
-			if err != nil {
-				return err
-			}
-			if s.output == asJSON {
-				return printJSON(s.out, reply)
 			}
 			result := "was not in memory"
 			if reply.GetWasInMemory() {
 				result = "leaves memory after the calls that wait for it"
 			}
-			_, err = fmt.Fprintf(s.out, "%s %s.\n", actorName(kind, key), result)
-			return err
+			return s.print(reply, "%s %s.\n", actorName(kind, key), result)
 		}),
 	}
 }
 
-func newResetSchema(g *globals, c completer) *cobra.Command {
+func newResetSchema(g *globals) *cobra.Command {
 	var sure consent
 	cmd := &cobra.Command{
 		Use:   "reset-schema KIND",
@@ -51,9 +43,9 @@ state message is incompatible with the stored states.
 Use this only if these states are lost or worthless. Actors whose stored state the new
 program cannot read refuse all calls. Nodes of the old program must not run any more.`,
 		Args:              cobra.ExactArgs(1),
-		ValidArgsFunction: first(c.kinds),
+		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) error {
-			kind, err := fullKind(s.ctx(), s.Client, args[0])
+			kind, err := fullKind(s, args[0])
 			if err != nil {
 				return err
 			}
@@ -62,19 +54,15 @@ program cannot read refuse all calls. Nodes of the old program must not run any 
 			if err := sure.ask(s, func() (string, error) { return question, nil }); err != nil {
 				return err
 			}
-			reply, err := remote.Change(s.ctx(), s.Client, s.ResetStateSchemas, &adminv1.ResetStateSchemasRequest{Kind: kind})
+			reply, err := remote.Change(s.ctx, s.Client, s.ResetStateSchemas, &adminv1.ResetStateSchemasRequest{Kind: kind})
 			if err != nil {
 				return err
-			}
-			if s.output == asJSON {
-				return printJSON(s.out, reply)
 			}
 			result := "No program has declared a state of %s.\n"
 			if reply.GetWasKnown() {
 				result = "The next node that starts with %s decides how its state is declared.\n"
 			}
-			_, err = fmt.Fprintf(s.out, result, human.Clean(kind))
-			return err
+			return s.print(reply, result, human.Clean(kind))
 		}),
 	}
 	sure.add(cmd)

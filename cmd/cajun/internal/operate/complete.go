@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -18,95 +19,87 @@ const (
 	suggestions = 50
 )
 
-// completer completes arguments with names from the running cluster. Without an answer it suggests nothing.
-type completer struct{ g *globals }
+// completion is a shell's request to complete an argument with names from the running cluster.
+type completion struct {
+	*session
+	args      []string // before the one that is completed
+	typed     string
+	found     []cobra.Completion
+	directive cobra.ShellCompDirective
+}
 
-type completion = func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective)
+// suggest adds a suggestion if it begins with the typed text.
+func (c *completion) suggest(text cobra.Completion) {
+	if strings.HasPrefix(text, c.typed) {
+		c.found = append(c.found, text)
+	}
+}
 
-// first limits a completion to the first argument.
-func first(complete completion) completion {
+// complete returns the completion of a command, with one function for each argument. Without an answer it suggests nothing.
+func (g *globals) complete(arguments ...func(*completion)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		if len(args) > 0 {
-			return nil, cobra.ShellCompDirectiveNoFileComp
+		c := &completion{args: args, typed: typed, directive: cobra.ShellCompDirectiveNoFileComp}
+		if client, err := g.connect(cmd); err == nil && len(args) < len(arguments) {
+			defer client.Close()
+			ctx, cancel := context.WithTimeout(cmp.Or(cmd.Context(), context.Background()), patience)
+			defer cancel()
+			c.session = &session{Client: client, ctx: ctx}
+			arguments[len(args)](c)
 		}
-		return complete(cmd, args, typed)
+		return c.found, c.directive
 	}
 }
 
-// ask runs a function with a client and little time.
-func (c completer) ask(cmd *cobra.Command, do func(ctx context.Context, client *remote.Client)) {
-	ctx := cmd.Context()
-	if ctx == nil {
-		ctx = context.Background()
+// firstActor returns the actor that the first argument names, or nil.
+func (c *completion) firstActor() (actor *adminv1.GetActorResponse) {
+	if kind, key, err := fullActor(c.session, c.args[0]); err == nil {
+		actor, _ = c.actor(kind, key)
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	if client, err := c.g.connect(cmd); err == nil {
-		defer client.Close()
-		do(ctx, client)
-	}
+	return actor
 }
 
-func (c completer) kinds(cmd *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	var found []cobra.Completion
-	c.ask(cmd, func(ctx context.Context, client *remote.Client) { found = kindsLike(ctx, client, typed, "") })
-	return found, cobra.ShellCompDirectiveNoFileComp
-}
+func suggestKinds(c *completion) { suggestKindsWith(c, "") }
 
-// kindsLike returns the kinds that begin with the typed text, with an end.
-func kindsLike(ctx context.Context, client *remote.Client, typed, end string) (found []cobra.Completion) {
-	all, _ := kindNames(ctx, client)
+// suggestKindsWith suggests the kinds, with an end.
+func suggestKindsWith(c *completion, end string) {
+	all, _ := kindNames(c.session)
 	for i, short := range shortNames(all) {
-		switch {
-		case strings.HasPrefix(short, typed) && short != all[i]:
-			found = append(found, cobra.CompletionWithDesc(short+end, all[i]))
-		case strings.HasPrefix(all[i], typed):
-			found = append(found, all[i]+end)
+		if strings.HasPrefix(short, c.typed) && short != all[i] {
+			c.suggest(cobra.CompletionWithDesc(short+end, all[i]))
+		} else {
+			c.suggest(all[i] + end)
 		}
 	}
-	return found
 }
 
-// actors completes first the kind, and after the slash the key. A key with escapes is completed after a colon, see
+// suggestActors completes first the kind, and after the slash the key. A key with escapes is completed after a colon, see
 // actorName.
-func (c completer) actors(cmd *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	var found []cobra.Completion
-	directive := cobra.ShellCompDirectiveNoFileComp
-	end := strings.IndexAny(typed, "/:")
-	c.ask(cmd, func(ctx context.Context, client *remote.Client) {
-		if end < 0 {
-			found = kindsLike(ctx, client, typed, "/")
-			directive |= cobra.ShellCompDirectiveNoSpace
-			return
+func suggestActors(c *completion) {
+	end := strings.IndexAny(c.typed, "/:")
+	if end < 0 {
+		suggestKindsWith(c, "/")
+		c.directive |= cobra.ShellCompDirectiveNoSpace
+		return
+	}
+	short, prefix := c.typed[:end], c.typed[end+1:]
+	if c.typed[end] == ':' {
+		prefix, _, _ = strings.Cut(prefix, "%")
+	}
+	kind, err := fullKind(c.session, short)
+	if err != nil {
+		return
+	}
+	list, _ := remote.Call(c.ctx, c.Client, c.ListActors, &adminv1.ListActorsRequest{Kind: kind, KeyPrefix: prefix, PageSize: suggestions})
+	for _, actor := range list.GetActors() {
+		if actor.GetKey() != "" {
+			c.suggest(actorName(short, actor.GetKey()))
 		}
-		short, prefix := typed[:end], typed[end+1:]
-		if typed[end] == ':' {
-			prefix, _, _ = strings.Cut(prefix, "%")
-		}
-		kind, err := fullKind(ctx, client, short)
-		if err != nil {
-			return
-		}
-		list, _ := remote.Call(ctx, client, client.ListActors,
-			&adminv1.ListActorsRequest{Kind: kind, KeyPrefix: prefix, PageSize: suggestions})
-		for _, actor := range list.GetActors() {
-			if name := actorName(short, actor.GetKey()); actor.GetKey() != "" && strings.HasPrefix(name, typed) {
-				found = append(found, name)
-			}
-		}
-	})
-	return found, directive
+	}
 }
 
-func (c completer) nodes(cmd *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	var found []cobra.Completion
-	c.ask(cmd, func(ctx context.Context, client *remote.Client) {
-		cluster, _ := remote.Call(ctx, client, client.GetCluster, new(adminv1.GetClusterRequest))
-		for _, member := range cluster.GetMembers() {
-			if strings.HasPrefix(member.GetName(), typed) {
-				found = append(found, cobra.CompletionWithDesc(member.GetName(), stateName(member)))
-			}
-		}
-	})
-	return found, cobra.ShellCompDirectiveNoFileComp
+func suggestNodes(c *completion) {
+	cluster, _ := c.cluster()
+	for _, member := range cluster.GetMembers() {
+		c.suggest(cobra.CompletionWithDesc(member.GetName(), stateName(member)))
+	}
 }

@@ -4,14 +4,13 @@ import (
 	"fmt"
 	"strings"
 
-	"connectrpc.com/connect/v2"
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-func newDelete(g *globals, c completer) *cobra.Command {
+func newDelete(g *globals) *cobra.Command {
 	var sure consent
 	cmd := &cobra.Command{
 		Use:   "delete KIND/KEY",
@@ -24,25 +23,17 @@ repeated. docs/data.md describes what else may contain the key.
 The command also succeeds if there is nothing to delete, and says so. With -o json, the
 field found is false then.`,
 		Args:              oneActor,
-		ValidArgsFunction: first(c.actors),
-		RunE: g.run(func(s *session, args []string) error {
-			kind, key, err := fullActor(s.ctx(), s.Client, args[0])
-			if err != nil {
-				return err
-			}
+		ValidArgsFunction: g.complete(suggestActors),
+		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
 			if err := sure.ask(s, func() (string, error) { return whatToDelete(s, kind, key) }); err != nil {
 				return err
 			}
-			reply, err := remote.Change(s.ctx(), s.Client, s.DeleteActor, &adminv1.DeleteActorRequest{Kind: kind, Key: key})
+			reply, err := remote.Change(s.ctx, s.Client, s.DeleteActor, &adminv1.DeleteActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err
 			}
 			defer warnLookalikes(s, kind, key)
-			if s.output == asJSON {
-				return printJSON(s.out, reply)
-			}
-			_, err = fmt.Fprintf(s.out, "%s %s.\n", actorName(kind, key), deletion(reply))
-			return err
+			return s.print(reply, "%s %s.\n", actorName(kind, key), deletion(reply))
 		}),
 	}
 	sure.add(cmd)
@@ -62,12 +53,9 @@ func deletion(r *adminv1.DeleteActorResponse) string {
 
 // whatToDelete returns a question with the contents of the actor.
 func whatToDelete(s *session, kind, key string) (string, error) {
-	a, err := remote.Call(s.ctx(), s.Client, s.GetActor, &adminv1.GetActorRequest{Kind: kind, Key: key})
-	if connect.CodeOf(err) == connect.CodeNotFound {
-		return fmt.Sprintf("%s has never stored anything. Delete it anyway?", actorName(kind, key)), nil
-	}
-	if err != nil {
-		return "", err
+	a, err := s.actor(kind, key)
+	if a == nil {
+		return fmt.Sprintf("%s has never stored anything. Delete it anyway?", actorName(kind, key)), err
 	}
 	return fmt.Sprintf("Delete %s with %d bytes of state (JSON), %s and %s?", actorName(kind, key), len(a.GetStateJson()),
 		plural(len(a.GetTimers()), "timer", "timers"), plural(len(a.GetDeadLetters()), "dead letter", "dead letters")), nil
@@ -80,7 +68,7 @@ func warnLookalikes(s *session, kind, key string) {
 		return strings.TrimRightFunc(key, func(r rune) bool { return !isVisible(r) })
 	}
 	request := &adminv1.ListActorsRequest{Kind: kind, KeyPrefix: visible(key), PageSize: maxPage}
-	list, _ := remote.Call(s.ctx(), s.Client, s.ListActors, request) // without an answer, there is nothing to say
+	list, _ := remote.Call(s.ctx, s.Client, s.ListActors, request) // without an answer, there is nothing to say
 	for _, a := range list.GetActors() {
 		if a.GetKey() != key && visible(a.GetKey()) == visible(key) {
 			s.warn("warning: %s is another actor, whose key looks the same", actorName(kind, a.GetKey()))

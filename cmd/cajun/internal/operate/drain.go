@@ -11,7 +11,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-func newDrain(g *globals, c completer) *cobra.Command {
+func newDrain(g *globals) *cobra.Command {
 	var sure consent
 	cmd := &cobra.Command{
 		Use:   "drain NODE",
@@ -24,28 +24,24 @@ actor moves, and do not fail. The command returns when the node has begun.`,
 			}
 			return nil
 		},
-		ValidArgsFunction: first(c.nodes),
+		ValidArgsFunction: g.complete(suggestNodes),
 		RunE: g.run(func(s *session, args []string) error {
 			node := human.Clean(args[0])
 			if err := sure.ask(s, func() (string, error) { return whatToDrain(s, args[0]) }); err != nil {
 				return err
 			}
-			reply, err := remote.Change(s.ctx(), s.Client, s.DrainNode, &adminv1.DrainNodeRequest{Node: args[0]})
+			reply, err := remote.Change(s.ctx, s.Client, s.DrainNode, &adminv1.DrainNodeRequest{Node: args[0]})
 			if err != nil {
 				return err
-			}
-			if s.output == asJSON {
-				return printJSON(s.out, reply)
 			}
 			now := "hands over its actors, and then stops"
 			if reply.GetWasDraining() {
 				now = "hands over its actors already, and then stops"
 			}
-			if reply.OtherHosts != nil && reply.GetOtherHosts() == 0 {
+			if s.output != asJSON && reply.OtherHosts != nil && reply.GetOtherHosts() == 0 {
 				s.warn("warning: no other node can take the actors, so their calls fail until one joins")
 			}
-			_, err = fmt.Fprintf(s.out, "Node %s %s. Watch it with cajun status -w.\n", node, now)
-			return err
+			return s.print(reply, "Node %s %s. Watch it with cajun status -w.\n", node, now)
 		}),
 	}
 	sure.add(cmd)
@@ -54,7 +50,7 @@ actor moves, and do not fail. The command returns when the node has begun.`,
 
 // whatToDrain returns a question with the load of the node.
 func whatToDrain(s *session, node string) (string, error) {
-	cluster, err := remote.Call(s.ctx(), s.Client, s.GetCluster, new(adminv1.GetClusterRequest))
+	cluster, err := s.cluster()
 	if err != nil {
 		return "", err
 	}

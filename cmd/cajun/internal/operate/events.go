@@ -38,7 +38,7 @@ and dead letters. With -o json, each line is one event.`,
 
 // printEvents prints earlier events. With follow, it then prints new ones until the command is interrupted.
 func printEvents(s *session, last uint32, follow bool) error {
-	ctx := s.ctx()
+	ctx := s.ctx
 	if !follow {
 		limited, cancel := s.Limit(ctx)
 		defer cancel()

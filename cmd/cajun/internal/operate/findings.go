@@ -201,21 +201,23 @@ func soon(at *timestamppb.Timestamp) string {
 
 // deadLetters returns the receivers and methods of dead letters. The oldest one is the first.
 func deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
-	index := make(map[string]int)
 	for _, l := range letters {
-		name := l.GetToKind() + " " + l.GetMethod()
-		i, known := index[name]
-		if !known {
-			i = len(all)
-			index[name] = i
-			all = append(all, finding{Type: "dead_letters", What: name, Why: "dead letters: " + l.GetError()})
-		}
-		all[i].Waiting++
-		if since := moment(l.GetSince()); since != nil && (all[i].Since == nil || since.Before(*all[i].Since)) {
-			all[i].Since = since
+		f := countIn(&all, finding{Type: "dead_letters", What: l.GetToKind() + " " + l.GetMethod(), Why: "dead letters: " + l.GetError()})
+		if since := moment(l.GetSince()); since != nil && (f.Since == nil || since.Before(*f.Since)) {
+			f.Since = since
 		}
 	}
 	return all
+}
+
+// countIn counts one more waiting message in the finding about the same thing as f, and returns it. If there is none, it adds f.
+func countIn(all *[]finding, f finding) *finding {
+	i := slices.IndexFunc(*all, func(other finding) bool { return other.What == f.What })
+	if i < 0 {
+		i, *all = len(*all), append(*all, f)
+	}
+	(*all)[i].Waiting++
+	return &(*all)[i]
 }
 
 // slowSteps returns the steps of processes that have run for long.
@@ -230,19 +232,11 @@ func slowSteps(steps []*adminv1.SlowStep) (all []finding) {
 
 // pausedTimers returns the methods whose timers an operator has paused.
 func pausedTimers(timers []*adminv1.Timer) (all []finding) {
-	index := make(map[string]int)
 	for _, t := range timers {
-		name := t.GetKind() + " " + t.GetMethod()
-		i, known := index[name]
-		if !t.GetPaused() { // nodes of earlier versions return all
-			continue
+		if t.GetPaused() { // nodes of earlier versions return all
+			countIn(&all, finding{Type: "paused_timers", What: t.GetKind() + " " + t.GetMethod(),
+				Why: "an operator has paused the timer: cajun timers resume continues it"})
 		}
-		if !known {
-			i = len(all)
-			index[name] = i
-			all = append(all, finding{Type: "paused_timers", What: name, Why: "an operator has paused the timer: cajun timers resume continues it"})
-		}
-		all[i].Waiting++
 	}
 	return all
 }

@@ -2,47 +2,32 @@ package operate
 
 import (
 	"fmt"
-	"io"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 func newIndexes(g *globals) *cobra.Command {
-	var interval time.Duration
-	cmd := &cobra.Command{
+	return watchable(g, printIndexes, &cobra.Command{
 		Use:   "indexes",
 		Short: "Show which indexes are complete, and the progress of refreshes",
 		Long: `Show the indexes of each kind, and the latest pass over its stored actors. The nodes start
 a pass when a kind has a new index. Queries of the index fail until it contains all
 actors. cajun refresh starts a pass that activates every actor.`,
 		Args: cobra.NoArgs,
-		RunE: g.run(func(s *session, _ []string) error {
-			return repeat(s, interval, func(out io.Writer) error {
-				list, err := remote.Call(s.ctx(), s.Client, s.ListIndexes, new(adminv1.ListIndexesRequest))
-				if err != nil {
-					return err
-				}
-				if s.output == asJSON {
-					return printJSON(out, list)
-				}
-				return printIndexes(out, list)
-			})
-		}),
-	}
-	addWatch(cmd, &interval)
-	return cmd
+	})
 }
 
-func printIndexes(out io.Writer, list *adminv1.ListIndexesResponse) error {
-	if len(list.GetKinds()) == 0 {
-		_, err := fmt.Fprintln(out, "No live node hosts a kind with stored state.")
+func printIndexes(s *session) error {
+	list, err := s.indexes()
+	if err != nil {
 		return err
+	}
+	if s.output == asJSON || len(list.GetKinds()) == 0 {
+		return s.print(list, "No live node hosts a kind with stored state.\n")
 	}
 	kinds := human.NewTable("KIND", "COMPLETE INDEXES", "INCOMPLETE", "REFRESHED", "LATEST PASS", "SHARDS", "ACTORS",
 		"STORED AGAIN")
@@ -71,11 +56,11 @@ func printIndexes(out io.Writer, list *adminv1.ListIndexesResponse) error {
 				f.GetNumber(), actorName(k.GetKind(), f.GetKey()), f.GetError())
 		}
 	}
-	if err := kinds.Print(out, ""); err != nil || problems.Len() == 0 {
+	if err := kinds.Print(s.out, ""); err != nil || problems.Len() == 0 {
 		return err
 	}
-	fmt.Fprintln(out, "\nProblems:")
-	return problems.Print(out, "  ")
+	fmt.Fprintln(s.out, "\nProblems:")
+	return problems.Print(s.out, "  ")
 }
 
 // passState returns what a pass does, or when it has ended.

@@ -3,9 +3,12 @@ package operate
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
@@ -40,14 +43,21 @@ func pages[T any](most limit, fetch func(size uint32, token string) ([]T, string
 	return all, next, nil
 }
 
-// warnMore prints a note if a list has more elements.
-func warnMore(s *session, next string, most limit, what string) {
-	if next != "" {
-		s.warn("There are more than %d %s. Show more with --limit.", most, what)
-	}
+// page is a reply with a part of a list.
+type page interface {
+	proto.Message
+	GetNextPageToken() string
 }
 
-func newActors(g *globals, c completer) *cobra.Command {
+// printPage is session.printTable with a note if the list has more elements. what is their name.
+func printPage(s *session, reply page, t *human.Table, most limit, what, none string) error {
+	if s.output != asJSON && t.Len() > 0 && reply.GetNextPageToken() != "" {
+		defer s.warn("There are more than %d %s. Show more with --limit.", most, what)
+	}
+	return s.printTable(reply, t, none)
+}
+
+func newActors(g *globals) *cobra.Command {
 	var most limit
 	var table tableFlags
 	request := new(adminv1.ListActorsRequest)
@@ -64,10 +74,10 @@ CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would
 		Example: `  cajun actors Account --prefix acc-1
   cajun actors Account --where 'cents > 100' --columns key,cents --sort -cents -o csv`,
 		Args:              cobra.MaximumNArgs(1),
-		ValidArgsFunction: first(c.kinds),
+		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
 			if len(args) == 1 {
-				if request.Kind, err = fullKind(s.ctx(), s.Client, args[0]); err != nil {
+				if request.Kind, err = fullKind(s, args[0]); err != nil {
 					return err
 				}
 			}
@@ -81,20 +91,20 @@ CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would
 	table.add(cmd)
 	cmd.Flags().StringVar(&request.KeyPrefix, "prefix", "", "only actors whose keys begin with this `text`")
 	cmd.Flags().StringVar(&request.Node, "node", "", "only actors in the memory of the node with this `name`")
-	_ = cmd.RegisterFlagCompletionFunc("node", c.nodes)
+	_ = cmd.RegisterFlagCompletionFunc("node", func(cmd *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		return g.complete(suggestNodes)(cmd, nil, typed)
+	})
 	return cmd
 }
 
 func printActors(s *session, request *adminv1.ListActorsRequest, most limit) error {
-	missing := make(map[string]bool)
 	list := new(adminv1.ListActorsResponse)
 	var err error
 	list.Actors, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Actor, string, error) {
 		request.PageSize, request.PageToken = size, token
-		page, err := remote.Call(s.ctx(), s.Client, s.ListActors, request)
+		page, err := remote.Call(s.ctx, s.Client, s.ListActors, request)
 		for _, node := range page.GetMissing() {
-			if !missing[node] {
-				missing[node] = true
+			if !slices.Contains(list.Missing, node) {
 				list.Missing = append(list.Missing, node)
 			}
 		}
@@ -104,26 +114,17 @@ func printActors(s *session, request *adminv1.ListActorsRequest, most limit) err
 	if err != nil {
 		return err
 	}
-	s.warnMissing(list.GetMissing())
+	for _, node := range list.GetMissing() {
+		s.warn("warning: node %s did not answer, so its data is missing", human.Clean(node))
+	}
 	if list.GetNotStored() != "" {
 		s.warn("The list has only actors in memory: %s", list.GetNotStored())
-	}
-	if s.output == asJSON {
-		return printJSON(s.out, list)
-	}
-	if len(list.GetActors()) == 0 {
-		s.warn("No actor matches.")
-		return nil
 	}
 	t := human.NewTable("ACTOR", "NODE", "NOW", "QUEUED", "LATEST ERROR")
 	for _, a := range list.GetActors() {
 		t.Row(actorName(a.GetKind(), a.GetKey()), a.GetNode(), activity(a), fmt.Sprint(a.GetQueued()), latestError(a))
 	}
-	if err := t.Print(s.out, ""); err != nil {
-		return err
-	}
-	warnMore(s, list.GetNextPageToken(), most, "actors")
-	return nil
+	return printPage(s, list, t, most, "actors", "No actor matches.")
 }
 
 // activity returns what an actor does now.

@@ -1,19 +1,16 @@
 package operate
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // fullKind returns the full name of a kind. The text may be the end of the name, such as Account for bank.v1.Account.
-func fullKind(ctx context.Context, c *remote.Client, text string) (string, error) {
-	all, err := kindNames(ctx, c)
+func fullKind(s *session, text string) (string, error) {
+	all, err := kindNames(s)
 	if err != nil {
 		return "", err
 	}
@@ -21,8 +18,8 @@ func fullKind(ctx context.Context, c *remote.Client, text string) (string, error
 }
 
 // kindNames returns the full names of all kinds.
-func kindNames(ctx context.Context, c *remote.Client) (all []string, err error) {
-	cluster, err := remote.Call(ctx, c, c.GetCluster, new(adminv1.GetClusterRequest))
+func kindNames(s *session) (all []string, err error) {
+	cluster, err := s.cluster()
 	for _, kind := range cluster.GetKinds() {
 		all = append(all, kind.GetName())
 	}
@@ -30,11 +27,22 @@ func kindNames(ctx context.Context, c *remote.Client) (all []string, err error) 
 }
 
 // fullActor returns the full name of the kind, and the key, of KIND/KEY.
-func fullActor(ctx context.Context, c *remote.Client, name string) (kind, key string, err error) {
+func fullActor(s *session, name string) (kind, key string, err error) {
 	if kind, key, err = splitActor(name); err == nil {
-		kind, err = fullKind(ctx, c, kind)
+		kind, err = fullKind(s, kind)
 	}
 	return kind, key, err
+}
+
+// kindOrActor is fullActor for KIND/KEY, KIND or nothing. Missing parts are empty.
+func kindOrActor(s *session, name string) (kind, key string, err error) {
+	if _, _, noKey := splitActor(name); noKey == nil {
+		return fullActor(s, name)
+	}
+	if name != "" {
+		kind, err = fullKind(s, name)
+	}
+	return kind, "", err
 }
 
 // findKind returns the only kind with this name, or else with this end of its name, or else without regard to case.

@@ -15,12 +15,11 @@ type Connector func(cmd *cobra.Command) (*remote.Client, error)
 func Add(root *cobra.Command, group string) Connector {
 	g := new(globals)
 	g.add(root)
-	c := completer{g}
 	formats := cobra.FixedCompletions([]string{string(asTable), string(asJSON), string(asCSV)}, cobra.ShellCompDirectiveNoFileComp)
 	_ = root.RegisterFlagCompletionFunc("output", formats) // fails only for an unknown flag
 	for _, cmd := range []*cobra.Command{
-		newStatus(g), newWaiting(g), newActors(g, c), newShow(g, c), newDead(g, c), newTimers(g, c), newProcesses(g, c), newEvents(g),
-		newCall(g, c), newApprovals(g), newPassivate(g, c), newDelete(g, c), newDrain(g, c), newIndexes(g), newRefresh(g, c), newResetSchema(g, c), newResume(g),
+		newStatus(g), newWaiting(g), newActors(g), newShow(g), newDead(g), newTimers(g), newProcesses(g), newEvents(g),
+		newCall(g), newApprovals(g), newPassivate(g), newDelete(g), newDrain(g), newIndexes(g), newRefresh(g), newResetSchema(g), newResume(g),
 	} {
 		cmd.GroupID = group
 		root.AddCommand(cmd)

@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-func newRefresh(g *globals, c completer) *cobra.Command {
+func newRefresh(g *globals) *cobra.Command {
 	var wait bool
 	request := new(adminv1.RefreshActorsRequest)
 	cmd := &cobra.Command{
@@ -30,12 +30,12 @@ host the kind have the same schema of the state. cajun indexes shows the progres
 If a refresh runs already, it goes on. With --wait, it begins again if a node has started
 since it began, because an earlier program may have refreshed some actors.`,
 		Args:              cobra.ExactArgs(1),
-		ValidArgsFunction: first(c.kinds),
+		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
-			if request.Kind, err = fullKind(s.ctx(), s.Client, args[0]); err != nil {
+			if request.Kind, err = fullKind(s, args[0]); err != nil {
 				return err
 			}
-			reply, err := remote.Change(s.ctx(), s.Client, s.RefreshActors, request)
+			reply, err := remote.Change(s.ctx, s.Client, s.RefreshActors, request)
 			if err != nil {
 				return err
 			}
@@ -47,17 +47,13 @@ since it began, because an earlier program may have refreshed some actors.`,
 			if wait {
 				return awaitRefresh(s, request.GetKind())
 			}
-			if s.output == asJSON {
-				return printJSON(s.out, reply)
-			}
 			begun := "begins"
 			if !reply.GetStarted() {
 				begun = "runs already, and goes on"
 			}
-			_, err = fmt.Fprintf(s.out, "The refresh of %s %s. Watch it with cajun indexes -w.\n",
+			return s.print(reply, "The refresh of %s %s. Watch it with cajun indexes -w.\n",
 				human.Clean(request.GetKind()),
 				begun)
-			return err
 		}),
 	}
 	cmd.Flags().BoolVar(&request.Again, "again", false, "begin from the start if a refresh runs already")
@@ -70,11 +66,11 @@ since it began, because an earlier program may have refreshed some actors.`,
 func checkJoined(s *session, kind string, joined *adminv1.RefreshActorsResponse, again bool) (
 	*adminv1.RefreshActorsResponse, error,
 ) {
-	list, err := remote.Call(s.ctx(), s.Client, s.ListIndexes, new(adminv1.ListIndexesRequest))
+	list, err := s.indexes()
 	if err != nil {
 		return nil, err
 	}
-	cluster, err := remote.Call(s.ctx(), s.Client, s.GetCluster, new(adminv1.GetClusterRequest))
+	cluster, err := s.cluster()
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +85,7 @@ func checkJoined(s *session, kind string, joined *adminv1.RefreshActorsResponse,
 		return joined, nil
 	}
 	s.warn("Another refresh begins now.")
-	return remote.Change(s.ctx(), s.Client, s.RefreshActors, &adminv1.RefreshActorsRequest{Kind: kind, Again: true})
+	return remote.Change(s.ctx, s.Client, s.RefreshActors, &adminv1.RefreshActorsRequest{Kind: kind, Again: true})
 }
 
 // indexesOf returns the indexes of a kind, or nil if no live node stores its actors.
@@ -123,19 +119,16 @@ const waitInterval = time.Second
 func awaitRefresh(s *session, kind string) error {
 	waitsFor := ""
 	for {
-		list, err := remote.Call(s.ctx(), s.Client, s.ListIndexes, new(adminv1.ListIndexesRequest))
+		list, err := s.indexes()
 		if err != nil {
 			return err
 		}
 		k := indexesOf(list, kind)
 		p, nodes := k.GetPass(), strings.Join(k.GetWaitsFor(), ", ")
 		switch failed := p.GetFailed(); {
-		case p.GetEnded() != nil && s.output == asJSON:
-			return printJSON(s.out, k)
 		case p.GetEnded() != nil:
-			_, err := fmt.Fprintf(s.out, "Refreshed %s actors of %s, and stored %s of them again.\n", count(p.GetChecked()),
+			return s.print(k, "Refreshed %s actors of %s, and stored %s of them again.\n", count(p.GetChecked()),
 				human.Clean(kind), count(p.GetStored()))
-			return err
 		case isStuck(p):
 			return fmt.Errorf("actors of at least %d shards cannot be refreshed, such as %s: %s; the nodes try them again "+
 				"every minute", len(failed), actorName(kind, failed[0].GetKey()), human.Clean(failed[0].GetError()))
@@ -144,8 +137,8 @@ func awaitRefresh(s *session, kind string) error {
 				human.Clean(nodes))
 		}
 		waitsFor = nodes
-		if !sleep.For(s.ctx(), waitInterval) {
-			return s.ctx().Err()
+		if !sleep.For(s.ctx, waitInterval) {
+			return s.ctx.Err()
 		}
 	}
 }

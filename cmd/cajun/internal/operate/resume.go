@@ -23,19 +23,15 @@ stored messages run at once. A pause cannot begin again before all nodes have st
 			if err := sure.ask(s, func() (string, error) { return whatToResume(s) }); err != nil {
 				return err
 			}
-			reply, err := remote.Change(s.ctx(), s.Client, s.ResumeCluster, new(adminv1.ResumeClusterRequest))
+			reply, err := remote.Change(s.ctx, s.Client, s.ResumeCluster, new(adminv1.ResumeClusterRequest))
 			if err != nil {
 				return err
-			}
-			if s.output == asJSON {
-				return printJSON(s.out, reply)
 			}
 			now := "Timers and stored messages continue."
 			if !reply.GetWasPaused() {
 				now = "The cluster is not paused."
 			}
-			_, err = fmt.Fprintln(s.out, now)
-			return err
+			return s.print(reply, "%s\n", now)
 		}),
 	}
 	sure.add(cmd)
@@ -44,7 +40,7 @@ stored messages run at once. A pause cannot begin again before all nodes have st
 
 // whatToResume returns a question with the name of the cluster.
 func whatToResume(s *session) (string, error) {
-	cluster, err := remote.Call(s.ctx(), s.Client, s.GetCluster, new(adminv1.GetClusterRequest))
+	cluster, err := s.cluster()
 	return fmt.Sprintf("Run the timers and stored messages of cluster %s, with their effects on other systems?",
 		human.Clean(cluster.GetName())), err
 }

@@ -14,8 +14,11 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
+	"connectrpc.com/connect/v2"
+
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // format is the value of the flag --output.
@@ -85,12 +88,11 @@ func (g *globals) connect(cmd *cobra.Command) (*remote.Client, error) {
 // session is one run of a command.
 type session struct {
 	*remote.Client
+	ctx    context.Context
 	cmd    *cobra.Command
 	output format
 	out    io.Writer
 }
-
-func (s *session) ctx() context.Context { return s.cmd.Context() }
 
 // run returns the function of a command that calls a node.
 func (g *globals) run(do func(s *session, args []string) error) func(*cobra.Command, []string) error {
@@ -100,20 +102,62 @@ func (g *globals) run(do func(s *session, args []string) error) func(*cobra.Comm
 			return err
 		}
 		defer client.Close()
-		return do(&session{Client: client, cmd: cmd, output: g.output, out: cmd.OutOrStdout()}, args)
+		return do(&session{Client: client, ctx: cmd.Context(), cmd: cmd, output: g.output, out: cmd.OutOrStdout()}, args)
 	}
+}
+
+// runOnActor is run for a command whose first argument is KIND/KEY.
+func (g *globals) runOnActor(do func(s *session, kind, key string, args []string) error) func(*cobra.Command, []string) error {
+	return g.run(func(s *session, args []string) error {
+		kind, key, err := fullActor(s, args[0])
+		if err != nil {
+			return err
+		}
+		return do(s, kind, key, args)
+	})
+}
+
+func (s *session) cluster() (*adminv1.GetClusterResponse, error) {
+	return remote.Call(s.ctx, s.Client, s.GetCluster, new(adminv1.GetClusterRequest))
+}
+
+func (s *session) indexes() (*adminv1.ListIndexesResponse, error) {
+	return remote.Call(s.ctx, s.Client, s.ListIndexes, new(adminv1.ListIndexesRequest))
+}
+
+// actor returns everything about an actor. It returns nil if the actor is not in memory, and has never stored anything.
+func (s *session) actor(kind, key string) (*adminv1.GetActorResponse, error) {
+	actor, err := remote.Call(s.ctx, s.Client, s.GetActor, &adminv1.GetActorRequest{Kind: kind, Key: key})
+	if connect.CodeOf(err) == connect.CodeNotFound {
+		return nil, nil
+	}
+	return actor, err
+}
+
+// print prints a reply as JSON, or a text for people.
+func (s *session) print(reply proto.Message, text string, args ...any) error {
+	if s.output == asJSON {
+		return printJSON(s.out, reply)
+	}
+	_, err := fmt.Fprintf(s.out, text, args...)
+	return err
+}
+
+// printTable prints a reply as JSON, or a table for people. The note none replaces a table without rows.
+func (s *session) printTable(reply proto.Message, t *human.Table, none string) error {
+	switch {
+	case s.output == asJSON:
+		return printJSON(s.out, reply)
+	case t.Len() == 0:
+		s.warn("%s", none)
+		return nil
+	}
+	return t.Print(s.out, "")
 }
 
 // warn prints a note that does not belong to the output.
 func (s *session) warn(text string, args ...any) {
 	fmt.Fprintf(s.cmd.ErrOrStderr(), text+"\n", args...)
-}
-
-// warnMissing names the nodes whose data is missing in the output.
-func (s *session) warnMissing(nodes []string) {
-	for _, node := range nodes {
-		s.warn("warning: node %s did not answer, so its data is missing", human.Clean(node))
-	}
 }
 
 // printJSON prints a reply of the API in protobuf's JSON format, with all fields.

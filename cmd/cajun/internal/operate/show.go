@@ -8,15 +8,13 @@ import (
 	"io"
 	"strings"
 
-	"connectrpc.com/connect/v2"
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-func newShow(g *globals, c completer) *cobra.Command {
+func newShow(g *globals) *cobra.Command {
 	return &cobra.Command{
 		Use:   "show KIND/KEY",
 		Short: "Show an actor: its state, calls, messages and timers",
@@ -25,18 +23,11 @@ processes, and its stored messages and timers. The actor need not be in memory, 
 load it.`,
 		Example:           "  cajun show Account/acc-003\n  cajun show Account/acc-003 -o json | jq '.stateJson | fromjson'",
 		Args:              oneActor,
-		ValidArgsFunction: first(c.actors),
-		RunE: g.run(func(s *session, args []string) error {
-			kind, key, err := fullActor(s.ctx(), s.Client, args[0])
-			if err != nil {
-				return err
-			}
-			actor, err := remote.Call(s.ctx(), s.Client, s.GetActor, &adminv1.GetActorRequest{Kind: kind, Key: key})
-			if connect.CodeOf(err) == connect.CodeNotFound {
-				return fmt.Errorf("%s is not in memory, and has never stored anything", actorName(kind, key))
-			}
-			if err != nil {
-				return err
+		ValidArgsFunction: g.complete(suggestActors),
+		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
+			actor, err := s.actor(kind, key)
+			if actor == nil {
+				return cmp.Or(err, fmt.Errorf("%s is not in memory, and has never stored anything", actorName(kind, key)))
 			}
 			if s.output == asJSON {
 				return printJSON(s.out, actor)

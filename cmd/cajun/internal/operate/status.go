@@ -2,46 +2,35 @@ package operate
 
 import (
 	"fmt"
-	"io"
 	"strings"
-	"time"
 
 	"github.com/dustin/go-humanize"
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 func newStatus(g *globals) *cobra.Command {
-	var interval time.Duration
-	cmd := &cobra.Command{
+	return watchable(g, printStatus, &cobra.Command{
 		Use:   "status",
 		Short: "Show the nodes with their load, the kinds, and problems",
 		Long: `Show the nodes with their load, and the kinds with their actors. Below them are
 problems: paused timers and stored messages, nodes that do not answer, nodes that
 cannot reach each other, and shards that move to another node.`,
 		Args: cobra.NoArgs,
-		RunE: g.run(func(s *session, _ []string) error {
-			return repeat(s, interval, func(out io.Writer) error {
-				cluster, err := remote.Call(s.ctx(), s.Client, s.GetCluster, new(adminv1.GetClusterRequest))
-				if err != nil {
-					return err
-				}
-				if s.output == asJSON {
-					return printJSON(out, cluster)
-				}
-				return printStatus(out, cluster)
-			})
-		}),
-	}
-	addWatch(cmd, &interval)
-	return cmd
+	})
 }
 
-func printStatus(out io.Writer, c *adminv1.GetClusterResponse) error {
-	fmt.Fprintf(out, "Cluster %s: %s, as %s sees it\n\n", human.Clean(c.GetName()),
+func printStatus(s *session) error {
+	c, err := s.cluster()
+	if err != nil {
+		return err
+	}
+	if s.output == asJSON {
+		return printJSON(s.out, c)
+	}
+	fmt.Fprintf(s.out, "Cluster %s: %s, as %s sees it\n\n", human.Clean(c.GetName()),
 		plural(len(c.GetMembers()), "node", "nodes"), human.Clean(c.GetAnsweredBy()))
 	nodes := human.NewTable("NODE", "STATE", "ROLE", "UP", "SHARDS", "ACTORS", "RUNNING", "QUEUED", "HEAP", "VERSION",
 		"ADDRESS")
@@ -54,7 +43,7 @@ func printStatus(out io.Writer, c *adminv1.GetClusterResponse) error {
 		}
 		nodes.Row(row...)
 	}
-	if err := nodes.Print(out, ""); err != nil {
+	if err := nodes.Print(s.out, ""); err != nil {
 		return err
 	}
 	if len(c.GetKinds()) > 0 {
@@ -62,18 +51,18 @@ func printStatus(out io.Writer, c *adminv1.GetClusterResponse) error {
 		for _, k := range c.GetKinds() {
 			kinds.Row(k.GetName(), count(k.GetActors()), fmt.Sprintf("%d of %d", k.GetOwned(), k.GetShards()))
 		}
-		fmt.Fprintln(out)
-		if err := kinds.Print(out, ""); err != nil {
+		fmt.Fprintln(s.out)
+		if err := kinds.Print(s.out, ""); err != nil {
 			return err
 		}
 	}
 	problems := inCluster(c)
 	if len(problems) == 0 {
-		_, err := fmt.Fprintln(out, "\nAll nodes answer and reach each other. No shard moves.")
+		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
 		return err
 	}
-	fmt.Fprintln(out, "\nProblems:")
-	return table(problems).Print(out, "  ")
+	fmt.Fprintln(s.out, "\nProblems:")
+	return table(problems).Print(s.out, "  ")
 }
 
 func count(n uint64) string { return humanize.Comma(int64(n)) }

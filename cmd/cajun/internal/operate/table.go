@@ -3,7 +3,6 @@ package operate
 import (
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -52,7 +51,7 @@ func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most l
 	if wantsAll {
 		request.Limit = allRows
 	}
-	reply, err := remote.Call(s.ctx(), s.Client, s.ReadTable, request)
+	reply, err := remote.Call(s.ctx, s.Client, s.ReadTable, request)
 	switch {
 	case err != nil:
 		return err
@@ -70,19 +69,10 @@ func printRows(s *session, reply *adminv1.ReadTableResponse) error {
 	switch {
 	case s.output == asJSON:
 		return printJSON(s.out, reply)
+	case s.output == asCSV && human.IsTerminal(s.out):
+		return s.print(reply, "%s", cleanLines(reply.GetCsv()))
 	case s.output == asCSV:
-		for line := range strings.Lines(reply.GetCsv()) {
-			if human.IsTerminal(s.out) {
-				line = human.Clean(strings.TrimSuffix(line, "\n")) + "\n"
-			}
-			if _, err := io.WriteString(s.out, line); err != nil {
-				return err
-			}
-		}
-		return nil
-	case len(reply.GetRows()) == 0:
-		s.warn("No actor matches.")
-		return nil
+		return s.print(reply, "%s", reply.GetCsv())
 	}
 	var heads []string
 	for _, c := range reply.GetColumns() {
@@ -92,5 +82,5 @@ func printRows(s *session, reply *adminv1.ReadTableResponse) error {
 	for _, row := range reply.GetRows() {
 		t.Row(row.GetCells()...)
 	}
-	return t.Print(s.out, "")
+	return s.printTable(reply, t, "No actor matches.")
 }

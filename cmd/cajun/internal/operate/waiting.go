@@ -1,9 +1,9 @@
 package operate
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -20,8 +20,8 @@ import (
 const maxPage = 1000
 
 func newWaiting(g *globals) *cobra.Command {
-	var interval, atLeast time.Duration
-	cmd := &cobra.Command{
+	var atLeast time.Duration
+	cmd := watchable(g, func(s *session) error { return printWaiting(s, atLeast) }, &cobra.Command{
 		Use:   "waiting",
 		Short: "Show what is stuck, since when, and why",
 		Long: `Show everything that stops or delays calls, with its reason. The causes are first:
@@ -34,22 +34,9 @@ func newWaiting(g *globals) *cobra.Command {
   5. dead letters: those that fail again and again (see cajun dead)
   6. timers that an operator has paused (see cajun timers)`,
 		Args: cobra.NoArgs,
-		RunE: g.run(func(s *session, _ []string) error {
-			return repeat(s, interval, func(out io.Writer) error {
-				found, err := findWaiting(s, atLeast)
-				if err != nil {
-					return err
-				}
-				if s.output == asJSON {
-					return found.printJSON(out)
-				}
-				return found.print(out, atLeast)
-			})
-		}),
-	}
+	})
 	cmd.Flags().DurationVar(&atLeast, "longer-than", time.Second,
 		"leave out actors that have waited or run for less than this `time`")
-	addWatch(cmd, &interval)
 	return cmd
 }
 
@@ -64,11 +51,11 @@ type report struct {
 }
 
 func findWaiting(s *session, atLeast time.Duration) (*report, error) {
-	cluster, err := remote.Call(s.ctx(), s.Client, s.GetCluster, new(adminv1.GetClusterRequest))
+	cluster, err := s.cluster()
 	if err != nil {
 		return nil, err
 	}
-	busy, err := remote.Call(s.ctx(), s.Client, s.ListActors, &adminv1.ListActorsRequest{Busy: true, PageSize: maxPage})
+	busy, err := remote.Call(s.ctx, s.Client, s.ListActors, &adminv1.ListActorsRequest{Busy: true, PageSize: maxPage})
 	if err != nil {
 		return nil, err
 	}
@@ -77,9 +64,9 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 		return nil, err
 	}
 	letters := &adminv1.ListDeadLettersRequest{PageSize: maxPage}
-	dead, unreadable := remote.Call(s.ctx(), s.Client, s.ListDeadLetters, letters)
+	dead, unreadable := remote.Call(s.ctx, s.Client, s.ListDeadLetters, letters)
 	timers := &adminv1.ListTimersRequest{Paused: true, PageSize: maxPage}
-	paused, _ := remote.Call(s.ctx(), s.Client, s.ListTimers, timers) // fails like the list of dead letters
+	paused, _ := remote.Call(s.ctx, s.Client, s.ListTimers, timers) // fails like the list of dead letters
 	// A node may have stopped between the two requests.
 	cluster.Missing = append(cluster.Missing, busy.GetMissing()...)
 	slices.Sort(cluster.Missing)
@@ -99,7 +86,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 func listFailing(s *session, c *adminv1.GetClusterResponse) (
 	list *adminv1.ListFailingMessagesResponse, unknown []string, err error,
 ) {
-	list, err = remote.Call(s.ctx(), s.Client, s.ListFailingMessages, new(adminv1.ListFailingMessagesRequest))
+	list, err = remote.Call(s.ctx, s.Client, s.ListFailingMessages, new(adminv1.ListFailingMessagesRequest))
 	if connect.CodeOf(err) == connect.CodeUnimplemented {
 		return nil, []string{c.GetAnsweredBy()}, nil
 	}
@@ -111,27 +98,27 @@ func listFailing(s *session, c *adminv1.GetClusterResponse) (
 	return list, unknown, err
 }
 
-func (r *report) printJSON(out io.Writer) error {
-	text, err := json.Marshal(r)
+func printWaiting(s *session, atLeast time.Duration) error {
+	r, err := findWaiting(s, atLeast)
 	if err != nil {
 		return err
 	}
-	return indent(out, text)
-}
-
-func (r *report) print(out io.Writer, atLeast time.Duration) error {
+	if s.output == asJSON {
+		text, err := json.Marshal(r)
+		return cmp.Or(err, indent(s.out, text))
+	}
 	if len(r.Findings) == 0 && len(r.Unknown) == 0 {
-		fmt.Fprintf(out, "Nothing is stuck: no actor has waited for %s, and no message fails.\n", human.Duration(atLeast))
+		fmt.Fprintf(s.out, "Nothing is stuck: no actor has waited for %s, and no message fails.\n", human.Duration(atLeast))
 	} else if len(r.Findings) == 0 {
-		fmt.Fprintf(out, "No actor has waited for %s, and there are no dead letters.\n", human.Duration(atLeast))
-	} else if err := table(r.Findings).Print(out, ""); err != nil {
+		fmt.Fprintf(s.out, "No actor has waited for %s, and there are no dead letters.\n", human.Duration(atLeast))
+	} else if err := table(r.Findings).Print(s.out, ""); err != nil {
 		return err
 	}
 	if r.More {
-		fmt.Fprintf(out, "There is more: only the first %d of each sort were read.\n", maxPage)
+		fmt.Fprintf(s.out, "There is more: only the first %d of each sort were read.\n", maxPage)
 	}
 	if len(r.Unknown) > 0 {
-		fmt.Fprintf(out, "Messages that fail for the first times are unknown, because an older version runs on %s.\n",
+		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because an older version runs on %s.\n",
 			human.Clean(strings.Join(r.Unknown, ", ")))
 	}
 	return nil

@@ -14,23 +14,28 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 )
 
-func addWatch(cmd *cobra.Command, interval *time.Duration) {
-	cmd.Flags().DurationVarP(interval, "watch", "w", 0, "update the output at this `interval`, such as --watch=10s")
+// watchable makes print the work of a command, and adds the flag --watch, which repeats it.
+func watchable(g *globals, print func(*session) error, cmd *cobra.Command) *cobra.Command {
+	interval := cmd.Flags().DurationP("watch", "w", 0, "update the output at this `interval`, such as --watch=10s")
 	cmd.Flags().Lookup("watch").NoOptDefVal = "2s"
+	cmd.RunE = g.run(func(s *session, _ []string) error { return repeat(s, *interval, print) })
+	return cmd
 }
 
 // repeat prints once, or at an interval until the command is interrupted. After the first output, an error does not end
 // the watch, because nodes restart.
-func repeat(s *session, interval time.Duration, print func(out io.Writer) error) error {
+func repeat(s *session, interval time.Duration, print func(*session) error) error {
 	if interval <= 0 {
-		return print(s.out)
+		return print(s)
 	}
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
 	for started := false; ; started = true {
 		var page bytes.Buffer
-		if err := print(&page); s.ctx().Err() != nil {
-			return s.ctx().Err()
+		buffered := *s
+		buffered.out = &page
+		if err := print(&buffered); s.ctx.Err() != nil {
+			return s.ctx.Err()
 		} else if err != nil && !started {
 			return err
 		} else if err != nil {
@@ -42,11 +47,11 @@ func repeat(s *session, interval time.Duration, print func(out io.Writer) error)
 		}
 		select {
 		case <-tick.C:
-		case <-s.ctx().Done():
+		case <-s.ctx.Done():
 			if human.IsTerminal(s.out) {
 				fmt.Fprintln(s.out) // the shell's prompt begins in a new line
 			}
-			return s.ctx().Err()
+			return s.ctx.Err()
 		}
 	}
 }
