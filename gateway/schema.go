@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
 
+	"github.com/cajun-go/cajun/internal/protofile"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/schema"
 )
@@ -66,15 +67,8 @@ func hideInternal(k *schema.Kind, file protoreflect.FileDescriptor,
 // filesOf returns a file and all its direct and indirect imports.
 func filesOf(file protoreflect.FileDescriptor) *protoregistry.Files {
 	files := new(protoregistry.Files)
-	var add func(protoreflect.FileDescriptor)
-	add = func(f protoreflect.FileDescriptor) {
-		if f.IsPlaceholder() || files.RegisterFile(f) != nil { // it is already registered
-			return
-		}
-		for i := range f.Imports().Len() {
-			add(f.Imports().Get(i).FileDescriptor)
-		}
+	for _, f := range protofile.WithImports(file) {
+		_ = files.RegisterFile(f) // it fails only if two files declare one name
 	}
-	add(file)
 	return files
 }

@@ -45,6 +45,7 @@ var rules = []struct {
 	{"internal/servertls", nil},
 	{"internal/hosts", nil},
 	{"internal/column", nil},
+	{"internal/protofile", nil},
 	{"internal/ended", nil},
 	{"internal/sleep", nil},
 	{"internal/testserver", []string{"internal/thorough"}},
@@ -77,7 +78,7 @@ var rules = []struct {
 	{"runtime/dispatch", []string{"runtime/actor", "internal/calendar", "internal/protocol", "internal/deadline", "internal/tasks", "guarantee", "metadata", "state", "link", "member", "placement", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "runtime/peer", "gen"}},
 	{"runtime/query", []string{"state", "index", "journal", "runtime/rpc", "runtime/dispatch"}},
 	{"runtime/table", []string{"internal/column", "runtime/query", "runtime/rpc", "gen"}},
-	{"runtime/schema", []string{"index", "internal/column", "internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
+	{"runtime/schema", []string{"internal/protofile", "index", "internal/column", "internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
 	{"runtime/effect", []string{"guarantee", "internal/column", "journal", "link", "metadata", "state", "transaction", "runtime/actor", "runtime/dispatch", "runtime/rpc", "runtime/schema", "gen"}},
 	{"runtime/refresh", []string{"gen", "member", "placement", "state", "features", "runtime/actor"}},
 	{"runtime/inspect", []string{"runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
@@ -87,7 +88,7 @@ var rules = []struct {
 	{"runtime", []string{front, "guarantee", "metadata", "state", "link"}}, // deprecated names of front
 	{"internal/approval", []string{front, "guarantee", "state", "internal/column", "runtime/effect", "runtime/rpc", "gen"}},
 	{"internal/lab", []string{front, "guarantee", "gen"}}, // for tests
-	{"gateway", []string{front, "runtime/effect", "internal/column", "runtime/query", "runtime/engine", "runtime/rpc", "runtime/telemetry", "runtime/dispatch", "runtime/schema", "guarantee", "gen", "internal/servertls", "internal/hosts"}},
+	{"gateway", []string{"internal/protofile", front, "runtime/effect", "internal/column", "runtime/query", "runtime/engine", "runtime/rpc", "runtime/telemetry", "runtime/dispatch", "runtime/schema", "guarantee", "gen", "internal/servertls", "internal/hosts"}},
 	{"mcp", []string{front, "gateway", "guarantee", "internal/approval", "internal/column", "runtime/effect", "runtime/schema"}},
 	{"internal/adminfake", []string{"gen"}}, // for tests
 	{"console/ui", []string{"internal/adminfake"}},
@@ -95,9 +96,9 @@ var rules = []struct {
 	{"cajunetcd", []string{"internal/etcdclient", front, "metadata", "metadata/etcdmeta", "state", "state/etcdstate"}},
 	{"cajunpg", []string{"internal/pgclient", "internal/sleep", front, "runtime/actor", "metadata", "metadata/pgmeta", "state", "state/pgstate"}},
 	{"cajuntest", []string{front, "journal", "member", "metadata", "metadata/memmeta", "state", "state/memstate", "link", "link/memlink"}},
-	{"cmd/protoc-gen-cajun", []string{"proto", "gen", "guarantee", front, "index"}},
+	{"cmd/protoc-gen-cajun", []string{"internal/protofile", "proto", "gen", "guarantee", front, "index"}},
 	{"cmd/cajun/internal/storecopy", []string{"gen", "cmd/cajun/internal/remote", "internal/sleep", "internal/etcdclient", "internal/pgclient", "metadata", "metadata/etcdmeta", "metadata/pgmeta", "state", "state/etcdstate", "state/pgstate", "state/format1"}},
-	{"cmd/cajun", []string{"proto", "gen", "internal/hosts", "internal/adminfake", "internal/sleep", "features", "state/stateschema", "pause"}},
+	{"cmd/cajun", []string{"internal/protofile", "proto", "gen", "internal/hosts", "internal/adminfake", "internal/sleep", "features", "state/stateschema", "pause"}},
 	{"deploy", nil},
 	{"examples", []string{"mcp", "gen", front, "console", "metadata/memmeta", "state/memstate", "gateway", "guarantee", "cajunetcd", "cajunpg", "cajuntest", "link", "member", "metadata", "metadata/embedetcd", "state"}},
 	{"crashtest", []string{"gen", front, "link", "link/connectlink", "metadata", "metadata/etcdmeta", "placement", "state", "state/etcdstate", "runtime/internal/gen", "guarantee", "member", "cajunetcd", "cajunpg", "metadata/embedetcd", "examples/gen"}},

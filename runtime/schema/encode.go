@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protofile"
 )
 
 const (
@@ -28,19 +29,9 @@ const (
 // comes last, and the comments follow.
 func describeFile(file protoreflect.FileDescriptor, comments map[string]string) ([]byte, error) {
 	set := new(descriptorpb.FileDescriptorSet)
-	seen := make(map[string]bool)
-	var add func(protoreflect.FileDescriptor)
-	add = func(f protoreflect.FileDescriptor) {
-		if f.IsPlaceholder() || seen[f.Path()] {
-			return
-		}
-		seen[f.Path()] = true
-		for i := range f.Imports().Len() {
-			add(f.Imports().Get(i).FileDescriptor)
-		}
+	for _, f := range protofile.WithImports(file) {
 		set.File = append(set.File, protodesc.ToFileDescriptorProto(f))
 	}
-	add(file)
 	options := proto.MarshalOptions{Deterministic: true}
 	plain, err := options.Marshal(set)
 	if err != nil {

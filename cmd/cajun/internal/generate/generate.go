@@ -22,8 +22,9 @@ import (
 	"github.com/bufbuild/protocompile/protoutil"
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/pluginpb"
+
+	"github.com/cajun-go/cajun/internal/protofile"
 )
 
 // Flags have the meaning of the flags --path, --exclude-path and --output of buf generate.
@@ -154,33 +155,16 @@ func newRequest(files []linker.File, parameter string) (*pluginpb.CodeGeneratorR
 	for _, file := range files {
 		request.FileToGenerate = append(request.FileToGenerate, file.Path())
 	}
-	added := map[string]bool{}
-	var add func(protoreflect.FileDescriptor) error
-	add = func(file protoreflect.FileDescriptor) error {
-		if added[file.Path()] {
-			return nil
-		}
-		added[file.Path()] = true
-		for i := range file.Imports().Len() {
-			if err := add(file.Imports().Get(i).FileDescriptor); err != nil {
-				return err
-			}
-		}
+	for _, file := range protofile.WithImports(files...) {
 		descriptor := protoutil.ProtoFromFileDescriptor(file)
 		if slices.Contains(request.FileToGenerate, file.Path()) {
 			request.SourceFileDescriptors = append(request.SourceFileDescriptors, descriptor)
 			var err error
 			if descriptor, err = options.StripSourceRetentionOptionsFromFile(descriptor); err != nil {
-				return fmt.Errorf("cannot read the options of %s: %w", file.Path(), err)
+				return nil, fmt.Errorf("cannot read the options of %s: %w", file.Path(), err)
 			}
 		}
 		request.ProtoFile = append(request.ProtoFile, descriptor)
-		return nil
-	}
-	for _, file := range files {
-		if err := add(file); err != nil {
-			return nil, err
-		}
 	}
 	return request, nil
 }

@@ -29,7 +29,7 @@ func checkCircles(protos *protoFiles, found *Problems) {
 	protos.eachActor(func(file *protogen.File, service *protogen.Service) {
 		output := protogen.GoImportPath(protos.outputPackage(file).Path)
 		for _, used := range protos.filesUsed(file) {
-			walk.add(edge{output, used.GoImportPath, file, actorOption(service, actorState)})
+			walk.add(edge{output, used.GoImportPath, file, atActor(service, found).at("state").path})
 		}
 	})
 	protos.eachActor(func(file *protogen.File, _ *protogen.Service) {

@@ -28,23 +28,22 @@ func checkAliases(protos *protoFiles, found *Problems) {
 		owners[full] = declaration{"actor " + full, file, name(service.Location.Path)}
 	})
 	protos.eachActor(func(file *protogen.File, service *protogen.Service) {
-		in := atActor(service, found)
 		for i, alias := range actorOptions(service).GetAliases() {
-			path := in.option(actorAliases, int32(i))
+			in := atActor(service, found).at("aliases").step(i)
 			owner, taken := owners[alias]
 			switch {
 			case !file.Generate:
 			case !protoreflect.FullName(alias).IsValid():
-				in.refuse(path,
+				in.refuse(
 					"alias %q is not the full name of a service: write a name such as \"bank.v0.Account\", without a leading dot",
 					alias)
 			case alias == string(service.Desc.FullName()):
-				in.refuse(path, "alias %q is the service's own name: remove it", alias)
+				in.refuse("alias %q is the service's own name: remove it", alias)
 			case taken && owner.file.Generate: // the code of the owner may be in use elsewhere, without this file
-				in.refuse(path, "alias %q is already used by %s: remove one of the two", alias, owner)
+				in.refuse("alias %q is already used by %s: remove one of the two", alias, owner)
 			}
 			if !taken {
-				owners[alias] = declaration{"an alias of " + string(service.Desc.FullName()), file, path}
+				owners[alias] = declaration{"an alias of " + string(service.Desc.FullName()), file, in.path}
 			}
 		}
 	})
@@ -126,19 +125,14 @@ func orSeparate(protos *protoFiles, other declaration) string {
 func declareMessages(taken map[string]declaration, file *protogen.File) {
 	declareEnums(taken, file, file.Enums)
 	declareExtensions(taken, file, file.Extensions)
-	var walk func([]*protogen.Message)
-	walk = func(messages []*protogen.Message) {
-		for _, m := range messages {
-			d := declaration{"message " + string(m.Desc.Name()), file, name(m.Location.Path)}
-			taken[m.GoIdent.GoName] = d
-			taken[m.GoIdent.GoName+"_builder"] = d
-			declareFields(taken, d, m)
-			declareEnums(taken, file, m.Enums)
-			declareExtensions(taken, file, m.Extensions)
-			walk(m.Messages)
-		}
+	for _, m := range allMessages(file.Messages) {
+		d := declaration{"message " + string(m.Desc.Name()), file, name(m.Location.Path)}
+		taken[m.GoIdent.GoName] = d
+		taken[m.GoIdent.GoName+"_builder"] = d
+		declareFields(taken, d, m)
+		declareEnums(taken, file, m.Enums)
+		declareExtensions(taken, file, m.Extensions)
 	}
-	walk(file.Messages)
 }
 
 // declareFields adds the identifiers for the fields of a message, for every API of protoc-gen-go.

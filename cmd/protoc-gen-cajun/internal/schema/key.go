@@ -6,7 +6,6 @@ import (
 	"google.golang.org/protobuf/compiler/protogen"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/runtime/protoimpl"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
@@ -37,25 +36,19 @@ func keyField(request *protogen.Message, found *Problems) int32 {
 // refuseExtensions refuses the options (cajun.v1.key) and (cajun.v1.index) on extensions in files with
 // actors. The runtime looks for them only in the fields that a message declares itself.
 func refuseExtensions(file *protogen.File, found *Problems) {
-	check := func(extensions []*protogen.Extension) {
-		for _, x := range extensions {
-			if isKey(x) {
-				refuseKey(found, x, "an extension cannot hold an actor's key: mark a field that the request declares itself")
-			}
-			if isIndexed(x) || isUnique(x) {
-				refuseIndex(found, x, "an extension cannot be indexed: mark a field that the state declares itself")
-			}
+	extensions := slices.Clone(file.Extensions)
+	for _, m := range allMessages(file.Messages) {
+		extensions = append(extensions, m.Extensions...)
+	}
+	for _, x := range extensions {
+		if isKey(x) {
+			refuseKey(found, x, "an extension cannot hold an actor's key: mark a field that the request declares itself")
+		}
+		if isIndexed(x) || isUnique(x) {
+			refuseIndex(found, x, "an extension cannot be indexed: mark a field that the state declares itself")
 		}
 	}
-	var walk func([]*protogen.Message)
-	walk = func(messages []*protogen.Message) {
-		for _, m := range messages {
-			check(m.Extensions)
-			walk(m.Messages)
-		}
-	}
-	check(file.Extensions)
-	walk(file.Messages)
+
 }
 
 func isKey(field *protogen.Field) bool {
@@ -65,17 +58,7 @@ func isKey(field *protogen.Field) bool {
 // refuseKey reports a problem at the option (cajun.v1.key) of field. Problems with a message that
 // several methods use are reported once.
 func refuseKey(found *Problems, field *protogen.Field, format string, args ...any) {
-	refuseField(found, field, cajunv1.E_Key, format, args...)
-}
-
-// refuseField reports a problem at an option of field.
-func refuseField(found *Problems, field *protogen.Field, x *protoimpl.ExtensionInfo, format string, args ...any) {
-	option := protoreflect.SourcePath{pathFieldOptions, int32(x.TypeDescriptor().Number())}
-	subject := string(field.Desc.Name())
-	if field.Parent != nil {
-		subject = string(field.Parent.Desc.Name()) + "." + subject
-	}
-	found.add(field.Desc.ParentFile(), slices.Concat(field.Location.Path, option), subject+": "+format, args...)
+	atField(field, cajunv1.E_Key, found).refuse(format, args...)
 }
 
 // unfitForKey returns a description of fields that cannot hold a key, or "".
@@ -90,13 +73,9 @@ func unfitForKey(field protoreflect.FieldDescriptor) string {
 		return "a field of a oneof"
 	}
 	switch kind := field.Kind(); kind {
-	case protoreflect.StringKind, protoreflect.EnumKind,
-		protoreflect.Int32Kind, protoreflect.Sint32Kind, protoreflect.Sfixed32Kind,
-		protoreflect.Int64Kind, protoreflect.Sint64Kind, protoreflect.Sfixed64Kind,
-		protoreflect.Uint32Kind, protoreflect.Fixed32Kind,
-		protoreflect.Uint64Kind, protoreflect.Fixed64Kind:
-		return ""
-	default:
+	case protoreflect.BoolKind, protoreflect.BytesKind, protoreflect.FloatKind, protoreflect.DoubleKind,
+		protoreflect.MessageKind, protoreflect.GroupKind:
 		return "a " + kind.String() + " field"
 	}
+	return ""
 }

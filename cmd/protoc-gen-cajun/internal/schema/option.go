@@ -1,6 +1,7 @@
 package schema
 
 import (
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/compiler/protogen"
@@ -21,116 +22,119 @@ const (
 	minTTL, maxTTL = time.Minute, 20 * maxDuration
 )
 
-// where identifies the service or the method whose options are read.
+// where is an option of a service, a method or a field, or a part of that option.
 type where struct {
 	found   *Problems
 	file    protoreflect.FileDescriptor
 	subject string
-	// option returns the source path of a field of the option.
-	option func(fields ...int32) protoreflect.SourcePath
+	// field is the option or its part, and path leads to it in the source.
+	field protoreflect.FieldDescriptor
+	path  protoreflect.SourcePath
 }
 
+// atActor returns the option (cajun.v1.actor) of a service.
 func atActor(service *protogen.Service, found *Problems) where {
-	subject := string(service.Desc.Name())
-	return where{found, service.Desc.ParentFile(), subject, func(fields ...int32) protoreflect.SourcePath {
-		return actorOption(service, fields...)
-	}}
+	w := where{found: found, file: service.Desc.ParentFile(), subject: string(service.Desc.Name()), path: service.Location.Path}
+	return w.step(pathServiceOptions).into(cajunv1.E_Actor.TypeDescriptor())
 }
 
+// atMethod returns the option (cajun.v1.method) of a method.
 func atMethod(method *protogen.Method, found *Problems) where {
 	subject := string(method.Parent.Desc.Name()) + "." + string(method.Desc.Name())
-	return where{found, method.Desc.ParentFile(), subject, func(fields ...int32) protoreflect.SourcePath {
-		return methodOption(method, fields...)
-	}}
+	w := where{found: found, file: method.Desc.ParentFile(), subject: subject, path: method.Location.Path}
+	return w.step(pathMethodOptions).into(cajunv1.E_Method.TypeDescriptor())
 }
 
-// refuse reports a problem with the subject at path.
-func (w where) refuse(path protoreflect.SourcePath, format string, args ...any) {
-	w.found.add(w.file, path, w.subject+": "+format, args...)
+// atField returns an option of a field.
+func atField(field *protogen.Field, option protoreflect.ExtensionType, found *Problems) where {
+	w := where{found: found, file: field.Desc.ParentFile(), subject: string(field.Desc.Name()), path: field.Location.Path}
+	if field.Parent != nil {
+		w.subject = string(field.Parent.Desc.Name()) + "." + w.subject
+	}
+	return w.step(pathFieldOptions).into(option.TypeDescriptor())
+}
+
+// at returns the field of the option with this name.
+func (w where) at(name protoreflect.Name) where {
+	return w.into(w.field.Message().Fields().ByName(name))
+}
+
+func (w where) into(field protoreflect.FieldDescriptor) where {
+	w.field = field
+	return w.step(int(field.Number()))
+}
+
+// step extends the path by the number of a field, or by the index of an element.
+func (w where) step(n int) where {
+	w.path = append(slices.Clip(w.path), int32(n))
+	return w
+}
+
+// refuse reports a problem at this place.
+func (w where) refuse(format string, args ...any) {
+	w.found.add(w.file, w.path, w.subject+": "+format, args...)
 }
 
 // refuseUnknown refuses fields that only a newer options.proto has, because the generated code
 // would ignore them.
 func (w where) refuseUnknown(options proto.Message) {
-	unknown := false
-	inspect(options.ProtoReflect(), func(m protoreflect.Message) { unknown = unknown || len(m.GetUnknown()) > 0 })
-	if unknown {
-		w.refuse(w.option(),
-			"(%s) sets a field that this protoc-gen-cajun does not know: update the plugin to the version of "+
-				"cajun/v1/options.proto",
-			optionName(options))
+	if hasUnknown(options.ProtoReflect()) {
+		w.refuse("(%s) sets a field that this protoc-gen-cajun does not know: update the plugin to the version of "+
+			"cajun/v1/options.proto", w.field.FullName())
 	}
 }
 
-// inspect calls visit for m and for every message in m.
-func inspect(m protoreflect.Message, visit func(protoreflect.Message)) {
-	visit(m)
-	m.Range(func(field protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		if field.Message() != nil && field.Cardinality() != protoreflect.Repeated {
-			inspect(v.Message(), visit)
+// hasUnknown reports whether m, or a message in it, has unknown fields.
+func hasUnknown(m protoreflect.Message) bool {
+	for field, v := range m.Range {
+		if field.Message() != nil && field.Cardinality() != protoreflect.Repeated && hasUnknown(v.Message()) {
+			return true
 		}
-		return true
-	})
-}
-
-func optionName(options proto.Message) string {
-	if _, ok := options.(*cajunv1.Actor); ok {
-		return string(cajunv1.E_Actor.TypeDescriptor().FullName())
 	}
-	return string(cajunv1.E_Method.TypeDescriptor().FullName())
+	return len(m.GetUnknown()) > 0
 }
 
-// level reads a delivery level.
-func (w where) level(d cajunv1.Delivery, field int32) guarantee.Level {
-	switch d {
-	case cajunv1.Delivery_DELIVERY_UNSPECIFIED:
+// level reads a delivery level. The options and package guarantee have the same numbers for levels.
+func (w where) level(d cajunv1.Delivery) guarantee.Level {
+	if d < 0 || d > cajunv1.Delivery_DELIVERY_EXACTLY_ONCE {
+		w.refuse("delivery %d is unknown to this protoc-gen-cajun: update the plugin to the version of cajun/v1/options.proto", d)
 		return guarantee.Unspecified
-	case cajunv1.Delivery_DELIVERY_AT_MOST_ONCE:
-		return guarantee.AtMostOnce
-	case cajunv1.Delivery_DELIVERY_AT_LEAST_ONCE:
-		return guarantee.AtLeastOnce
-	case cajunv1.Delivery_DELIVERY_EXACTLY_ONCE:
-		return guarantee.ExactlyOnce
 	}
-	w.refuse(w.option(field),
-		"delivery %d is unknown to this protoc-gen-cajun: update the plugin to the version of cajun/v1/options.proto", d)
-	return guarantee.Unspecified
+	return guarantee.Level(d)
 }
 
 // timeout reads the duration of a wait.
-func (w where) timeout(d *durationpb.Duration, name string, fields ...int32) time.Duration {
-	v := w.duration(d, name, fields...)
+func (w where) timeout(d *durationpb.Duration) time.Duration {
+	v := w.duration(d)
 	if v > 0 && v < minTimeout {
-		w.refuse(w.option(fields...), "%s %v is too short: write at least %v, such as {seconds: 5}", name, v, minTimeout)
+		w.refuse("%s %v is too short: write at least %v, such as {seconds: 5}", w.field.Name(), v, minTimeout)
 	}
 	return v
 }
 
 // duration reads a positive duration. It returns 0 if the duration is not set or not valid.
-func (w where) duration(d *durationpb.Duration, name string, fields ...int32) time.Duration {
-	return w.durationUpTo(maxDuration, "a year", d, name, fields...)
+func (w where) duration(d *durationpb.Duration) time.Duration {
+	return w.durationUpTo(maxDuration, "a year", d)
 }
 
 // durationUpTo is duration with another limit than a year.
-func (w where) durationUpTo(limit time.Duration, years string, d *durationpb.Duration, name string,
-	fields ...int32) time.Duration {
+func (w where) durationUpTo(limit time.Duration, years string, d *durationpb.Duration) time.Duration {
 	if d == nil {
 		return 0
 	}
-	path := w.option(fields...)
+	name := w.field.Name()
 	if malformed(d) {
-		w.refuse(path,
-			"%s {seconds: %d, nanos: %d} is not a valid duration: nanos must have the sign of seconds and be less than a second",
+		w.refuse("%s {seconds: %d, nanos: %d} is not a valid duration: nanos must have the sign of seconds and be less than a second",
 			name, d.GetSeconds(), d.GetNanos())
 		return 0
 	}
 	switch v := d.AsDuration(); {
 	case v < 0:
-		w.refuse(path, "%s %v is negative: write a positive duration such as {seconds: 5}, or leave it out", name, v)
+		w.refuse("%s %v is negative: write a positive duration such as {seconds: 5}, or leave it out", name, v)
 	case v == 0:
-		w.refuse(path, "%s is zero: write a positive duration such as {seconds: 5}, or leave it out for the default", name)
+		w.refuse("%s is zero: write a positive duration such as {seconds: 5}, or leave it out for the default", name)
 	case v > limit:
-		w.refuse(path, "%s is longer than %s (%d s): write a shorter duration; the fields are seconds and nanos", name,
+		w.refuse("%s is longer than %s (%d s): write a shorter duration; the fields are seconds and nanos", name,
 			years, d.GetSeconds())
 	default:
 		return v
@@ -140,14 +144,13 @@ func (w where) durationUpTo(limit time.Duration, years string, d *durationpb.Dur
 
 // ttl reads the lifetime of an unused actor.
 func (w where) ttl(options *cajunv1.Actor) time.Duration {
-	v := w.durationUpTo(maxTTL, "20 years", options.GetTtl(), "ttl", actorTTL)
+	v := w.durationUpTo(maxTTL, "20 years", options.GetTtl())
 	switch {
 	case v == 0:
 	case v < minTTL:
-		w.refuse(w.option(actorTTL),
-			"ttl %v is too short: write at least {seconds: 60}", v)
+		w.refuse("ttl %v is too short: write at least {seconds: 60}", v)
 	case options.GetState() == "":
-		w.refuse(w.option(actorTTL), "ttl deletes the state of unused actors, but they have no state: "+
+		w.refuse("ttl deletes the state of unused actors, but they have no state: " +
 			"remove ttl, or set state")
 	}
 	return v

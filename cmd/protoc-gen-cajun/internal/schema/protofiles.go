@@ -27,16 +27,11 @@ func newProtoFiles(gen *protogen.Plugin, packageSuffix string) *protoFiles {
 	}
 	for _, file := range gen.Files {
 		p.packages[file.GoImportPath] = Package{Path: string(file.GoImportPath), Name: string(file.GoPackageName)}
-		p.index(file.Messages)
+		for _, m := range allMessages(file.Messages) {
+			p.messages[m.Desc.FullName()] = m
+		}
 	}
 	return p
-}
-
-func (p *protoFiles) index(messages []*protogen.Message) {
-	for _, m := range messages {
-		p.messages[m.Desc.FullName()] = m
-		p.index(m.Messages)
-	}
 }
 
 func (p *protoFiles) message(m *protogen.Message) Message {

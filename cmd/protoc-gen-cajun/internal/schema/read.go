@@ -58,7 +58,7 @@ func readFile(protos *protoFiles, file *protogen.File, found *Problems) *File {
 		}
 		for _, method := range service.Methods {
 			if methodOptions(method) != nil {
-				found.add(file.Desc, methodOption(method),
+				found.add(file.Desc, atMethod(method, found).path,
 					"%s sets (cajun.v1.method), but service %s is not an actor: add option (cajun.v1.actor) to the service, or "+
 						"remove this option",
 					method.Desc.Name(), service.Desc.Name())

@@ -1,11 +1,13 @@
 package schema
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	"github.com/cajun-go/cajun/internal/protofile"
 )
 
 // state finds the message that holds the durable state. It returns nil if there is none.
@@ -14,7 +16,7 @@ func (p *protoFiles) state(in where, name string) *Message {
 		return nil
 	}
 	refuse := func(format string, args ...any) *Message {
-		in.refuse(in.option(actorState), "state %q "+format, append([]any{name}, args...)...)
+		in.at("state").refuse("state %q "+format, append([]any{name}, args...)...)
 		return nil
 	}
 	example := in.file.Package().Append(protoreflect.Name(in.subject + "State"))
@@ -103,55 +105,28 @@ func distance(a, b string) int {
 // kindOf returns a description of the element that has the name, if the element is not a message,
 // or "".
 func (p *protoFiles) kindOf(name protoreflect.FullName) string {
-	found := ""
+	files := new(protoregistry.Files)
 	for _, file := range p.gen.Files {
-		if file.Desc.Package() == name {
-			found = "a package"
-		}
-		for _, enum := range file.Enums {
-			if enum.Desc.FullName() == name {
-				return "an enum"
-			}
-		}
-		for _, service := range file.Services {
-			if service.Desc.FullName() == name {
-				return "a service"
-			}
+		_ = files.RegisterFile(file.Desc) // protogen has refused conflicts
+	}
+	found, _ := files.FindDescriptorByName(name)
+	switch d := found.(type) {
+	case protoreflect.EnumDescriptor:
+		return "an enum"
+	case protoreflect.ServiceDescriptor:
+		return "a service"
+	case protoreflect.FieldDescriptor:
+		if !d.IsExtension() {
+			return "a field of " + string(name.Parent())
 		}
 	}
-	for _, m := range p.messages {
-		for _, enum := range m.Enums {
-			if enum.Desc.FullName() == name {
-				return "an enum"
-			}
-		}
-		for _, field := range m.Fields {
-			if field.Desc.FullName() == name {
-				return fmt.Sprintf("a field of %s", m.Desc.FullName())
-			}
-		}
+	if files.NumFilesByPackage(name) > 0 {
+		return "a package"
 	}
-	return found
+	return ""
 }
 
 // sees reports whether two files are the same, or from imports to directly or indirectly.
 func sees(from, to protoreflect.FileDescriptor) bool {
-	seen := make(map[string]bool)
-	var visit func(protoreflect.FileDescriptor) bool
-	visit = func(file protoreflect.FileDescriptor) bool {
-		if file.Path() == to.Path() {
-			return true
-		}
-		if seen[file.Path()] {
-			return false
-		}
-		seen[file.Path()] = true
-		for i := range file.Imports().Len() {
-			if visit(file.Imports().Get(i).FileDescriptor) {
-				return true
-			}
-		}
-		return false
-	}
-	return visit(from)
+	return slices.ContainsFunc(protofile.WithImports(from), func(f protoreflect.FileDescriptor) bool { return f.Path() == to.Path() })
 }

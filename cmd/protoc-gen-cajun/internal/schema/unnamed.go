@@ -1,6 +1,7 @@
 package schema
 
 import (
+	"cmp"
 	"go/token"
 	"path"
 	"regexp"
@@ -98,10 +99,7 @@ func refuseUnnamed(protos *protoFiles, found *Problems) bool {
 // exampleGoPackage returns an example of a go_package for file. It is in the module that the
 // plugin's option names.
 func exampleGoPackage(gen *protogen.Plugin, file *protogen.File) string {
-	module := parameter(gen.Request, "module")
-	if module == "" {
-		module = "example.com/bank"
-	}
+	module := cmp.Or(parameter(gen.Request, "module"), "example.com/bank")
 	example := path.Join(module, "gen", path.Dir(file.Desc.Path()))
 	// The example for bank.v1 has the package name bankv1, because v1 alone is not descriptive.
 	name := file.Desc.Package()
