@@ -17,6 +17,26 @@ type writer struct {
 	file  *schema.File
 }
 
+// shape has the names that differ between methods with a reply, one-way methods, streams and processes.
+type shape struct {
+	// describe, handle and call are the names in package cajun that describe the method, host it and call it.
+	describe, handle, call string
+	// results are the variables for the results of a call in examples.
+	results string
+}
+
+func shapeOf(m *schema.Method) shape {
+	switch {
+	case m.Process:
+		return shape{"NewOneWay", "HandleProcess", "Send", "err"}
+	case m.OneWay:
+		return shape{"NewOneWay", "HandleOneWay", "Send", "err"}
+	case m.Streams:
+		return shape{"NewStream", "HandleStream", "Open", "events, err"}
+	}
+	return shape{"NewMethod", "Handle", "Call", "reply, err"}
+}
+
 // kindConst writes the constant that holds the full name of the service.
 func (w writer) kindConst() {
 	comment(w.Group, wrap(w.names.KindConst()+" is the full name of the service "+w.actor.GoName+"."))
@@ -26,26 +46,20 @@ func (w writer) kindConst() {
 // interfaceType writes the interface that the user's type implements.
 func (w writer) interfaceType() {
 	a := w.actor
-	own := commentLines(a.Comment)
-	if own == nil {
-		own = wrap(w.names.Interface() + " is the actor kind " + a.FullName + ".")
-	}
+	own := commentOr(a.Comment, w.names.Interface()+" is the actor kind "+a.FullName+".")
 	implement := "Implement this interface and register the type with [" + w.names.Host() + "]."
 	if a.HasProcesses() {
 		implement = "Implement [" + w.names.Handlers() + "] and [" + w.names.Processes() + "], and register both types with [" +
 			w.names.Host() + "]."
 	}
 	comment(w.Group, own, wrap(implement+" Call actors with ["+w.names.Pid()+"]."+errorHandling(a)),
-		w.deprecated())
+		deprecated(a.Deprecated, w.file.Source, a.Comment))
 	w.Type().Id(w.names.Interface()).InterfaceFunc(func(g *jen.Group) {
 		for i, m := range a.Methods {
 			if i > 0 {
 				g.Line()
 			}
-			own := commentLines(m.Comment)
-			if own == nil {
-				own = wrap(m.GoName + " handles calls of the method " + a.FullName + "." + m.Name + ".")
-			}
+			own := commentOr(m.Comment, m.GoName+" handles calls of the method "+a.FullName+"."+m.Name+".")
 			comment(g, own, wrap(deliveryComment(a, m)), deprecated(m.Deprecated, w.file.Source, m.Comment))
 			g.Id(m.GoName).Add(signature(m, false))
 		}
@@ -104,15 +118,11 @@ func (w writer) host() {
 func (w writer) hostArguments(param string) jen.Code {
 	arguments := []jen.Code{jen.Id(w.names.KindVar()), jen.Id(localSpawn)}
 	for _, m := range w.actor.Methods {
-		handle, of := "Handle", param
+		of := param
 		if m.Process {
-			handle, of = "HandleProcess", localProcesses
-		} else if m.OneWay {
-			handle = "HandleOneWay"
-		} else if m.Streams {
-			handle = "HandleStream"
+			of = localProcesses
 		}
-		arguments = append(arguments, jen.Line().Qual(cajunPath, handle).
+		arguments = append(arguments, jen.Line().Qual(cajunPath, shapeOf(m).handle).
 			Call(jen.Id(w.names.MethodVar(m.GoName)), jen.Id(of).Dot(m.GoName)))
 	}
 	if len(w.actor.Methods) > 0 {
@@ -141,7 +151,7 @@ func (w writer) pid() {
 	a, pid := w.actor, w.names.Pid()
 	embedded := jen.Qual(cajunPath, "Pid")
 	field := "Pid"
-	if w.hasMethod("Pid") {
+	if slices.ContainsFunc(a.Methods, func(m *schema.Method) bool { return m.GoName == "Pid" }) {
 		// A Go type cannot have a field and a method with the same name.
 		field = w.names.PidAlias()
 		comment(w.Group, wrap(field+" embeds cajun.Pid under another name, because the actor has a method Pid."))
@@ -168,20 +178,10 @@ func (w writer) pid() {
 		Block(jen.Return(jen.Id(pid).Values(base)))
 
 	for _, m := range a.Methods {
-		own := ownDeprecation(m.Comment)
-		if own == nil {
-			own = deprecated(m.Deprecated, w.file.Source, m.Comment)
-		}
 		comment(w.Group, wrap(m.GoName+" calls ["+w.names.Interface()+"."+m.GoName+"]"+deliverySummary(m,
-			a.EffectiveDelivery(m))), own)
-		call := "Call"
-		if m.OneWay {
-			call = "Send"
-		} else if m.Streams {
-			call = "Open"
-		}
+			a.EffectiveDelivery(m))), alsoDeprecated(m.Deprecated, w.file.Source, m.Comment))
 		w.Func().Params(jen.Id(localPid).Id(pid)).Id(m.GoName).Add(signature(m, true)).Block(
-			jen.Return(jen.Id(w.names.MethodVar(m.GoName)).Dot(call).
+			jen.Return(jen.Id(w.names.MethodVar(m.GoName)).Dot(shapeOf(m).call).
 				Call(jen.Id(localCtx), jen.Id(localPid).Dot(field), jen.Id(localReq))))
 	}
 }
@@ -191,23 +191,9 @@ func (w writer) exampleCall() []string {
 	if len(w.actor.Methods) == 0 {
 		return nil
 	}
-	m, results := w.actor.Methods[0], "reply, err"
-	if m.OneWay {
-		results = "err"
-	} else if m.Streams {
-		results = "events, err"
-	}
-	return example(results + " := " + w.file.Package.Name + "." + w.names.NewPid() + "(node, key)." + m.GoName +
+	m := w.actor.Methods[0]
+	return example(shapeOf(m).results + " := " + w.file.Package.Name + "." + w.names.NewPid() + "(node, key)." + m.GoName +
 		"(ctx, req)")
-}
-
-func (w writer) hasMethod(goName string) bool {
-	for _, m := range w.actor.Methods {
-		if m.GoName == goName {
-			return true
-		}
-	}
-	return false
 }
 
 // unimplemented writes the type that a user's type embeds while it lacks methods.
@@ -228,19 +214,10 @@ func (w writer) unimplemented() {
 	}
 }
 
-// deprecated returns the deprecation notice for the interface. It is empty if the comment of the
-// service, which the interface repeats, has a notice of its own.
-func (w writer) deprecated() []string {
-	return deprecated(w.actor.Deprecated, w.file.Source, w.actor.Comment)
-}
-
 // alsoDeprecated returns the deprecation notice for the declarations that do not repeat the comment
 // of the service.
 func (w writer) alsoDeprecated() []string {
-	if own := ownDeprecation(w.actor.Comment); own != nil {
-		return own
-	}
-	return w.deprecated()
+	return alsoDeprecated(w.actor.Deprecated, w.file.Source, w.actor.Comment)
 }
 
 // signature returns the parameters and the results of a method. The parameters have names if named

@@ -31,10 +31,15 @@ func comment(g *jen.Group, paragraphs ...[]string) {
 // deprecated returns the deprecation notice that Go tools recognize. It returns nil if nothing is
 // deprecated, or if the comment in the proto file has a notice.
 func deprecated(is bool, source, own string) []string {
-	if !is || hasDeprecation(own) {
+	if !is || ownDeprecation(own) != nil {
 		return nil
 	}
 	return wrap("Deprecated: declared so in " + source + ".")
+}
+
+// alsoDeprecated is deprecated for a declaration that does not repeat the comment in the proto file.
+func alsoDeprecated(is bool, source, own string) []string {
+	return append(ownDeprecation(own), deprecated(is, source, own)...) // at most one has lines
 }
 
 // ownDeprecation returns the deprecation notice from the comment in the proto file, or nil.
@@ -55,8 +60,6 @@ func ownDeprecation(own string) []string {
 	}
 	return lines
 }
-
-func hasDeprecation(own string) bool { return ownDeprecation(own) != nil }
 
 // forbidden replaces characters that Go does not allow in comments, and characters that gofmt
 // treats as line ends.
@@ -89,6 +92,14 @@ func commentLines(text string) []string {
 	return lines
 }
 
+// commentOr returns the lines of a proto comment, or those of a text if there is no comment.
+func commentOr(own, text string) []string {
+	if lines := commentLines(own); lines != nil {
+		return lines
+	}
+	return wrap(text)
+}
+
 // wrap breaks text into comment lines at spaces.
 func wrap(text string) []string {
 	var lines []string
@@ -101,4 +112,13 @@ func wrap(text string) []string {
 		line += " " + word
 	}
 	return append(lines, line)
+}
+
+// and returns a list such as "a, b and c".
+func and(list []string) string {
+	last := len(list) - 1
+	if last == 0 {
+		return list[0]
+	}
+	return strings.Join(list[:last], ", ") + " and " + list[last]
 }

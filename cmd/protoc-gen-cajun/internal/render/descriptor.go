@@ -18,13 +18,7 @@ func (w writer) descriptors() {
 	w.Var().DefsFunc(func(g *jen.Group) {
 		g.Id(w.names.KindVar()).Op("=").Op("&").Qual(cajunPath, "Kind").Add(literal(w.kindFields()))
 		for _, m := range a.Methods {
-			constructor := "NewMethod"
-			if m.OneWay {
-				constructor = "NewOneWay"
-			} else if m.Streams {
-				constructor = "NewStream"
-			}
-			g.Id(w.names.MethodVar(m.GoName)).Op("=").Qual(cajunPath, constructor).Types(signatureTypes(m)...).
+			g.Id(w.names.MethodVar(m.GoName)).Op("=").Qual(cajunPath, shapeOf(m).describe).Types(signatureTypes(m)...).
 				Call(jen.Id(w.names.KindVar()), jen.Lit(m.Name), jen.Qual(cajunPath, "MethodOptions").Add(literal(methodFields(m))))
 		}
 	})
@@ -112,18 +106,11 @@ func methodFields(m *schema.Method) []field {
 }
 
 func appendLevel(fields []field, level guarantee.Level) []field {
-	name := ""
-	switch level {
-	case guarantee.AtMostOnce:
-		name = "AtMostOnce"
-	case guarantee.AtLeastOnce:
-		name = "AtLeastOnce"
-	case guarantee.ExactlyOnce:
-		name = "ExactlyOnce"
-	default:
+	if level == guarantee.Unspecified {
 		return fields
 	}
-	return append(fields, field{"Delivery", jen.Qual(guaranteePath, name)})
+	names := [...]string{guarantee.AtMostOnce: "AtMostOnce", guarantee.AtLeastOnce: "AtLeastOnce", guarantee.ExactlyOnce: "ExactlyOnce"}
+	return append(fields, field{"Delivery", jen.Qual(guaranteePath, names[level])})
 }
 
 func appendCount(fields []field, name string, n int) []field {

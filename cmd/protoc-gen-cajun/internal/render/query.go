@@ -44,7 +44,7 @@ func (w writer) keyQuery(name string) {
 			Call(jen.Id(localFrom), jen.Id(w.names.KindVar()), jen.Id(w.names.NewPid()))))
 }
 
-func (w writer) stateType() *jen.Statement { return jen.Op("*").Add(valueType(*w.actor.State)) }
+func (w writer) stateType() *jen.Statement { return pointer(*w.actor.State) }
 
 // one returns the name of a variable for an actor, in examples.
 func (w writer) one() string { return strings.ToLower(w.actor.GoName[:1]) + w.actor.GoName[1:] }
@@ -72,15 +72,6 @@ func (w writer) query(number int, x *schema.Index) {
 	w.Func().Id(name).Params(params...).
 		Qual(cajunPath, "StateQuery").Types(jen.Id(w.names.Pid()), valueType(last.Type), w.stateType()).
 		Block(jen.Return(jen.Qual(cajunPath, "NewStateQuery").Types(valueType(last.Type), w.stateType()).Call(passed...)))
-}
-
-// and returns a list such as "a, b and c".
-func and(list []string) string {
-	last := len(list) - 1
-	if last == 0 {
-		return list[0]
-	}
-	return strings.Join(list[:last], ", ") + " and " + list[last]
 }
 
 // parameters returns the names of the parameters for all fields of an index except for the last one.
