@@ -62,33 +62,22 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	base, abort := context.WithCancel(context.Background())
 	s := &server{node: n, addr: addr, config: c, log: n.Logger(), abort: abort, serving: make(chan struct{})}
 	s.http = &http.Server{
-		Handler: s.handler(), ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout, Protocols: new(http.Protocols),
-		ErrorLog:    slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
+		Handler: s.handler(), ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout,
 		BaseContext: func(net.Listener) context.Context { return base },
 	}
-	s.http.Protocols.SetHTTP1(true)
-	s.http.Protocols.SetUnencryptedHTTP2(c.tls == nil)
 	scheme := "http"
 	if c.tls != nil {
 		scheme = "https"
-		s.http.Protocols.SetHTTP2(true)
-		s.http.TLSConfig = servertls.WithProtocols(servertls.Logged(c.tls, "console", s.log))
 	}
-	go s.serve(netutil.LimitListener(l, maxConnections))
+	go s.accept(servertls.Prepare(s.http, c.tls, "console", s.log), netutil.LimitListener(l, maxConnections))
 	s.log.Info("console started", "url", scheme+"://"+l.Addr().String())
 	return s, nil
 }
 
-// serve accepts connections until the server is closed.
-func (s *server) serve(l net.Listener) {
+// accept accepts connections until the server is closed.
+func (s *server) accept(serve func(net.Listener) error, l net.Listener) {
 	defer close(s.serving)
-	var err error
-	if s.config.tls != nil {
-		err = s.http.ServeTLS(l, "", "")
-	} else {
-		err = s.http.Serve(l)
-	}
-	if !errors.Is(err, http.ErrServerClosed) {
+	if err := serve(l); !errors.Is(err, http.ErrServerClosed) {
 		s.log.Error("the console has stopped accepting connections", "error", err)
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/types/descriptorpb"
+
+	"github.com/cajun-go/cajun/internal/column"
 )
 
 // This file enforces the rights of operators. The proto of the API declares which methods change nothing
@@ -89,9 +90,8 @@ func (g *guarded) Send(msg any) error {
 // redact clears all fields with the option debug_redact. It reports whether any was set.
 func redact(m protoreflect.Message) (found bool) {
 	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		options, _ := f.Options().(*descriptorpb.FieldOptions)
 		switch {
-		case options.GetDebugRedact():
+		case column.IsHidden(f):
 			m.Clear(f)
 			found = true
 		case f.IsMap() || f.Message() == nil: // no map of the API contains messages

@@ -26,7 +26,7 @@ func (a address) procedure() string { return "/" + a.service + "/" + a.method }
 
 // parseAddress reads the address from a path and the headers of its request.
 func parseAddress(r *http.Request, path string) (address, error) {
-	a, err := parsePath(path, func() bool { return decodes(r) })
+	a, err := parsePath(r, path)
 	if err != nil {
 		return a, err
 	}
@@ -51,9 +51,8 @@ func parseAddress(r *http.Request, path string) (address, error) {
 }
 
 // parsePath reads "/<service>/<method>", optionally after "/actors/<key>" or "/keys/<key>".
-// Everything between "/actors/" and the last two elements is the key. decodes reports whether the
-// client sends slashes in keys unescaped.
-func parsePath(full string, decodes func() bool) (a address, err error) {
+// Everything between "/actors/" and the last two elements is the key.
+func parsePath(r *http.Request, full string) (a address, err error) {
 	rest, slash := full, strings.LastIndexByte(full, '/')
 	if slash < 0 {
 		return a, noSuchPath()
@@ -80,7 +79,7 @@ func parsePath(full string, decodes func() bool) (a address, err error) {
 	}
 	encoded = strings.TrimSuffix(encoded, "/")
 	a.key, err = parseKey(encoded, "the path")
-	if err == nil && strings.Contains(encoded, "/") && isFragile(a.key) && !decodes() {
+	if err == nil && strings.Contains(encoded, "/") && isFragile(a.key) && !decodes(r) {
 		return a, refuse(connect.CodeInvalidArgument,
 			"the key in the path has unescaped slashes, which a proxy or a router may have merged or resolved: "+
 				"encode it with gateway.EscapeKey, which gives %s%s/… for %q, or send it in the header %s",

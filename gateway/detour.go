@@ -36,7 +36,7 @@ func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Call,
 
 // access returns what a client may know about an actor.
 func (c *caller) access(ctx context.Context, r Request) effect.Access {
-	if kind, err := c.node.Kind(ctx, r.Kind); err != nil || reserved(r.Kind) || isInternal(kind, kind.Descriptor()) {
+	if kind, err := c.node.Kind(ctx, r.Kind); err != nil || isHidden(kind) {
 		return effect.Nothing
 	}
 	if _, err := authorize(ctx, c.config.authorize, r); err != nil {

@@ -15,8 +15,8 @@ func CallKey(principal, key string) string { return callKey(principal, key) }
 // KindServers returns the number of kinds for which a handler of NewHandler has a server.
 func KindServers(h http.Handler) int {
 	kinds := h.(*handler).kinds
-	kinds.mu.RLock()
-	defer kinds.mu.RUnlock()
+	kinds.mu.Lock()
+	defer kinds.mu.Unlock()
 	return len(kinds.byName)
 }
 

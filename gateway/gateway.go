@@ -1,10 +1,10 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"net/http"
 	"sync"
@@ -33,8 +33,6 @@ type gateway struct {
 	listener net.Listener
 	server   *http.Server
 	address  string
-	grace    time.Duration
-	logger   *slog.Logger
 	// serving is closed when the server no longer accepts connections. connections counts the open
 	// ones.
 	serving     chan struct{}
@@ -71,20 +69,14 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 		return nil, fmt.Errorf("gateway: %w", err)
 	}
 	base, abort := context.WithCancelCause(context.Background())
-	g := &gateway{handler: h, address: c.advertise, grace: c.grace, logger: c.logger, serving: make(chan struct{}),
-		abort: abort}
-	if g.address == "" {
-		g.address = listener.Addr().String()
-	}
+	g := &gateway{handler: h, address: cmp.Or(c.advertise, listener.Addr().String()), serving: make(chan struct{}), abort: abort}
 	g.server = &http.Server{
 		Handler:           allowOrigins(c, h),
 		ReadHeaderTimeout: c.headerTimeout,
 		IdleTimeout:       c.idleTimeout,
 		MaxHeaderBytes:    c.maxHeader,
-		ErrorLog:          slog.NewLogLogger(c.logger.Handler(), slog.LevelDebug),
 		BaseContext:       func(net.Listener) context.Context { return base },
 		ConnState:         g.connections.observe,
-		Protocols:         new(http.Protocols),
 		HTTP2: &http.HTTP2Config{
 			MaxConcurrentStreams: maxStreams,
 			SendPingTimeout:      30 * time.Second, // detects clients that have disappeared
@@ -92,16 +84,9 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 			WriteByteTimeout:     c.transferTimeout,
 		},
 	}
-	g.server.Protocols.SetHTTP1(true)
 	g.listener = netutil.LimitListener(listener, c.maxConnections)
-	if c.tls == nil {
-		g.server.Protocols.SetUnencryptedHTTP2(true)
-	} else {
-		g.server.Protocols.SetHTTP2(true)
-		g.server.TLSConfig = servertls.WithProtocols(servertls.Logged(c.tls, "gateway", g.logger))
-	}
-	go g.serve(g.listener)
-	g.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
+	go g.accept(servertls.Prepare(g.server, c.tls, "gateway", c.logger))
+	c.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
 	return g, nil
 }
 
@@ -125,17 +110,11 @@ func checkAddress(addr string, c *config) error {
 		"use WithTLS, listen on a loopback address, or allow it with WithInsecure", addr)
 }
 
-// serve accepts connections until the server is closed.
-func (g *gateway) serve(l net.Listener) {
+// accept accepts connections until the server is closed.
+func (g *gateway) accept(serve func(net.Listener) error) {
 	defer close(g.serving)
-	var err error
-	if g.server.TLSConfig != nil {
-		err = g.server.ServeTLS(l, "", "")
-	} else {
-		err = g.server.Serve(l)
-	}
-	if !errors.Is(err, http.ErrServerClosed) && g.handler.closing.Err() == nil {
-		g.logger.Error("the gateway has stopped accepting connections", "error", err)
+	if err := serve(g.listener); !errors.Is(err, http.ErrServerClosed) && g.handler.closing.Err() == nil {
+		g.handler.config.logger.Error("the gateway has stopped accepting connections", "error", err)
 	}
 }
 
@@ -171,7 +150,7 @@ func (g *gateway) shutdown(ctx context.Context) error {
 // to end, and ends the others.
 func (g *gateway) Close() error {
 	g.closed.Do(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), g.grace)
+		ctx, cancel := context.WithTimeout(context.Background(), g.handler.config.grace)
 		defer cancel()
 		g.handler.close() // ends all streams
 		g.finishRequests(ctx)

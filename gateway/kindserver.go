@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"strings"
 	"sync"
 
 	"connectrpc.com/connect/v2"
@@ -47,7 +46,7 @@ type kindServer struct {
 type kindServers struct {
 	caller caller
 
-	mu sync.RWMutex
+	mu sync.Mutex
 	// byName has at most one entry per name and alias of the cluster's kinds.
 	byName map[string]*kindServer
 }
@@ -59,20 +58,6 @@ func (ks *kindServers) server(ctx context.Context, name string) (*kindServer, er
 	if err != nil {
 		return nil, ks.unknown(name, err)
 	}
-	ks.mu.RLock()
-	d := ks.byName[name]
-	ks.mu.RUnlock()
-	if d == nil || d.kind != kind {
-		d = ks.replace(name, kind)
-	}
-	if d.internal {
-		return nil, noService(name)
-	}
-	return d, nil
-}
-
-// replace creates the server of a kind, unless another call has just created it.
-func (ks *kindServers) replace(name string, kind *schema.Kind) *kindServer {
 	ks.mu.Lock()
 	defer ks.mu.Unlock()
 	d := ks.byName[name]
@@ -80,7 +65,10 @@ func (ks *kindServers) replace(name string, kind *schema.Kind) *kindServer {
 		d = newKindServer(&ks.caller, kind)
 		ks.byName[name] = d
 	}
-	return d
+	if d.internal {
+		return nil, noService(name)
+	}
+	return d, nil
 }
 
 // errNoService is the cause of the errors of noService.
@@ -134,12 +122,7 @@ func newKindServer(c *caller, kind *schema.Kind) *kindServer {
 		return d
 	}
 	server := connect.NewServer(interceptors(c.config.logger, c.config.interceptors)...)
-	methods := kind.Descriptor().Methods()
-	for i := range methods.Len() {
-		m, ok := kind.Method(string(methods.Get(i).Name()))
-		if !ok || isInternal(kind, methods.Get(i)) {
-			continue
-		}
+	for _, m := range publicMethods(kind) {
 		failed := new(faults)
 		server.Register(connect.Method{Spec: specOf(kind.Name(), m.Descriptor()),
 			Handler: func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
@@ -162,10 +145,4 @@ func specOf(service string, m protoreflect.MethodDescriptor) connect.Spec {
 		spec.IdempotencyLevel = connect.IdempotencyNoSideEffects
 	}
 	return spec
-}
-
-// reserved reports whether a service name belongs to the framework or to gRPC. Actors are not
-// served under such names.
-func reserved(service string) bool {
-	return strings.HasPrefix(service, "cajun.") || strings.HasPrefix(service, "grpc.")
 }

@@ -35,17 +35,12 @@ type port struct{ handler *handler }
 func (p port) HasAuthorizer() bool { return p.handler.config.authorize != nil }
 func (p port) MaxMessage() int     { return p.handler.config.maxMessage }
 
-func (p port) Methods(ctx context.Context, name string) (kind *schema.Kind, public []*schema.Method, err error) {
-	if kind, err = p.handler.node.Kind(ctx, name); err != nil || reserved(name) || isInternal(kind, kind.Descriptor()) {
+func (p port) Methods(ctx context.Context, name string) (*schema.Kind, []*schema.Method, error) {
+	kind, err := p.handler.node.Kind(ctx, name)
+	if err != nil || isHidden(kind) {
 		return kind, nil, err
 	}
-	methods := kind.Descriptor().Methods()
-	for i := range methods.Len() {
-		if m, ok := kind.Method(string(methods.Get(i).Name())); ok && !isInternal(kind, m.Descriptor()) {
-			public = append(public, m)
-		}
-	}
-	return kind, public, nil
+	return kind, publicMethods(kind), nil
 }
 
 func (p port) Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error) {

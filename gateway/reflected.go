@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 
 	"connectrpc.com/connect/v2"
@@ -49,55 +50,41 @@ func (r reflection) serve(_ context.Context, _ connect.Spec, stream connect.Serv
 // answer returns the response to one request. It leaves out imported files that the client already has.
 func (r reflection) answer(request *reflectionv1.ReflectionRequest, sent map[string]bool) (
 	*reflectionv1.ReflectionResponse, error) {
-	var file protoreflect.FileDescriptor
-	var err error
+	var found protoreflect.Descriptor
 	switch wanted := request.GetMessageRequest().(type) {
 	case *reflectionv1.ReflectionRequest_ListServices:
 		list := new(reflectionv1.Services)
-		for _, name := range r.Names() {
+		for _, name := range r.services() {
 			list.Service = append(list.Service, &reflectionv1.Service{Name: name})
 		}
 		return &reflectionv1.ReflectionResponse{
 			MessageResponse: &reflectionv1.ReflectionResponse_ListServicesResponse{ListServicesResponse: list}}, nil
 	case *reflectionv1.ReflectionRequest_AllExtensionNumbersOfType:
-		return r.extensionNumbers(protoreflect.FullName(wanted.AllExtensionNumbersOfType))
+		return r.extensionNumbers(wanted.AllExtensionNumbersOfType)
 	case *reflectionv1.ReflectionRequest_FileByFilename:
-		file, err = r.FindFileByPath(wanted.FileByFilename)
+		found = find(r, (*protoregistry.Files).FindFileByPath, wanted.FileByFilename)
 	case *reflectionv1.ReflectionRequest_FileContainingSymbol:
-		var d protoreflect.Descriptor
-		if d, err = r.FindDescriptorByName(protoreflect.FullName(wanted.FileContainingSymbol)); err == nil {
-			file = d.ParentFile()
-		}
+		found = find(r, (*protoregistry.Files).FindDescriptorByName, protoreflect.FullName(wanted.FileContainingSymbol))
 	case *reflectionv1.ReflectionRequest_FileContainingExtension:
-		var x protoreflect.ExtensionType
-		x, err = r.FindExtensionByNumber(protoreflect.FullName(wanted.FileContainingExtension.GetContainingType()),
-			protoreflect.FieldNumber(wanted.FileContainingExtension.GetExtensionNumber()))
-		if err == nil {
-			file = x.TypeDescriptor().ParentFile()
-		}
+		found = r.extensions(wanted.FileContainingExtension.GetContainingType())[wanted.FileContainingExtension.GetExtensionNumber()]
 	default:
 		return nil, connect.NewError(connect.CodeInvalidArgument, "the reflection request is empty or unknown")
 	}
-	if err != nil || file.IsPlaceholder() {
+	if found == nil {
 		return nil, connect.NewError(connect.CodeNotFound, "not found")
 	}
-	encoded, err := encodeFiles(file, sent)
+	encoded, err := encodeFiles(found.ParentFile(), sent)
 	return &reflectionv1.ReflectionResponse{MessageResponse: &reflectionv1.ReflectionResponse_FileDescriptorResponse{
 		FileDescriptorResponse: &reflectionv1.Files{FileDescriptorProto: encoded}}}, err
 }
 
 // extensionNumbers returns the numbers of all extensions of a message.
-func (r reflection) extensionNumbers(message protoreflect.FullName) (*reflectionv1.ReflectionResponse, error) {
-	found := &reflectionv1.ExtensionNumbers{BaseTypeName: string(message)}
-	r.RangeExtensionsByMessage(message, func(x protoreflect.ExtensionType) bool {
-		found.ExtensionNumber = append(found.ExtensionNumber, int32(x.TypeDescriptor().Number()))
-		return true
-	})
-	if _, err := r.FindDescriptorByName(message); len(found.GetExtensionNumber()) == 0 &&
-		errors.Is(err, protoregistry.NotFound) {
+func (r reflection) extensionNumbers(message string) (*reflectionv1.ReflectionResponse, error) {
+	numbers := slices.Sorted(maps.Keys(r.extensions(message)))
+	if len(numbers) == 0 && find(r, (*protoregistry.Files).FindDescriptorByName, protoreflect.FullName(message)) == nil {
 		return nil, connect.NewError(connect.CodeNotFound, "not found")
 	}
-	slices.Sort(found.ExtensionNumber)
+	found := &reflectionv1.ExtensionNumbers{BaseTypeName: message, ExtensionNumber: numbers}
 	return &reflectionv1.ReflectionResponse{
 		MessageResponse: &reflectionv1.ReflectionResponse_AllExtensionNumbersResponse{
 			AllExtensionNumbersResponse: found}}, nil

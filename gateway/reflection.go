@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -9,7 +10,6 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
-	"google.golang.org/protobuf/types/dynamicpb"
 
 	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
 )
@@ -73,83 +73,37 @@ func (r reflection) files(yield func(service string, files *protoregistry.Files)
 	}
 }
 
-// Names returns the services that the gateway serves.
-func (r reflection) Names() (names []string) {
-	for name := range r.files {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
-}
+// services returns the sorted names of the services that the gateway serves.
+func (r reflection) services() []string { return slices.Sorted(maps.Keys(maps.Collect(r.files))) }
 
-// FindFileByPath returns the file with this path.
-func (r reflection) FindFileByPath(path string) (protoreflect.FileDescriptor, error) {
+// find returns the first result of a search in the files of the services, or nil.
+func find[D protoreflect.Descriptor, K any](r reflection, search func(*protoregistry.Files, K) (D, error), key K) protoreflect.Descriptor {
 	for _, files := range r.files {
-		if f, err := files.FindFileByPath(path); err == nil {
-			return f, nil
+		if d, err := search(files, key); err == nil {
+			return d
 		}
 	}
-	return nil, protoregistry.NotFound
+	return nil
 }
 
-// FindDescriptorByName returns the descriptor with this name.
-func (r reflection) FindDescriptorByName(name protoreflect.FullName) (protoreflect.Descriptor, error) {
-	for _, files := range r.files {
-		if d, err := files.FindDescriptorByName(name); err == nil {
-			return d, nil
-		}
-	}
-	return nil, protoregistry.NotFound
-}
-
-// FindExtensionByNumber returns the extension of a message with this number.
-func (r reflection) FindExtensionByNumber(message protoreflect.FullName,
-	number protoreflect.FieldNumber) (found protoreflect.ExtensionType, err error) {
-	err = protoregistry.NotFound
-	r.RangeExtensionsByMessage(message, func(x protoreflect.ExtensionType) bool {
-		if x.TypeDescriptor().Number() != number {
-			return true
-		}
-		found, err = x, nil
-		return false
-	})
-	return found, err
-}
-
-// RangeExtensionsByMessage calls yield for each extension of a message, until yield returns false.
-func (r reflection) RangeExtensionsByMessage(message protoreflect.FullName,
-	yield func(protoreflect.ExtensionType) bool) {
-	seen := make(map[protoreflect.FieldNumber]bool)
-	look := func(xs protoreflect.ExtensionDescriptors) bool {
-		for i := range xs.Len() {
-			x := xs.Get(i)
-			if x.ContainingMessage().FullName() != message || seen[x.Number()] {
-				continue
-			}
-			seen[x.Number()] = true
-			if !yield(dynamicpb.NewExtensionType(x)) {
-				return false
+// extensions returns the extensions of a message by their numbers. If several have a number, it returns the first one.
+func (r reflection) extensions(message string) map[int32]protoreflect.Descriptor {
+	found := make(map[int32]protoreflect.Descriptor)
+	var look func(protoreflect.ExtensionDescriptors, protoreflect.MessageDescriptors)
+	look = func(extensions protoreflect.ExtensionDescriptors, messages protoreflect.MessageDescriptors) {
+		for i := range extensions.Len() {
+			if x := extensions.Get(i); string(x.ContainingMessage().FullName()) == message && found[int32(x.Number())] == nil {
+				found[int32(x.Number())] = x
 			}
 		}
-		return true
-	}
-	var nested func(protoreflect.MessageDescriptors) bool
-	nested = func(ms protoreflect.MessageDescriptors) bool {
-		for i := range ms.Len() {
-			if m := ms.Get(i); !look(m.Extensions()) || !nested(m.Messages()) {
-				return false
-			}
+		for i := range messages.Len() {
+			look(messages.Get(i).Extensions(), messages.Get(i).Messages())
 		}
-		return true
 	}
 	for _, files := range r.files {
-		more := true
-		files.RangeFiles(func(f protoreflect.FileDescriptor) bool {
-			more = look(f.Extensions()) && nested(f.Messages())
-			return more
-		})
-		if !more {
-			return
+		for f := range files.RangeFiles {
+			look(f.Extensions(), f.Messages())
 		}
 	}
+	return found
 }

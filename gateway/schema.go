@@ -1,6 +1,9 @@
 package gateway
 
 import (
+	"slices"
+	"strings"
+
 	"google.golang.org/protobuf/reflect/protodesc"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
@@ -15,6 +18,14 @@ import (
 // set by nodes of the cluster, or by the generated code in this program, which may be newer.
 func isInternal(k *schema.Kind, d protoreflect.Descriptor) bool {
 	return k.Internal(d) || knownInternal(d.FullName())
+}
+
+// isHidden reports whether the gateway hides a whole kind from extensions and in effects.
+func isHidden(k *schema.Kind) bool { return reserved(k.Name()) || isInternal(k, k.Descriptor()) }
+
+// publicMethods returns the methods of a kind that are not internal.
+func publicMethods(k *schema.Kind) []*schema.Method {
+	return slices.DeleteFunc(k.Methods(), func(m *schema.Method) bool { return isInternal(k, m.Descriptor()) })
 }
 
 // knownInternal reports whether the generated code in this program declares a name internal.
@@ -42,25 +53,18 @@ func publicFiles(k *schema.Kind) (*protoregistry.Files, error) {
 // reports whether there were any.
 func hideInternal(k *schema.Kind, file protoreflect.FileDescriptor,
 	public *descriptorpb.FileDescriptorProto) (hides bool) {
-	services := public.GetService()
-	public.Service = nil
-	for i, service := range services {
-		s := file.Services().Get(i)
-		if isInternal(k, s) {
-			hides = true
-			continue
-		}
-		methods := service.GetMethod()
-		service.Method = nil
-		for j, method := range methods {
-			if isInternal(k, s.Methods().Get(j)) {
-				hides = true
-				continue
-			}
-			service.Method = append(service.Method, method)
-		}
-		public.Service = append(public.Service, service)
+	hide := func(d protoreflect.Descriptor) bool {
+		internal := isInternal(k, d)
+		hides = hides || internal
+		return internal
 	}
+	public.Service = slices.DeleteFunc(public.Service, func(service *descriptorpb.ServiceDescriptorProto) bool {
+		s := file.Services().ByName(protoreflect.Name(service.GetName()))
+		service.Method = slices.DeleteFunc(service.Method, func(m *descriptorpb.MethodDescriptorProto) bool {
+			return hide(s.Methods().ByName(protoreflect.Name(m.GetName())))
+		})
+		return hide(s)
+	})
 	return hides
 }
 
@@ -71,4 +75,10 @@ func filesOf(file protoreflect.FileDescriptor) *protoregistry.Files {
 		_ = files.RegisterFile(f) // it fails only if two files declare one name
 	}
 	return files
+}
+
+// reserved reports whether a service name belongs to the framework or to gRPC. Actors are not
+// served under such names.
+func reserved(service string) bool {
+	return strings.HasPrefix(service, "cajun.") || strings.HasPrefix(service, "grpc.")
 }

@@ -9,7 +9,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
-	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"

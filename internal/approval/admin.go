@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
-	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	"google.golang.org/protobuf/types/known/emptypb"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
@@ -39,9 +39,9 @@ func (a Admin) ListMethods(ctx context.Context, r *adminv1.ListMethodsRequest) (
 	if err != nil {
 		return nil, err
 	}
-	reply, methods := new(adminv1.ListMethodsResponse), kind.Descriptor().Methods()
-	for i := range methods.Len() {
-		if m, ok := kind.Method(string(methods.Get(i).Name())); ok && !m.Streams() && !strings.HasPrefix(kind.Name(), "cajun.") {
+	reply := new(adminv1.ListMethodsResponse)
+	for _, m := range kind.Methods() {
+		if !m.Streams() && !strings.HasPrefix(kind.Name(), "cajun.") {
 			reply.Methods = append(reply.Methods, &adminv1.MethodDescription{Name: m.Spec().Name, Comment: kind.Comment(m.Descriptor()),
 				RequestTemplate: template(m.Descriptor().Input(), m.KeyField(), nil), OnlyReads: m.NoSideEffects()})
 		}

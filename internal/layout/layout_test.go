@@ -81,7 +81,7 @@ var rules = []struct {
 	{"runtime/schema", []string{"internal/protofile", "index", "internal/column", "internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
 	{"runtime/effect", []string{"guarantee", "internal/column", "journal", "link", "metadata", "state", "transaction", "runtime/actor", "runtime/dispatch", "runtime/rpc", "runtime/schema", "gen"}},
 	{"runtime/refresh", []string{"gen", "member", "placement", "state", "features", "runtime/actor"}},
-	{"runtime/inspect", []string{"runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
+	{"runtime/inspect", []string{"internal/sleep", "runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
 	{"runtime/engine", []string{"runtime/effect", "pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},
 	{"runtime/internal/gen", []string{front, "guarantee", "gen"}}, // for tests
 	{front, []string{"runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
@@ -92,10 +92,10 @@ var rules = []struct {
 	{"mcp", []string{front, "gateway", "guarantee", "internal/approval", "internal/column", "runtime/effect", "runtime/schema"}},
 	{"internal/adminfake", []string{"gen"}}, // for tests
 	{"console/ui", []string{"internal/adminfake"}},
-	{"console", []string{front, "internal/approval", "runtime/engine", "runtime/telemetry", "internal/servertls", "internal/hosts", "gen"}},
+	{"console", []string{front, "internal/column", "internal/approval", "runtime/engine", "runtime/telemetry", "internal/servertls", "internal/hosts", "gen"}},
 	{"cajunetcd", []string{"internal/etcdclient", front, "metadata", "metadata/etcdmeta", "state", "state/etcdstate"}},
 	{"cajunpg", []string{"internal/pgclient", "internal/sleep", front, "runtime/actor", "metadata", "metadata/pgmeta", "state", "state/pgstate"}},
-	{"cajuntest", []string{front, "journal", "member", "metadata", "metadata/memmeta", "state", "state/memstate", "link", "link/memlink"}},
+	{"cajuntest", []string{front, "internal/sleep", "journal", "member", "metadata", "metadata/memmeta", "state", "state/memstate", "link", "link/memlink"}},
 	{"cmd/protoc-gen-cajun", []string{"internal/protofile", "proto", "gen", "guarantee", front, "index"}},
 	{"cmd/cajun/internal/storecopy", []string{"gen", "cmd/cajun/internal/remote", "internal/sleep", "internal/etcdclient", "internal/pgclient", "metadata", "metadata/etcdmeta", "metadata/pgmeta", "state", "state/etcdstate", "state/pgstate", "state/format1"}},
 	{"cmd/cajun", []string{"internal/protofile", "proto", "gen", "internal/hosts", "internal/adminfake", "internal/sleep", "features", "state/stateschema", "pause"}},

@@ -66,19 +66,29 @@ func lines(a *effectv1.Actor) (all []string) {
 		}
 	}
 	for _, t := range a.GetTasks() {
-		call := strings.TrimSpace(ActorName(t.GetKind(), t.GetKey()) + " " + t.GetMethod() + " " + t.GetRequest())
-		all = append(all, map[effectv1.Task_Type]string{
-			effectv1.Task_TYPE_MESSAGE:      "sends " + call,
-			effectv1.Task_TYPE_PROCESS:      "starts the process " + call,
-			effectv1.Task_TYPE_SET_TIMER:    "sets the timer " + plain(t.GetTimer()) + " " + t.GetDue() + ": " + call,
-			effectv1.Task_TYPE_REMOVE_TIMER: "removes the timer " + plain(t.GetTimer()) + " of " + call,
-			effectv1.Task_TYPE_STATEMENT:    "runs " + strconv.Quote(strings.Join(strings.Fields(t.GetSql()), " ")) + " with [" + strings.Join(t.GetArguments(), ", ") + "]",
-		}[t.GetType()])
+		all = append(all, taskLine(t))
 	}
 	if a.GetPublishes() {
 		all = append(all, "publishes events")
 	}
 	return all
+}
+
+func taskLine(t *effectv1.Task) string {
+	call := strings.TrimSpace(ActorName(t.GetKind(), t.GetKey()) + " " + t.GetMethod() + " " + t.GetRequest())
+	switch t.GetType() {
+	case effectv1.Task_TYPE_MESSAGE:
+		return "sends " + call
+	case effectv1.Task_TYPE_PROCESS:
+		return "starts the process " + call
+	case effectv1.Task_TYPE_SET_TIMER:
+		return "sets the timer " + plain(t.GetTimer()) + " " + t.GetDue() + ": " + call
+	case effectv1.Task_TYPE_REMOVE_TIMER:
+		return "removes the timer " + plain(t.GetTimer()) + " of " + call
+	case effectv1.Task_TYPE_STATEMENT:
+		return "runs " + strconv.Quote(strings.Join(strings.Fields(t.GetSql()), " ")) + " with [" + strings.Join(t.GetArguments(), ", ") + "]"
+	}
+	return ""
 }
 
 // Refuse removes the ID of an effect unless the reason is empty, and writes its text anew.

@@ -50,6 +50,16 @@ func (k *Kind) Method(name string) (*Method, bool) {
 	return m, ok
 }
 
+// Methods returns the methods in the order of the proto file.
+func (k *Kind) Methods() (all []*Method) {
+	for i := range k.service.Methods().Len() {
+		if m, ok := k.methods[string(k.service.Methods().Get(i).Name())]; ok {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
 // Method is a method that is known by its descriptor. It is immutable.
 type Method struct {
 	desc protoreflect.MethodDescriptor

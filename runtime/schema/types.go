@@ -84,9 +84,6 @@ func (t *Types) FindMessageByName(name protoreflect.FullName) (protoreflect.Mess
 			return typ, nil
 		}
 	}
-	if !name.IsValid() {
-		return nil, protoregistry.NotFound
-	}
 	return t.search(name)
 }
 
