@@ -10,12 +10,10 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/rpc"
@@ -50,15 +48,10 @@ func parsePageToken(token string) (state.Actor, *rpc.Failure) {
 // kinds returns the kind with a name, or all kinds if the name is empty, in the order of their identities.
 func (c *Cluster) kinds(name string) ([]placement.KindInfo, *rpc.Failure) {
 	if name != "" {
-		info, ok := c.Table.Kind(name)
-		if !ok {
-			return nil, unknownKind(c.Config.Cluster, name)
-		}
-		return []placement.KindInfo{info}, nil
+		info, fail := c.kind(name)
+		return []placement.KindInfo{info}, fail
 	}
-	all := c.Table.Kinds()
-	slices.SortFunc(all, func(x, y placement.KindInfo) int { return cmp.Compare(x.Identity, y.Identity) })
-	return all, nil
+	return c.Table.Kinds(), nil
 }
 
 // agendas calls yield for the agendas after an actor, until yield returns false.
@@ -103,10 +96,10 @@ func (c *Cluster) agendas(
 func (c *Cluster) listStored(
 	ctx context.Context, kind, token string, size uint32, fits func(state.Agenda) bool,
 	add func(*adminv1.GetActorResponse) int,
-) (next string, fail *rpc.Failure) {
+) (next string, err error) {
 	after, fail := parsePageToken(token)
 	if fail != nil {
-		return "", fail
+		return "", fail.Err()
 	}
 	have, asked, last := 0, 0, after
 	var failed *rpc.Failure
@@ -118,22 +111,24 @@ func (c *Cluster) listStored(
 			next = pageToken(last)
 			return false
 		}
-		reply := new(adminv1.GetActorResponse)
-		request := &adminv1.GetActorRequest{Kind: a.Shard.Kind, Key: a.Key}
-		if failed = c.askOwner(ctx, request.GetKind(), request.GetKey(), request, reply); failed != nil {
+		var reply *adminv1.GetActorResponse
+		if reply, failed = c.actor(ctx, a.Shard.Kind, a.Key); failed != nil {
 			return false
 		}
 		have += add(reply)
 		last = a
 		return true
 	})
-	return next, cmp.Or(failed, fail)
+	if fail = cmp.Or(failed, fail); fail != nil {
+		return "", fail.Err()
+	}
+	return next, nil
 }
 
 // ListTimers implements the API.
 func (c *Cluster) ListTimers(ctx context.Context, r *adminv1.ListTimersRequest) (*adminv1.ListTimersResponse, error) {
 	reply := new(adminv1.ListTimersResponse)
-	next, fail := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
+	next, err := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
 		func(a state.Agenda) bool {
 			return a.Due != 0 && !journal.IsUpkeep(a) && (!r.GetPaused() || journal.MayHavePaused(a))
 		},
@@ -142,11 +137,8 @@ func (c *Cluster) ListTimers(ctx context.Context, r *adminv1.ListTimersRequest) 
 			reply.Timers = append(reply.Timers, timers...)
 			return len(timers)
 		})
-	if fail != nil {
-		return nil, fail.Err()
-	}
 	reply.NextPageToken = next
-	return reply, nil
+	return reply, err
 }
 
 // ChangeTimer implements the API.
@@ -161,7 +153,7 @@ func (c *Cluster) ChangeTimer(ctx context.Context, r *adminv1.ChangeTimerRequest
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a timer", r.GetChange()).Err()
 	}
 	found, err := c.changeActor(ctx, r.GetKind(), r.GetKey(), link.Task{Kind: task, Name: r.GetName()})
-	return &adminv1.ChangeTimerResponse{Found: found}, err
+	return &adminv1.ChangeTimerResponse{Found: found != nil && *found}, err
 }
 
 // ChangeProcess implements the API.
@@ -175,15 +167,15 @@ func (c *Cluster) ChangeProcess(ctx context.Context, r *adminv1.ChangeProcessReq
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a process", r.GetChange()).Err()
 	}
 	found, err := c.changeActor(ctx, r.GetKind(), r.GetKey(), link.Task{Kind: task, Sequence: r.GetId()})
-	return &adminv1.ChangeProcessResponse{Found: found}, err
+	return &adminv1.ChangeProcessResponse{Found: found != nil && *found}, err
 }
 
-// changeActor changes a timer or a process of an actor. It reports whether the actor has it.
-func (c *Cluster) changeActor(ctx context.Context, kind, key string, task link.Task) (bool, error) {
+// changeActor changes an actor, or one of its timers, processes or dead letters. It reports whether that exists. The result is nil
+// if the owner does not tell it.
+func (c *Cluster) changeActor(ctx context.Context, kind, key string, task link.Task) (found *bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
 	defer cancel()
-	found, err := dispatch.Change(ctx, c, kind, key, task)
-	return found != nil && *found, err
+	return dispatch.Change(ctx, c, kind, key, task)
 }
 
 // ListDeadLetters implements the API.
@@ -191,7 +183,7 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	*adminv1.ListDeadLettersResponse, error,
 ) {
 	reply := new(adminv1.ListDeadLettersResponse)
-	next, fail := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
+	next, err := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
 		func(a state.Agenda) bool { return a.Dead > 0 },
 		func(a *adminv1.GetActorResponse) (n int) {
 			for _, l := range a.GetDeadLetters() {
@@ -202,23 +194,15 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 			}
 			return n
 		})
-	if fail != nil {
-		return nil, fail.Err()
-	}
 	reply.NextPageToken = next
-	return reply, nil
+	return reply, err
 }
 
 // ListFailingMessages implements the API.
 func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailingMessagesRequest) (
 	*adminv1.ListFailingMessagesResponse, error,
 ) {
-	answers, missing := askAll[adminv1.ListFailingMessagesResponse](ctx, c, func(m *member.Member) proto.Message {
-		if m.ClientOnly {
-			return nil
-		}
-		return r
-	})
+	answers, missing := askAll[adminv1.ListFailingMessagesResponse](ctx, c, toHosts(r))
 	reply := &adminv1.ListFailingMessagesResponse{Missing: missing}
 	for _, a := range answers {
 		reply.Messages, reply.More = append(reply.Messages, a.GetMessages()...), reply.More || a.GetMore()
@@ -254,9 +238,8 @@ func (c *Cluster) changeDeadLetters(
 	}
 	var chosen []*adminv1.DeadLetter
 	if sel.GetKey() != "" {
-		reply := new(adminv1.GetActorResponse)
-		request := &adminv1.GetActorRequest{Kind: sel.GetKind(), Key: sel.GetKey()}
-		if fail := c.askOwner(ctx, sel.GetKind(), sel.GetKey(), request, reply); fail != nil {
+		reply, fail := c.actor(ctx, sel.GetKind(), sel.GetKey())
+		if fail != nil {
 			return 0, fail.Err()
 		}
 		chosen = reply.GetDeadLetters()
@@ -276,9 +259,7 @@ func (c *Cluster) changeDeadLetters(
 		if sel.GetId() != 0 && sel.GetId() != l.GetId() || sel.GetMethod() != "" && sel.GetMethod() != l.GetMethod() {
 			continue
 		}
-		limited, cancel := context.WithTimeout(ctx, changeTimeout)
-		found, err := dispatch.Change(limited, c, l.GetKind(), l.GetKey(), link.Task{Kind: change, Sequence: l.GetId()})
-		cancel()
+		found, err := c.changeActor(ctx, l.GetKind(), l.GetKey(), link.Task{Kind: change, Sequence: l.GetId()})
 		if err != nil {
 			return n, partly(n, err)
 		}

@@ -15,15 +15,11 @@ import (
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
-// storedActors returns the first stored actors that fit, with one more than the page has. After a failure it returns
+// storedActors returns the first stored actors of kinds that fit, with one more than the page has. After a failure it returns
 // those that it has read.
-func storedActors(ctx context.Context, c *Cluster, r *adminv1.ListActorsRequest) ([]*adminv1.Actor, *rpc.Failure) {
+func storedActors(ctx context.Context, c *Cluster, kinds []placement.KindInfo, r *adminv1.ListActorsRequest) ([]*adminv1.Actor, *rpc.Failure) {
 	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
-	kinds, fail := c.kinds(r.GetKind())
-	if fail != nil {
-		return nil, fail
-	}
 	slices.SortFunc(kinds, func(x, y placement.KindInfo) int {
 		return cmp.Compare(token(x.Identity, ""), token(y.Identity, ""))
 	})

@@ -11,6 +11,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/state"
 )
@@ -86,11 +87,7 @@ func (c *Cluster) Follow() {
 		case <-c.Context.Done():
 			return
 		}
-		pause := time.NewTimer(pollPause / 4) // many changes often follow each other
-		select {
-		case <-pause.C:
-		case <-c.Context.Done():
-			pause.Stop()
+		if !sleep.For(c.Context, pollPause/4) { // many changes often follow each other
 			return
 		}
 	}
