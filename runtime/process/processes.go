@@ -62,7 +62,8 @@ type Processes struct {
 
 // New returns the processes of a shard.
 func New(c Config) *Processes {
-	return &Processes{Config: c, draining: make(chan struct{}), idle: make(chan struct{}, 1)}
+	return &Processes{Config: c, byKey: make(map[string]map[uint64]*process), queued: make(map[string]bool),
+		draining: make(chan struct{}), idle: make(chan struct{}, 1)}
 }
 
 // process is a process in memory.
@@ -138,9 +139,6 @@ func (s *Processes) takePlace(key string) bool {
 		}
 	})
 	if !free {
-		if s.queued == nil {
-			s.queued = make(map[string]bool)
-		}
 		s.queued[key] = true
 	}
 	return free
@@ -153,9 +151,6 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 		p.metrics.Add(0, -1)
 	} else {
 		p = &process{Processes: s, key: key, number: number}
-		if s.byKey == nil {
-			s.byKey = make(map[string]map[uint64]*process)
-		}
 		if s.byKey[key] == nil {
 			s.byKey[key] = make(map[uint64]*process)
 		}
@@ -223,13 +218,16 @@ func (s *Processes) Forget(key string) {
 }
 
 // Rearm makes the runs that wait look at the clock, because the cluster's time has jumped.
-func (s *Processes) Rearm() {
+func (s *Processes) Rearm() { s.eachRun((*Run).poke) }
+
+// eachRun calls f for each run, while it holds s.mu.
+func (s *Processes) eachRun(f func(*Run)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, all := range s.byKey {
 		for _, p := range all {
 			if p.run != nil {
-				p.run.poke()
+				f(p.run)
 			}
 		}
 	}
@@ -257,32 +255,25 @@ func (s *Processes) Drain(ctx context.Context) {
 	if running == 0 {
 		return
 	}
-	half := time.Now().Add(time.Second)
+	half := time.Second
 	if end, ok := ctx.Deadline(); ok {
-		half = time.Now().Add(time.Until(end) / 2)
+		half = time.Until(end) / 2
 	}
-	waiting, cancel := context.WithDeadline(ctx, half)
-	defer cancel()
+	if !s.awaitIdle(ctx, half) {
+		s.eachRun(func(r *Run) { r.cancel(rpc.ErrMoved) })
+		s.awaitIdle(ctx, lateTime)
+	}
+}
+
+// awaitIdle reports whether the last run of a shard that drains ends within d, and before ctx.
+func (s *Processes) awaitIdle(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-s.idle:
-		return
-	case <-waiting.Done():
+		return true
+	case <-time.After(d):
+	case <-ctx.Done():
 	}
-	s.mu.Lock()
-	for _, all := range s.byKey {
-		for _, p := range all {
-			if p.run != nil {
-				p.run.cancel(rpc.ErrMoved)
-			}
-		}
-	}
-	s.mu.Unlock()
-	late, end := context.WithTimeout(ctx, lateTime)
-	defer end()
-	select {
-	case <-s.idle:
-	case <-late.Done():
-	}
+	return false
 }
 
 // Running returns the begins of the steps of an actor that run now, by the number of their process and their name.
@@ -310,26 +301,14 @@ type SlowStep struct {
 // Slow returns the steps that have run for longer than d.
 func (s *Processes) Slow(d time.Duration) (all []SlowStep) {
 	before := s.Clock.Now() - int64(d)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for key, processes := range s.byKey {
-		for _, p := range processes {
-			if p.run != nil {
-				all = append(all, slowSteps(p.run, key, before)...)
+	s.eachRun(func(r *Run) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		for name, since := range r.active {
+			if waits := r.unsaved[name] != nil || r.steps[name] != nil; !waits && since < before {
+				all = append(all, SlowStep{r.Key(), r.method.Spec.Name, name, since})
 			}
 		}
-	}
-	return all
-}
-
-// slowSteps returns the steps of a run that have begun before a time.
-func slowSteps(r *Run, key string, before int64) (all []SlowStep) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for name, since := range r.active {
-		if waits := r.unsaved[name] != nil || r.steps[name] != nil; !waits && since < before {
-			all = append(all, SlowStep{key, r.method.Spec.Name, name, since})
-		}
-	}
+	})
 	return all
 }

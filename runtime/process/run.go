@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -120,11 +121,9 @@ func (r *Run) execute() error {
 	select {
 	case <-ended:
 	case <-r.ctx.Done():
-		timer := time.NewTimer(lateTime)
-		defer timer.Stop()
 		select {
 		case <-ended:
-		case <-timer.C: // the code ignores the end of its context
+		case <-time.After(lateTime): // the code ignores the end of its context
 		}
 		return errStopped
 	}
@@ -268,10 +267,7 @@ func (r *Run) call(name string, f func(context.Context, string) ([]byte, error))
 	case <-r.ctx.Done():
 		r.Exit(errStopped)
 	}
-	timeout := time.Duration(r.row.GetMessage().GetTimeoutNanos())
-	if timeout == 0 {
-		timeout = DefaultTimeout
-	}
+	timeout := cmp.Or(time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
 	ctx, cancel := context.WithTimeout(r.ctx, timeout)
 	defer cancel()
 	defer func() {

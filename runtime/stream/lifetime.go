@@ -61,3 +61,10 @@ func (l *lifetime) reason() *rpc.Failure {
 	fail.Message += ": open it again"
 	return fail
 }
+
+// broken returns the failure of a stream that has begun, and whose handler has made a mistake.
+func broken(format string, args ...any) *rpc.Failure {
+	fail := rpc.Refuse(connect.CodeInternal, format, args...)
+	fail.Outcome = guarantee.MaybeExecuted
+	return fail
+}

@@ -138,9 +138,7 @@ func (p *Producer) Start(fail *rpc.Failure) bool {
 
 // run sends all events and the end of the stream.
 func (p *Producer) run() {
-	fail := rpc.Refuse(connect.CodeInternal, "the events of %s ended their goroutine instead of returning",
-		p.Method.Path())
-	fail.Outcome = guarantee.MaybeExecuted
+	fail := broken("the events of %s ended their goroutine instead of returning", p.Method.Path())
 	defer func() {
 		p.sendEnd(fail)
 		p.cancel(errNoReader)
@@ -174,9 +172,7 @@ func (p *Producer) pump() (fail *rpc.Failure) {
 		if panicked := recover(); panicked != nil {
 			p.Logger.Error("the events of a stream panicked",
 				p.About("panic", panicked, "stack", string(debug.Stack()))...)
-			fail = rpc.Refuse(connect.CodeInternal, "the events of %s panicked; the stack is in the log of node %s",
-				p.Method.Path(), p.Node)
-			fail.Outcome = guarantee.MaybeExecuted
+			fail = broken("the events of %s panicked; the stack is in the log of node %s", p.Method.Path(), p.Node)
 		}
 	}()
 	for event, err := range p.events {
@@ -213,13 +209,12 @@ func (p *Producer) forward(event proto.Message, err error) (more bool, fail *rpc
 // check refuses events that no reader can receive.
 func (p *Producer) check(event proto.Message) (size int, fail *rpc.Failure) {
 	if event == nil || !event.ProtoReflect().IsValid() {
-		fail = rpc.Refuse(connect.CodeInternal, "an event of %s is nil: yield an empty message instead", p.Method.Path())
-	} else if size = proto.Size(event); size > p.MaxEvent {
+		return 0, broken("an event of %s is nil: yield an empty message instead", p.Method.Path())
+	}
+	if size = proto.Size(event); size > p.MaxEvent {
 		fail = rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
 			"an event of %s has %d bytes, at most %d are allowed: send less at a time", p.Method.Path(), size, p.MaxEvent)
-	} else {
-		return size, nil
+		fail.Outcome = guarantee.MaybeExecuted
 	}
-	fail.Outcome = guarantee.MaybeExecuted
 	return size, fail
 }

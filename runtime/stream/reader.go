@@ -8,7 +8,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
@@ -48,17 +47,7 @@ type Reader struct {
 	onClose func()
 	unwatch func() bool
 	// source is the connection to the actor's node. It is nil if that is this node.
-	source source
-}
-
-// source is the connection of a reader to the node of its actor.
-type source interface {
-	// Receive handles a part of the stream that has arrived.
-	Receive(part *link.Response)
-	// Acknowledge counts a consumed event, and reports the progress if enough events were consumed since the last report.
-	Acknowledge(size int)
-	// Close ends the connection. If the stream is still open, it tells the actor's node.
-	Close()
+	source *remoteSource
 }
 
 // event is one part of a stream: the opening, an event, or the end. The caller does not see the opening.

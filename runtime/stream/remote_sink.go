@@ -5,10 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
@@ -116,13 +114,6 @@ func (s *remoteSink) put(ctx context.Context, message proto.Message, size int) *
 			return s.life.reason() // not nil now
 		}
 	}
-}
-
-// unreadableEvent returns the failure of a stream with an event that protobuf cannot encode.
-func unreadableEvent(spec *rpc.Method, err error) *rpc.Failure {
-	f := rpc.Refuse(connect.CodeInternal, "an event of %s cannot be encoded: %v", spec.Path(), err)
-	f.Outcome = guarantee.MaybeExecuted
-	return f
 }
 
 // end implements sink.

@@ -20,7 +20,9 @@ type Set struct {
 }
 
 // NewSet returns an empty set for the streams between this node and a peer.
-func NewSet(p Peer) *Set { return &Set{peer: p} }
+func NewSet(p Peer) *Set {
+	return &Set{peer: p, readers: make(map[uint64]*Reader), sinks: make(map[uint64]*remoteSink)}
+}
 
 // Len returns the number of streams that this node reads, and the number that it sends.
 func (s *Set) Len() (reading, sending int) {
@@ -34,9 +36,6 @@ func (s *Set) Connect(id uint64, r *Reader) {
 	r.connect(s, id)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.readers == nil {
-		s.readers = make(map[uint64]*Reader)
-	}
 	s.readers[id] = r
 }
 
@@ -100,9 +99,6 @@ func (s *Set) sink(id uint64) *remoteSink {
 func (s *Set) addSink(id uint64, o *remoteSink) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.sinks == nil {
-		s.sinks = make(map[uint64]*remoteSink)
-	}
 	s.sinks[id] = o
 }
 

@@ -81,3 +81,8 @@ func (s *localSink) end(f *rpc.Failure) {
 	s.r.mu.Unlock()
 	signal(s.r.ready)
 }
+
+// unreadableEvent returns the failure of a stream with an event that protobuf cannot encode.
+func unreadableEvent(spec *rpc.Method, err error) *rpc.Failure {
+	return broken("an event of %s cannot be encoded: %v", spec.Path(), err)
+}

@@ -86,12 +86,11 @@ func (s *remoteSource) sendProgress(p link.Progress) {
 	s.set.peer.Go(progressTimeout, func(ctx context.Context) { _ = s.set.peer.SendProgress(ctx, p) })
 }
 
-// Receive implements source.
+// Receive handles a part of the stream that has arrived.
 func (s *remoteSource) Receive(f *link.Response) {
 	r, e := s.r, s.decode(f)
 	r.mu.Lock()
 	s.lastHeard = time.Now()
-	finished := false
 	switch {
 	case f.Probe != 0 || r.closed:
 	case f.Part == r.received+1:
@@ -102,9 +101,7 @@ func (s *remoteSource) Receive(f *link.Response) {
 		}
 		r.outOfOrder[f.Part] = e
 	}
-	if last := len(r.queue) - 1; last >= 0 && r.queue[last].last {
-		finished = true
-	}
+	finished := len(r.queue) > 0 && r.queue[len(r.queue)-1].last
 	p := s.progress(f.Probe)
 	r.mu.Unlock()
 	signal(r.ready)

@@ -2,7 +2,9 @@ package telemetry
 
 import (
 	"bufio"
+	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,33 +19,19 @@ const ContentType = "text/plain; version=0.0.4; charset=utf-8"
 // exporters give the same metrics, so dashboards work with both.
 func (r *Recorder) WritePrometheus(w io.Writer) error {
 	byName := make(map[string][]Sample)
-	var names []string
 	r.Collect(func(s Sample) {
 		name := s.prometheusName()
-		if byName[name] == nil {
-			names = append(names, name)
-		}
 		byName[name] = append(byName[name], s)
 	})
-	slices.Sort(names)
-	out := bufio.NewWriter(w)
-	for _, name := range names {
+	out := bufio.NewWriter(w) // it keeps the first error
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		all := byName[name]
-		writeAll(out, "# HELP ", name, " ", helpEscaper.Replace(all[0].Help), "\n# TYPE ", name, " ",
-			all[0].Type.prometheus(),
-			"\n")
+		fmt.Fprintf(out, "# HELP %s %s\n# TYPE %s %s\n", name, helpEscaper.Replace(all[0].Help), name, all[0].Type.prometheus())
 		for _, s := range all {
 			s.write(out, name)
 		}
 	}
 	return out.Flush()
-}
-
-// writeAll writes texts. The writer keeps the first error.
-func writeAll(w *bufio.Writer, texts ...string) {
-	for _, t := range texts {
-		_, _ = w.WriteString(t)
-	}
 }
 
 // prometheus returns the name of the type in the text format.
@@ -93,11 +81,10 @@ func (s *Sample) write(w *bufio.Writer, name string) {
 }
 
 func writeSample(w *bufio.Writer, name string, labels []string, value float64) {
-	writeAll(w, name)
 	if len(labels) > 0 {
-		writeAll(w, "{", strings.Join(labels, ","), "}")
+		name += "{" + strings.Join(labels, ",") + "}"
 	}
-	writeAll(w, " ", format(value), "\n")
+	fmt.Fprintln(w, name, format(value))
 }
 
 func format(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
