@@ -136,8 +136,6 @@ func (a *advance) jump(at int64) {
 // finishDue waits until all work that is due has run. It returns the time at which more work becomes due, or 0.
 func (a *advance) finishDue() (next int64) {
 	a.c.t.Helper()
-	timer := time.NewTimer(0)
-	defer timer.Stop()
 	var before []journal.Work
 	var since, keptUp time.Time
 	for {
@@ -166,8 +164,7 @@ func (a *advance) finishDue() (next int64) {
 			a.c.t.Fatalf("cajuntest: Advance has waited %v for work of the actor %s/%s that is due: its handler still runs, "+
 				"or no node can run it", workTimeout, due[0].Actor.Shard.Kind, due[0].Actor.Key)
 		}
-		timer.Reset(max(firstPause, time.Since(since)/pauseShare))
-		<-timer.C
+		<-time.After(max(firstPause, time.Since(since)/pauseShare))
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -19,12 +20,17 @@ var errKilled = errors.New("cajuntest: the node was killed")
 type gate struct {
 	mu     sync.Mutex
 	paused chan struct{} // closed by resume; nil while open
-	killed chan struct{}
+	// life ends with kill.
+	life context.Context
+	kill context.CancelFunc
 	// lease is the latest lease of the node.
 	lease metadata.Lease
 }
 
-func newGate() *gate { return &gate{killed: make(chan struct{})} }
+func newGate() *gate {
+	life, kill := context.WithCancel(context.Background())
+	return &gate{life: life, kill: kill}
+}
 
 func (g *gate) pause() {
 	g.mu.Lock()
@@ -43,23 +49,8 @@ func (g *gate) resume() {
 	}
 }
 
-func (g *gate) kill() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if !g.isKilled() {
-		close(g.killed)
-	}
-}
-
 // isKilled reports whether the node was killed.
-func (g *gate) isKilled() bool {
-	select {
-	case <-g.killed:
-		return true
-	default:
-		return false
-	}
-}
+func (g *gate) isKilled() bool { return g.life.Err() != nil }
 
 // isOpen reports whether the node is neither paused nor killed.
 func (g *gate) isOpen() bool {
@@ -82,7 +73,7 @@ func (g *gate) pass(ctx context.Context) error {
 		}
 		select {
 		case <-paused:
-		case <-g.killed:
+		case <-g.life.Done():
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
@@ -182,11 +173,7 @@ func (s gatedState) Bind(ctx context.Context, clusterID string) error {
 
 func (s gatedState) Seal(ctx context.Context, seals []state.Seal) []error {
 	if err := s.gate.pass(ctx); err != nil {
-		errs := make([]error, len(seals))
-		for i := range errs {
-			errs[i] = err
-		}
-		return errs
+		return slices.Repeat([]error{err}, len(seals))
 	}
 	return s.Store.Seal(ctx, seals)
 }
