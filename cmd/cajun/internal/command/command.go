@@ -2,6 +2,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,24 +63,22 @@ func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:           "cajun",
 		Short:         "Write programs with Cajun actors, and operate their cluster",
-		Version:       orDevel(ownVersion()),
+		Version:       cmp.Or(ownVersion(), "(devel)"),
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
 	root.AddGroup(&cobra.Group{ID: projects, Title: "Work on a project:"},
 		&cobra.Group{ID: clusters, Title: "See and operate a running cluster:"})
-	for _, cmd := range []*cobra.Command{newInit(ownVersion()), newGenerate()} {
-		cmd.GroupID = projects
-		cmd.SetHelpFunc(withoutGlobalFlags(root.HelpFunc()))
-		root.AddCommand(cmd)
+	for group, commands := range map[string][]*cobra.Command{projects: {newInit(ownVersion()), newGenerate()}, clusters: {newState()}} {
+		for _, cmd := range commands {
+			cmd.GroupID = group
+			cmd.SetHelpFunc(withoutGlobalFlags(root.HelpFunc()))
+			root.AddCommand(cmd)
+		}
 	}
 	doctor := newDoctor(operate.Add(root, clusters))
 	doctor.GroupID = projects
 	root.AddCommand(doctor)
-	cmd := newState()
-	cmd.GroupID = clusters
-	cmd.SetHelpFunc(withoutGlobalFlags(root.HelpFunc()))
-	root.AddCommand(cmd)
 	markFailures(root)
 	return root
 }
@@ -92,23 +91,18 @@ func withoutGlobalFlags(help func(*cobra.Command, []string)) func(*cobra.Command
 	}
 }
 
-// markFailures marks the errors of all commands below a command as failures.
+// markFailures marks the errors of all commands below a command as failures, so that the exit code is 1 and not 2.
 func markFailures(parent *cobra.Command) {
 	for _, cmd := range parent.Commands() {
-		if cmd.RunE != nil {
-			cmd.RunE = failing(cmd.RunE)
+		if run := cmd.RunE; run != nil {
+			cmd.RunE = func(cmd *cobra.Command, args []string) error {
+				if err := run(cmd, args); err != nil {
+					return failure{err}
+				}
+				return nil
+			}
 		}
 		markFailures(cmd)
-	}
-}
-
-// failing marks the errors of run as failures, so that the exit code is 1 and not 2.
-func failing(run func(cmd *cobra.Command, args []string) error) func(*cobra.Command, []string) error {
-	return func(cmd *cobra.Command, args []string) error {
-		if err := run(cmd, args); err != nil {
-			return failure{err}
-		}
-		return nil
 	}
 }
 
@@ -121,11 +115,4 @@ func ownVersion() string {
 		return ""
 	}
 	return info.Main.Version
-}
-
-func orDevel(version string) string {
-	if version == "" {
-		return "(devel)"
-	}
-	return version
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 )
 
@@ -50,12 +51,7 @@ func (m Module) Replaced(path string) (version string, ok bool) {
 
 // HasTool reports whether go.mod lists a package as a tool.
 func (m Module) HasTool(path string) bool {
-	for _, t := range m.Tool {
-		if t.Path == path {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(m.Tool, struct{ Path string }{path})
 }
 
 // Read reads the go.mod of a folder.

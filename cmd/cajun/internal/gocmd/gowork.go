@@ -3,20 +3,19 @@ package gocmd
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"go/version"
 	"os"
 	"path/filepath"
 	"strings"
 )
 
-// Unused checks whether the workspace around a folder uses the folder's module. It returns the
-// go.work file that needs `go work use .` and the reason, or empty strings.
-func Unused(ctx context.Context, dir string) (gowork, wrong string) {
+// Unused reports whether the workspace around a folder needs `go work use .`. That is so if it does not use the folder's
+// module, or has an older version of Go than the module.
+func Unused(ctx context.Context, dir string) bool {
 	out, err := RunOffline(ctx, dir, "env", "GOWORK")
-	gowork = strings.TrimSpace(string(out))
+	gowork := strings.TrimSpace(string(out))
 	if err != nil || gowork == "" || gowork == "off" {
-		return "", ""
+		return false
 	}
 	var work struct {
 		Go  string
@@ -24,11 +23,11 @@ func Unused(ctx context.Context, dir string) (gowork, wrong string) {
 	}
 	out, err = RunOffline(ctx, dir, "work", "edit", "-json", gowork)
 	if err != nil || json.Unmarshal(out, &work) != nil {
-		return "", "" // the go command reports this error itself
+		return false // the go command reports this error itself
 	}
 	own, err := os.Stat(dir)
 	if err != nil {
-		return "", ""
+		return false
 	}
 	used := false
 	for _, use := range work.Use {
@@ -39,11 +38,6 @@ func Unused(ctx context.Context, dir string) (gowork, wrong string) {
 		info, err := os.Stat(folder)
 		used = used || err == nil && os.SameFile(info, own)
 	}
-	if !used {
-		return gowork, "does not use this module, so the go command does not find the module's tools"
-	}
-	if m, err := Read(ctx, dir); err == nil && version.Compare("go"+m.Go, "go"+work.Go) > 0 {
-		return gowork, fmt.Sprintf("has go %s, but go.mod has the newer go %s, so all go commands fail", work.Go, m.Go)
-	}
-	return "", ""
+	m, err := Read(ctx, dir)
+	return !used || err == nil && version.Compare("go"+m.Go, "go"+work.Go) > 0
 }

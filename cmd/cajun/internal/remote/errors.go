@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -167,9 +168,7 @@ func (c *Client) explainCode(err error) error {
 		text = human.Clean(failure.Message())
 	}
 	code := connect.CodeOf(err)
-	if text == "" {
-		text = code.String()
-	}
+	text = cmp.Or(text, code.String())
 	switch code {
 	case connect.CodeUnauthenticated, connect.CodePermissionDenied:
 		return c.denied(text)

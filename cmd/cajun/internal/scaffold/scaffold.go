@@ -114,8 +114,7 @@ func Do(ctx context.Context, plan Plan) (Done, error) {
 	if err := require(ctx, plan, module, version); err != nil {
 		return done, err
 	}
-	gowork, _ := gocmd.Unused(ctx, plan.Dir)
-	done.Unused = gowork != ""
+	done.Unused = gocmd.Unused(ctx, plan.Dir)
 	return done, nil
 }
 

@@ -1,6 +1,7 @@
 package storecopy
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -72,10 +73,7 @@ func openPostgres(ctx context.Context, address, cluster string, existing bool) (
 		return nil, errors.New("the address of PostgreSQL is not a URL") // the error would contain the password
 	}
 	query := u.Query()
-	schema := query.Get("schema")
-	if schema == "" {
-		schema = pgmeta.SchemaOf(cluster)
-	}
+	schema := cmp.Or(query.Get("schema"), pgmeta.SchemaOf(cluster))
 	query.Del("schema")
 	u.RawQuery = query.Encode()
 	if existing {

@@ -45,7 +45,7 @@ func eachShard(ctx context.Context, s state.Store, progress func(Sum),
 	if err != nil {
 		return Sum{}, err
 	}
-	t := newTotal(progress)
+	t := &total{progress: progress, indexes: make(map[indexName]bool)}
 	g, running := errgroup.WithContext(ctx)
 	g.SetLimit(workers)
 	for _, f := range fences {
@@ -71,7 +71,7 @@ func eachShard(ctx context.Context, s state.Store, progress func(Sum),
 		return Sum{}, errors.New("a node has taken over a shard meanwhile: stop all nodes, empty the target of a copy, and " +
 			"start again")
 	}
-	return t.sum(), nil
+	return t.all, nil
 }
 
 // total adds up the contents of a store.
@@ -83,16 +83,6 @@ type total struct {
 }
 
 type indexName struct{ kind, index string }
-
-func newTotal(progress func(Sum)) *total {
-	return &total{progress: progress, indexes: make(map[indexName]bool)}
-}
-
-func (t *total) sum() Sum {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.all
-}
 
 func (t *total) addShard(f state.Seal) {
 	h := digest("shard", f.Shard.Kind, fmt.Sprint(f.Shard.Number), fmt.Sprint(f.Fence.Epoch), f.Fence.Session)
@@ -159,9 +149,7 @@ func (t *total) change(f func(*Sum)) {
 func digest(parts ...string) hash.Hash {
 	h := sha256.New()
 	for _, p := range parts {
-		var size [8]byte
-		binary.BigEndian.PutUint64(size[:], uint64(len(p)))
-		h.Write(size[:])
+		h.Write(binary.BigEndian.AppendUint64(nil, uint64(len(p))))
 		h.Write([]byte(p))
 	}
 	return h
