@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"strings"
 	"testing"
@@ -116,6 +117,33 @@ func TestConnectionsAreBounded(t *testing.T) {
 	first.Close()
 	if line := <-answered; !strings.Contains(line, "200") {
 		t.Errorf("got %q", line)
+	}
+}
+
+// lateBody is the body of a request that ends just after the gateway has interrupted the connection.
+type lateBody struct {
+	*httptest.ResponseRecorder
+	interrupted context.Context
+	interrupt   func()
+}
+
+func (b lateBody) SetReadDeadline(time.Time) error { b.interrupt(); return nil }
+
+func (b lateBody) Read(p []byte) (int, error) {
+	<-b.interrupted.Done()
+	return copy(p, "{}"), io.EOF
+}
+
+// TestBodyEndsWithItsTimeout checks that the connection is closed then, because net/http would cancel all later requests on it.
+func TestBodyEndsWithItsTimeout(t *testing.T) {
+	t.Parallel()
+	body := lateBody{ResponseRecorder: httptest.NewRecorder()}
+	body.interrupted, body.interrupt = context.WithCancel(testContext(t))
+	r := httptest.NewRequest(http.MethodPost, "/actors/late/desk.v1.Desk/Try", body)
+	r.Header.Set("Content-Type", "application/json")
+	gateway.NewHandler(open(t).Client(), gateway.WithTransferTimeout(100*time.Millisecond)).ServeHTTP(body, r)
+	if got := body.Result().Header.Get("Connection"); got != "close" {
+		t.Errorf("the header Connection is %q after the status %d", got, body.Code)
 	}
 }
 
