@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -77,32 +78,14 @@ func (v *View) reportsChanged() {
 
 // evaluateLater requests a new evaluation of the reports. The caller holds v.mu.
 func (v *View) evaluateLater() {
-	if len(v.reports) == 0 && len(v.snapshot.Load().unreachable) == 0 {
-		return
-	}
-	select {
-	case v.unevaluated <- struct{}{}:
-	default:
+	if len(v.reports) > 0 || len(v.snapshot.Load().unreachable) > 0 {
+		v.unevaluated.Ring()
 	}
 }
 
 // keepEvaluating evaluates the reports after each change of reports or members, until ctx ends.
 func (v *View) keepEvaluating(ctx context.Context) {
-	pause := gatherReports
-	timer := time.NewTimer(pause)
-	defer timer.Stop()
-	for {
-		select {
-		case <-v.unevaluated:
-		case <-ctx.Done():
-			return
-		}
-		timer.Reset(pause)
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-			return
-		}
+	for pause := gatherReports; v.unevaluated.Wait(ctx) && sleep.For(ctx, pause); {
 		began := time.Now()
 		v.evaluate()
 		pause = max(gatherReports, evaluateShare*time.Since(began))
@@ -114,19 +97,17 @@ func (v *View) evaluate() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	old := v.snapshot.Load()
-	unreachable := findUnreachable(v.ring, &old.members, v.reports)
+	unreachable := findUnreachable(v.ring, old, v.reports)
 	if maps.Equal(unreachable, old.unreachable) {
 		return
 	}
 	d := draft{Snapshot: *old}
 	d.unreachable = unreachable
-	for _, marks := range []map[string]string{old.unreachable, unreachable} {
-		for session := range marks {
-			if m := d.members.get(session); m != nil && m.Unreachable != unreachable[session] {
-				marked := *m // the old snapshot shares m
-				marked.Unreachable = unreachable[session]
-				d.set(change{m, &marked})
-			}
+	for _, m := range old.byAge {
+		if m.Unreachable != unreachable[m.Session] {
+			marked := *m // the old snapshot shares m
+			marked.Unreachable = unreachable[m.Session]
+			d.set(m.Session, &marked)
 		}
 	}
 	v.publish(old, &d)
@@ -134,14 +115,10 @@ func (v *View) evaluate() {
 
 // WatchedBy returns the sessions that a member must watch. They are a few other members, and every node computes the
 // same ones.
-//
-// In a large cluster, most members that join or leave do not change the result. It can change if matters returns true
-// for their session, and otherwise only in rare cases.
-func (v *View) WatchedBy(session string) (watched []string, matters func(session string) bool) {
+func (v *View) WatchedBy(session string) []string {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	near := v.ring.arcsOf(session)
-	return v.ring.watchedBy(session), near.have
+	return v.ring.watchedBy(session)
 }
 
 // WatchersOf returns the sessions that must watch a member.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -53,7 +54,6 @@ type Config struct {
 // Session is the membership of a node from Join to its end. Its methods are safe for concurrent use.
 type Session struct {
 	store metadata.Store
-	space metadata.Space
 	clock Clock
 	log   *slog.Logger
 	lease metadata.Lease
@@ -72,7 +72,7 @@ type Session struct {
 	// released is set when Close does not have to revoke the lease.
 	released atomic.Bool
 
-	wake chan struct{} // requests an immediate renewal
+	wake sleep.Bell // requests an immediate renewal
 	stop context.CancelFunc
 	done chan struct{}
 	work sync.WaitGroup
@@ -136,14 +136,13 @@ func Join(ctx context.Context, cfg Config) (*Session, error) {
 func start(ctx context.Context, cfg Config, self Member, lease metadata.Lease, sent grant) *Session {
 	s := &Session{
 		store:   cfg.Store,
-		space:   cfg.Space,
 		clock:   cfg.Clock,
 		log:     cfg.Logger.With("session", self.Session),
 		lease:   lease,
 		key:     cfg.Space.Member(self.Session),
 		created: self.Created,
 		id:      self.Session,
-		wake:    make(chan struct{}, 1),
+		wake:    sleep.NewBell(),
 		done:    make(chan struct{}),
 	}
 	s.self.Store(&self)

@@ -148,10 +148,7 @@ func (s *Session) suspendLocked(st *status) {
 		changed: make(chan struct{}),
 	}
 	s.replaceLocked(st, next)
-	select {
-	case s.wake <- struct{}{}: // renew immediately
-	default:
-	}
+	s.wake.Ring() // renew immediately
 	s.log.Warn("session suspended: the metadata store did not confirm the lease in time")
 }
 

@@ -1,9 +1,15 @@
 package member
 
+import (
+	"slices"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
 // subscriber is notified of the changes that concern it.
 type subscriber struct {
 	concerns func(before, after *Member) bool
-	news     chan struct{}
+	news     sleep.Bell
 }
 
 // Subscribe returns a channel that gets a token after each change that concerns the caller, and a function that ends
@@ -13,7 +19,7 @@ type subscriber struct {
 // The function concerns gets each member before and after its change. The argument before is nil if the member has
 // joined, and after is nil if it has left. The function must be fast, and must not call the view.
 func (v *View) Subscribe(concerns func(before, after *Member) bool) (news <-chan struct{}, cancel func()) {
-	s := &subscriber{concerns: concerns, news: make(chan struct{}, 1)}
+	s := &subscriber{concerns: concerns, news: sleep.NewBell()}
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.subscribers[s] = struct{}{}
@@ -27,15 +33,8 @@ func (v *View) Subscribe(concerns func(before, after *Member) bool) (news <-chan
 // notify notifies the subscribers of changes. The caller holds v.mu.
 func (v *View) notify(changes []change) {
 	for s := range v.subscribers {
-		for _, c := range changes {
-			if !s.concerns(c.before, c.after) {
-				continue
-			}
-			select {
-			case s.news <- struct{}{}:
-			default:
-			}
-			break
+		if slices.ContainsFunc(changes, func(c change) bool { return s.concerns(c.before, c.after) }) {
+			s.news.Ring()
 		}
 	}
 }

@@ -39,14 +39,14 @@ func TestViewFollowsTheMembers(t *testing.T) {
 		w := newFaultyStore(t)
 		a := join(t, w, nil)
 		v := newView(t, w)
-		if got := sessions(v.Live()); !slices.Equal(got, []string{a.ID()}) {
+		if got := sessions(live(v)); !slices.Equal(got, []string{a.ID()}) {
 			t.Fatalf("loaded %v", got)
 		}
 		synctest.Wait() // the watch has started
 		before, changed := v.Snapshot(), v.Changed()
 		b := join(t, w, nil)
 		<-changed
-		if got := sessions(v.Live()); !slices.Equal(got, []string{a.ID(), b.ID()}) {
+		if got := sessions(live(v)); !slices.Equal(got, []string{a.ID(), b.ID()}) {
 			t.Fatalf("after a join %v", got)
 		}
 		if _, ok := before.Get(b.ID()); ok || before.Len() != 1 || v.Generation() != before.Generation()+1 {
@@ -64,8 +64,8 @@ func TestViewFollowsTheMembers(t *testing.T) {
 		}
 		a.Abandon()
 		_, err := v.Wait(t.Context(), func(s *Snapshot) bool { _, ok := s.Get(a.ID()); return !ok })
-		if err != nil || !slices.Equal(sessions(v.Live()), []string{b.ID()}) {
-			t.Fatalf("after a crash %v, %v", sessions(v.Live()), err)
+		if err != nil || !slices.Equal(sessions(live(v)), []string{b.ID()}) {
+			t.Fatalf("after a crash %v, %v", sessions(live(v)), err)
 		}
 	})
 }
@@ -196,14 +196,14 @@ func TestViewGathersChanges(t *testing.T) {
 		}
 		time.Sleep(maxLag)
 		synctest.Wait()
-		if steps, members := v.Generation()-before, len(v.Live()); steps > 2 || members != 51 {
+		if steps, members := v.Generation()-before, len(live(v)); steps > 2 || members != 51 {
 			t.Errorf("%d members in %d steps, want 51 in two at most", members, steps)
 		}
 	})
 }
 
-// TestLiveIsInOrder checks that Live returns all members ordered by age after random changes.
-func TestLiveIsInOrder(t *testing.T) {
+// TestAllIsInOrder checks that All yields all members ordered by age after random changes.
+func TestAllIsInOrder(t *testing.T) {
 	store := memmeta.New()
 	defer store.Close()
 	v := newView(t, store)
@@ -223,14 +223,22 @@ func TestLiveIsInOrder(t *testing.T) {
 			events = append(events, metadata.Event{Entry: e, Deleted: random.IntN(2) == 0})
 		}
 		v.apply(metadata.Batch{Revision: revision, Events: events})
-		live := v.Live()
-		if !slices.IsSortedFunc(live, Older) || len(live) != v.Snapshot().Len() {
-			t.Fatalf("revision %d: %d members, listed as %v", revision, v.Snapshot().Len(), sessions(live))
+		all := live(v)
+		if !slices.IsSortedFunc(all, func(a, b Member) int { return Older(&a, &b) }) || len(all) != v.Snapshot().Len() {
+			t.Fatalf("revision %d: %d members, listed as %v", revision, v.Snapshot().Len(), sessions(all))
 		}
-		for _, m := range live {
+		for _, m := range all {
 			if current, _ := v.Get(m.Session); current.Modified != m.Modified {
 				t.Fatalf("revision %d: the list has an old record of %s", revision, m.Session)
 			}
 		}
 	}
+}
+
+// live returns copies of all members, the oldest first.
+func live(v *View) (all []Member) {
+	for m := range v.Snapshot().All() {
+		all = append(all, *m)
+	}
+	return all
 }

@@ -55,7 +55,7 @@ var rules = []struct {
 	{"state", []string{"internal/column", "gen", "guarantee", "internal/etcdonce", "internal/pgclient", "internal/sleep"}},
 	{"index", []string{"state"}},
 	{"link", []string{"guarantee", "gen", "internal/hosts", "internal/protocol", "internal/servertls", "internal/sleep"}},
-	{"member", []string{"internal/ended", "internal/protocol", "metadata", "gen"}},
+	{"member", []string{"internal/sleep", "internal/ended", "internal/protocol", "metadata", "gen"}},
 	{"detector", []string{"internal/sleep", "member", "metadata"}},
 	{"features", []string{"state", "gen"}},
 	{"pause", []string{"state", "gen"}},
