@@ -1,7 +1,5 @@
 package placement
 
-import "slices"
-
 // offer is a possible move of a shard to a receiver.
 type offer struct {
 	// rank is the receiver's score for the shard, divided by the best score of all nodes. It is 1 if the receiver comes
@@ -11,25 +9,14 @@ type offer struct {
 	to    int32
 }
 
-// fewReceivers is the maximum number of receivers that are compared one by one.
-const fewReceivers = 8
-
 // offer returns the best move of a shard to one of the open receivers.
 func (p *Planner) offer(shard uint32, open []int32) offer {
-	salt, o := p.salt(shard), offer{shard: shard, to: none}
-	leaders := p.first(shard)
-	if len(open) > fewReceivers {
-		if i := slices.IndexFunc(leaders, func(i int32) bool { return p.nodes[i].open }); i >= 0 {
-			open = leaders[i : i+1]
-		}
+	first := p.first(shard)
+	if p.nodes[first].open {
+		return offer{rank: 1, shard: shard, to: first}
 	}
-	for _, i := range open {
-		if score := p.score(salt, i); o.to == none || score > o.rank {
-			o.rank, o.to = score, i
-		}
-	}
-	o.rank /= p.score(salt, leaders[0])
-	return o
+	to := p.best(shard, open)
+	return offer{rank: p.score(shard, to) / p.score(shard, first), shard: shard, to: to}
 }
 
 // before sorts offers by rank, best first, and then by the shard's number.

@@ -273,8 +273,8 @@ func TestPlanWithoutCandidates(t *testing.T) {
 // Nodes above their limits must give shards. Nodes below their limits must get the shards that orphans cannot provide.
 func leastMoves(owners []string, cs []Candidate) int {
 	p := NewPlanner("kind")
-	p.setNodes(cs)
-	orphans, claimed, index := 0, 0, p.index()
+	p.setNodes(cs, 0)
+	orphans, claimed, index := 0, 0, p.index
 	for _, o := range owners {
 		if i, ok := index[o]; ok {
 			p.nodes[i].load++
