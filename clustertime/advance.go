@@ -13,14 +13,9 @@ import (
 // when they receive the record. Leases and timeouts do not depend on the cluster's time.
 func (c *Clock) AdvanceTo(ctx context.Context, at int64) error {
 	for done := false; !done; {
-		e, found, err := c.cfg.Store.Get(ctx, c.cfg.Space.Time())
+		err := c.read(ctx)
 		if err != nil {
-			return fmt.Errorf("clustertime: cannot read the cluster's time: %w", err)
-		}
-		if found {
-			c.receive(e)
-		} else {
-			c.lost()
+			return err
 		}
 		c.mu.Lock()
 		next, revision, behind := proto.CloneOf(c.record), c.revision, c.now() < at

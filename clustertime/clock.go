@@ -13,12 +13,13 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/onekey"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 )
@@ -61,9 +62,7 @@ type Clock struct {
 	stop context.CancelFunc
 	work sync.WaitGroup
 	// advanced wakes keep after a record has advanced the time.
-	advanced chan struct{}
-	// isOldest is true if this node was the oldest keeper at the last check. See rank.
-	isOldest atomic.Bool
+	advanced sleep.Bell
 
 	// bootID identifies the current boot of this machine.
 	bootID string
@@ -86,23 +85,20 @@ type Clock struct {
 
 // Start reads the cluster's time and keeps it up to date until Close is called. ctx limits only Start itself. Start
 // returns an error if the metadata store does not respond.
-func Start(ctx context.Context, cfg Config) (*Clock, error) {
-	c := &Clock{cfg: cfg, advanced: make(chan struct{}, 1), machine: newStopwatch(cfg.Machine),
+func Start(ctx context.Context, cfg Config) (_ *Clock, err error) {
+	c := &Clock{cfg: cfg, advanced: sleep.NewBell(), machine: newStopwatch(cfg.Machine),
 		bootID: cfg.Machine.BootID()}
 	for done := false; !done; {
-		e, found, err := cfg.Store.Get(ctx, cfg.Space.Time())
-		if err != nil {
-			return nil, fmt.Errorf("clustertime: cannot read the cluster's time: %w", err)
-		}
-		if found {
-			c.receive(e)
+		if err = c.read(ctx); err != nil {
+			return nil, err
 		}
 		if done, err = c.writeIfDue(ctx); err != nil {
 			return nil, fmt.Errorf("clustertime: cannot write the cluster's time: %w", err)
 		}
 	}
 	ctx, c.stop = context.WithCancel(context.WithoutCancel(ctx))
-	c.work.Go(func() { metadata.Follow(ctx, cfg.Store, cfg.Space.Time(), follower{c}, cfg.Logger) })
+	record := onekey.Follower{Key: cfg.Space.Time(), Observe: func(e metadata.Entry, _ int64) { c.receive(e) }}
+	c.work.Go(func() { metadata.Follow(ctx, cfg.Store, cfg.Space.Time(), record, cfg.Logger) })
 	c.work.Go(func() { c.keep(ctx) })
 	return c, nil
 }
@@ -149,12 +145,8 @@ func (c *Clock) keep(ctx context.Context) {
 	ticker := time.NewTicker(checkInterval)
 	defer ticker.Stop()
 	ahead := c.aheadOfTimers()
-	// If a member joins, only the oldest keeper has to write the record.
-	changed, cancel := c.cfg.View.Subscribe(func(before, after *member.Member) bool {
-		return after == nil || before == nil && c.isOldest.Load()
-	})
-	defer cancel()
 	for {
+		changed := c.cfg.View.Changed()
 		if _, err := c.writeIfDue(ctx); err != nil && ctx.Err() == nil {
 			c.cfg.Logger.Debug("the cluster's time was not written; retrying", "error", err)
 		}
@@ -215,10 +207,28 @@ func (c *Clock) write(ctx context.Context, next *statev1.ClusterTime, revision i
 	return true, nil
 }
 
-// receive applies a record that a node has written.
+// read reads the record from the store, and applies it.
+func (c *Clock) read(ctx context.Context) error {
+	e, found, err := c.cfg.Store.Get(ctx, c.cfg.Space.Time())
+	if err != nil {
+		return fmt.Errorf("clustertime: cannot read the cluster's time: %w", err)
+	}
+	if !found {
+		e = metadata.Entry{}
+	}
+	c.receive(e)
+	return nil
+}
+
+// receive applies a record that a node has written. If the entry is zero, the store has no record, and a node will write
+// it again.
 func (c *Clock) receive(e metadata.Entry) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if e.Key == "" {
+		c.revision = 0
+		return
+	}
 	record := new(statev1.ClusterTime)
 	if err := proto.Unmarshal(e.Value, record); err != nil {
 		c.cfg.Logger.Error("the record of the cluster's time is damaged; a node will write it again", "error", err)
@@ -227,10 +237,7 @@ func (c *Clock) receive(e metadata.Entry) {
 	// Only nodes with a confirmed time change an existing record.
 	c.confirmed = c.confirmed || c.record != nil && c.revision != e.Modified
 	if c.accept(record, e.Modified) {
-		select {
-		case c.advanced <- struct{}{}:
-		default:
-		}
+		c.advanced.Ring()
 	}
 }
 
@@ -258,41 +265,4 @@ func (c *Clock) age(record *statev1.ClusterTime) (time.Duration, bool) {
 	}
 	age := c.cfg.Machine.Boot() - time.Duration(record.GetBootNanos())
 	return max(age, 0), age >= 0
-}
-
-// follower receives the records that nodes write.
-type follower struct{ c *Clock }
-
-// Reset implements metadata.Follower.
-func (f follower) Reset(s metadata.Snapshot) {
-	found := false
-	for _, e := range s.Entries {
-		if e.Key == f.c.cfg.Space.Time() {
-			found = true
-			f.c.receive(e)
-		}
-	}
-	if !found {
-		f.c.lost()
-	}
-}
-
-// Apply implements metadata.Follower.
-func (f follower) Apply(b metadata.Batch) {
-	for _, ev := range b.Events {
-		switch {
-		case ev.Entry.Key != f.c.cfg.Space.Time():
-		case ev.Deleted:
-			f.c.lost()
-		default:
-			f.c.receive(ev.Entry)
-		}
-	}
-}
-
-// lost is called if the store no longer contains a record. A node will write it again.
-func (c *Clock) lost() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.revision = 0
 }

@@ -110,10 +110,7 @@ func (c *cluster) add(edit func(*member.Member)) *node {
 	if n.view, err = member.NewView(c.t.Context(), c.meta, c.space, nil); err != nil {
 		c.t.Fatal(err)
 	}
-	n.detector, err = Start(c.t.Context(), Config{Store: c.meta, Space: c.space, Session: n.session, View: n.view, Prober: prober{n}})
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	n.detector = Start(c.t.Context(), Config{Store: c.meta, Space: c.space, Session: n.session, View: n.view, Prober: prober{n}})
 	c.nodes = append(c.nodes, n)
 	synctest.Wait()
 	return n

@@ -11,6 +11,7 @@
 package detector
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -54,49 +55,29 @@ type Config struct {
 
 // Detector watches other members for one node. Its methods are safe for concurrent use.
 type Detector struct {
-	store   metadata.Store
-	space   metadata.Space
-	session *member.Session
-	view    *member.View
-	prober  Prober
-	log     *slog.Logger
-	me      string
+	cfg Config
+	me  string
 
 	mu      sync.Mutex
 	watches map[string]*watch // by session
 	report  member.Report     // the report that must be stored
-	// unwritten contains a value if the report has changed since it was last stored.
-	unwritten chan struct{}
+	// unwritten rings if the report has changed since it was last stored.
+	unwritten sleep.Bell
 
 	stop context.CancelFunc
 	work sync.WaitGroup
 }
 
 // Start watches other members until Close is called. ctx limits only Start itself.
-func Start(ctx context.Context, cfg Config) (*Detector, error) {
-	if cfg.Store == nil || cfg.Session == nil || cfg.View == nil || cfg.Prober == nil {
-		return nil, errors.New("detector: Config lacks one of Store, Session, View and Prober")
-	}
-	if cfg.Logger == nil {
-		cfg.Logger = slog.New(slog.DiscardHandler)
-	}
-	d := &Detector{
-		store:     cfg.Store,
-		space:     cfg.Space,
-		session:   cfg.Session,
-		view:      cfg.View,
-		prober:    cfg.Prober,
-		log:       cfg.Logger,
-		me:        cfg.Session.ID(),
-		watches:   make(map[string]*watch),
-		report:    make(member.Report),
-		unwritten: make(chan struct{}, 1),
-	}
+func Start(ctx context.Context, cfg Config) *Detector {
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
+	d := &Detector{cfg: cfg, me: cfg.Session.ID(), watches: make(map[string]*watch), report: make(member.Report),
+		unwritten: sleep.NewBell()}
 	ctx, d.stop = context.WithCancel(context.WithoutCancel(ctx))
 	d.work.Go(func() { d.assign(ctx) })
 	d.work.Go(func() { d.write(ctx) })
 	d.work.Go(func() { d.proveAlive(ctx) })
-	return d, nil
+	return d
 }
 
 // Close stops watching and waits until all goroutines have stopped. The stored report of this node is deleted when its
@@ -112,10 +93,7 @@ func (d *Detector) Suspect(session string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if w := d.watches[session]; w != nil {
-		select {
-		case w.suspected <- struct{}{}:
-		default:
-		}
+		w.suspected.Ring()
 	}
 }
 
@@ -123,19 +101,19 @@ func (d *Detector) Suspect(session string) {
 func (d *Detector) assign(ctx context.Context) {
 	unreachable := false
 	for {
-		changed := d.view.Changed()
+		changed := d.cfg.View.Changed()
 		d.updateWatches(ctx)
-		switch self, _ := d.view.Get(d.me); {
+		switch self, _ := d.cfg.View.Get(d.me); {
 		case self.Unreachable != "" && !unreachable:
-			d.log.Warn("most other nodes cannot reach this node: its actors move to others", "reason", self.Unreachable)
+			d.cfg.Logger.Warn("most other nodes cannot reach this node: its actors move to others", "reason", self.Unreachable)
 			unreachable = true
 		case self.Unreachable == "" && unreachable:
-			d.log.Info("the other nodes can reach this node again: it can run actors again")
+			d.cfg.Logger.Info("the other nodes can reach this node again: it can run actors again")
 			unreachable = false
 		}
 		select {
 		case <-changed:
-		case <-d.session.Done():
+		case <-d.cfg.Session.Done():
 			return
 		case <-ctx.Done():
 			return
@@ -146,8 +124,8 @@ func (d *Detector) assign(ctx context.Context) {
 // updateWatches starts and stops watches, so that there is one for each member that this node must watch. A node that
 // is joining watches no members, because it waits for streams that others open.
 func (d *Detector) updateWatches(ctx context.Context) {
-	wanted := d.view.WatchedBy(d.me)
-	if self := d.view.Find(d.me); self != nil && self.Joining {
+	wanted := d.cfg.View.WatchedBy(d.me)
+	if self := d.cfg.View.Find(d.me); self != nil && self.Joining {
 		wanted = nil
 	}
 	d.mu.Lock()
@@ -163,10 +141,10 @@ func (d *Detector) updateWatches(ctx context.Context) {
 		if d.watches[session] != nil {
 			continue
 		}
-		if m := d.view.Find(session); m == nil || m.Address == "" {
+		if m := d.cfg.View.Find(session); m == nil || m.Address == "" {
 			continue
 		}
-		w := &watch{d: d, session: session, suspected: make(chan struct{}, 1)}
+		w := &watch{d: d, session: session, suspected: sleep.NewBell()}
 		var watchCtx context.Context
 		watchCtx, w.cancel = context.WithCancel(ctx)
 		d.watches[session] = w
@@ -193,10 +171,7 @@ func (d *Detector) setLocked(session string, found *member.Unreached) {
 	default:
 		d.report[session] = *found
 	}
-	select {
-	case d.unwritten <- struct{}{}:
-	default:
-	}
+	d.unwritten.Ring()
 }
 
 // Delays after a failed request to the metadata store.
@@ -210,18 +185,13 @@ const (
 // write stores this node's report whenever it has changed, until ctx ends. The report is bound to the lease of the
 // session.
 func (d *Detector) write(ctx context.Context) {
-	key := d.space.Report(d.me)
+	key := d.cfg.Space.Report(d.me)
 	pause := firstPause
 	var stored []byte // nil if there is no report in the store, as far as this node knows
-	for {
-		select {
-		case <-d.unwritten:
-		case <-ctx.Done():
-			return
-		}
+	for d.unwritten.Wait(ctx) {
 		d.mu.Lock()
 		value, err := d.report.Encode()
-		op := metadata.Put(key, value, d.session.Lease())
+		op := metadata.Put(key, value, d.cfg.Session.Lease())
 		if len(d.report) == 0 {
 			value, op = nil, metadata.Delete(key)
 		}
@@ -239,12 +209,9 @@ func (d *Detector) write(ctx context.Context) {
 		if errors.Is(err, metadata.ErrLeaseGone) || errors.Is(err, metadata.ErrClosed) || ctx.Err() != nil {
 			return
 		}
-		d.log.Log(ctx, levelOf(pause), "could not store which members this node cannot reach; retrying", "error", err)
+		d.cfg.Logger.Log(ctx, levelOf(pause), "could not store which members this node cannot reach; retrying", "error", err)
 		stored = []byte("unknown") // the request may have been applied, so the next report must be written in any case
-		select {
-		case d.unwritten <- struct{}{}:
-		default:
-		}
+		d.unwritten.Ring()
 		if !sleep.For(ctx, pause) {
 			return
 		}
@@ -256,7 +223,7 @@ func (d *Detector) commit(ctx context.Context, op metadata.Op) error {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	// If the member key does not exist, this node is no longer a member, and its session ends soon.
-	_, err := d.store.Commit(ctx, metadata.Txn{If: []metadata.Cond{d.session.Present()}, Then: []metadata.Op{op}})
+	_, err := d.cfg.Store.Commit(ctx, metadata.Txn{If: []metadata.Cond{d.cfg.Session.Present()}, Then: []metadata.Op{op}})
 	return err
 }
 
@@ -275,20 +242,20 @@ func levelOf(pause time.Duration) slog.Level {
 func (d *Detector) proveAlive(ctx context.Context) {
 	pause := firstPause
 	for {
-		changed, reported := d.view.Changed(), d.view.Reported()
+		changed, reported := d.cfg.View.Changed(), d.cfg.View.Reported()
 		var again <-chan time.Time
-		self, _ := d.view.Get(d.me)
+		self, _ := d.cfg.View.Get(d.me)
 		// If the view does not show the latest record yet, that record may already have answered the reports.
-		if self.Modified == d.session.Member().Modified && len(d.view.Refusals(d.me)) > 0 {
+		if self.Modified == d.cfg.Session.Member().Modified && len(d.cfg.View.Refusals(d.me)) > 0 {
 			updateCtx, cancel := context.WithTimeout(ctx, storeTimeout)
-			err := d.session.Update(updateCtx, func(*member.Member) {})
+			err := d.cfg.Session.Update(updateCtx, func(*member.Member) {})
 			cancel()
 			if err == nil {
 				pause = firstPause
-				d.log.Warn("other nodes report that this node's address refuses connections, although it is alive: " +
+				d.cfg.Logger.Warn("other nodes report that this node's address refuses connections, although it is alive: " +
 					"check the address that it advertises, and firewalls")
 			} else if ctx.Err() == nil {
-				d.log.Log(ctx, levelOf(pause), "could not prove to the other nodes that this node is alive; retrying", "error", err)
+				d.cfg.Logger.Log(ctx, levelOf(pause), "could not prove to the other nodes that this node is alive; retrying", "error", err)
 				again = time.After(pause)
 				pause = min(2*pause, longestPause)
 			}
@@ -297,7 +264,7 @@ func (d *Detector) proveAlive(ctx context.Context) {
 		case <-changed:
 		case <-reported:
 		case <-again:
-		case <-d.session.Done():
+		case <-d.cfg.Session.Done():
 			return
 		case <-ctx.Done():
 			return

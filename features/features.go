@@ -44,6 +44,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -152,9 +153,7 @@ func Update(ctx context.Context, records state.Store, identity string, change fu
 			r.version++
 			return r, nil
 		}
-		select {
-		case <-time.After(rand.N(conflictPause)):
-		case <-ctx.Done():
+		if !sleep.For(ctx, rand.N(conflictPause)) {
 			return r, fmt.Errorf("features: the record of %s changes too often: %w", identity, ctx.Err())
 		}
 	}

@@ -105,12 +105,10 @@ func (c *cluster) add(edit func(*member.Member)) *node {
 	n.manager, err = placement.Start(ctx, placement.Config{Store: n.store, Space: c.space, Session: n.session,
 		View: n.view, Table: n.table, Kinds: kinds, Host: n.host})
 	must(err)
-	n.leader, err = Start(ctx, Config{Store: n.store, Space: c.space, Session: n.session,
+	n.leader = Start(ctx, Config{Store: n.store, Space: c.space, Session: n.session,
 		View: n.view, Table: n.table})
-	must(err)
-	n.detector, err = detector.Start(ctx, detector.Config{Store: n.store, Space: c.space, Session: n.session,
+	n.detector = detector.Start(ctx, detector.Config{Store: n.store, Space: c.space, Session: n.session,
 		View: n.view, Prober: prober{c.net, n.session.ID()}})
-	must(err)
 	c.net.attach(n)
 	c.nodes = append(c.nodes, n)
 	synctest.Wait()

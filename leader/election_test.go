@@ -223,7 +223,7 @@ func TestObserveGoesForwardOnly(t *testing.T) {
 		if now := l.election.Load(); now.term != e.term || now.session != e.session {
 			t.Errorf("now %+v", now)
 		}
-		follower{l}.Apply(metadata.Batch{Events: []metadata.Event{{
+		l.follower().Apply(metadata.Batch{Events: []metadata.Event{{
 			Entry: metadata.Entry{Key: c.space.Leader() + "board", Created: 1 << 40, Modified: 1 << 40},
 		}}})
 		if now := l.election.Load(); now.term != e.term {

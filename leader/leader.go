@@ -9,16 +9,17 @@
 package leader
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/onekey"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
@@ -40,13 +41,8 @@ type Config struct {
 // Leader takes part in the election for one node. While the node is elected, it also does the leader's work. Its
 // methods are safe for concurrent use.
 type Leader struct {
-	store   metadata.Store
-	space   metadata.Space
-	session *member.Session
-	view    *member.View
-	table   *placement.Table
-	log     *slog.Logger
-	me      string
+	cfg Config
+	me  string
 	// client is true if this node is a client only. Such a node observes the election, but never becomes the leader.
 	client bool
 
@@ -58,28 +54,14 @@ type Leader struct {
 }
 
 // Start takes part in the election until Close is called. ctx limits only Start itself.
-func Start(ctx context.Context, cfg Config) (*Leader, error) {
-	if cfg.Store == nil || cfg.Session == nil || cfg.View == nil || cfg.Table == nil {
-		return nil, errors.New("leader: Config lacks one of Store, Session, View and Table")
-	}
-	if cfg.Logger == nil {
-		cfg.Logger = slog.New(slog.DiscardHandler)
-	}
-	l := &Leader{
-		store:   cfg.Store,
-		space:   cfg.Space,
-		session: cfg.Session,
-		view:    cfg.View,
-		table:   cfg.Table,
-		log:     cfg.Logger,
-		me:      cfg.Session.ID(),
-		client:  cfg.Session.Member().ClientOnly,
-	}
+func Start(ctx context.Context, cfg Config) *Leader {
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
+	l := &Leader{cfg: cfg, me: cfg.Session.ID(), client: cfg.Session.Member().ClientOnly}
 	l.election.Store(&election{changed: make(chan struct{})})
 	ctx, l.stop = context.WithCancel(context.WithoutCancel(ctx))
-	l.work.Go(func() { metadata.Follow(ctx, l.store, l.space.Leader(), follower{l}, l.log) })
+	l.work.Go(func() { metadata.Follow(ctx, l.cfg.Store, l.cfg.Space.Leader(), l.follower(), l.cfg.Logger) })
 	l.work.Go(func() { l.run(ctx) })
-	return l, nil
+	return l
 }
 
 // Close stops the leader's work and waits until it has stopped. If this node is the leader, it also resigns, so that
@@ -91,9 +73,9 @@ func (l *Leader) Close(ctx context.Context) error {
 	if e.session != l.me || e.term == 0 {
 		return nil
 	}
-	res, err := l.store.Commit(ctx, metadata.Txn{
+	res, err := l.cfg.Store.Commit(ctx, metadata.Txn{
 		If:   []metadata.Cond{l.guard(e.term)},
-		Then: []metadata.Op{metadata.Delete(l.space.Leader())},
+		Then: []metadata.Op{metadata.Delete(l.cfg.Space.Leader())},
 	})
 	if errors.Is(err, metadata.ErrClosed) {
 		return nil
@@ -149,7 +131,7 @@ func (l *Leader) run(ctx context.Context) {
 	defer func() { end() }()
 	for {
 		e := l.election.Load()
-		state, changed := l.session.State()
+		state, changed := l.cfg.Session.State()
 		if next := l.role(e, state.Phase); next != current {
 			end()
 			current, end = next, l.startRole(ctx, next)
@@ -157,7 +139,7 @@ func (l *Leader) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-l.session.Done():
+		case <-l.cfg.Session.Done():
 			return
 		case <-e.changed:
 		case <-changed:
@@ -171,7 +153,7 @@ func (l *Leader) startRole(ctx context.Context, r role) (end func()) {
 	var work sync.WaitGroup
 	switch r.kind {
 	case leading:
-		l.log.Info("this node is the leader", "term", r.term)
+		l.cfg.Logger.Info("this node is the leader", "term", r.term)
 		work.Go(func() { l.keepBalance(ctx, r) })
 	case candidate:
 		work.Go(func() { l.campaign(ctx) })
@@ -180,7 +162,7 @@ func (l *Leader) startRole(ctx context.Context, r role) (end func()) {
 		cancel()
 		work.Wait()
 		if r.kind == leading {
-			l.log.Info("this node is no longer the leader", "term", r.term)
+			l.cfg.Logger.Info("this node is no longer the leader", "term", r.term)
 		}
 	}
 }
@@ -208,7 +190,7 @@ func (l *Leader) campaign(ctx context.Context) {
 			failures = 0
 		} else if ctx.Err() == nil {
 			failures++
-			l.log.Warn("could not take part in the election", "error", err)
+			l.cfg.Logger.Warn("could not take part in the election", "error", err)
 		}
 		pause = (campaignPause + rand.N(campaignPause)) << min(failures, maxSlower)
 	}
@@ -217,9 +199,9 @@ func (l *Leader) campaign(ctx context.Context) {
 // startDelay returns how long this node waits before its first attempt, so that older nodes come first. Draining nodes
 // come last, because they will leave soon.
 func (l *Leader) startDelay() time.Duration {
-	self := l.session.Member()
+	self := l.cfg.Session.Member()
 	before := 0
-	for m := range l.view.Snapshot().All() {
+	for m := range l.cfg.View.Snapshot().All() {
 		if m.Session == l.me || m.ClientOnly {
 			continue
 		}
@@ -235,15 +217,15 @@ func (l *Leader) startDelay() time.Duration {
 
 // tryElection tries once to become the leader.
 func (l *Leader) tryElection(ctx context.Context) error {
-	if err := l.session.Check(); err != nil {
+	if err := l.cfg.Session.Check(); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	key := l.space.Leader()
-	res, err := l.store.Commit(ctx, metadata.Txn{
-		If:   []metadata.Cond{metadata.Absent(key), l.session.Present()},
-		Then: []metadata.Op{metadata.Put(key, []byte(l.me), l.session.Lease())},
+	key := l.cfg.Space.Leader()
+	res, err := l.cfg.Store.Commit(ctx, metadata.Txn{
+		If:   []metadata.Cond{metadata.Absent(key), l.cfg.Session.Present()},
+		Then: []metadata.Op{metadata.Put(key, []byte(l.me), l.cfg.Session.Lease())},
 	})
 	if err != nil {
 		return err // the follower observes whether the transaction was applied
@@ -255,7 +237,9 @@ func (l *Leader) tryElection(ctx context.Context) error {
 }
 
 // guard returns a condition that holds as long as the given term lasts.
-func (l *Leader) guard(term int64) metadata.Cond { return metadata.CreatedAt(l.space.Leader(), term) }
+func (l *Leader) guard(term int64) metadata.Cond {
+	return metadata.CreatedAt(l.cfg.Space.Leader(), term)
+}
 
 // election contains the leader at a revision of the store.
 type election struct {
@@ -286,28 +270,9 @@ func (l *Leader) observe(e election) {
 	}
 }
 
-// follower receives the election results from the store.
-type follower struct{ l *Leader }
-
-func (f follower) Reset(s metadata.Snapshot) {
-	e := election{revision: s.Revision}
-	// Other keys may start with the leader's key.
-	if i := slices.IndexFunc(s.Entries, f.isKey); i >= 0 {
-		e.session, e.term = string(s.Entries[i].Value), s.Entries[i].Created
-	}
-	f.l.observe(e)
+// follower returns the receiver of the election results in the store.
+func (l *Leader) follower() onekey.Follower {
+	return onekey.Follower{Key: l.cfg.Space.Leader(), Observe: func(e metadata.Entry, revision int64) {
+		l.observe(election{session: string(e.Value), term: e.Created, revision: revision})
+	}}
 }
-
-func (f follower) Apply(b metadata.Batch) {
-	for _, ev := range b.Events {
-		switch {
-		case !f.isKey(ev.Entry):
-		case ev.Deleted:
-			f.l.observe(election{revision: ev.Entry.Modified})
-		default:
-			f.l.observe(election{session: string(ev.Entry.Value), term: ev.Entry.Created, revision: ev.Entry.Modified})
-		}
-	}
-}
-
-func (f follower) isKey(e metadata.Entry) bool { return e.Key == f.l.space.Leader() }

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/onekey"
 	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
@@ -150,7 +151,8 @@ func start(ctx context.Context, cfg Config, self Member, lease metadata.Lease, s
 	ctx, s.stop = context.WithCancel(context.WithoutCancel(ctx))
 	s.work.Go(func() { s.keepAlive(ctx) })
 	s.work.Go(func() { s.guard(ctx) })
-	s.work.Go(func() { metadata.FollowAfter(ctx, s.store, s.key, s.created, ownKey{s}, s.log) })
+	ownKey := onekey.Follower{Key: s.key, Observe: s.observeOwnKey}
+	s.work.Go(func() { metadata.FollowAfter(ctx, s.store, s.key, s.created, ownKey, s.log) })
 	return s
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/onekey"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -138,18 +139,20 @@ func TestLostWhenTheMemberKeyIsDeleted(t *testing.T) {
 func TestLostWhenTheWatchFindsAnotherKey(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newFaultyStore(t)
-		for name, tell := range map[string]func(ownKey, metadata.Entry){
-			"reset": func(o ownKey, e metadata.Entry) { o.Reset(metadata.Snapshot{Entries: []metadata.Entry{e}}) },
-			"apply": func(o ownKey, e metadata.Entry) { o.Apply(metadata.Batch{Events: []metadata.Event{{Entry: e}}}) },
+		for name, tell := range map[string]func(onekey.Follower, metadata.Entry){
+			"reset": func(o onekey.Follower, e metadata.Entry) { o.Reset(metadata.Snapshot{Entries: []metadata.Entry{e}}) },
+			"apply": func(o onekey.Follower, e metadata.Entry) {
+				o.Apply(metadata.Batch{Events: []metadata.Event{{Entry: e}}})
+			},
 		} {
 			s := join(t, w, nil)
 			synctest.Wait()
-			tell(ownKey{s}, metadata.Entry{Key: s.Key(), Created: s.Created(), Modified: s.Created() + 1})
-			tell(ownKey{s}, metadata.Entry{Key: s.Key(), Created: s.Created()})
+			tell(onekey.Follower{Key: s.key, Observe: s.observeOwnKey}, metadata.Entry{Key: s.Key(), Created: s.Created(), Modified: s.Created() + 1})
+			tell(onekey.Follower{Key: s.key, Observe: s.observeOwnKey}, metadata.Entry{Key: s.Key(), Created: s.Created()})
 			if wantCheck(t, s, nil); t.Failed() {
 				t.Fatalf("%s: lost to its own key", name)
 			}
-			tell(ownKey{s}, metadata.Entry{Key: s.Key(), Created: s.Created() + 1})
+			tell(onekey.Follower{Key: s.key, Observe: s.observeOwnKey}, metadata.Entry{Key: s.Key(), Created: s.Created() + 1})
 			wantCheck(t, s, ErrLost)
 		}
 	})

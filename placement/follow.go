@@ -50,11 +50,9 @@ func (t *Table) putKindLocked(kinds map[string]*kindTable, e metadata.Entry) {
 		t.log.Error("ignoring a damaged kind record", "error", err)
 		return
 	}
-	k := &kindTable{info: kindInfo(identity, stored)}
-	if old := t.kinds.Load().byIdentity[identity]; old != nil && old.info.Shards == k.info.Shards {
-		k.shards = old.shards
-	} else {
-		k.shards = newShardTable(k.info.Shards)
+	k := &kindTable{info: kindInfo(identity, stored), records: t.recordsOf(identity)}
+	if len(k.records) != k.info.Shards {
+		k.records = make(shardRecords, k.info.Shards)
 	}
 	kinds[identity] = k
 }
@@ -77,7 +75,7 @@ func (t *Table) publishKindsLocked(kinds map[string]*kindTable) {
 	t.kinds.Store(index)
 	for s, r := range t.withoutKind {
 		if k := kinds[s.Kind]; k != nil {
-			k.shards.set(s.Number, r, r.Modified)
+			k.records.set(s.Number, r, r.Modified)
 			delete(t.withoutKind, s)
 		}
 	}
@@ -90,20 +88,15 @@ type shardFollower struct{ t *Table }
 func (f shardFollower) Reset(snap metadata.Snapshot) {
 	t := f.t
 	events := make([]metadata.Event, 0, len(snap.Entries))
-	listed := make(map[state.Shard]bool, len(snap.Entries))
+	listed := make(map[string]bool, len(snap.Entries))
 	for _, e := range snap.Entries {
-		events = append(events, metadata.Event{Entry: e})
-		if identity, n, ok := t.space.ParseShard(e.Key); ok {
-			listed[state.Shard{Kind: identity, Number: n}] = true
-		}
+		events, listed[e.Key] = append(events, metadata.Event{Entry: e}), true
 	}
-	for _, k := range t.kinds.Load().byIdentity {
-		for n := range k.shards.records {
-			s := state.Shard{Kind: k.info.Identity, Number: uint32(n)}
-			r := k.shards.records[n].Load()
-			if r != nil && !listed[s] {
+	for identity, k := range t.kinds.Load().byIdentity {
+		for n := range k.records.claimed {
+			if key := t.space.Shard(identity, n); !listed[key] {
 				// Records that are newer than the list stay, because they were learned from another source.
-				gone := metadata.Entry{Key: t.space.Shard(s.Kind, s.Number), Modified: snap.Revision + 1}
+				gone := metadata.Entry{Key: key, Modified: snap.Revision + 1}
 				events = append(events, metadata.Event{Entry: gone, Deleted: true})
 			}
 		}

@@ -1,16 +1,16 @@
 package placement
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/ended"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/state"
 )
@@ -33,8 +33,6 @@ type Manager struct {
 	work   sync.WaitGroup
 	// behind ensures that the manager logs only once that records are older than fences.
 	behind sync.Once
-	// active is false if there are neither slots nor orphans, so that the manager can ignore new members.
-	active atomic.Bool
 	takeovers
 
 	mu       sync.Mutex
@@ -44,25 +42,20 @@ type Manager struct {
 	handlersEnd time.Time
 	// ended is the reason why the manager serves no shards any more.
 	ended error
-	// idle is closed when Drain must count the remaining shards again.
-	idle chan struct{}
+	// idle rings when Drain must count the remaining shards again.
+	idle sleep.Bell
 }
 
 // Start starts to manage the shards of this node's kinds, which must be in the table already. The manager claims
 // orphans from now on. ctx limits only Start itself.
 func Start(ctx context.Context, cfg Config) (*Manager, error) {
-	if cfg.Store == nil || cfg.Session == nil || cfg.View == nil || cfg.Table == nil || cfg.Host == nil {
-		return nil, errors.New("placement: Config lacks one of Store, Session, View, Table and Host")
-	}
-	if cfg.Logger == nil {
-		cfg.Logger = slog.New(slog.DiscardHandler)
-	}
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	m := &Manager{
 		cfg:   cfg,
 		me:    cfg.Session.ID(),
 		kinds: make(map[string]int),
 		slots: make(map[state.Shard]*slot),
-		idle:  make(chan struct{}),
+		idle:  sleep.NewBell(),
 	}
 	for _, k := range cfg.Kinds {
 		if info, ok := m.cfg.Table.Kind(k.Identity); !ok || info.Identity != k.Identity || info.Shards != k.Shards {
@@ -77,8 +70,8 @@ func Start(ctx context.Context, cfg Config) (*Manager, error) {
 	}
 	m.ctx, m.cancel = context.WithCancel(context.WithoutCancel(ctx))
 	m.peers = peers{me: m.me, view: cfg.View}
-	m.order = &claimOrder{peers: m.peers, table: cfg.Table, plans: make(map[string]*kindPlan)}
-	m.orphans = newOrphanQueue(m.order, m.kinds)
+	m.order = &claimOrder{peers: m.peers, table: cfg.Table}
+	m.orphans = &orphanQueue{claimOrder: m.order, kinds: m.kinds, noticed: sleep.NewBell()}
 	m.records = newRecordStore(m.ctx, cfg, m.orphans, m.work.Go)
 	m.fences = newSealer(m.ctx, cfg.State, stored, m.me, m.work.Go)
 	m.cfg.Table.onChange(m.recordChanged)
@@ -120,35 +113,26 @@ func (m *Manager) end(why error) {
 	for _, sl := range m.slots {
 		m.startLocked(sl)
 	}
-	m.signalIdleLocked()
+	m.idle.Ring()
 }
 
 // watch reacts to changes of the session and the members until the manager ends.
 func (m *Manager) watch() {
-	defer m.orphans.stop()
-	changed, cancel := m.cfg.View.Subscribe(func(_, after *member.Member) bool { return after == nil || m.active.Load() })
-	defer cancel()
+	changed := m.cfg.View.Changed()
 	_, standing := m.cfg.Session.State()
 	for {
-		m.active.Store(true) // members that join during the survey must cause another one
-		m.orphans.survey(m.claimOrphan)
-		m.mu.Lock()
-		m.active.Store(len(m.slots)+m.orphans.size() > 0)
-		m.mu.Unlock()
+		due := m.orphans.survey(m.claimOrphan)
 		select {
 		case <-changed:
+			changed = m.cfg.View.Changed()
 			m.wakeAll()
 		case <-standing:
 			_, standing = m.cfg.Session.State()
 			m.wakeAll()
 		case <-m.orphans.noticed:
-		case <-m.orphans.due():
+		case <-due:
 		case <-m.cfg.Session.Done():
-			err := m.cfg.Session.Err()
-			if err == nil {
-				err = member.ErrClosed
-			}
-			m.end(err)
+			m.end(cmp.Or(m.cfg.Session.Err(), member.ErrClosed))
 			return
 		case <-m.ctx.Done():
 			return
@@ -289,13 +273,13 @@ func (m *Manager) Drain(ctx context.Context) error {
 	m.setDraining(true, handlersEnd)
 	for {
 		m.mu.Lock()
-		idle, left, over := m.idle, m.leftLocked(), m.ended
+		left, over := m.leftLocked(), m.ended
 		m.mu.Unlock()
 		if left == 0 || over != nil {
 			return over
 		}
 		select {
-		case <-idle:
+		case <-m.idle:
 		case <-ctx.Done():
 			m.setDraining(false, time.Time{})
 			return fmt.Errorf("placement: %d shards are not handed over: %w", left, ended.Why(ctx))
@@ -320,9 +304,4 @@ func (m *Manager) leftLocked() int {
 		}
 	}
 	return left
-}
-
-func (m *Manager) signalIdleLocked() {
-	close(m.idle)
-	m.idle = make(chan struct{})
 }

@@ -3,24 +3,20 @@ package placement
 import (
 	"slices"
 	"sync"
-
-	"github.com/cajun-go/cajun/member"
 )
 
 // claimOrder decides which node should claim a shard without an owner. Its methods are safe for concurrent use.
 type claimOrder struct {
 	peers peers
 	table *Table
-
-	mu    sync.Mutex // protects plans
-	plans map[string]*kindPlan
+	plans sync.Map // of *kindPlan, by kind
 }
 
 // kindPlan is the plan for one kind and one generation of the members.
 type kindPlan struct {
 	mu         sync.Mutex
-	planner    *Planner // nil before the first plan
-	generation uint64
+	planner    *Planner
+	generation uint64 // 0 before the first plan
 	candidates []Candidate
 	// free contains the shards that were never claimed, until one of them is needed. After most changes of the members,
 	// a node never has to plan these shards.
@@ -31,42 +27,23 @@ type kindPlan struct {
 // members, because shards lose their owners only when members change. One common plan also balances many first uses at
 // the same time.
 func (o *claimOrder) planned(kind string, shard uint32) (wanted string, candidates []Candidate) {
-	o.mu.Lock()
-	p := o.plans[kind]
-	if p == nil {
-		p = &kindPlan{}
-		o.plans[kind] = p
+	plan, known := o.plans.Load(kind)
+	if !known {
+		plan, _ = o.plans.LoadOrStore(kind, &kindPlan{planner: NewPlanner(kind)})
 	}
-	o.mu.Unlock()
+	p := plan.(*kindPlan)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if snap := o.peers.view.Snapshot(); p.planner == nil || p.generation != snap.Generation() {
-		if p.planner == nil {
-			p.planner = NewPlanner(kind)
-		}
+	if snap := o.peers.view.Snapshot(); p.generation != snap.Generation() {
+		live := func(session string) bool { return session == o.peers.me || snap.Has(session) }
 		p.generation, p.candidates = snap.Generation(), Candidates(kind, snap.All())
-		p.free = p.planner.planClaimed(o.owners(kind, snap), p.candidates)
+		p.free = p.planner.planClaimed(Holders(o.table.Records(kind), live), p.candidates)
 	}
 	if _, free := slices.BinarySearch(p.free, shard); free {
 		p.planner.planFree(p.free)
 		p.free = nil
 	}
 	return p.planner.wantedOwner(shard), p.candidates
-}
-
-// owners returns the current owners of a kind's shards as arguments for Plan.
-func (o *claimOrder) owners(kind string, members *member.Snapshot) []string {
-	live := func(session string) bool { return session == o.peers.me || members.Has(session) }
-	records := o.table.Records(kind)
-	owners := make([]string, len(records))
-	for n, rec := range records {
-		if rec.Epoch != 0 {
-			if owners[n] = rec.Holder(live); owners[n] == "" {
-				owners[n] = Orphan
-			}
-		}
-	}
-	return owners
 }
 
 // sessions returns the sessions that may claim a shard, in the order in which callers should ask them.

@@ -3,6 +3,7 @@ package placement
 import (
 	"time"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -12,17 +13,12 @@ const claimDelay = 500 * time.Millisecond
 // orphanQueue contains the orphans that this node will claim if the nodes before it do not. Only one goroutine uses it,
 // except for the method notice.
 type orphanQueue struct {
-	peers peers
-	table *Table
-	order *claimOrder
+	*claimOrder
 	kinds map[string]int // hosted kinds with their number of shards
 
 	// noticed requests a survey.
-	noticed chan struct{}
+	noticed sleep.Bell
 	orphans map[state.Shard]orphanClaim
-	// others counts the orphans that this node may not claim now, for example because it is still joining.
-	others int
-	timer  *time.Timer
 }
 
 // orphanClaim is the time at which this node may claim a shard.
@@ -32,58 +28,32 @@ type orphanClaim struct {
 	at         time.Time
 }
 
-func newOrphanQueue(order *claimOrder, kinds map[string]int) *orphanQueue {
-	q := &orphanQueue{
-		peers:   order.peers,
-		table:   order.table,
-		order:   order,
-		kinds:   kinds,
-		noticed: make(chan struct{}, 1),
-		orphans: make(map[state.Shard]orphanClaim),
-		timer:   time.NewTimer(time.Hour),
-	}
-	q.timer.Stop()
-	return q
-}
-
 // notice requests a survey if any node may claim the shard of a new record.
 func (q *orphanQueue) notice(s state.Shard, rec Record) {
 	if _, hosted := q.kinds[s.Kind]; hosted && q.peers.orphaned(rec) {
-		select {
-		case q.noticed <- struct{}{}:
-		default:
-		}
+		q.noticed.Ring()
 	}
 }
 
-// size returns the number of orphans of the hosted kinds in the last survey.
-func (q *orphanQueue) size() int { return len(q.orphans) + q.others }
-
-func (q *orphanQueue) stop() { q.timer.Stop() }
-
-// due returns a channel that fires when the next orphan may be claimed.
-func (q *orphanQueue) due() <-chan time.Time { return q.timer.C }
-
-// survey searches the shards of the hosted kinds for orphans, and calls claim for those whose time has come.
-func (q *orphanQueue) survey(claim func(state.Shard)) {
+// survey searches the shards of the hosted kinds for orphans, and calls claim for those whose time has come. The result
+// fires when the next orphan may be claimed. It is nil if there is none.
+func (q *orphanQueue) survey(claim func(state.Shard)) <-chan time.Time {
 	now := time.Now()
 	generation := q.peers.view.Generation()
 	current := make(map[state.Shard]orphanClaim)
 	next := time.Duration(-1)
-	q.others = 0
 	for kind := range q.kinds {
 		for n, rec := range q.table.Claimed(kind) {
-			if rec.Epoch == 0 || !q.peers.orphaned(*rec) {
+			if !q.peers.orphaned(*rec) {
 				continue
 			}
 			s := state.Shard{Kind: kind, Number: n}
 			orphan, known := q.orphans[s]
 			if !known || orphan.modified != rec.Modified || orphan.generation != generation {
-				first, last, candidates := q.order.claimants(kind, s.Number)
+				first, last, candidates := q.claimants(kind, s.Number)
 				rank := claimRank(q.peers.me, kind, s.Number, first, last, candidates)
 				if rank < 0 {
-					q.others++
-					continue
+					continue // this node may not claim it now, for example because it is still joining
 				}
 				orphan = orphanClaim{rec.Modified, generation, now.Add(time.Duration(rank) * claimDelay)}
 			}
@@ -99,8 +69,8 @@ func (q *orphanQueue) survey(claim func(state.Shard)) {
 		}
 	}
 	q.orphans = current
-	q.timer.Stop()
-	if next >= 0 {
-		q.timer.Reset(next)
+	if next < 0 {
+		return nil
 	}
+	return time.After(next)
 }

@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -86,6 +87,17 @@ func (r Record) Holder(live func(session string) bool) string {
 		return r.Owner
 	}
 	return ""
+}
+
+// Holders returns the holders of all shards of a kind as the owners for Plan.
+func Holders(records []Record, live func(session string) bool) []string {
+	owners := make([]string, len(records))
+	for n, rec := range records {
+		if rec.Epoch != 0 {
+			owners[n] = cmp.Or(rec.Holder(live), Orphan)
+		}
+	}
+	return owners
 }
 
 // Encode returns the stored form of r. It returns an error if Decode would refuse the record.

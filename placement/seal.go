@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/ended"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -82,17 +83,10 @@ func (r *sealer) sealAll(group []sealing) {
 func (r *sealer) sealInTime(s state.Shard, epoch uint64) error {
 	ctx, cancel := context.WithTimeout(r.ctx, sealTimeout)
 	defer cancel()
-	pause := 50 * time.Millisecond
-	for {
+	for pause := 50 * time.Millisecond; ; pause = min(2*pause, time.Second) {
 		err := r.seal(ctx, s, epoch)
-		var fenced *state.FencedError
-		if err == nil || errors.As(err, &fenced) || errors.Is(err, state.ErrClosed) {
-			return err
-		}
-		select {
-		case <-time.After(pause):
-			pause = min(2*pause, time.Second)
-		case <-ctx.Done():
+		_, fenced := errors.AsType[*state.FencedError](err)
+		if err == nil || fenced || errors.Is(err, state.ErrClosed) || !sleep.For(ctx, pause) {
 			return err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cenkalti/backoff/v5"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -35,7 +36,7 @@ type slot struct {
 	targetAlive int64
 	// interrupt cancels a running Drain, and wake ends a pause.
 	interrupt context.CancelFunc
-	wake      chan struct{}
+	wake      sleep.Bell
 	pauses    *backoff.ExponentialBackOff
 	// refusals counts consecutive refusals by a fence, and refused is the time of the last one. See pauseAfterRefusal.
 	refusals int
@@ -75,12 +76,7 @@ func (sl *slot) pauseAfterRefusal(ctx context.Context) {
 	}
 	sl.refusals++
 	if sl.refusals > 2 {
-		timer := time.NewTimer(min(firstRefusalPause<<min(sl.refusals-3, 10), lastRefusalPause))
-		defer timer.Stop()
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-		}
+		sleep.For(ctx, min(firstRefusalPause<<min(sl.refusals-3, 10), lastRefusalPause))
 	}
 	sl.refused = time.Now()
 }
@@ -96,11 +92,5 @@ func (sl *slot) pause(ctx context.Context) {
 		}
 		sl.pauses.Reset()
 	}
-	timer := time.NewTimer(sl.pauses.NextBackOff())
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-sl.wake:
-	case <-ctx.Done():
-	}
+	sl.wake.Sleep(ctx, sl.pauses.NextBackOff())
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )
@@ -27,9 +28,8 @@ const (
 func (m *Manager) slotLocked(s state.Shard) *slot {
 	sl := m.slots[s]
 	if sl == nil {
-		sl = &slot{shard: s, wake: make(chan struct{}, 1)}
+		sl = &slot{shard: s, wake: sleep.NewBell()}
 		m.slots[s] = sl
-		m.active.Store(true)
 	}
 	return sl
 }
@@ -40,7 +40,7 @@ func (m *Manager) wakeAll() {
 	for _, sl := range m.slots {
 		m.wakeLocked(sl)
 	}
-	m.signalIdleLocked()
+	m.idle.Ring()
 }
 
 // startLocked starts a goroutine for a slot that has work to do.
@@ -62,10 +62,7 @@ func (m *Manager) startLocked(sl *slot) {
 // wakeLocked is like startLocked, but also ends the slot's pause, because the record or the members have changed.
 func (m *Manager) wakeLocked(sl *slot) {
 	m.startLocked(sl)
-	select {
-	case sl.wake <- struct{}{}:
-	default:
-	}
+	sl.wake.Ring()
 }
 
 // mayFinishLocked reports whether a draining host should continue to drain.
@@ -119,9 +116,7 @@ func (m *Manager) run(sl *slot) {
 		if next == stepRest {
 			sl.busy = false
 			m.restLocked(sl)
-			if m.draining {
-				m.signalIdleLocked()
-			}
+			m.idle.Ring()
 			m.mu.Unlock()
 			return
 		}

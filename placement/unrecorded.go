@@ -8,7 +8,7 @@ import (
 
 	"github.com/cenkalti/backoff/v5"
 
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )
@@ -54,9 +54,7 @@ func (u *unrecorded) record(ctx context.Context) {
 		u.cfg.Logger.Warn("cannot look for shards that have timers or stored messages and no record; retrying", "kind",
 			u.kind,
 			"error", err)
-		select {
-		case <-time.After(pauses.NextBackOff()):
-		case <-ctx.Done():
+		if !sleep.For(ctx, pauses.NextBackOff()) {
 			return
 		}
 	}
@@ -65,14 +63,11 @@ func (u *unrecorded) record(ctx context.Context) {
 // awaitOldest waits until this node is the oldest member that hosts the kind, but at most for the given time. It
 // returns false if ctx ends first.
 func (u *unrecorded) awaitOldest(ctx context.Context, patience time.Duration) bool {
-	left, cancel := u.cfg.View.Subscribe(member.Left)
-	defer cancel()
-	timer := time.NewTimer(patience)
-	defer timer.Stop()
-	for !u.peers.oldestHost(u.kind) {
+	timeout := time.After(patience)
+	for changed := u.cfg.View.Changed(); !u.peers.oldestHost(u.kind); changed = u.cfg.View.Changed() {
 		select {
-		case <-left:
-		case <-timer.C:
+		case <-changed:
+		case <-timeout:
 			return true
 		case <-ctx.Done():
 			return false

@@ -83,10 +83,7 @@ func (r *Refresher) Request(ctx context.Context, identity string, again bool) (s
 		return started
 	})
 	if started && err == nil {
-		select {
-		case r.wake <- struct{}{}:
-		default:
-		}
+		r.wake.Ring()
 	}
 	return started && err == nil, err
 }

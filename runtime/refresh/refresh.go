@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun/features"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/actor"
@@ -54,8 +55,8 @@ type Config struct {
 // Refresher works on the passes over the actors of one node.
 type Refresher struct {
 	Config
-	// wake has a token if a pass has begun on this node.
-	wake chan struct{}
+	// wake rings if a pass has begun on this node.
+	wake sleep.Bell
 	// verified has the numbers of the passes whose features all hosts had after the pass began. See rule 2 of package
 	// features.
 	verified map[string]uint64
@@ -65,7 +66,7 @@ type Refresher struct {
 
 // New returns a Refresher. Run starts it.
 func New(c Config) *Refresher {
-	return &Refresher{Config: c, wake: make(chan struct{}, 1), verified: make(map[string]uint64),
+	return &Refresher{Config: c, wake: sleep.NewBell(), verified: make(map[string]uint64),
 		retries: make(map[state.Shard]time.Time)}
 }
 
@@ -88,13 +89,7 @@ func (r *Refresher) Run() {
 		if busy {
 			pause = reportInterval / 10
 		}
-		timer := time.NewTimer(pause/2 + rand.N(pause))
-		select {
-		case <-timer.C:
-		case <-r.wake:
-			timer.Stop()
-		case <-r.Context.Done():
-			timer.Stop()
+		if !r.wake.Sleep(r.Context, pause/2+rand.N(pause)) {
 			return
 		}
 	}
