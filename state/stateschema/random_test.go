@@ -225,7 +225,8 @@ func TestRandomSchemas(t *testing.T) {
 	t.Logf("seed %d", seed)
 	r := rand.New(rand.NewPCG(seed, 0))
 	accepted, lossy, refusedValues := 0, 0, 0
-	for range 600 {
+	hasAllCases := func() bool { return accepted >= 20 && lossy >= 100 && refusedValues >= 2 }
+	for round := 0; round < 600 || round < 6000 && !hasAllCases(); round++ { // a few seeds need more rounds
 		file := randomFile(r)
 		later := file
 		for range 1 + r.IntN(3) {
@@ -264,7 +265,7 @@ func TestRandomSchemas(t *testing.T) {
 	}
 	t.Logf("%d changes were accepted, %d messages were read wrongly, %d values were refused after a rollback", accepted, lossy,
 		refusedValues)
-	if accepted < 20 || lossy < 100 || refusedValues < 2 {
+	if !hasAllCases() {
 		t.Error("the random schemas do not contain all cases")
 	}
 }
