@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/cenkalti/backoff/v5"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // Limits of the pauses between two lists, and the timeout of one list. The pauses are random by half, so that the
@@ -69,10 +71,8 @@ func FollowAfter(ctx context.Context, store Store, prefix string, revision int64
 		pause := pauses.NextBackOff()
 		logger.Warn("metadata: the watch of a prefix failed; listing the prefix again after a pause", "prefix", prefix,
 			"pause", pause, "error", err)
-		select {
-		case <-ctx.Done():
+		if !sleep.For(ctx, pause) {
 			return
-		case <-time.After(pause):
 		}
 	}
 }

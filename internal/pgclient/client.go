@@ -12,6 +12,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/internal/calls"
 )
 
 const (
@@ -27,7 +29,8 @@ type Connections struct {
 	Pool *pgxpool.Pool
 	// Pooled reports that there is a pooler such as pgbouncer in front of the server. Then a session has no state.
 	Pooled bool
-	calls  *calls
+	// Group contains the calls and goroutines of the store.
+	*calls.Group
 
 	mu sync.Mutex
 	// alive ends when the currently open connections are found dead.
@@ -58,7 +61,7 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 		return nil, err
 	}
 	cs := &Connections{
-		Pooled: pooled, calls: newCalls(closed), checking: make(chan struct{}, 1), comparing: make(chan struct{}, 1),
+		Pooled: pooled, Group: calls.NewGroup(closed), checking: make(chan struct{}, 1), comparing: make(chan struct{}, 1),
 	}
 	cs.alive, cs.end = context.WithCancel(context.Background())
 	if cs.Pool, err = pgxpool.NewWithConfig(ctx, cs.watched(cfg)); err != nil {
@@ -67,16 +70,10 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 	return cs, nil
 }
 
-// Enter begins a call of the store, unless the store is closed. The returned context ends when ctx ends or the store is
-// closed. leave ends the call.
-func (cs *Connections) Enter(ctx context.Context) (_ context.Context, leave func(), err error) {
-	return cs.calls.enter(ctx)
-}
-
 // Close cancels all running calls, and waits for them and for the connections. If the server does not answer, that
 // takes at most 15 seconds.
 func (cs *Connections) Close() {
-	cs.calls.end()
+	cs.End()
 	cs.Pool.Close()
 }
 

@@ -66,7 +66,7 @@ func (cs *Connections) watch(ctx context.Context) (_ context.Context, stop func(
 
 // check pings the idle connections, unless another check is running.
 func (cs *Connections) check() {
-	ctx, leave, err := cs.calls.enter(context.Background())
+	ctx, leave, err := cs.Enter(context.Background())
 	if err != nil {
 		return // the store was closed
 	}

@@ -1,16 +1,19 @@
 package pgclient
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/calls"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -63,6 +66,26 @@ func (cs *Connections) Ask(ctx context.Context, do func(context.Context, *pgxpoo
 	return err
 }
 
+// Query sends a statement with Ask, and returns what scan makes of its rows.
+func Query[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows) (T, error), sql string, args ...any) (result T, err error) {
+	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
+		rows, err := c.Query(ctx, sql, args...)
+		if err == nil {
+			result, err = scan(rows)
+		}
+		return err
+	})
+	return result, err
+}
+
+// All returns a function for Query that collects all rows.
+func All[T any](scan pgx.RowToFunc[T]) func(pgx.Rows) ([]T, error) {
+	return func(rows pgx.Rows) ([]T, error) { return pgx.CollectRows(rows, scan) }
+}
+
+// One is a function for Query that returns the only value of a result.
+func One[T any](rows pgx.Rows) (T, error) { return pgx.CollectOneRow(rows, pgx.RowTo[T]) }
+
 func (cs *Connections) sendOnce(ctx context.Context, do func(context.Context, *pgxpool.Conn) error) error {
 	c, err := cs.Pool.Acquire(ctx)
 	if err != nil {
@@ -110,15 +133,8 @@ func undone(err error) bool {
 
 // Code returns the SQLSTATE of an error that has ended only a statement, and "" for other errors.
 func Code(err error) string {
-	refusal := new(pgconn.PgError)
-	if !errors.As(err, &refusal) {
-		return ""
-	}
-	severity := refusal.SeverityUnlocalized
-	if severity == "" {
-		severity = refusal.Severity
-	}
-	if severity != "ERROR" {
+	refusal, ok := errors.AsType[*pgconn.PgError](err)
+	if !ok || cmp.Or(refusal.SeverityUnlocalized, refusal.Severity) != "ERROR" {
 		return ""
 	}
 	return refusal.Code
@@ -144,8 +160,8 @@ func explain(ctx context.Context, err error) error {
 	if ended == nil {
 		return err
 	}
-	if context.Cause(ctx) == ErrEnding {
-		return fmt.Errorf("%w: %w", ErrEnding, err)
+	if context.Cause(ctx) == calls.ErrEnding {
+		return fmt.Errorf("%w: %w", calls.ErrEnding, err)
 	}
 	if !errors.Is(err, ended) {
 		return fmt.Errorf("%w: %w", ended, err)

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"sync"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -14,15 +13,12 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 
+	"github.com/cajun-go/cajun/internal/calls"
 	"github.com/cajun-go/cajun/internal/ended"
 	"github.com/cajun-go/cajun/internal/etcdclient"
 	"github.com/cajun-go/cajun/internal/etcdonce"
 	"github.com/cajun-go/cajun/metadata"
 )
-
-// errClosedDuring is the error of a call that Close has interrupted. It is not ErrClosed, which guarantees that nothing
-// was written.
-var errClosedDuring = errors.New("etcdmeta: the store was closed during the call")
 
 // Store implements metadata.Store with an etcd cluster.
 //
@@ -34,12 +30,7 @@ type Store struct {
 	once     clientv3.KV           // for requests that must not be sent twice
 	owned    *etcdclient.Client    // nil if the caller owns the client
 	renewals *renewals
-
-	// ctx is cancelled when the store is closed. running counts the watches of the store.
-	ctx     context.Context
-	cancel  context.CancelCauseFunc
-	mu      sync.Mutex // ensures that running.Add is called before Close waits
-	running sync.WaitGroup
+	calls    *calls.Group
 }
 
 var _ metadata.Store = (*Store)(nil)
@@ -50,14 +41,13 @@ var _ metadata.Store = (*Store)(nil)
 // connections, and avoid etcd members that do not answer. A client of clientv3.New does none of this without additional
 // configuration.
 func New(client *clientv3.Client) *Store {
-	ctx, cancel := context.WithCancelCause(context.Background())
+	running := calls.NewGroup(metadata.ErrClosed)
 	return &Store{
 		client:   client,
 		reads:    clientv3.RetryKVClient(client),
 		once:     etcdonce.KV(client),
-		renewals: newRenewals(ctx, etcdserverpb.NewLeaseClient(client.ActiveConnection())),
-		ctx:      ctx,
-		cancel:   cancel,
+		renewals: newRenewals(running.Life, etcdserverpb.NewLeaseClient(client.ActiveConnection())),
+		calls:    running,
 	}
 }
 
@@ -79,12 +69,7 @@ func Open(cfg clientv3.Config) (*Store, error) {
 // Close ends every watch with ErrClosed, and every running call with an error. It closes the client if Open has created
 // it. Further calls of Close have no effect.
 func (s *Store) Close() error {
-	s.mu.Lock()
-	first := s.ctx.Err() == nil
-	s.cancel(errClosedDuring)
-	s.mu.Unlock()
-	s.running.Wait()
-	if !first || s.owned == nil {
+	if !s.calls.End() || s.owned == nil {
 		return nil
 	}
 	if err := s.owned.Close(); err != nil {
@@ -126,11 +111,8 @@ func (s *Store) List(ctx context.Context, prefix string) (metadata.Snapshot, err
 		return metadata.Snapshot{}, s.failed(ctx, "list "+prefix, err)
 	}
 	snapshot := metadata.Snapshot{Revision: resp.Header.GetRevision()}
-	if len(resp.Kvs) > 0 {
-		snapshot.Entries = make([]metadata.Entry, len(resp.Kvs))
-		for i, kv := range resp.Kvs {
-			snapshot.Entries[i] = entry(kv)
-		}
+	for _, kv := range resp.Kvs {
+		snapshot.Entries = append(snapshot.Entries, entry(kv))
 	}
 	return snapshot, nil
 }
@@ -158,12 +140,7 @@ func (s *Store) enter(ctx context.Context) (context.Context, func(), error) {
 	if err := ctx.Err(); err != nil {
 		return nil, nil, err
 	}
-	if s.ctx.Err() != nil {
-		return nil, nil, metadata.ErrClosed
-	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	stop := context.AfterFunc(s.ctx, func() { cancel(context.Cause(s.ctx)) })
-	return ctx, func() { stop(); cancel(nil) }, nil
+	return s.calls.Enter(ctx)
 }
 
 // prefixRange returns the range of all keys that begin with prefix.
@@ -181,7 +158,7 @@ func (s *Store) failed(ctx context.Context, what string, err error) error {
 	switch {
 	case ctx.Err() != nil:
 		cause := context.Cause(ctx)
-		if !errors.Is(cause, errClosedDuring) {
+		if !errors.Is(cause, calls.ErrEnding) {
 			cause = ended.Why(ctx)
 		}
 		if errors.Is(err, cause) {

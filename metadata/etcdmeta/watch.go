@@ -21,15 +21,9 @@ func (s *Store) Watch(ctx context.Context, prefix string, after int64) <-chan me
 	f := feed.New()
 	if ctx.Err() != nil {
 		f.End()
-		return f.C()
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.ctx.Err() != nil {
+	} else if !s.calls.Go(func(context.Context) { s.watch(ctx, prefix, after, f) }) {
 		f.Fail(metadata.ErrClosed)
-		return f.C()
 	}
-	s.running.Go(func() { s.watch(ctx, prefix, after, f) })
 	return f.C()
 }
 
@@ -38,7 +32,7 @@ func (s *Store) Watch(ctx context.Context, prefix string, after int64) <-chan me
 func (s *Store) watch(caller context.Context, prefix string, after int64, f *feed.Feed) {
 	ctx, cancel := context.WithCancel(caller)
 	defer cancel()
-	defer context.AfterFunc(s.ctx, cancel)()
+	defer context.AfterFunc(s.calls.Life, cancel)()
 
 	// Progress notices advance the revision from which an idle watch resumes, so that this revision is not compacted.
 	responses := s.client.Watch(clientv3.WithRequireLeader(ctx), prefix, clientv3.WithPrefix(),
@@ -60,7 +54,7 @@ func (s *Store) end(caller context.Context, f *feed.Feed, err error) {
 	switch {
 	case caller.Err() != nil:
 		f.End()
-	case s.ctx.Err() != nil:
+	case s.calls.Life.Err() != nil:
 		f.Fail(metadata.ErrClosed)
 	case errors.Is(err, rpctypes.ErrCompacted):
 		f.Fail(metadata.ErrCompacted)

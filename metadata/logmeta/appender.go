@@ -5,12 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/calls"
 	"github.com/cajun-go/cajun/internal/ended"
 	"github.com/cajun-go/cajun/metadata"
 )
@@ -30,24 +31,18 @@ var errWentBack = errors.New("logmeta: the database has lost changes that were a
 type appender struct {
 	log     Log
 	replica *replica
-	// life ends when the store is closed. running waits for calls and goroutines.
-	life    context.Context
-	stop    context.CancelFunc
-	running sync.WaitGroup
+	calls   *calls.Group
 	// turn is full while a call uses the log.
 	turn chan struct{}
-	// closed and started are guarded by the lock of the replica. started counts the reads of the log.
-	closed  bool
-	started uint64
+	// started counts the reads of the log.
+	started atomic.Uint64
 	// current is the number of a read. All records that existed when it started were applied. Only the call that has the
 	// turn uses it.
 	current uint64
 }
 
 func newAppender(log Log) *appender {
-	a := &appender{log: log, replica: newReplica(), turn: make(chan struct{}, 1)}
-	a.life, a.stop = context.WithCancel(context.Background())
-	return a
+	return &appender{log: log, replica: newReplica(), calls: calls.NewGroup(metadata.ErrClosed), turn: make(chan struct{}, 1)}
 }
 
 // enter begins a call and waits for its turn. leave ends the call. The replica is current for this call after a read
@@ -56,28 +51,9 @@ func (a *appender) enter(ctx context.Context) (_ context.Context, since uint64, 
 	if err := ctx.Err(); err != nil {
 		return nil, 0, nil, err
 	}
-	a.replica.Lock()
-	if a.closed {
-		a.replica.Unlock()
-		return nil, 0, nil, metadata.ErrClosed
-	}
-	since = a.started
-	a.running.Add(1)
-	a.replica.Unlock()
-	ctx, cancel := context.WithCancelCause(ctx)
-	unhook := context.AfterFunc(a.life, func() { cancel(metadata.ErrClosed) })
-	end := func() {
-		unhook()
-		cancel(nil)
-		a.running.Done()
-	}
-	select {
-	case a.turn <- struct{}{}:
-		return ctx, since, func() { <-a.turn; end() }, nil
-	case <-ctx.Done():
-		defer end()
-		return nil, 0, nil, fmt.Errorf("logmeta: waiting for other calls: %w", ended.Why(ctx))
-	}
+	since = a.started.Load()
+	ctx, leave, err = a.calls.EnterSlot(ctx, a.turn, "logmeta: waiting for other calls")
+	return ctx, since, leave, err
 }
 
 // read calls look with the lock held, after all records that existed before the call were applied.
@@ -170,10 +146,7 @@ func (a *appender) append(ctx context.Context, record *statev1.LogRecord) (bool,
 func (a *appender) catchUp(ctx context.Context) error {
 	r := a.replica
 	for {
-		r.Lock()
-		a.started++
-		number := a.started
-		r.Unlock()
+		number := a.started.Add(1)
 		short, cancel := context.WithTimeout(ctx, logTimeout)
 		first, records, more, err := a.log.Read(short, r.position+1)
 		cancel()
@@ -213,14 +186,11 @@ func failure(ctx context.Context, what string, err error) error {
 // close ends the watches and all calls, and then closes the log.
 func (a *appender) close() error {
 	a.replica.Lock()
-	closed := a.closed
-	a.closed = true
-	a.replica.contents.End(metadata.ErrClosed)
+	a.replica.contents.Watches.End(metadata.ErrClosed)
 	a.replica.Unlock()
-	a.stop()
-	a.running.Wait()
-	a.replica.contents.Wait()
-	if closed {
+	first := a.calls.End()
+	a.replica.contents.Watches.Wait()
+	if !first {
 		return nil
 	}
 	return a.log.Close()

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // trimStep is the number of records that are deleted at once. Other calls wait meanwhile.
@@ -15,19 +16,14 @@ var errCleaned = errors.New("logmeta: another node cleans the log, or the log ha
 // cleaner deletes old records when the log has become too large.
 type cleaner struct {
 	*appender
-	// needed is full if the log should be cleaned.
-	needed chan struct{}
+	// needed rings if the log should be cleaned.
+	needed sleep.Bell
 }
 
-// run cleans the log whenever it is needed, until the store is closed.
-func (c *cleaner) run() {
-	for {
-		select {
-		case <-c.needed:
-			_ = c.clean(c.life) // after an error, the next cleaning deletes the records
-		case <-c.life.Done():
-			return
-		}
+// run cleans the log whenever it is needed, until ctx ends.
+func (c *cleaner) run(ctx context.Context) {
+	for c.needed.Wait(ctx) {
+		_ = c.clean(ctx) // after an error, the next cleaning deletes the records
 	}
 }
 

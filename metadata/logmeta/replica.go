@@ -85,7 +85,7 @@ func (r *replica) reset(position int64, reason error) {
 	}
 	r.position, r.start, r.cleaned, r.size = position, position+1, position, 0
 	r.resets++
-	r.contents.Reset(revisionOf(position), revisionOf(position), reason)
+	r.contents.Reset(revisionOf(position), reason)
 	clear(r.leases)
 }
 

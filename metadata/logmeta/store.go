@@ -52,13 +52,13 @@ var _ metadata.Store = (*Store)(nil)
 // Open reads all records of a log, and returns the store. The store closes the log. So does Open if it fails.
 func Open(ctx context.Context, log Log) (*Store, error) {
 	a := newAppender(log)
-	s := &Store{a, &cleaner{appender: a, needed: make(chan struct{}, 1)}}
+	s := &Store{a, &cleaner{appender: a, needed: sleep.NewBell()}}
 	if err := a.read(ctx, func(*replica) {}); err != nil {
 		_ = a.close()
 		return nil, err
 	}
-	a.running.Go(s.follow)
-	a.running.Go(s.cleaner.run)
+	a.calls.Go(s.follow)
+	a.calls.Go(s.cleaner.run)
 	return s, nil
 }
 
@@ -163,19 +163,19 @@ func (s *Store) end(ctx context.Context, id metadata.LeaseID, onlyExpired bool) 
 	})
 }
 
-// follow applies new records for the watches, and ends leases, until the store is closed.
-func (s *Store) follow() {
+// follow applies new records for the watches, and ends leases, until ctx ends.
+func (s *Store) follow(ctx context.Context) {
 	a := s.appender
-	for a.life.Err() == nil {
+	for ctx.Err() == nil {
 		a.replica.Lock()
 		next := a.replica.position + 1
 		a.replica.Unlock()
-		a.log.Wait(a.life, next)
+		a.log.Wait(ctx, next)
 		pause := readPause
-		if s.upkeep(a.life) != nil {
+		if s.upkeep(ctx) != nil {
 			pause = retryPause // the calls of the node fail for the same reason and report it
 		}
-		sleep.For(a.life, pause)
+		sleep.For(ctx, pause)
 	}
 }
 
@@ -189,10 +189,7 @@ func (s *Store) upkeep(ctx context.Context) error {
 			}
 		}
 		if r.size > r.limit {
-			select {
-			case s.cleaner.needed <- struct{}{}:
-			default:
-			}
+			s.cleaner.needed.Ring()
 		}
 	})
 	for _, id := range expired {

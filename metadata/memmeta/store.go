@@ -125,10 +125,10 @@ func (s *Store) Close() error {
 		for _, l := range s.leases {
 			s.dropLease(l)
 		}
-		s.contents.End(metadata.ErrClosed)
+		s.contents.Watches.End(metadata.ErrClosed)
 	}
 	s.mu.Unlock()
-	s.contents.Wait()
+	s.contents.Watches.Wait()
 	s.callbacks.Wait()
 	return nil
 }

@@ -41,12 +41,10 @@ package pgmeta
 import (
 	"context"
 	"fmt"
-	"sync"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/ended"
 	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/metadata"
 )
@@ -58,9 +56,6 @@ type Store struct {
 	// slots limits the connections of calls, so that renewals and watches always get one.
 	slots   chan struct{}
 	watches *watches
-	// stop ends the goroutines of the store, and running waits for them.
-	stop    func()
-	running func()
 }
 
 var _ metadata.Store = (*Store)(nil)
@@ -74,7 +69,8 @@ type statements struct {
 func newStatements(schema string) statements {
 	in := func(sql string) string { return pgclient.InSchema(schema, sql) }
 	return statements{
-		get: in(`select key, value, created, modified, lease from {schema}.metadata_entries where key = $1::bytea`),
+		// The columns are those of list. Get needs no revision.
+		get: in(`select 0::bigint, key, value, created, modified, lease from {schema}.metadata_entries where key = $1::bytea`),
 		// Without an end, the list contains all keys from $1 on.
 		list: in(`
 select r.revision, e.key, e.value, e.created, e.modified, e.lease
@@ -101,31 +97,18 @@ select newest, compacted, revision, key, value, created, lease from {schema}.met
 
 // start starts the goroutines of the store.
 func (s *Store) start() {
-	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	s.stop, s.running = cancel, running.Wait
-	running.Go(func() { s.follow(ctx) })
-	if s.connections.Pooled {
-		running.Go(func() { s.upkeep(ctx, pooledInterval) })
-		return
+	every := pooledInterval
+	if !s.connections.Pooled {
+		every = upkeepInterval
+		s.connections.Go(s.listen)
 	}
-	running.Go(func() { s.upkeep(ctx, upkeepInterval) })
-	running.Go(func() { s.listen(ctx) })
+	s.connections.Go(s.follow)
+	s.connections.Go(func(ctx context.Context) { s.upkeep(ctx, every) })
 }
 
 // enter begins a call, and waits for a slot. leave ends the call.
 func (s *Store) enter(ctx context.Context) (_ context.Context, leave func(), err error) {
-	ctx, done, err := s.connections.Enter(ctx)
-	if err != nil {
-		return nil, nil, err
-	}
-	select {
-	case s.slots <- struct{}{}:
-		return ctx, func() { <-s.slots; done() }, nil
-	case <-ctx.Done():
-		defer done()
-		return nil, nil, fmt.Errorf("pgmeta: all connections are busy: %w", ended.Why(ctx))
-	}
+	return s.connections.EnterSlot(ctx, s.slots, "pgmeta: all connections are busy")
 }
 
 // Get implements metadata.Store.
@@ -135,28 +118,14 @@ func (s *Store) Get(ctx context.Context, key string) (metadata.Entry, bool, erro
 		return metadata.Entry{}, false, err
 	}
 	defer leave()
-	var found []metadata.Entry
-	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		rows, err := c.Query(ctx, s.sql.get, []byte(key))
-		if err != nil {
-			return err
-		}
-		found, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (metadata.Entry, error) {
-			var e metadata.Entry
-			var key []byte
-			err := row.Scan(&key, &e.Value, &e.Created, &e.Modified, &e.Lease)
-			e.Key = string(key)
-			return e, err
-		})
-		return err
-	})
+	found, err := pgclient.Query(ctx, s.connections, scanEntries, s.sql.get, []byte(key))
 	if err != nil {
 		return metadata.Entry{}, false, fmt.Errorf("pgmeta: get %q: %w", key, err)
 	}
-	if len(found) == 0 {
+	if len(found.Entries) == 0 {
 		return metadata.Entry{}, false, nil
 	}
-	return found[0], true, nil
+	return found.Entries[0], true, nil
 }
 
 // List implements metadata.Store with one statement, which sees the database at one moment.
@@ -166,29 +135,26 @@ func (s *Store) List(ctx context.Context, prefix string) (metadata.Snapshot, err
 		return metadata.Snapshot{}, err
 	}
 	defer leave()
-	var list metadata.Snapshot
-	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		list.Entries = nil
-		rows, err := c.Query(ctx, s.sql.list, []byte(prefix), pgclient.PrefixEnd(prefix))
-		if err != nil {
-			return err
-		}
-		var key, value []byte
-		var created, modified, lease *int64
-		_, err = pgx.ForEachRow(rows, []any{&list.Revision, &key, &value, &created, &modified, &lease}, func() error {
-			if key != nil { // a list without entries has one row with the revision
-				list.Entries = append(list.Entries, metadata.Entry{
-					Key: string(key), Value: value, Created: *created, Modified: *modified, Lease: metadata.LeaseID(*lease),
-				})
-			}
-			return nil
-		})
-		return err
-	})
+	list, err := pgclient.Query(ctx, s.connections, scanEntries, s.sql.list, []byte(prefix), pgclient.PrefixEnd(prefix))
 	if err != nil {
 		return metadata.Snapshot{}, fmt.Errorf("pgmeta: list %q: %w", prefix, err)
 	}
 	return list, nil
+}
+
+// scanEntries reads the result of the statements get and list.
+func scanEntries(rows pgx.Rows) (list metadata.Snapshot, err error) {
+	var key, value []byte
+	var created, modified, lease *int64
+	_, err = pgx.ForEachRow(rows, []any{&list.Revision, &key, &value, &created, &modified, &lease}, func() error {
+		if key != nil { // a list without entries has one row with the revision
+			list.Entries = append(list.Entries, metadata.Entry{
+				Key: string(key), Value: value, Created: *created, Modified: *modified, Lease: metadata.LeaseID(*lease),
+			})
+		}
+		return nil
+	})
+	return list, err
 }
 
 // Commit implements metadata.Store with one call of a function, which is a transaction of its own. The call is sent
@@ -265,9 +231,7 @@ func (s *Store) write(ctx context.Context, what string, do func(context.Context,
 // Close implements metadata.Store. It cancels running calls, whose errors then leave open whether they were applied. It
 // waits for these calls and for the connections, for at most 15 seconds if the server does not answer.
 func (s *Store) Close() error {
-	s.stop()
 	s.watches.end(metadata.ErrClosed)
-	s.running()
 	s.connections.Close()
 	return nil
 }

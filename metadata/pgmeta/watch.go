@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -31,86 +30,41 @@ const (
 var errWentBack = errors.New("pgmeta: the database has lost revisions: was a backup restored, " +
 	"or did a standby take over that was not synchronous?")
 
-// watch is one open watch.
-type watch struct {
-	prefix string
-	// after is the revision up to which the feed is complete.
-	after int64
-	feed  *feed.Feed
-	// unhook removes the callback for the end of the watch's context.
-	unhook func() bool
-}
-
 // watches contains the open watches of a store. One goroutine reads the changes for all of them.
 type watches struct {
-	// wake is full if there may be changes that a watch needs.
-	wake chan struct{}
+	// wake rings if there may be changes that a watch needs.
+	wake sleep.Bell
 
 	mu   sync.Mutex
-	open []*watch
-	// ended is the reason why there are no more watches.
-	ended error
+	open *feed.Watches
 	// newest is the highest revision that was read.
 	newest int64
 }
 
-func newWatches() *watches { return &watches{wake: make(chan struct{}, 1)} }
+func newWatches() *watches {
+	ws := &watches{wake: sleep.NewBell()}
+	ws.open = feed.NewWatches(&ws.mu)
+	return ws
+}
 
 // Watch implements metadata.Store. The database keeps the latest 8 MB of changes. A watch ends with ErrCompacted if it
 // needs older changes, or if its reader falls that far behind. It survives an outage of the server.
 func (s *Store) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	return s.watches.add(ctx, prefix, max(after, 0))
+	return s.watches.add(ctx, prefix, after)
 }
 
 func (ws *watches) add(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	w := &watch{prefix: prefix, after: after, feed: feed.New()}
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if ctx.Err() != nil {
-		w.feed.End()
-		return w.feed.C()
-	}
-	if ws.ended != nil {
-		w.feed.Fail(ws.ended)
-		return w.feed.C()
-	}
-	ws.open = append(ws.open, w)
-	w.unhook = context.AfterFunc(ctx, func() {
-		ws.mu.Lock()
-		defer ws.mu.Unlock()
-		w.feed.End()
-		ws.clean()
-	})
-	ws.signal()
-	return w.feed.C()
+	defer ws.wake.Ring()
+	return ws.open.Open(ctx, prefix, after).C()
 }
 
 // end ends all watches with an error, and refuses new ones.
 func (ws *watches) end(err error) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	ws.ended = err
-	for _, w := range ws.open {
-		w.feed.Fail(err)
-	}
-	ws.clean()
-}
-
-// clean removes watches that have ended.
-func (ws *watches) clean() {
-	ws.open = slices.DeleteFunc(ws.open, func(w *watch) bool {
-		if w.feed.Closed() {
-			w.unhook()
-		}
-		return w.feed.Closed()
-	})
-}
-
-func (ws *watches) signal() {
-	select {
-	case ws.wake <- struct{}{}:
-	default:
-	}
+	ws.open.End(err)
 }
 
 // changed tells the watches that the database has a revision. A lower revision than before means that the database went
@@ -118,15 +72,15 @@ func (ws *watches) signal() {
 func (ws *watches) changed(revision int64) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if slices.ContainsFunc(ws.open, func(w *watch) bool { return w.after < revision || revision < ws.newest }) {
-		ws.signal()
+	if slices.ContainsFunc(ws.open.All(), func(w *feed.Watch) bool { return w.After < revision || revision < ws.newest }) {
+		ws.wake.Ring()
 	}
 }
 
 // reading is one read of changes. Watches that were opened later need another one.
 type reading struct {
 	all     *watches
-	watches []*watch
+	watches []*feed.Watch
 	// after is the revision after which a watch needs changes.
 	after int64
 	// events are the events of one revision that were read so far.
@@ -136,10 +90,10 @@ type reading struct {
 func (ws *watches) begin() *reading {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	r := &reading{all: ws, watches: slices.Clone(ws.open)}
+	r := &reading{all: ws, watches: ws.open.All()}
 	for i, w := range r.watches {
-		if i == 0 || w.after < r.after {
-			r.after = w.after
+		if i == 0 || w.After < r.after {
+			r.after = w.After
 		}
 	}
 	return r
@@ -157,21 +111,8 @@ func (r *reading) add(e metadata.Event) {
 func (r *reading) publish() {
 	r.all.mu.Lock()
 	defer r.all.mu.Unlock()
-	revision := r.events[0].Entry.Modified
 	for _, w := range r.watches {
-		if w.after >= revision {
-			continue
-		}
-		var mine []metadata.Event
-		for _, e := range r.events {
-			if strings.HasPrefix(e.Entry.Key, w.prefix) {
-				mine = append(mine, e)
-			}
-		}
-		if len(mine) > 0 {
-			w.feed.Add(metadata.Batch{Events: mine, Revision: revision})
-		}
-		w.after = revision
+		w.Pass(r.events[0].Entry.Modified, r.events)
 	}
 	r.events = nil
 }
@@ -182,10 +123,10 @@ func (r *reading) start(compacted, newest int64) {
 	defer r.all.mu.Unlock()
 	for _, w := range r.watches {
 		if newest < r.all.newest {
-			w.feed.Fail(errWentBack)
+			w.Fail(errWentBack)
 		}
-		if w.after < compacted {
-			w.feed.Fail(metadata.ErrCompacted)
+		if w.After < compacted {
+			w.Fail(metadata.ErrCompacted)
 		}
 	}
 	r.all.newest = newest
@@ -199,27 +140,20 @@ func (r *reading) end(newest int64) {
 	r.all.mu.Lock()
 	defer r.all.mu.Unlock()
 	for _, w := range r.watches {
-		w.after = max(w.after, newest)
+		w.After = max(w.After, newest)
+		r.all.open.Clean(w.Prefix)
 	}
-	r.all.clean()
 }
 
 // follow reads new changes for the watches until ctx ends.
 func (s *Store) follow(ctx context.Context) {
-	for {
-		select {
-		case <-s.watches.wake:
-		case <-ctx.Done():
-			return
-		}
+	for s.watches.wake.Wait(ctx) {
 		pause := readPause
 		if err := s.read(ctx); err != nil {
-			s.watches.signal()
+			s.watches.wake.Ring()
 			pause = retryPause
 		}
-		if !sleep.For(ctx, pause) {
-			return
-		}
+		sleep.For(ctx, pause)
 	}
 }
 
@@ -289,7 +223,7 @@ func (s *Store) notifications(ctx context.Context, c *pgx.Conn) error {
 		}
 		quiet, cancel := context.WithTimeout(ctx, listenInterval)
 		for err == nil {
-			s.watches.signal()
+			s.watches.wake.Ring()
 			_, err = c.WaitForNotification(quiet)
 		}
 		cancel()

@@ -29,10 +29,7 @@ func (s *Store) Limits() state.Limits { return limits() }
 // A snapshot that etcdctl restores keeps the versions. A copy key by key does not, which is harmless, because no
 // reference to a version survives the node that holds it.
 func (s *Store) Commit(ctx context.Context, commits []state.Commit) error {
-	if s.closed.Load() {
-		return state.ErrClosed
-	}
-	if err := limits().Check(commits); err != nil {
+	if err := s.refuse(limits().Check(commits)); err != nil {
 		return err
 	}
 	if len(commits) == 0 {

@@ -70,19 +70,12 @@ func (s format1Data) nextKind(ctx context.Context, after string) (string, error)
 	if after != "" {
 		from = clientv3.GetPrefixRangeEnd(s.keys.agendasOfKind(after))
 	}
-	found, err := s.get(ctx, clientv3.OpGet(from, clientv3.WithRange(clientv3.GetPrefixRangeEnd(all)), clientv3.WithLimit(1),
-		clientv3.WithKeysOnly()))
-	if err != nil || len(found[0].Kvs) == 0 {
+	found, err := s.latest().page(ctx, from, clientv3.GetPrefixRangeEnd(all), 1, clientv3.WithKeysOnly())
+	if err != nil || len(found.Kvs) == 0 {
 		return "", err
 	}
-	kind, _, _ := strings.Cut(strings.TrimPrefix(string(found[0].Kvs[0].Key), all), "/")
+	kind, _, _ := strings.Cut(strings.TrimPrefix(string(found.Kvs[0].Key), all), "/")
 	return kind, nil
-}
-
-// get reads ranges in one transaction.
-func (s format1Data) get(ctx context.Context, ranges ...clientv3.Op) ([]*clientv3.GetResponse, error) {
-	v := view{store: s.Store}
-	return v.read(ctx, ranges...)
 }
 
 // upgradeRange converts the actors whose old agendas are in a range.
@@ -90,13 +83,12 @@ func (s format1Data) upgradeRange(ctx context.Context, kind string, r keyRange, 
 	workers, ctx := errgroup.WithContext(ctx)
 	workers.SetLimit(upgradeWorkers)
 	for more := true; more && ctx.Err() == nil; {
-		found, err := s.get(ctx, clientv3.OpGet(r.from, clientv3.WithRange(r.end),
-			clientv3.WithLimit(upgradeWorkers*upgradeActors)))
+		found, err := s.latest().page(ctx, r.from, r.end, upgradeWorkers*upgradeActors)
 		if err != nil {
 			workers.Go(func() error { return err })
 			break
 		}
-		page := found[0].Kvs
+		page := found.Kvs
 		for group := range slices.Chunk(page, upgradeActors) {
 			workers.Go(func() error {
 				if err := s.upgradeGroup(ctx, kind, group); err != nil {
@@ -106,7 +98,7 @@ func (s format1Data) upgradeRange(ctx context.Context, kind string, r keyRange, 
 				return nil
 			})
 		}
-		if more = found[0].More; more {
+		if more = found.More; more {
 			r.from = string(page[len(page)-1].Key) + "\x00"
 		}
 	}
@@ -161,7 +153,7 @@ func (s format1Data) upgradeRows(ctx context.Context, ranges []keyRange) (rest [
 	for i, r := range ranges {
 		reads[i] = clientv3.OpGet(r.from, clientv3.WithRange(r.end), clientv3.WithLimit(upgradeRows))
 	}
-	found, err := s.get(ctx, reads...)
+	found, err := s.latest().read(ctx, reads...)
 	if err != nil {
 		return nil, err
 	}
@@ -207,12 +199,11 @@ func (s format1Data) withOld(ctx context.Context, page []state.Entry, shard stat
 		return page, nil
 	}
 	all := s.keys.oldAgendasOf(shard)
-	found, err := s.get(ctx, clientv3.OpGet(all+escape(after)+"\x00", clientv3.WithRange(clientv3.GetPrefixRangeEnd(all)),
-		clientv3.WithLimit(int64(limit))))
-	if err != nil || len(found[0].Kvs) == 0 {
+	found, err := s.latest().page(ctx, all+escape(after)+"\x00", clientv3.GetPrefixRangeEnd(all), limit)
+	if err != nil || len(found.Kvs) == 0 {
 		return page, err
 	}
-	for _, kv := range found[0].Kvs {
+	for _, kv := range found.Kvs {
 		old, err := decodeAgenda(kv.Value)
 		if err != nil {
 			return nil, err

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -30,22 +31,17 @@ const (
 // Agenda implements state.Store. Its range read is linearizable, so it returns every commit that was applied before.
 // Etcd sorts by the bytes of the escaped keys, which is the same order as that by actor key.
 func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
-	if s.closed.Load() {
-		return nil, state.ErrClosed
-	}
-	if err := state.CheckList(shard, limit); err != nil {
+	if err := s.refuse(state.CheckList(shard, limit)); err != nil {
 		return nil, err
 	}
 	from, end := s.keys.agendasAfter(shard, after)
-	resp, err := s.send(ctx, clientv3.OpTxn(nil,
-		[]clientv3.Op{clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)))}, nil))
+	found, err := s.latest().page(ctx, from, end, limit)
 	if err != nil {
 		return nil, fmt.Errorf("state: the agendas of shard %s could not be listed: %w", shard, err)
 	}
-	found := resp.Responses[0].GetResponseRange().Kvs
-	list := make([]state.Entry, len(found))
+	list := make([]state.Entry, len(found.Kvs))
 	skip := len(s.keys.agendas(shard))
-	for i, kv := range found {
+	for i, kv := range found.Kvs {
 		agenda, err := decodeAgenda(kv.Value)
 		if err != nil {
 			return nil, err
@@ -61,10 +57,7 @@ func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, lim
 // AgendaShards implements state.Store. Each transaction reads one key for each of up to 100 neighbouring shards, and
 // the first key after them. So it skips the other agendas of each shard, and gaps between the shards that have agendas.
 func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
-	if s.closed.Load() {
-		return nil, state.ErrClosed
-	}
-	if err := state.CheckList(state.Shard{Kind: kind}, limit); err != nil {
+	if err := s.refuse(state.CheckList(state.Shard{Kind: kind}, limit)); err != nil {
 		return nil, err
 	}
 	var list []uint32
@@ -100,7 +93,7 @@ type view struct {
 }
 
 // read returns the keys of each range.
-func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*clientv3.GetResponse, error) {
+func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*pb.RangeResponse, error) {
 	for i := range ranges {
 		clientv3.WithRev(v.revision)(&ranges[i])
 	}
@@ -111,44 +104,44 @@ func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*clientv3.Get
 	if v.revision == 0 {
 		v.revision = resp.Header.Revision
 	}
-	found := make([]*clientv3.GetResponse, len(ranges))
+	found := make([]*pb.RangeResponse, len(ranges))
 	for i, r := range resp.Responses {
-		found[i] = (*clientv3.GetResponse)(r.GetResponseRange())
+		found[i] = r.GetResponseRange()
 	}
 	return found, nil
 }
 
+// page reads the first keys of one range.
+func (v *view) page(ctx context.Context, from, end string, limit int, options ...clientv3.OpOption) (*pb.RangeResponse, error) {
+	found, err := v.read(ctx, clientv3.OpGet(from, append(options, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)))...))
+	if err != nil {
+		return nil, err
+	}
+	return found[0], nil
+}
+
+// latest returns a view of the revision at its first request.
+func (s *Store) latest() *view { return &view{store: s} }
+
 // Find implements state.Store.
 func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	if err := checkRange(s, r); err != nil {
+	if err := s.refuse(r.Check()); err != nil {
 		return nil, err
 	}
 	for {
-		v := view{store: s}
-		if list, err := v.find(ctx, r); !errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
+		if list, err := s.latest().find(ctx, r); !errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
 			return list, err
 		}
 	}
 }
 
-func checkRange(s *Store, r state.Range) error {
-	if s.closed.Load() {
-		return state.ErrClosed
-	}
-	return r.Check()
-}
-
-// find returns the entries in a range. An ascending page is one range read. For a descending one, see findLast.
+// find returns the entries in a range. An ascending page is one range read. For a descending one, see keys.
 func (v *view) find(ctx context.Context, r state.Range) ([]state.Found, error) {
 	from, end := v.store.keys.indexRange(r)
 	if from >= end {
 		return nil, nil
 	}
-	read := v.findFirst
-	if r.Descending {
-		read = v.findLast
-	}
-	kvs, err := read(ctx, from, end, r.Limit)
+	kvs, err := v.keys(ctx, from, end, r.Limit, r.Descending)
 	if err != nil {
 		return nil, fmt.Errorf("state: index %s of %s could not be read: %w", r.Index, r.Kind, err)
 	}
@@ -161,43 +154,36 @@ func (v *view) find(ctx context.Context, r state.Range) ([]state.Found, error) {
 	return list, nil
 }
 
-// findFirst reads the first keys of a range.
-func (v *view) findFirst(ctx context.Context, from, end string, limit int) ([]*mvccpb.KeyValue, error) {
-	found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)),
-		clientv3.WithKeysOnly()))
-	if err != nil {
-		return nil, err
-	}
-	return found[0].Kvs, nil
-}
-
-// findLast reads the last keys of a range in descending order.
+// keys reads the first keys of a range, or the last ones in descending order.
 //
-// Etcd reads and sorts the whole range for that, whatever the limit is. So findLast first searches a shorter range by
+// For the last ones, etcd reads and sorts the whole range, whatever the limit is. So keys first searches a shorter range by
 // counting keys. Etcd counts in memory, and the first count covers the whole range. The search takes about one request
 // for each byte in which the last keys differ from the others. If the range has few keys, one request is enough.
-func (v *view) findLast(ctx context.Context, from, end string, limit int) ([]*mvccpb.KeyValue, error) {
-	from, err := lastPart(from, end, limit, func(bounds []string) ([]int64, error) {
-		counts := make([]clientv3.Op, len(bounds)-1)
-		for i := range counts {
-			counts[i] = clientv3.OpGet(bounds[i], clientv3.WithRange(bounds[i+1]), clientv3.WithCountOnly())
+func (v *view) keys(ctx context.Context, from, end string, limit int, descending bool) (_ []*mvccpb.KeyValue, err error) {
+	options := []clientv3.OpOption{clientv3.WithKeysOnly()}
+	if descending {
+		options = append(options, clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend))
+		from, err = lastPart(from, end, limit, func(bounds []string) ([]int64, error) { return v.count(ctx, bounds...) })
+		if err != nil {
+			return nil, err
 		}
-		found, err := v.read(ctx, counts...)
-		list := make([]int64, len(found))
-		for i := range found {
-			list[i] = found[i].Count
-		}
-		return list, err
-	})
-	if err != nil {
-		return nil, err
 	}
-	found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)),
-		clientv3.WithKeysOnly(), clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend)))
-	if err != nil {
-		return nil, err
+	found, err := v.page(ctx, from, end, limit, options...)
+	return found.GetKvs(), err
+}
+
+// count returns the numbers of keys between neighbouring bounds.
+func (v *view) count(ctx context.Context, bounds ...string) ([]int64, error) {
+	counts := make([]clientv3.Op, len(bounds)-1)
+	for i := range counts {
+		counts[i] = clientv3.OpGet(bounds[i], clientv3.WithRange(bounds[i+1]), clientv3.WithCountOnly())
 	}
-	return found[0].Kvs, nil
+	found, err := v.read(ctx, counts...)
+	list := make([]int64, len(found))
+	for i := range found {
+		list[i] = found[i].Count
+	}
+	return list, err
 }
 
 // lastPart returns the start of a range that ends at end. It contains the last limit keys of the given range, or all of
@@ -255,10 +241,7 @@ func split(from, end string) []string {
 // Scan implements state.Store. It reads the shard's records and rows in order, all at one revision, and stops after
 // scanBytes. An actor whose last rows are still missing is then left to the next page, unless it is the only one.
 func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	if s.closed.Load() {
-		return nil, state.ErrClosed
-	}
-	if err := state.CheckList(shard, limit); err != nil {
+	if err := s.refuse(state.CheckList(shard, limit)); err != nil {
 		return nil, err
 	}
 	list, err := s.scan(ctx, shard, after, limit)
@@ -272,16 +255,16 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 }
 
 func (s *Store) scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	v := view{store: s}
+	v := s.latest()
 	all := s.keys.actors(shard)
 	from, end := clientv3.GetPrefixRangeEnd(all+escape(after)+terminator), clientv3.GetPrefixRangeEnd(all)
 	var list []state.Stored
 	for size := 0; ; {
-		found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(scanKeys)))
+		found, err := v.page(ctx, from, end, scanKeys)
 		if err != nil {
 			return nil, err
 		}
-		for _, kv := range found[0].Kvs {
+		for _, kv := range found.Kvs {
 			key, name, _ := strings.Cut(string(kv.Key[len(all):]), terminator)
 			if name == "" {
 				if len(list) == limit {
@@ -292,35 +275,31 @@ func (s *Store) scan(ctx context.Context, shard state.Shard, after string, limit
 			add(&list[len(list)-1].Snapshot, name, kv)
 			size += len(kv.Key) + len(kv.Value)
 		}
-		if !found[0].More {
+		if !found.More {
 			return list, nil
 		}
 		if size >= scanBytes && len(list) > 1 {
 			return slices.Delete(list, len(list)-1, len(list)), nil
 		}
-		from = string(found[0].Kvs[len(found[0].Kvs)-1].Key) + "\x00"
+		from = string(found.Kvs[len(found.Kvs)-1].Key) + "\x00"
 	}
 }
 
 // Fences implements state.Store. It orders the shards by the text of their keys.
 func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]state.Seal, error) {
-	if s.closed.Load() {
-		return nil, state.ErrClosed
-	}
-	if err := state.CheckLimit(limit); err != nil {
+	if err := s.refuse(state.CheckLimit(limit)); err != nil {
 		return nil, err
 	}
 	from := s.keys.fences()
 	if after != (state.Shard{}) {
 		from = s.keys.fence(after) + "\x00"
 	}
-	resp, err := s.send(ctx, clientv3.OpTxn(nil, []clientv3.Op{clientv3.OpGet(from,
-		clientv3.WithRange(clientv3.GetPrefixRangeEnd(s.keys.fences())), clientv3.WithLimit(int64(limit)))}, nil))
+	found, err := s.latest().page(ctx, from, clientv3.GetPrefixRangeEnd(s.keys.fences()), limit)
 	if err != nil {
 		return nil, fmt.Errorf("state: the fences could not be listed: %w", err)
 	}
 	var list []state.Seal
-	for _, kv := range resp.Responses[0].GetResponseRange().Kvs {
+	for _, kv := range found.Kvs {
 		kind, text, _ := strings.Cut(strings.TrimPrefix(string(kv.Key), s.keys.fences()), "/")
 		number, err := strconv.ParseUint(text, 10, 32)
 		if err != nil {
@@ -346,10 +325,10 @@ var _ state.Reader = (*Store)(nil)
 
 // Read implements state.Reader. All requests read the revision of the first one, so Read fails if etcd compacts that meanwhile.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
-	if err := checkRange(s, r); err != nil {
+	if err := s.refuse(r.Check()); err != nil {
 		return err
 	}
-	v := view{store: s}
+	v := s.latest()
 	for left := r.Limit; ; {
 		r.Limit = min(left, readPage)
 		page, err := v.find(ctx, r)
@@ -396,13 +375,12 @@ func (v *view) actors(ctx context.Context, entries []state.Found, row string, yi
 // Count implements state.Reader. etcd counts the keys in its memory.
 func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
 	from, end := s.keys.indexRange(r)
-	if err := checkRange(s, r); err != nil || from >= end {
+	if err := s.refuse(r.Check()); err != nil || from >= end {
 		return 0, err
 	}
-	v := view{store: s}
-	found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithCountOnly()))
+	counts, err := s.latest().count(ctx, from, end)
 	if err != nil {
 		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)
 	}
-	return int(found[0].Count), nil
+	return int(counts[0]), nil
 }

@@ -5,8 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/jackc/pgx/v5/pgxpool"
-
 	"github.com/cajun-go/cajun/internal/pgclient"
 )
 
@@ -39,27 +37,16 @@ func (o *oldest) last() int64 {
 	if time.Since(o.asked) < ageInterval {
 		return o.age
 	}
-	ctx, leave, err := o.connections.Enter(context.Background())
-	if err != nil {
-		return o.age // the store was closed
-	}
 	o.asked = time.Now()
-	go func() { // Close waits for leave
-		defer leave()
+	o.connections.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, ageInterval)
 		defer cancel()
-		if age, err := o.read(ctx); err == nil { // otherwise the metric of failed commits shows the outage
+		age, err := pgclient.Query(ctx, o.connections, pgclient.One[int64], readAge)
+		if err == nil { // otherwise the metric of failed commits shows the outage
 			o.mu.Lock()
 			defer o.mu.Unlock()
 			o.age = age
 		}
-	}()
-	return o.age
-}
-
-func (o *oldest) read(ctx context.Context) (age int64, err error) {
-	err = o.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		return c.QueryRow(ctx, readAge).Scan(&age)
 	})
-	return age, err
+	return o.age
 }

@@ -5,6 +5,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/internal/pgclient"
 )
 
 // TestOpenFor checks that a store reports a forgotten transaction of another role.
@@ -45,7 +47,7 @@ func TestOpenFor(t *testing.T) {
 	age("a role without rights", func(n int64) bool { return n >= writes })
 	exec(c, "rollback")
 	s := open(t, "cajun", other)
-	if n, err := s.oldest.read(deadline(t)); err != nil || n >= writes {
+	if n, err := pgclient.Query(deadline(t), s.connections, pgclient.One[int64], readAge); err != nil || n >= writes {
 		t.Errorf("after the transaction, the age is %d, %v", n, err)
 	}
 }

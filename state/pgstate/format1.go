@@ -49,24 +49,14 @@ type format1Data struct{ *Store }
 // upgrade reads the timers and dead letters of all actors once in the life of the store. An update changes only rows that
 // have not changed since they were read.
 func (s format1Data) upgrade(ctx context.Context, converted func(actors int)) error {
-	var done bool
-	err := s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		return c.QueryRow(ctx, inSchema(s.schema, isUpgraded)).Scan(&done)
-	})
+	done, err := pgclient.Query(ctx, s.connections, pgclient.One[bool], inSchema(s.schema, isUpgraded))
 	if err != nil || done {
 		return err
 	}
 	var last storedRow
 	for more := true; more; {
-		var page []storedRow
-		err := s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-			rows, err := c.Query(ctx, inSchema(s.schema, readOld), notNull(last.Kind), last.Shard, notNull(last.Key),
-				notNull(last.Name), upgradePage)
-			if err == nil {
-				page, err = pgx.CollectRows(rows, pgx.RowToStructByPos[storedRow])
-			}
-			return err
-		})
+		page, err := pgclient.Query(ctx, s.connections, pgclient.All(pgx.RowToStructByPos[storedRow]),
+			inSchema(s.schema, readOld), notNull(last.Kind), last.Shard, notNull(last.Key), notNull(last.Name), upgradePage)
 		if err != nil {
 			return err
 		}

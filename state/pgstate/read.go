@@ -132,21 +132,15 @@ func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error)
 
 // readSlowly runs a request that can take long, when one of the connections for such requests is free.
 func readSlowly(ctx context.Context, s *Store, do func(context.Context, *pgxpool.Conn) error) error {
-	ctx, leave, err := s.connections.Enter(ctx)
+	ctx, leave, err := s.connections.EnterSlot(ctx, s.slow, fmt.Sprintf("%d other queries still read", cap(s.slow)))
 	if err != nil {
 		return err
 	}
 	defer leave()
-	select {
-	case s.slow <- struct{}{}:
-		defer func() { <-s.slow }()
-	case <-ctx.Done():
-		return fmt.Errorf("%d other queries still read: %w", cap(s.slow), context.Cause(ctx))
-	}
 	return s.connections.Ask(ctx, do)
 }
 
-// rangeArgs returns the arguments of inRange.
+// rangeArgs returns the arguments of inRange, which are also the first arguments of find_v4.
 func rangeArgs(r state.Range) []any {
 	end := []byte(r.To.Value)
 	if r.To == (state.Position{}) {

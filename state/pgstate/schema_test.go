@@ -216,7 +216,7 @@ func TestPlainRole(t *testing.T) {
 	mustCommit(t, s, removal(older, 2))
 	wantIndexed(t, s, 0)
 	// The lock of the whole table needs no other rights.
-	if _, err := s.sendSeals(deadline(t), []state.Seal{{Shard: testShard, Fence: newer}}, []int{0}, true); err != nil {
+	if _, err := s.sendSeals(deadline(t), []state.Seal{{Shard: testShard, Fence: newer}}, true); err != nil {
 		t.Error(err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/internal/seals"
 )
 
 // maxSeals is the maximum number of shards that one transaction seals, because it holds all their locks together.
@@ -20,68 +21,39 @@ const maxSeals = 256
 // A seal waits for running commits under the old fence. Row locks are not fair in PostgreSQL: as long as new commits
 // share a lock, they overtake a seal that waits for it. So after a quarter of a second, the seal starts again with a
 // lock of the whole table. Running commits can then finish, and new commits of all shards wait until the seal is done.
-func (s *Store) Seal(ctx context.Context, seals []state.Seal) []error {
-	errs := make([]error, len(seals))
+func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 	ctx, leave, err := s.connections.Enter(ctx)
-	if err != nil {
-		for i := range errs {
-			errs[i] = err
-		}
-		return errs
+	if err == nil {
+		defer leave()
 	}
-	defer leave()
-	var group []int
-	inGroup := make(map[state.Shard]bool)
-	flush := func() {
-		s.sealGroup(ctx, seals, group, errs)
-		group = group[:0]
-		clear(inGroup)
-	}
-	for i, seal := range seals {
-		if errs[i] = seal.Check(); errs[i] != nil {
-			continue
-		}
-		// PostgreSQL accepts each row only once per statement.
-		if len(group) == maxSeals || inGroup[seal.Shard] {
-			flush()
-		}
-		group = append(group, i)
-		inGroup[seal.Shard] = true
-	}
-	flush()
-	return errs
+	return seals.InGroups(all, maxSeals, err, func(group []state.Seal) []error { return s.sealGroup(ctx, group) })
 }
 
-// sealGroup sends the seals with the indices in group, and sets their errors.
-func (s *Store) sealGroup(ctx context.Context, seals []state.Seal, group []int, errs []error) {
-	if len(group) == 0 {
-		return
-	}
-	current, err := s.sendSeals(ctx, seals, group, false)
+// sealGroup sends seals in one transaction, and returns their errors.
+func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
+	current, err := s.sendSeals(ctx, group, false)
 	if pgclient.Code(err) == lockNotAvailable {
-		current, err = s.sendSeals(ctx, seals, group, true)
+		current, err = s.sendSeals(ctx, group, true)
 	}
-	for n, i := range group {
+	errs := make([]error, len(group))
+	for i, seal := range group {
 		if err != nil {
-			errs[i] = fmt.Errorf("state: the seal of shard %s with epoch %d %s: %w",
-				seals[i].Shard, seals[i].Fence.Epoch, pgclient.Outcome(err), err)
-			continue
-		}
-		if fence, refused := current[n+1]; refused {
-			errs[i] = &state.FencedError{Shard: seals[i].Shard, Current: fence}
+			errs[i] = fmt.Errorf("state: the seal of shard %s with epoch %d %s: %w", seal.Shard, seal.Fence.Epoch,
+				pgclient.Outcome(err), err)
+		} else if fence, refused := current[i+1]; refused {
+			errs[i] = &state.FencedError{Shard: seal.Shard, Current: fence}
 		}
 	}
+	return errs
 }
 
 // sendSeals calls seal_v4, with or without a lock of the whole table. It returns the stored fences of the shards that
 // were refused. The map's keys are positions in the group, starting with 1.
-func (s *Store) sendSeals(ctx context.Context, seals []state.Seal, group []int, table bool) (map[int]state.Fence,
-	error) {
+func (s *Store) sendSeals(ctx context.Context, group []state.Seal, table bool) (map[int]state.Fence, error) {
 	var kinds, sessions [][]byte
 	var shards []int64
 	var epochs []string
-	for _, i := range group {
-		seal := &seals[i]
+	for _, seal := range group {
 		kinds = append(kinds, []byte(seal.Shard.Kind))
 		shards = append(shards, int64(seal.Shard.Number))
 		epochs = append(epochs, encodeEpoch(seal.Fence.Epoch))

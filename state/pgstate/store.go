@@ -34,7 +34,6 @@ package pgstate
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 
@@ -90,23 +89,11 @@ func (s *Store) Bind(ctx context.Context, clusterID string) error {
 
 // Cluster implements state.Store.
 func (s *Store) Cluster(ctx context.Context) (string, error) {
-	ctx, leave, err := s.connections.Enter(ctx)
-	if err != nil {
+	bound, err := query(ctx, s, nil, "the ID of the store's cluster could not be read", pgclient.All(pgx.RowTo[[]byte]), s.sql.bound)
+	if len(bound) == 0 {
 		return "", err
 	}
-	defer leave()
-	var bound []byte
-	err = s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		err := c.QueryRow(ctx, s.sql.bound).Scan(&bound)
-		if errors.Is(err, pgx.ErrNoRows) {
-			return nil
-		}
-		return err
-	})
-	if err != nil {
-		return "", fmt.Errorf("state: the ID of the store's cluster could not be read: %w", err)
-	}
-	return string(bound), nil
+	return string(bound[0]), nil
 }
 
 var (
@@ -133,25 +120,10 @@ func (s *Store) Upgrade(ctx context.Context, converted func(actors int)) error {
 // Load implements state.Store with one statement, which sees the database at one moment. A seal waits for running
 // commits, so the holder of the fence sees every commit that was applied before its seal. Load locks nothing.
 func (s *Store) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
-	ctx, leave, err := s.connections.Enter(ctx)
+	found, err := query(ctx, s, actor.Check(), "an actor of shard "+actor.Shard.String()+" could not be loaded", scanLoaded,
+		s.sql.load, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
 	if err != nil {
 		return state.Snapshot{}, err
-	}
-	defer leave()
-	if err := actor.Check(); err != nil {
-		return state.Snapshot{}, err
-	}
-	var found loaded
-	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		rows, err := c.Query(ctx, s.sql.load, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
-		if err != nil {
-			return err
-		}
-		found, err = scanLoaded(rows)
-		return err
-	})
-	if err != nil {
-		return state.Snapshot{}, fmt.Errorf("state: an actor of shard %s could not be loaded: %w", actor.Shard, err)
 	}
 	if !found.sealed || found.fence != fence {
 		return state.Snapshot{}, &state.FencedError{Shard: actor.Shard, Current: found.fence}
@@ -162,86 +134,53 @@ func (s *Store) Load(ctx context.Context, actor state.Actor, fence state.Fence) 
 // Scan implements state.Store with one statement, which sees the database at one moment. A page ends behind the actor
 // that reaches 4 MiB.
 func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	ctx, leave, err := s.connections.Enter(ctx)
-	if err != nil {
-		return nil, err
-	}
-	defer leave()
-	if err := state.CheckList(shard, limit); err != nil {
-		return nil, err
-	}
-	var list []state.Stored
-	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		rows, err := c.Query(ctx, s.sql.scan, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit),
-			int64(scanBytes))
-		if err != nil {
-			return err
-		}
-		list, err = scanStored(rows)
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("state: the actors of shard %s could not be listed: %w", shard, err)
-	}
-	return list, nil
+	return query(ctx, s, state.CheckList(shard, limit), fmt.Sprintf("the actors of shard %s could not be listed", shard),
+		scanStored, s.sql.scan, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit), int64(scanBytes))
 }
 
 // Fences implements state.Store. It orders the shards by kind and number.
 func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]state.Seal, error) {
-	return list(ctx, s, state.CheckLimit(limit), "the fences could not be listed", scanSeal, s.sql.fences,
+	return query(ctx, s, state.CheckLimit(limit), "the fences could not be listed", pgclient.All(scanSeal), s.sql.fences,
 		[]byte(after.Kind), int64(after.Number), int64(limit))
 }
 
 // Agenda implements state.Store. PostgreSQL sorts the type bytea by bytes.
 func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
-	return list(ctx, s, state.CheckList(shard, limit), fmt.Sprintf("the agendas of shard %s could not be listed", shard),
-		scanEntry, s.sql.agenda, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit))
+	return query(ctx, s, state.CheckList(shard, limit), fmt.Sprintf("the agendas of shard %s could not be listed", shard),
+		pgclient.All(scanEntry), s.sql.agenda, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit))
 }
 
 // AgendaShards implements state.Store.
 func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
-	return list(ctx, s, state.CheckList(state.Shard{Kind: kind}, limit),
-		fmt.Sprintf("the shards of %s with agendas could not be listed", kind), pgx.RowTo[uint32], s.sql.agendaShards,
-		[]byte(kind), int64(from), int64(limit))
+	return query(ctx, s, state.CheckList(state.Shard{Kind: kind}, limit),
+		fmt.Sprintf("the shards of %s with agendas could not be listed", kind), pgclient.All(pgx.RowTo[uint32]),
+		s.sql.agendaShards, []byte(kind), int64(from), int64(limit))
 }
 
 // Find implements state.Store. It reads only the entries that it returns.
 func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	endValue, endKey := []byte(r.To.Value), []byte(r.To.Key)
-	if r.To == (state.Position{}) {
-		endValue = behind(state.MaxValueBytes)
-	}
-	return list(ctx, s, r.Check(), fmt.Sprintf("index %s of %s could not be read", r.Index, r.Kind),
-		func(row pgx.CollectableRow) (state.Found, error) { return scanFound(row, r.Kind) }, s.sql.find,
-		[]byte(r.Kind), []byte(r.Index), []byte(r.From.Value), []byte(r.From.Key), endValue, endKey, r.Descending,
-		int64(r.Limit))
+	scan := func(row pgx.CollectableRow) (state.Found, error) { return scanFound(row, r.Kind) }
+	return query(ctx, s, r.Check(), fmt.Sprintf("index %s of %s could not be read", r.Index, r.Kind), pgclient.All(scan),
+		s.sql.find, append(rangeArgs(r), r.Descending, int64(r.Limit))...)
 }
 
-// list returns a page that one statement reads. The statement sees everything that was committed before it started.
-// The parameter invalid is the error of the arguments. The text failure begins the error if the database fails.
-func list[T any](ctx context.Context, s *Store, invalid error, failure string, scan pgx.RowToFunc[T], sql string,
-	args ...any) ([]T, error) {
+// query returns what one statement reads. The statement sees everything that was committed before it started. The
+// parameter invalid is the error of the arguments. The text failure begins the error if the database fails.
+func query[T any](ctx context.Context, s *Store, invalid error, failure string, scan func(pgx.Rows) (T, error), sql string,
+	args ...any) (none T, err error) {
 	ctx, leave, err := s.connections.Enter(ctx)
 	if err != nil {
-		return nil, err
+		return none, err
 	}
 	defer leave()
 	if invalid != nil {
-		return nil, invalid
+		return none, invalid
 	}
-	var page []T
-	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		rows, err := c.Query(ctx, sql, args...)
-		if err != nil {
-			return err
-		}
-		page, err = pgx.CollectRows(rows, scan)
-		return err
-	})
+	result, err := pgclient.Query(ctx, s.connections, scan, sql, args...)
 	if err != nil {
-		return nil, fmt.Errorf("state: %s: %w", failure, err)
+		return none, fmt.Errorf("state: %s: %w", failure, err)
 	}
-	return page, nil
+	return result, nil
 }
 
 func scanSeal(row pgx.CollectableRow) (s state.Seal, err error) {

@@ -3,44 +3,37 @@ package contents
 
 import (
 	"bytes"
+	"context"
 	"iter"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/metadata/internal/feed"
 )
 
-// Contents has the entries of a store. The lock of the store guards all its methods, except Wait.
+// Contents has the entries of a store. The lock of the store guards all its methods.
 type Contents struct {
-	lock     sync.Locker
+	// Watches contains the open watches. The store must end them.
+	Watches  *feed.Watches
 	revision int64
 	entries  map[string]metadata.Entry
 	keys     []string // of entries, sorted
-	bound    map[metadata.LeaseID]map[string]struct{}
 	history  history
-	watches  map[string][]*watch // by prefix
-	// ended is the reason why there are no more watches.
-	ended error
-	// callbacks counts contexts of watches that may still take the lock.
-	callbacks sync.WaitGroup
 }
 
 // New returns empty contents at revision 1. lock is the lock of the store.
 func New(lock sync.Locker) *Contents {
-	c := &Contents{lock: lock, watches: make(map[string][]*watch)}
-	c.Reset(1, 0, nil)
-	return c
+	return &Contents{Watches: feed.NewWatches(lock), revision: 1, entries: make(map[string]metadata.Entry)}
 }
 
 // Reset removes all entries and changes, and ends all watches with an error. The contents then have the given revision.
-// A watch from a revision below compacted gets metadata.ErrCompacted.
-func (c *Contents) Reset(revision, compacted int64, err error) {
-	c.endWatches(err)
-	c.revision, c.history = revision, history{compacted: compacted}
+// A watch from a lower revision gets metadata.ErrCompacted.
+func (c *Contents) Reset(revision int64, err error) {
+	c.Watches.Fail(err)
+	c.revision, c.history = revision, history{compacted: revision}
 	c.entries, c.keys = make(map[string]metadata.Entry), nil
-	c.bound = make(map[metadata.LeaseID]map[string]struct{})
 }
 
 // Revision returns the revision of the latest change.
@@ -77,10 +70,11 @@ func (c *Contents) From(key string) iter.Seq[metadata.Entry] {
 }
 
 // Bound returns deletions of all entries that are bound to a lease.
-func (c *Contents) Bound(lease metadata.LeaseID) []metadata.Op {
-	ops := make([]metadata.Op, 0, len(c.bound[lease]))
-	for _, key := range slices.Sorted(maps.Keys(c.bound[lease])) {
-		ops = append(ops, metadata.Delete(key))
+func (c *Contents) Bound(lease metadata.LeaseID) (ops []metadata.Op) {
+	for e := range c.From("") {
+		if e.Lease == lease {
+			ops = append(ops, metadata.Delete(e.Key))
+		}
 	}
 	return ops
 }
@@ -141,68 +135,42 @@ func (c *Contents) Apply(revision int64, events []metadata.Event) {
 		}
 	}
 	c.history.add(revision, events)
-	c.publish(revision, events)
+	c.Watches.Publish(revision, events)
 }
 
 // Set stores an entry without an event.
 func (c *Contents) Set(e metadata.Entry) {
-	if old, ok := c.entries[e.Key]; ok {
-		c.unbind(old)
-	} else {
-		at, _ := slices.BinarySearch(c.keys, e.Key)
+	if at, found := slices.BinarySearch(c.keys, e.Key); !found {
 		c.keys = slices.Insert(c.keys, at, e.Key)
 	}
 	c.entries[e.Key] = e
-	if e.Lease == 0 {
-		return
-	}
-	if c.bound[e.Lease] == nil {
-		c.bound[e.Lease] = make(map[string]struct{})
-	}
-	c.bound[e.Lease][e.Key] = struct{}{}
 }
 
 func (c *Contents) remove(key string) {
-	old, ok := c.entries[key]
-	if !ok {
-		return
+	if at, found := slices.BinarySearch(c.keys, key); found {
+		c.keys = slices.Delete(c.keys, at, at+1)
 	}
-	c.unbind(old)
 	delete(c.entries, key)
-	at, _ := slices.BinarySearch(c.keys, key)
-	c.keys = slices.Delete(c.keys, at, at+1)
 }
 
-// unbind removes an entry from its lease.
-func (c *Contents) unbind(e metadata.Entry) {
-	if keys := c.bound[e.Lease]; keys != nil {
-		if delete(keys, e.Key); len(keys) == 0 {
-			delete(c.bound, e.Lease)
-		}
+// Watch implements metadata.Store. A watch ends with ErrCompacted if it needs changes that are no longer in the history,
+// or if its reader falls that far behind.
+func (c *Contents) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
+	w := c.Watches.Open(ctx, prefix, after)
+	if w.After < c.history.compacted {
+		w.Fail(metadata.ErrCompacted)
 	}
+	for _, change := range c.history.since(w.After) {
+		w.Pass(change.revision, change.events)
+	}
+	if w.Closed() {
+		c.Watches.Clean(prefix)
+	}
+	return w.C()
 }
 
 // Compact removes the changes below revision from the history.
 func (c *Contents) Compact(revision int64) { c.history.compact(min(revision, c.revision)) }
-
-// End ends all watches with an error, and refuses new ones. After that, call Wait without the lock.
-func (c *Contents) End(err error) {
-	c.ended = err
-	c.endWatches(err)
-}
-
-func (c *Contents) endWatches(err error) {
-	for _, watches := range c.watches {
-		for _, w := range watches {
-			w.feed.Fail(err)
-			c.unhook(w)
-		}
-	}
-	clear(c.watches)
-}
-
-// Wait returns when no watch will take the lock any more.
-func (c *Contents) Wait() { c.callbacks.Wait() }
 
 // clone returns a copy of an entry that the reader may modify.
 func clone(e metadata.Entry) metadata.Entry {

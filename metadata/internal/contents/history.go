@@ -48,7 +48,7 @@ func (h *history) drop() {
 	h.changes = h.changes[1:]
 }
 
-// since returns the changes after a revision that was not compacted.
+// since returns the changes after a revision.
 func (h *history) since(after int64) []change {
 	i, found := slices.BinarySearchFunc(h.changes, after, func(c change, revision int64) int {
 		return int(c.revision - revision)
