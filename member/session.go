@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -75,7 +76,7 @@ type Session struct {
 
 	wake sleep.Bell // requests an immediate renewal
 	stop context.CancelFunc
-	done chan struct{}
+	done <-chan struct{} // closed by stop
 	work sync.WaitGroup
 }
 
@@ -85,9 +86,7 @@ func NewID() string { return strings.ToLower(rand.Text()) }
 // Join makes this node a member. It acquires a lease, writes the member key with this lease, and renews the lease until
 // Close. ctx limits only Join itself. If Join fails, everything that it may have written disappears with the lease.
 func Join(ctx context.Context, cfg Config) (*Session, error) {
-	if cfg.TTL == 0 {
-		cfg.TTL = DefaultTTL
-	}
+	cfg.TTL = cmp.Or(cfg.TTL, DefaultTTL)
 	if cfg.TTL < MinTTL {
 		return nil, fmt.Errorf("member: the lease TTL %v is too short: use %v or more", cfg.TTL, MinTTL)
 	}
@@ -144,11 +143,11 @@ func start(ctx context.Context, cfg Config, self Member, lease metadata.Lease, s
 		created: self.Created,
 		id:      self.Session,
 		wake:    sleep.NewBell(),
-		done:    make(chan struct{}),
 	}
 	s.self.Store(&self)
 	s.status.Store(&status{state: State{Phase: Active}, grant: sent, changed: make(chan struct{})})
 	ctx, s.stop = context.WithCancel(context.WithoutCancel(ctx))
+	s.done = ctx.Done()
 	s.work.Go(func() { s.keepAlive(ctx) })
 	s.work.Go(func() { s.guard(ctx) })
 	ownKey := onekey.Follower{Key: s.key, Observe: s.observeOwnKey}

@@ -142,19 +142,14 @@ func (s *Session) expire(st *status) {
 }
 
 func (s *Session) suspendLocked(st *status) {
-	next := &status{
-		state:   State{Phase: Suspended, Suspensions: st.state.Suspensions + 1},
-		err:     ErrSuspended,
-		changed: make(chan struct{}),
-	}
-	s.replaceLocked(st, next)
+	s.enterLocked(State{Suspended, st.state.Suspensions + 1}, ErrSuspended, grant{})
 	s.wake.Ring() // renew immediately
 	s.log.Warn("session suspended: the metadata store did not confirm the lease in time")
 }
 
-func (s *Session) replaceLocked(old, next *status) {
-	s.status.Store(next)
-	close(old.changed)
+// enterLocked changes the state of the session.
+func (s *Session) enterLocked(state State, err error, g grant) {
+	close(s.status.Swap(&status{state: state, err: err, grant: g, changed: make(chan struct{})}).changed)
 }
 
 // renewed replaces the grant after an acknowledged renewal. It returns false if the previous grant has ended. The
@@ -188,11 +183,7 @@ func (s *Session) resumed(g grant) bool {
 	if g.left(s.clock, time.Now()) <= 0 {
 		return false
 	}
-	s.replaceLocked(st, &status{
-		state:   State{Phase: Active, Suspensions: st.state.Suspensions},
-		grant:   g,
-		changed: make(chan struct{}),
-	})
+	s.enterLocked(State{Active, st.state.Suspensions}, nil, g)
 	s.log.Info("session resumed: its lease and its member key are confirmed")
 	return true
 }
@@ -205,13 +196,8 @@ func (s *Session) end(phase Phase, err error) bool {
 	if st.state.Phase == Lost || st.state.Phase == Closed {
 		return false
 	}
-	s.replaceLocked(st, &status{
-		state:   State{Phase: phase, Suspensions: st.state.Suspensions},
-		err:     err,
-		changed: make(chan struct{}),
-	})
+	s.enterLocked(State{phase, st.state.Suspensions}, err, grant{})
 	s.stop()
-	close(s.done)
 	return true
 }
 

@@ -326,3 +326,26 @@ func TestACommonFaultOfDialingTakesNobodyOut(t *testing.T) {
 		}
 	}
 }
+
+// TestRingDependsOnlyOnTheMembers checks that the order of changes does not matter, because all nodes need the same ring.
+func TestRingDependsOnlyOnTheMembers(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	var d draft
+	var changed ring
+	for step := range 1000 {
+		m := &Member{Session: fmt.Sprint("s", random.IntN(30)), Created: int64(step), ClientOnly: random.IntN(4) == 0}
+		if d.changes = nil; random.IntN(3) == 0 {
+			d.set(m.Session, nil)
+		} else {
+			d.set(m.Session, m)
+		}
+		changed.change(d.changes)
+		var fresh ring
+		for m := range d.Youngest() {
+			fresh.add(m)
+		}
+		if !slices.Equal(changed.sessions, fresh.sessions) || !slices.EqualFunc(changed.orders[:], fresh.orders[:], slices.Equal) {
+			t.Fatalf("step %d: %v, want %v", step, changed, fresh)
+		}
+	}
+}

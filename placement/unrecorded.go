@@ -3,10 +3,11 @@ package placement
 import (
 	"context"
 	"math/rand/v2"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cenkalti/backoff/v5"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
@@ -107,26 +108,22 @@ func (u *unrecorded) firstUnrecorded(from uint32) (number uint32, ok bool) {
 }
 
 // recordAll writes a record for each of the shards that has none.
-func (u *unrecorded) recordAll(numbers []uint32) (written int, err error) {
-	var work sync.WaitGroup
-	var mu sync.Mutex // protects written and err
+func (u *unrecorded) recordAll(numbers []uint32) (int, error) {
+	var work errgroup.Group
+	var written atomic.Int32
 	for _, number := range numbers {
 		if _, found := u.cfg.Table.Lookup(u.kind, number); found || int64(number) >= int64(u.shards) {
 			continue
 		}
-		work.Go(func() {
+		work.Go(func() error {
 			conds := []metadata.Cond{u.cfg.Session.Present(), metadata.Absent(u.cfg.Space.Shard(u.kind, number))}
-			_, applied, failure := u.records.write(state.Shard{Kind: u.kind, Number: number}, conds, Unowned())
-			mu.Lock()
-			defer mu.Unlock()
+			_, applied, err := u.records.write(state.Shard{Kind: u.kind, Number: number}, conds, Unowned())
 			if applied {
-				written++
+				written.Add(1)
 			}
-			if failure != nil {
-				err = failure // one of the errors is enough
-			}
+			return err
 		})
 	}
-	work.Wait()
-	return written, err
+	err := work.Wait()
+	return int(written.Load()), err
 }

@@ -16,6 +16,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 const (
@@ -67,7 +69,7 @@ type members struct {
 // member is one endpoint. The mutex members.mu guards the fields below client.
 type member struct {
 	address string
-	wake    chan struct{}    // ends the pause before the next health check
+	wake    sleep.Bell       // ends the pause before the next health check
 	client  *clientv3.Client // for health checks
 	// asked is the time of the first health check without an answer, or zero.
 	asked time.Time
@@ -97,7 +99,7 @@ func newMembers(cfg clientv3.Config, log *slog.Logger) (*members, error) {
 			m.close()
 			return nil, err
 		}
-		m.all = append(m.all, &member{address: address(endpoint), wake: make(chan struct{}, 1), client: client,
+		m.all = append(m.all, &member{address: address(endpoint), wake: sleep.NewBell(), client: client,
 			missed: make(map[*member]int)})
 	}
 	for _, one := range m.all {
@@ -267,10 +269,7 @@ func (m *members) suspect() {
 	}
 	m.alarm = time.Now()
 	for _, one := range m.all {
-		select {
-		case one.wake <- struct{}{}:
-		default:
-		}
+		one.wake.Ring()
 	}
 }
 

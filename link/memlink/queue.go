@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -24,7 +25,7 @@ type queue struct {
 	encoder *link.Encoder
 	faults  *atomic.Pointer[link.Faults]
 	stopped chan struct{} // closed when the sender is gone
-	wake    chan struct{} // contains a token when the reader must check the queue
+	wake    sleep.Bell    // rings when the reader must check the queue
 	drop    atomic.Bool   // queued frames are dropped
 	severed atomic.Bool   // a partition drops all new frames
 
@@ -51,10 +52,10 @@ func (q *queue) put(ctx context.Context, f *link.Frame, encoded *link.Encoded) e
 			q.mu.Unlock()
 			return nil
 		}
-		if q.size == 0 || q.size < SendBuffer {
+		if q.size < SendBuffer {
 			q.add(f, encoded)
 			q.mu.Unlock()
-			q.signal()
+			q.wake.Ring()
 			return nil
 		}
 		if q.room == nil {
@@ -125,19 +126,12 @@ func (q *queue) end(reason error, drop bool) {
 	}
 	q.makeRoom()
 	q.mu.Unlock()
-	q.signal()
+	q.wake.Ring()
 }
 
 func (q *queue) makeRoom() {
 	if q.room != nil {
 		close(q.room)
 		q.room = nil
-	}
-}
-
-func (q *queue) signal() {
-	select {
-	case q.wake <- struct{}{}:
-	default:
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -45,7 +46,7 @@ type inbox struct {
 func newInbox(s *stream, owner, from *endpoint) *inbox {
 	in := &inbox{stream: s, owner: owner, from: from}
 	in.encoder, in.faults, in.stopped = from.encoder, &from.network.faults, from.stopped
-	in.wake = make(chan struct{}, 1)
+	in.wake = sleep.NewBell()
 	in.late.route = from.number<<32 | owner.number
 	return in
 }

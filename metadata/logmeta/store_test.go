@@ -1,6 +1,7 @@
 package logmeta_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strconv"
@@ -304,4 +305,34 @@ func TestLostLease(t *testing.T) {
 	if err := a.KeepAlive(t.Context(), lost.ID); !errors.Is(err, metadata.ErrLeaseGone) {
 		t.Errorf("KeepAlive of the lost lease returns %v", err)
 	}
+}
+
+// unanswered is a log whose Append stores the record, and then waits for the end of its context.
+type unanswered struct{ logmeta.Log }
+
+func (h unanswered) Append(ctx context.Context, position int64, record []byte) (bool, error) {
+	if _, err := h.Log.Append(ctx, position, record); err != nil {
+		return false, err
+	}
+	<-ctx.Done()
+	return false, ctx.Err()
+}
+
+// TestCloseDuringACommit checks that the error is not ErrClosed, because that promises that nothing was written.
+func TestCloseDuringACommit(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s, err := logmeta.Open(t.Context(), unanswered{&log{memory: newMemory()}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		closed := make(chan error)
+		time.AfterFunc(time.Second, func() { closed <- s.Close() })
+		_, err = s.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put("k", nil, 0)}})
+		if err == nil || errors.Is(err, metadata.ErrClosed) {
+			t.Errorf("Commit: %v", err)
+		}
+		if err := <-closed; err != nil {
+			t.Error(err)
+		}
+	})
 }
