@@ -255,7 +255,8 @@ func (d *Detector) proveAlive(ctx context.Context) {
 				d.cfg.Logger.Warn("other nodes report that this node's address refuses connections, although it is alive: " +
 					"check the address that it advertises, and firewalls")
 			} else if ctx.Err() == nil {
-				d.cfg.Logger.Log(ctx, levelOf(pause), "could not prove to the other nodes that this node is alive; retrying", "error", err)
+				d.cfg.Logger.Log(ctx, levelOf(pause), "could not prove to the other nodes that this node is alive; retrying",
+					"error", err)
 				again = time.After(pause)
 				pause = min(2*pause, longestPause)
 			}

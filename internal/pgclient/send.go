@@ -67,7 +67,8 @@ func (cs *Connections) Ask(ctx context.Context, do func(context.Context, *pgxpoo
 }
 
 // Query sends a statement with Ask, and returns what scan makes of its rows.
-func Query[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows) (T, error), sql string, args ...any) (result T, err error) {
+func Query[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows) (T, error), sql string,
+	args ...any) (result T, err error) {
 	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
 		rows, err := c.Query(ctx, sql, args...)
 		if err == nil {

@@ -112,8 +112,10 @@ func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*pb.RangeResp
 }
 
 // page reads the first keys of one range.
-func (v *view) page(ctx context.Context, from, end string, limit int, options ...clientv3.OpOption) (*pb.RangeResponse, error) {
-	found, err := v.read(ctx, clientv3.OpGet(from, append(options, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)))...))
+func (v *view) page(ctx context.Context, from, end string, limit int,
+	options ...clientv3.OpOption) (*pb.RangeResponse, error) {
+	options = append(options, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)))
+	found, err := v.read(ctx, clientv3.OpGet(from, options...))
 	if err != nil {
 		return nil, err
 	}

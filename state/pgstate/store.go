@@ -89,7 +89,8 @@ func (s *Store) Bind(ctx context.Context, clusterID string) error {
 
 // Cluster implements state.Store.
 func (s *Store) Cluster(ctx context.Context) (string, error) {
-	bound, err := query(ctx, s, nil, "the ID of the store's cluster could not be read", pgclient.All(pgx.RowTo[[]byte]), s.sql.bound)
+	bound, err := query(ctx, s, nil, "the ID of the store's cluster could not be read", pgclient.All(pgx.RowTo[[]byte]),
+		s.sql.bound)
 	if len(bound) == 0 {
 		return "", err
 	}
