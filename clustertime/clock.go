@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -63,6 +64,8 @@ type Clock struct {
 	work sync.WaitGroup
 	// advanced wakes keep after a record has advanced the time.
 	advanced sleep.Bell
+	// isOldest is true if this node was the oldest keeper at the last check. See rank.
+	isOldest atomic.Bool
 
 	// bootID identifies the current boot of this machine.
 	bootID string
@@ -145,8 +148,12 @@ func (c *Clock) keep(ctx context.Context) {
 	ticker := time.NewTicker(checkInterval)
 	defer ticker.Stop()
 	ahead := c.aheadOfTimers()
+	// If a member joins, only the oldest keeper has to write the record.
+	changed, cancel := c.cfg.View.Subscribe(func(before, after *member.Member) bool {
+		return after == nil || before == nil && c.isOldest.Load()
+	})
+	defer cancel()
 	for {
-		changed := c.cfg.View.Changed()
 		if _, err := c.writeIfDue(ctx); err != nil && ctx.Err() == nil {
 			c.cfg.Logger.Debug("the cluster's time was not written; retrying", "error", err)
 		}

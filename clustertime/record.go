@@ -17,6 +17,7 @@ func (c *Clock) next() *statev1.ClusterTime {
 	now, wall := c.now(), int64(c.machine.clock.At(time.Now()).Wall)
 	members := c.cfg.View.Snapshot()
 	rank, oldest := c.rank(members)
+	c.isOldest.Store(rank == 0)
 	switch {
 	case c.record == nil:
 		return &statev1.ClusterTime{NowNanos: wall, WallNanos: wall, BeganNanos: wall}

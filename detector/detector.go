@@ -17,6 +17,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -58,6 +59,10 @@ type Detector struct {
 	cfg Config
 	me  string
 
+	// matters reports whether a member that joins or leaves may change which members this node watches. It is nil at
+	// first.
+	matters atomic.Pointer[func(session string) bool]
+
 	mu      sync.Mutex
 	watches map[string]*watch // by session
 	report  member.Report     // the report that must be stored
@@ -97,11 +102,17 @@ func (d *Detector) Suspect(session string) {
 	}
 }
 
+// assignInterval is how often a node checks which members it must watch, even if there was no relevant change.
+const assignInterval = time.Second
+
 // assign keeps the watches of this node up to date until ctx ends.
 func (d *Detector) assign(ctx context.Context) {
+	changed, cancel := d.cfg.View.Subscribe(d.affectsWatches)
+	defer cancel()
+	ticker := time.NewTicker(assignInterval)
+	defer ticker.Stop()
 	unreachable := false
 	for {
-		changed := d.cfg.View.Changed()
 		d.updateWatches(ctx)
 		switch self, _ := d.cfg.View.Get(d.me); {
 		case self.Unreachable != "" && !unreachable:
@@ -113,6 +124,7 @@ func (d *Detector) assign(ctx context.Context) {
 		}
 		select {
 		case <-changed:
+		case <-ticker.C:
 		case <-d.cfg.Session.Done():
 			return
 		case <-ctx.Done():
@@ -121,10 +133,24 @@ func (d *Detector) assign(ctx context.Context) {
 	}
 }
 
+// affectsWatches reports whether the change of a member may change which members this node must watch.
+func (d *Detector) affectsWatches(before, after *member.Member) bool {
+	if before != nil && after != nil {
+		return after.Session == d.me
+	}
+	changed := before
+	if changed == nil {
+		changed = after
+	}
+	matters := d.matters.Load()
+	return matters == nil || changed.Session == d.me || (*matters)(changed.Session)
+}
+
 // updateWatches starts and stops watches, so that there is one for each member that this node must watch. A node that
 // is joining watches no members, because it waits for streams that others open.
 func (d *Detector) updateWatches(ctx context.Context) {
-	wanted := d.cfg.View.WatchedBy(d.me)
+	wanted, matters := d.cfg.View.WatchedBy(d.me)
+	d.matters.Store(&matters)
 	if self := d.cfg.View.Find(d.me); self != nil && self.Joining {
 		wanted = nil
 	}
@@ -240,9 +266,14 @@ func levelOf(pause time.Duration) slog.Level {
 // This proves that the node is alive: a dead member is removed only if its record has not changed. The reason for such
 // reports may be a firewall or a wrong address.
 func (d *Detector) proveAlive(ctx context.Context) {
+	changed, cancel := d.cfg.View.Subscribe(func(_, after *member.Member) bool {
+		return after != nil &&
+			after.Session == d.me
+	})
+	defer cancel()
 	pause := firstPause
 	for {
-		changed, reported := d.cfg.View.Changed(), d.cfg.View.Reported()
+		reported := d.cfg.View.Reported()
 		var again <-chan time.Time
 		self, _ := d.cfg.View.Get(d.me)
 		// If the view does not show the latest record yet, that record may already have answered the reports.

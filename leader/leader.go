@@ -205,7 +205,7 @@ func (l *Leader) startDelay() time.Duration {
 		if m.Session == l.me || m.ClientOnly {
 			continue
 		}
-		if self.Draining && !m.Draining || self.Draining == m.Draining && member.Older(m, &self) < 0 {
+		if self.Draining && !m.Draining || self.Draining == m.Draining && member.Older(*m, self) < 0 {
 			before++
 		}
 	}

@@ -52,7 +52,6 @@ func TestDecoderAgreesWithDecode(t *testing.T) {
 			t.Fatal(err)
 		}
 		newer := protowire.AppendVarint(protowire.AppendTag(nil, 900, protowire.VarintType), 1)
-		const fieldName = 2
 		notText := protowire.AppendBytes(protowire.AppendTag(nil, fieldName, protowire.BytesType), []byte{0xff})
 		records = append(records, record, append(record[:len(record):len(record)], newer...),
 			append(record[:len(record):len(record)], notText...), record[:len(record)-1])
@@ -63,7 +62,7 @@ func TestDecoderAgreesWithDecode(t *testing.T) {
 			e := metadata.Entry{Value: record, Created: 1, Modified: 2, Lease: 3}
 			want, wantErr := Decode("s", e)
 			got, err := d.decode("s", e)
-			if (err == nil) != (wantErr == nil) || err == nil && !reflect.DeepEqual(got, want) {
+			if (err == nil) != (wantErr == nil) || err == nil && !reflect.DeepEqual(*got, want) {
 				t.Errorf("record %d: %+v, %v, want %+v, %v", i, got, err, want, wantErr)
 			}
 		}

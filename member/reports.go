@@ -97,17 +97,19 @@ func (v *View) evaluate() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	old := v.snapshot.Load()
-	unreachable := findUnreachable(v.ring, old, v.reports)
+	unreachable := findUnreachable(v.ring, &old.members, v.reports)
 	if maps.Equal(unreachable, old.unreachable) {
 		return
 	}
 	d := draft{Snapshot: *old}
 	d.unreachable = unreachable
-	for _, m := range old.byAge {
-		if m.Unreachable != unreachable[m.Session] {
-			marked := *m // the old snapshot shares m
-			marked.Unreachable = unreachable[m.Session]
-			d.set(m.Session, &marked)
+	for _, marks := range []map[string]string{old.unreachable, unreachable} {
+		for session := range marks {
+			if m := d.members.get(session); m != nil && m.Unreachable != unreachable[session] {
+				marked := *m // the old snapshot shares m
+				marked.Unreachable = unreachable[session]
+				d.set(change{m, &marked})
+			}
 		}
 	}
 	v.publish(old, &d)
@@ -115,10 +117,14 @@ func (v *View) evaluate() {
 
 // WatchedBy returns the sessions that a member must watch. They are a few other members, and every node computes the
 // same ones.
-func (v *View) WatchedBy(session string) []string {
+//
+// In a large cluster, most members that join or leave do not change the result. It can change if matters returns true
+// for their session, and otherwise only in rare cases.
+func (v *View) WatchedBy(session string) (watched []string, matters func(session string) bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	return v.ring.watchedBy(session)
+	near := v.ring.arcsOf(session)
+	return v.ring.watchedBy(session), near.have
 }
 
 // WatchersOf returns the sessions that must watch a member.

@@ -4,8 +4,6 @@ import (
 	"iter"
 	"math/bits"
 	"slices"
-
-	"github.com/cespare/xxhash/v2"
 )
 
 // watchersPerMember is the number of other members that watch each member. A majority of them decides whether the
@@ -22,11 +20,12 @@ const watchersPerMember = 3
 //
 // The number of a host is its index in the first order. Clients have the numbers after the last host.
 type ring struct {
-	// orders contains one place per host: the hash of its session, rotated by turned. If two hosts had the same hash,
-	// only one of them would be watched. The probability of that is negligible.
-	orders [watchersPerMember][]uint64
-	// sessions contains the sessions by their numbers. Those of the clients are sorted.
-	sessions []string
+	// orders contains one place per host: the hash of its session, rotated by turned. A hash takes a third of the
+	// memory of a session, and every node would store three sessions per host. If two hosts had the same hash, only one
+	// of them would be watched. The probability of that is negligible.
+	orders  [watchersPerMember][]uint64
+	clients []string // sorted
+	members *table
 }
 
 // turned returns the place of a host in order n. Each order rotates the hash of the session by another number of bits.
@@ -40,63 +39,82 @@ func turnedBack(place uint64, n int) uint64 {
 // smallCluster is the maximum number of hosts for which the next hosts in a single order cover all pairs.
 const smallCluster = 2*watchersPerMember + 1
 
-// change applies changes of members to the ring.
-func (r *ring) change(changes []change) {
-	for _, c := range changes {
-		if c.before != nil && c.after != nil && c.before.ClientOnly == c.after.ClientOnly {
+// newRing returns the ring of the given members.
+func newRing(members *table) ring {
+	r := ring{members: members}
+	for m := range members.all() {
+		if m.ClientOnly {
+			r.clients = append(r.clients, m.Session)
 			continue
 		}
-		if c.before != nil {
-			r.remove(c.before)
-		}
-		if c.after != nil {
-			r.add(c.after)
+		hash := hashOf(m.Session)
+		for n := range r.orders {
+			r.orders[n] = append(r.orders[n], turned(hash, n))
 		}
 	}
+	for _, order := range r.orders {
+		slices.Sort(order)
+	}
+	slices.Sort(r.clients)
+	return r
 }
 
-// add adds a member that is not in the ring.
-func (r *ring) add(m *Member) {
-	if m.ClientOnly {
-		i, _ := slices.BinarySearch(r.clients(), m.Session)
-		r.sessions = slices.Insert(r.sessions, r.hosts()+i, m.Session)
+// change applies changes to the ring. members contains all members after the changes.
+func (r *ring) change(changes []change, members *table) {
+	if len(changes) > r.size()/4 { // sorting all hosts again costs less
+		*r = newRing(members)
 		return
 	}
-	hash := xxhash.Sum64String(m.Session)
-	for n, order := range r.orders {
-		i, _ := slices.BinarySearch(order, turned(hash, n))
-		if r.orders[n] = slices.Insert(order, i, turned(hash, n)); n == 0 {
-			r.sessions = slices.Insert(r.sessions, i, m.Session)
+	r.members = members
+	for _, c := range changes {
+		switch {
+		case c.after == nil:
+			r.set(c.before.Session, nil)
+		case c.before == nil || c.before.ClientOnly != c.after.ClientOnly:
+			r.set(c.after.Session, c.after)
 		}
 	}
 }
 
-// remove removes a member that is in the ring.
-func (r *ring) remove(m *Member) {
-	number := r.number(m.Session)
-	r.sessions = slices.Delete(r.sessions, number, number+1)
-	if m.ClientOnly {
-		return
+// set adds a session as a host or a client, like m, or removes the session if m is nil.
+func (r *ring) set(session string, m *Member) {
+	if i, found := slices.BinarySearch(r.clients, session); found {
+		r.clients = slices.Delete(r.clients, i, i+1)
 	}
-	hash := r.orders[0][number]
+	if m != nil && m.ClientOnly {
+		i, _ := slices.BinarySearch(r.clients, session)
+		r.clients = slices.Insert(r.clients, i, session)
+	}
+	hash := hashOf(session)
 	for n, order := range r.orders {
-		i, _ := slices.BinarySearch(order, turned(hash, n))
-		r.orders[n] = slices.Delete(order, i, i+1)
+		at := turned(hash, n)
+		i, found := slices.BinarySearch(order, at)
+		if host := m != nil && !m.ClientOnly; host && !found {
+			r.orders[n] = slices.Insert(order, i, at)
+		} else if found && !host {
+			r.orders[n] = slices.Delete(order, i, i+1)
+		}
 	}
 }
 
-// hosts returns the number of hosts.
+// hosts returns the number of hosts, and size returns the number of members.
 func (r ring) hosts() int { return len(r.orders[0]) }
+func (r ring) size() int  { return len(r.orders[0]) + len(r.clients) }
 
-// clients returns the sessions of the clients.
-func (r ring) clients() []string { return r.sessions[r.hosts():] }
+// session returns the session of the member with this number.
+func (r ring) session(i int) string {
+	if i < r.hosts() {
+		return r.members.byHash(r.orders[0][i]).Session
+	}
+	return r.clients[i-r.hosts()]
+}
 
 // number returns the number of a member, or -1.
 func (r ring) number(session string) int {
-	if i, found := slices.BinarySearch(r.orders[0], xxhash.Sum64String(session)); found {
+	if i, found := slices.BinarySearch(r.orders[0], hashOf(session)); found {
 		return i
 	}
-	if i, found := slices.BinarySearch(r.clients(), session); found {
+	if i, found := slices.BinarySearch(r.clients, session); found {
 		return r.hosts() + i
 	}
 	return -1
@@ -129,8 +147,8 @@ func (r ring) watchers(host int) []int {
 		found = append(found, w)
 	}
 	// Each host starts with another client, so that the clients share the work.
-	for n := 0; len(found) < watchersPerMember && n < len(r.clients()); n++ {
-		found = append(found, r.hosts()+(host+n)%len(r.clients()))
+	for n := 0; len(found) < watchersPerMember && n < len(r.clients); n++ {
+		found = append(found, r.hosts()+(host+n)%len(r.clients))
 	}
 	return found
 }
@@ -176,7 +194,7 @@ func (r ring) watchersOf(session string) []string {
 	}
 	var found []string
 	for _, w := range r.watchers(i) {
-		found = append(found, r.sessions[w])
+		found = append(found, r.session(w))
 	}
 	return found
 }
@@ -189,7 +207,36 @@ func (r ring) watchedBy(session string) []string {
 	}
 	var found []string
 	for host := range r.watched(i) {
-		found = append(found, r.sessions[host])
+		found = append(found, r.session(host))
 	}
 	return found
+}
+
+// arcs contains one section of each order. The section ends with one host, and contains the hosts that it may have to
+// watch. The zero value contains the whole orders.
+type arcs [watchersPerMember]struct{ from, length uint64 }
+
+// arcsOf returns the arcs of a session.
+func (r ring) arcsOf(session string) arcs {
+	var a arcs
+	i := r.number(session)
+	if i < 0 || i >= r.hosts() || r.hosts() <= 2*smallCluster {
+		return a
+	}
+	for n := range r.orders {
+		at, first := turned(r.orders[0][i], n), turned(r.orders[0][r.neighbour(n, i, -n-1)], n)
+		a[n].from, a[n].length = first, at-first // modulo 2^64, because the orders are circles
+	}
+	return a
+}
+
+// have reports whether a session is in one of the arcs.
+func (a *arcs) have(session string) bool {
+	hash := hashOf(session)
+	for n := range a {
+		if a[n].length == 0 || turned(hash, n)-a[n].from <= a[n].length {
+			return true
+		}
+	}
+	return false
 }

@@ -19,14 +19,14 @@ import (
 //
 // The cost is a few operations per report as long as no member has a majority against it. Otherwise it is proportional
 // to the number of members.
-func findUnreachable(r ring, members *Snapshot, reports map[string]storedReport) map[string]string {
+func findUnreachable(r ring, members *table, reports map[string]storedReport) map[string]string {
 	j := &evaluation{ring: r, members: members, links: make([]linkState, r.hosts()*watchersPerMember)}
 	for watcher, report := range reports {
 		j.add(watcher, report.Report)
 	}
 	slices.Sort(j.suspects)
 	j.suspects = slices.Compact(j.suspects)
-	j.excluded, j.left = make([]bool, len(r.sessions)), r.hosts()
+	j.excluded, j.left = make([]bool, r.size()), r.hosts()
 	j.dials = true
 	if !slices.ContainsFunc(j.suspects, func(i int) bool { return j.failures(i) > 0 }) {
 		return nil
@@ -34,7 +34,7 @@ func findUnreachable(r ring, members *Snapshot, reports map[string]storedReport)
 	j.dials = false
 	j.created = make([]int64, r.hosts())
 	for i := range j.created {
-		j.created[i] = members.Find(r.sessions[i]).Created
+		j.created[i] = members.get(r.session(i)).Created
 	}
 	j.keepLargestGroup()
 	j.exclude()
@@ -42,7 +42,7 @@ func findUnreachable(r ring, members *Snapshot, reports map[string]storedReport)
 	found := make(map[string]string)
 	for i := range r.hosts() {
 		if j.excluded[i] {
-			found[r.sessions[i]] = j.why(i, reports)
+			found[r.session(i)] = j.why(i, reports)
 		}
 	}
 	return found
@@ -51,7 +51,7 @@ func findUnreachable(r ring, members *Snapshot, reports map[string]storedReport)
 // evaluation is the state of one call of findUnreachable. Members are identified by their numbers in the ring.
 type evaluation struct {
 	ring    ring
-	members *Snapshot
+	members *table
 	// links contains the reports of the watchers. The n-th watcher of host i has the index i*watchersPerMember+n.
 	links []linkState
 	// suspects contains the hosts that appear in a report or have written one.
@@ -95,7 +95,7 @@ func (j *evaluation) add(watcher string, report Report) {
 		}
 		link := &j.links[i*watchersPerMember+n]
 		switch {
-		case u.Refused && u.Record == j.members.Find(session).Modified:
+		case u.Refused && u.Record == j.members.get(session).Modified:
 			*link = looksDead
 			continue
 		case u.Linked:
@@ -253,9 +253,9 @@ func (j *evaluation) excludeUndialable() {
 func (j *evaluation) why(i int, reports map[string]storedReport) string {
 	var reasons []string
 	for _, w := range j.ring.watchers(i) {
-		watcher := j.ring.sessions[w]
-		if u, ok := reports[watcher].Report[j.ring.sessions[i]]; ok {
-			reasons = append(reasons, fmt.Sprintf("from node %s: %s", j.members.Find(watcher).Name, u.Reason))
+		watcher := j.ring.session(w)
+		if u, ok := reports[watcher].Report[j.ring.session(i)]; ok {
+			reasons = append(reasons, fmt.Sprintf("from node %s: %s", j.members.get(watcher).Name, u.Reason))
 		}
 	}
 	if len(reasons) == 0 {

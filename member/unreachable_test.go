@@ -14,7 +14,7 @@ import (
 
 // testMembers contains members with random sessions, and a simulated network.
 type testMembers struct {
-	members draft
+	members table
 	ring    ring
 	hosts   []string // the oldest first
 	// fails reports whether a node cannot dial another one.
@@ -27,7 +27,8 @@ func newTestMembers(seed uint64, hosts, clients int) *testMembers {
 	for i := range hosts + clients {
 		m := &Member{Session: fmt.Sprintf("%016x", random.Uint64()), Name: fmt.Sprint("n", i), Created: int64(i + 1), Modified: int64(i + 1), ClientOnly: i >= hosts}
 		s.members.set(m.Session, m)
-		s.ring.add(m)
+		s.ring.members = &s.members
+		s.ring.set(m.Session, m)
 		if i < hosts {
 			s.hosts = append(s.hosts, m.Session)
 		}
@@ -38,7 +39,7 @@ func newTestMembers(seed uint64, hosts, clients int) *testMembers {
 // unreachable returns the numbers of the unreachable hosts, after all members have reported their failures.
 func (s *testMembers) unreachable() []int {
 	reports := make(map[string]storedReport)
-	for m := range s.members.All() {
+	for m := range s.members.all() {
 		session := m.Session
 		r := make(Report)
 		for _, other := range s.ring.watchedBy(session) {
@@ -51,7 +52,7 @@ func (s *testMembers) unreachable() []int {
 			reports[session] = storedReport{Report: r}
 		}
 	}
-	found := findUnreachable(s.ring, &s.members.Snapshot, reports)
+	found := findUnreachable(s.ring, &s.members, reports)
 	var out []int
 	for i, host := range s.hosts {
 		if _, ok := found[host]; ok {
@@ -104,6 +105,38 @@ func TestEveryHostIsWatched(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// TestArcsHoldWhatMatters checks that a joining host usually changes the watched members of another host only if it is
+// in the arcs of that host.
+func TestArcsHoldWhatMatters(t *testing.T) {
+	changed, missed, mattered := 0, 0, 0
+	all(t, 300, 0, func(_ *testing.T, s *testMembers) {
+		joined := &Member{Session: "joined" + s.hosts[0]}
+		before := make(map[string][]string)
+		near := make(map[string]arcs)
+		for _, host := range s.hosts {
+			before[host], near[host] = s.ring.watchedBy(host), s.ring.arcsOf(host)
+		}
+		s.members.set(joined.Session, joined)
+		s.ring.set(joined.Session, joined)
+		for _, host := range s.hosts {
+			a := near[host]
+			matters := a.have(joined.Session)
+			if matters {
+				mattered++
+			}
+			if !slices.Equal(before[host], s.ring.watchedBy(host)) {
+				changed++
+				if !matters {
+					missed++
+				}
+			}
+		}
+	})
+	if changed < 100 || missed*100 > changed || mattered > 10*changed {
+		t.Errorf("of %d changes %d were missed, and %d members were asked", changed, missed, mattered)
 	}
 }
 
@@ -231,14 +264,14 @@ func TestRefusalsAreNoVotesUntilTheMemberObjects(t *testing.T) {
 	suspect := s.hosts[2]
 	reports := make(map[string]storedReport)
 	for _, w := range s.ring.watchersOf(suspect) {
-		reports[w] = storedReport{Report: Report{suspect: {Refused: true, Record: s.members.Find(suspect).Modified}}}
+		reports[w] = storedReport{Report: Report{suspect: {Refused: true, Record: s.members.get(suspect).Modified}}}
 	}
-	if got := findUnreachable(s.ring, &s.members.Snapshot, reports); len(got) != 0 {
+	if got := findUnreachable(s.ring, &s.members, reports); len(got) != 0 {
 		t.Errorf("before: %v", got)
 	}
-	m := s.members.Find(suspect)
+	m := s.members.get(suspect)
 	m.Modified += 100
-	if got := findUnreachable(s.ring, &s.members.Snapshot, reports); len(got) != 1 || got[suspect] == "" {
+	if got := findUnreachable(s.ring, &s.members, reports); len(got) != 1 || got[suspect] == "" {
 		t.Errorf("after: %v", got)
 	}
 }
@@ -302,7 +335,7 @@ func BenchmarkFindUnreachable(b *testing.B) {
 			}
 			b.ResetTimer()
 			for range b.N {
-				findUnreachable(s.ring, &s.members.Snapshot, reports)
+				findUnreachable(s.ring, &s.members, reports)
 			}
 		})
 	}
@@ -321,7 +354,7 @@ func TestACommonFaultOfDialingTakesNobodyOut(t *testing.T) {
 			}
 			reports[host] = storedReport{Report: r}
 		}
-		if got := findUnreachable(s.ring, &s.members.Snapshot, reports); len(got) != 0 {
+		if got := findUnreachable(s.ring, &s.members, reports); len(got) != 0 {
 			t.Errorf("%d hosts: %d are unreachable", hosts, len(got))
 		}
 	}
@@ -335,16 +368,13 @@ func TestRingDependsOnlyOnTheMembers(t *testing.T) {
 	for step := range 1000 {
 		m := &Member{Session: fmt.Sprint("s", random.IntN(30)), Created: int64(step), ClientOnly: random.IntN(4) == 0}
 		if d.changes = nil; random.IntN(3) == 0 {
-			d.set(m.Session, nil)
+			d.remove(m.Session)
 		} else {
-			d.set(m.Session, m)
+			d.set(change{d.members.get(m.Session), m})
 		}
-		changed.change(d.changes)
-		var fresh ring
-		for m := range d.Youngest() {
-			fresh.add(m)
-		}
-		if !slices.Equal(changed.sessions, fresh.sessions) || !slices.EqualFunc(changed.orders[:], fresh.orders[:], slices.Equal) {
+		changed.change(d.changes, &d.members)
+		fresh := newRing(&d.members)
+		if !slices.Equal(changed.clients, fresh.clients) || !slices.EqualFunc(changed.orders[:], fresh.orders[:], slices.Equal) {
 			t.Fatalf("step %d: %v, want %v", step, changed, fresh)
 		}
 	}

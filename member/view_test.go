@@ -224,7 +224,7 @@ func TestAllIsInOrder(t *testing.T) {
 		}
 		v.apply(metadata.Batch{Revision: revision, Events: events})
 		all := live(v)
-		if !slices.IsSortedFunc(all, func(a, b Member) int { return Older(&a, &b) }) || len(all) != v.Snapshot().Len() {
+		if !slices.IsSortedFunc(all, Older) || len(all) != v.Snapshot().Len() {
 			t.Fatalf("revision %d: %d members, listed as %v", revision, v.Snapshot().Len(), sessions(all))
 		}
 		for _, m := range all {

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/ended"
@@ -33,6 +34,8 @@ type Manager struct {
 	work   sync.WaitGroup
 	// behind ensures that the manager logs only once that records are older than fences.
 	behind sync.Once
+	// active is false if there are neither slots nor orphans, so that the manager can ignore new members.
+	active atomic.Bool
 	takeovers
 
 	mu       sync.Mutex
@@ -118,13 +121,17 @@ func (m *Manager) end(why error) {
 
 // watch reacts to changes of the session and the members until the manager ends.
 func (m *Manager) watch() {
-	changed := m.cfg.View.Changed()
+	changed, cancel := m.cfg.View.Subscribe(func(_, after *member.Member) bool { return after == nil || m.active.Load() })
+	defer cancel()
 	_, standing := m.cfg.Session.State()
 	for {
+		m.active.Store(true) // members that join during the survey must cause another one
 		due := m.orphans.survey(m.claimOrphan)
+		m.mu.Lock()
+		m.active.Store(len(m.slots)+m.orphans.found > 0)
+		m.mu.Unlock()
 		select {
 		case <-changed:
-			changed = m.cfg.View.Changed()
 			m.wakeAll()
 		case <-standing:
 			_, standing = m.cfg.Session.State()

@@ -19,6 +19,8 @@ type orphanQueue struct {
 	// noticed requests a survey.
 	noticed sleep.Bell
 	orphans map[state.Shard]orphanClaim
+	// found counts the orphans of the last survey, including those that this node may not claim now.
+	found int
 }
 
 // orphanClaim is the time at which this node may claim a shard.
@@ -42,11 +44,13 @@ func (q *orphanQueue) survey(claim func(state.Shard)) <-chan time.Time {
 	generation := q.peers.view.Generation()
 	current := make(map[state.Shard]orphanClaim)
 	next := time.Duration(-1)
+	q.found = 0
 	for kind := range q.kinds {
 		for n, rec := range q.table.Claimed(kind) {
 			if !q.peers.orphaned(*rec) {
 				continue
 			}
+			q.found++
 			s := state.Shard{Kind: kind, Number: n}
 			orphan, known := q.orphans[s]
 			if !known || orphan.modified != rec.Modified || orphan.generation != generation {

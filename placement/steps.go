@@ -30,6 +30,7 @@ func (m *Manager) slotLocked(s state.Shard) *slot {
 	if sl == nil {
 		sl = &slot{shard: s, wake: sleep.NewBell()}
 		m.slots[s] = sl
+		m.active.Store(true)
 	}
 	return sl
 }

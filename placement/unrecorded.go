@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )
@@ -64,10 +65,12 @@ func (u *unrecorded) record(ctx context.Context) {
 // awaitOldest waits until this node is the oldest member that hosts the kind, but at most for the given time. It
 // returns false if ctx ends first.
 func (u *unrecorded) awaitOldest(ctx context.Context, patience time.Duration) bool {
+	left, cancel := u.cfg.View.Subscribe(member.Left)
+	defer cancel()
 	timeout := time.After(patience)
-	for changed := u.cfg.View.Changed(); !u.peers.oldestHost(u.kind); changed = u.cfg.View.Changed() {
+	for !u.peers.oldestHost(u.kind) {
 		select {
-		case <-changed:
+		case <-left:
 		case <-timeout:
 			return true
 		case <-ctx.Done():

@@ -72,7 +72,7 @@ var rules = []struct {
 	{"runtime/telemetry", []string{"guarantee", "gen"}},
 	{"runtime/outbox", []string{"guarantee", "runtime/rpc", "state", "journal", "runtime/telemetry", "gen"}},
 	{"runtime/stream", []string{"guarantee", "link", "runtime/rpc", "gen"}},
-	{"runtime/group", []string{"guarantee", "journal"}},
+	{"runtime/group", []string{"guarantee", "journal", "state"}},
 	{"runtime/timer", []string{"internal/calendar", "journal", "link", "gen"}},
 	{"runtime/process", []string{"internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
 	{"runtime/actor", []string{"runtime/process", "internal/deadline", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
