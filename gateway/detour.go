@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/effect"
 )
 
-func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Call, stream connect.ServerStream) error {
+func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Proposal, stream connect.ServerStream) error {
 	known := make(map[[2]string]effect.Access)
 	access := func(kind, key string) effect.Access {
 		if _, ok := known[[2]string{kind, key}]; !ok {
@@ -20,8 +20,9 @@ func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Call,
 		}
 		return known[[2]string{kind, key}]
 	}
-	reply, err := in.detour.Call(ctx, DetouredCall{Call: call, Authorized: in.asking(string(call.Kind.Descriptor().FullName()), in.method, call.Key),
-		ForClient: func(e *cajun.Effect) *cajun.Effect { return effect.ForClient(e, access) }})
+	reply, err := in.detour.Call(ctx, DetouredCall{Proposal: call,
+		Authorized: in.asking(string(call.Kind.Descriptor().FullName()), in.method, call.Key),
+		ForClient:  func(e *cajun.Effect) *cajun.Effect { return effect.ForClient(e, access) }})
 	if e := new(connect.Error); errors.Is(err, cajun.ErrNoPreview) && errors.As(err, &e) {
 		return withOutcome(connect.NewError(e.Code(), e.Message()), cajunv1.Outcome_OUTCOME_NOT_COMMITTED) // it names only methods
 	}

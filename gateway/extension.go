@@ -46,7 +46,7 @@ type Detour struct {
 
 // DetouredCall is the call that a Detour gets.
 type DetouredCall struct {
-	effect.Call
+	effect.Proposal
 	// Authorized is what the authorizer has accepted.
 	Authorized Request
 	// ForClient returns what the client may see of an effect.

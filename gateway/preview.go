@@ -72,12 +72,12 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 		h.fail(t, r, err)
 		return
 	}
-	var result effect.Result
+	var result effect.TryResult
 	r = r.Clone(r.Context())
 	r.Body = t
 	got := record(h, r, a, Detour{Via: ViaPreview, Call: func(ctx context.Context, c DetouredCall) (_ proto.Message, err error) {
 		c.Approved = approved
-		if result, err = h.node.Effects().Try(ctx, c.Call); err == nil {
+		if result, err = h.node.Effects().Try(ctx, c.Proposal); err == nil {
 			result.Effect = c.ForClient(result.Effect)
 		}
 		return result.Reply, err
@@ -94,7 +94,7 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 }
 
 // wrapReply replaces the body of a reply by an object that also has the effect.
-func wrapReply(got *recorded, result effect.Result) {
+func wrapReply(got *recorded, result effect.TryResult) {
 	var answer struct {
 		Effect json.RawMessage `json:"effect,omitempty"`
 		Reply  json.RawMessage `json:"reply,omitempty"`

@@ -113,7 +113,7 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 	if c.permit != nil {
 		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized, e) }
 	}
-	result, err := c.node.Runtime().Effects().Try(ctx, call.Call)
+	result, err := c.node.Runtime().Effects().Try(ctx, call.Proposal)
 	switch {
 	case err != nil:
 		return nil, err
@@ -125,7 +125,7 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 	default:
 		if visible := call.ForClient(result.Effect); c.asksUser && visible.GetId() != "" {
 			c.askUser(call, visible)
-		} else if err := c.askOperators(ctx, call.Call, result); err != nil {
+		} else if err := c.askOperators(ctx, call.Proposal, result); err != nil {
 			c.node.Logger().Warn("a call of a tool cannot wait for operators; a node with a state store needs mcp.Serve or mcp.HostApprovals", "error", err)
 			c.answer = failed("Nothing has changed. An operator has to approve the call, but it cannot be stored for them now (%v). Try again later.", connect.CodeOf(err))
 		}
@@ -152,7 +152,7 @@ func (c *toolCall) askUser(call gateway.DetouredCall, visible *cajun.Effect) {
 	}}
 }
 
-func (c *toolCall) askOperators(ctx context.Context, call effect.Call, preview effect.Result) error {
+func (c *toolCall) askOperators(ctx context.Context, call effect.Proposal, preview effect.TryResult) error {
 	a, err := approval.Find(ctx, c.node, call)
 	if err == nil && a.ID == "" {
 		a.IsWaiting = true

@@ -55,7 +55,7 @@ func TestLimits(t *testing.T) {
 }
 
 func TestEncode(t *testing.T) {
-	call := &Call{
+	call := &CallData{
 		Info:   Info{ID: ID{"s", 5}, Age: Age{-3, 1 << 63}, Root: "k/a", LockReads: true},
 		CallID: "c", Relies: []Version{{Actor: actor("a"), Number: 7, Commit: CommitID{1}}, {Actor: actor("b")}},
 	}

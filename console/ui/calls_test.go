@@ -61,7 +61,7 @@ func testCalls(t *testing.T, b *browser) {
 
 	kind, _ := node.Runtime().Kind(t.Context(), "lab.v1.Account")
 	m, _ := kind.Method("Run")
-	c := effect.Call{Kind: kind, Method: m, Key: "alice", Request: &labv1.Script{Name: "order", Text: "<b>lamp</b>"}, Principal: "alice", Name: "tool"}
+	c := effect.Proposal{Kind: kind, Method: m, Key: "alice", Request: &labv1.Script{Name: "order", Text: "<b>lamp</b>"}, Principal: "alice", Name: "tool"}
 	preview, err := node.Runtime().Effects().Try(t.Context(), c)
 	if _, asking := approval.Ask(t.Context(), node, c, preview); cmp.Or(err, asking) != nil {
 		t.Fatal(err, asking)

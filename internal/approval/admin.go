@@ -182,7 +182,7 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 	if err != nil {
 		return nil, err
 	}
-	c.Approved, c.Then = effectID, func(ctx context.Context, result effect.Result) error {
+	c.Approved, c.Then = effectID, func(ctx context.Context, result effect.TryResult) error {
 		decided = proto.CloneOf(asked)
 		decided.Status = approvalv1.Status_STATUS_APPROVED
 		if !result.IsReplayed {

@@ -32,7 +32,7 @@ type Answer struct {
 }
 
 // Find returns the answer to an equal call of the last 24 hours. Its ID is empty without such a call.
-func Find(ctx context.Context, n *cajun.Node, c effect.Call) (Answer, error) {
+func Find(ctx context.Context, n *cajun.Node, c effect.Proposal) (Answer, error) {
 	for _, day := range []time.Time{time.Now().Add(-effect.OperatorTime), time.Now()} {
 		id, err := idOf(c, day)
 		if err != nil {
@@ -50,13 +50,13 @@ func Find(ctx context.Context, n *cajun.Node, c effect.Call) (Answer, error) {
 }
 
 // idOf returns the ID of the question about a call on a day. An equal call on a later day has a record of its own.
-func idOf(c effect.Call, day time.Time) (string, error) {
+func idOf(c effect.Proposal, day time.Time) (string, error) {
 	hash, err := effect.Identity(c, c.Name)
 	return fmt.Sprintf("%s-%.10x", day.UTC().Format("20060102"), hash), err
 }
 
 // Ask stores a call for operators, with the result of its preview. It returns the ID of the question.
-func Ask(ctx context.Context, n *cajun.Node, c effect.Call, preview effect.Result) (string, error) {
+func Ask(ctx context.Context, n *cajun.Node, c effect.Proposal, preview effect.TryResult) (string, error) {
 	waiting, err := approvalv1cajun.ApprovalsByStatusAndAsked(n, approvalv1.Status_STATUS_WAITING).Count(ctx)
 	if err != nil {
 		return "", err
@@ -78,7 +78,7 @@ func Ask(ctx context.Context, n *cajun.Node, c effect.Call, preview effect.Resul
 	return id, err
 }
 
-func forOperators(preview effect.Result) *cajun.Effect {
+func forOperators(preview effect.TryResult) *cajun.Effect {
 	e := proto.CloneOf(preview.Effect)
 	e.Id = preview.ForOperators
 	return e
@@ -92,7 +92,7 @@ func subjects(actors []state.Actor) (all []*approvalv1.Subject) {
 }
 
 // seal encrypts what is needed to make a call later.
-func seal(ctx context.Context, n *cajun.Node, id string, c effect.Call) ([]byte, error) {
+func seal(ctx context.Context, n *cajun.Node, id string, c effect.Proposal) ([]byte, error) {
 	aead, err := effect.Cipher(ctx, n.Runtime().Effects())
 	if err != nil {
 		return nil, err
@@ -106,7 +106,7 @@ func seal(ctx context.Context, n *cajun.Node, id string, c effect.Call) ([]byte,
 }
 
 // unseal returns the call of a question.
-func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) (c effect.Call, err error) {
+func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) (c effect.Proposal, err error) {
 	q, stored := r.GetQuestion(), new(approvalv1.Call)
 	if c, err = newCall(ctx, n, r.GetKind(), r.GetMethod()); err != nil {
 		return c, err
@@ -125,7 +125,7 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 }
 
 // newCall returns a call of a method with an empty request.
-func newCall(ctx context.Context, n *cajun.Node, kind, method string) (c effect.Call, err error) {
+func newCall(ctx context.Context, n *cajun.Node, kind, method string) (c effect.Proposal, err error) {
 	if strings.HasPrefix(kind, "cajun.") {
 		return c, connect.Errorf(connect.CodePermissionDenied, "%s belongs to Cajun, and has no methods for operators", kind)
 	}

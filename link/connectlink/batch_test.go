@@ -16,7 +16,7 @@ import (
 func TestRoomGoesByTurns(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const limit = 1000
-		o := newOutbox(limit, 0)
+		o := newSendQueue(limit, 0)
 		var mu sync.Mutex
 		var order []int
 		var all sync.WaitGroup

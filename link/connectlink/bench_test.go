@@ -157,7 +157,7 @@ func startTCP(b *testing.B, callers int) func(int) error {
 	if err != nil {
 		b.Fatal(err)
 	}
-	toFar, toNear := newOutbox(defaultSendBuffer, 0), newOutbox(defaultSendBuffer, 0)
+	toFar, toNear := newSendQueue(defaultSendBuffer, 0), newSendQueue(defaultSendBuffer, 0)
 	var wg sync.WaitGroup
 	wg.Go(func() { tcpWrite(near, toFar) })
 	wg.Go(func() { tcpWrite(far, toNear) })
@@ -188,7 +188,7 @@ func startTCP(b *testing.B, callers int) func(int) error {
 	}
 }
 
-func tcpWrite(w io.Writer, out *outbox) {
+func tcpWrite(w io.Writer, out *sendQueue) {
 	var batch []byte
 	for {
 		var ok bool

@@ -263,14 +263,14 @@ func TestOutbox(t *testing.T) {
 		return &link.Frame{Request: &link.Request{Payload: make([]byte, size)}}
 	}
 	bubble.Test(t, func(t *testing.T) {
-		o := newOutbox(1000, 0)
+		o := newSendQueue(1000, 0)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		if err := o.add(ctx, frame(5000)); err != nil {
 			t.Fatalf("a frame over the limit finds no way into an empty batch: %v", err)
 		}
 		if err := o.add(ctx, frame(1)); !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("a full outbox says %v", err)
+			t.Errorf("a full queue says %v", err)
 		}
 		waiting := make(chan error, 1)
 		go func() { waiting <- o.add(t.Context(), frame(1)) }()
@@ -284,16 +284,16 @@ func TestOutbox(t *testing.T) {
 		}
 		o.close(false)
 		if err := o.add(t.Context(), frame(1)); !errors.Is(err, errEnded) {
-			t.Errorf("a closed outbox says %v", err)
+			t.Errorf("a closed queue says %v", err)
 		}
 		if batch, ok := o.take(batch); !ok || len(batch) == 0 {
 			t.Error("closing lost a frame")
 		}
 		if _, ok := o.take(nil); ok {
-			t.Error("a closed outbox is still usable")
+			t.Error("a closed queue is still usable")
 		}
 
-		o = newOutbox(10, 0)
+		o = newSendQueue(10, 0)
 		_ = o.add(t.Context(), frame(5))
 		go func() { waiting <- o.add(t.Context(), frame(5)) }()
 		synctest.Wait()

@@ -151,7 +151,7 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 // call decodes a request of the node with this session.
 func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *rpc.Failure) {
 	var task link.Task
-	var joined *transaction.Call
+	var joined *transaction.CallData
 	payload := r.Payload
 	switch {
 	case r.Task == nil:
@@ -246,7 +246,7 @@ func wanted(r *link.Request) rpc.Shape {
 
 // accepted returns the shape that a method may have for a caller who expects this one. A transaction that is shown also waits for
 // one-way methods.
-func accepted(expected rpc.Shape, joined *transaction.Call) rpc.Shape {
+func accepted(expected rpc.Shape, joined *transaction.CallData) rpc.Shape {
 	if joined != nil && joined.IsShown() {
 		return rpc.ShapeOneWay
 	}

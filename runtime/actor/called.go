@@ -24,10 +24,10 @@ type calledActor struct {
 
 // newCalledActor describes the present state of an actor for its transaction.
 func newCalledActor(d *durable) *calledActor {
-	d.member.Lock()
-	defer d.member.Unlock()
+	d.participant.Lock()
+	defer d.participant.Unlock()
 	// The handler may have seen a change whose commit has failed meanwhile.
-	isUnstored := d.member.IsUnstored() || d.member.Err() != nil
+	isUnstored := d.participant.IsUnstored() || d.participant.Err() != nil
 	c := &calledActor{durable: d, position: d.journal.Position(), isUnstored: isUnstored, lock: d.activation.lock}
 	if c.lock != nil {
 		c.write, c.after = c.lock.present, c.lock.afterStored()
@@ -37,8 +37,8 @@ func newCalledActor(d *durable) *calledActor {
 
 // hasStill reports whether an actor has the state that a transaction has read.
 func hasStill(d *durable, read transaction.Version) bool {
-	d.member.Lock()
-	defer d.member.Unlock()
+	d.participant.Lock()
+	defer d.participant.Unlock()
 	if c, ok := read.Local.(*calledActor); ok {
 		return c.durable == d && c.position == d.journal.Position()
 	}
@@ -59,14 +59,14 @@ func remoteParts(parts []transaction.Part) (remote []transaction.Part) {
 }
 
 // calledParts returns the parts of the actors that are handed over with the root.
-func calledParts(parts []transaction.Part) (called []group.Part) {
+func calledParts(parts []transaction.Part) (called []group.Called) {
 	for i := range parts {
 		p := &parts[i]
 		c, ok := p.Local.(*calledActor)
 		if !ok {
 			continue
 		}
-		part := group.Part{Member: c.member, Position: c.position, IsLocked: c.lock != nil}
+		part := group.Called{Participant: c.participant, Position: c.position, IsLocked: c.lock != nil}
 		if p.Writes() {
 			part.Commit = p.ID[:]
 			part.Staged, part.After = c.staged, c.after
@@ -87,12 +87,12 @@ func readParts(c *call) []transaction.Part {
 		return nil
 	}
 	d := a.durable
-	d.member.Lock()
+	d.participant.Lock()
 	p := transaction.Part{Commit: d.journal.Check()}
-	if d.member.IsUnstored() {
+	if d.participant.IsUnstored() {
 		p.Commit.Version = math.MaxInt64 // another node must not take a later state with the same number for this one
 	}
-	d.member.Unlock()
+	d.participant.Unlock()
 	if c.isLocal() {
 		p.Local = newCalledActor(d)
 	}

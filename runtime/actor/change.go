@@ -21,8 +21,8 @@ import (
 func changeTasks(d *durable, c *call) rpc.Result {
 	a := d.activation
 	if c.task.Kind == link.TaskListDead {
-		d.member.Lock()
-		defer d.member.Unlock()
+		d.participant.Lock()
+		defer d.participant.Unlock()
 		return rpc.Result{Message: listDead(d.journal)}
 	}
 	if c.stores != nil {
@@ -33,9 +33,9 @@ func changeTasks(d *durable, c *call) rpc.Result {
 	if c.task.Kind == link.TaskDelete {
 		return deleteFor(d, c, turn)
 	}
-	d.member.Lock()
+	d.participant.Lock()
 	changes, after, fail := requestedChanges(d, c, d.journal)
-	d.member.Unlock()
+	d.participant.Unlock()
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -122,8 +122,8 @@ func deleteFor(d *durable, c *call, turn journal.Delta) rpc.Result {
 
 // hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
 func hasStoredState(d *durable) bool {
-	d.member.Lock()
-	defer d.member.Unlock()
+	d.participant.Lock()
+	defer d.participant.Unlock()
 	if d.journal.Waiting() > 0 {
 		return len(d.base) > 0
 	}
@@ -151,7 +151,7 @@ func requestedChanges(d *durable, c *call, j *journal.Actor) (
 	if c.task.Kind.NamesMethod() {
 		spec, e, err := c.method.spec, c.Envelope, error(nil)
 		e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
-		if m, err = newMessage(rpc.Actor{Kind: spec.Kind.Name, Key: a.self.key}, spec, link.TaskAccept, e,
+		if m, err = newMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: a.self.key}, spec, link.TaskAccept, e,
 			c.req); err != nil {
 			return nil, nil, rpc.Unreadable(err)
 		}

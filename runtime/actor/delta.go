@@ -73,8 +73,8 @@ func stateAfter(d *durable, c *call) (encoded []byte, changed bool, unstorable *
 
 // clearActor makes a turn remove what is stored for the actor besides its state. The messages of the turn stay.
 func clearActor(d *durable, turn *journal.Delta, del *deletion) {
-	d.member.Lock()
-	defer d.member.Unlock()
+	d.participant.Lock()
+	defer d.participant.Unlock()
 	have := d.journal.Counts()
 	turn.State, turn.Clear = nil, have.Timers+have.Dead+have.Processes > 0
 	turn.Changes = slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared)

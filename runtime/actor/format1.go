@@ -99,8 +99,8 @@ func unfinishedFirst(kind string) *rpc.Failure {
 // changes returns the changes with which the turn ends. The turn of a message or timer removes
 // this task. If its handler has failed, the task becomes a dead letter, because the next run would repeat the calls.
 func (u *unfinishedTurn) changes(d *durable, task storedTask, fail *rpc.Failure) []journal.Change {
-	d.member.Lock()
-	defer d.member.Unlock()
+	d.participant.Lock()
+	defer d.participant.Unlock()
 	changes := []journal.Change{journal.RemoveUnfinished()}
 	inbox, tick := d.journal.InboxRow(task.inbox), d.journal.TimerNamed(task.timer)
 	dead, sequence := &statev1.StoredTask{Message: inbox.GetMessage(), Sender: inbox.GetSender(), CallId: task.callID},
@@ -130,9 +130,9 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 		return false
 	}
 	d := a.durable
-	d.member.Lock()
+	d.participant.Lock()
 	ended := d.journal.Unfinished() == nil
-	d.member.Unlock()
+	d.participant.Unlock()
 	if ended { // the handler has returned the failure, which is stored
 		return true
 	}
@@ -164,7 +164,7 @@ func (u *unfinishedTurn) earlierResult(ctx context.Context, a *activation, o *rp
 	if o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
 		return r, false
 	}
-	id := methodOf{o.Actor, o.Method.Name}
+	id := methodOf{o.ActorID, o.Method.Name}
 	u.calls[id]++
 	earlier := journal.NewTurnCall(a.shard.id, u.IntentRow, o.Method.Name, u.calls[id])
 	stored, err := a.shard.node.journal.ReplyToTurn(ctx, o.StateActor(), o.Method.Name, earlier)

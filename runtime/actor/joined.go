@@ -77,7 +77,7 @@ func (s *Scope) storeSeen() *rpc.Failure {
 		return fail
 	}
 	for _, d := range seen {
-		if d.member.Settle() != nil {
+		if d.participant.Settle() != nil {
 			fail := retryTransaction("an actor that it has called could not be stored")
 			s.abort(fail)
 			return fail
@@ -87,7 +87,7 @@ func (s *Scope) storeSeen() *rpc.Failure {
 }
 
 // Next returns the description of the transaction for the next call.
-func (s *Scope) Next(o *rpc.Call) (*transaction.Call, *rpc.Failure) {
+func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
 	payload, err := proto.MarshalOptions{Deterministic: true}.Marshal(o.Request)
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
@@ -97,7 +97,7 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.Call, *rpc.Failure) {
 	if s.closed {
 		return nil, turnHasEnded()
 	}
-	c := &transaction.Call{Info: s.Info, Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
+	c := &transaction.CallData{Info: s.Info, Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
 	if !s.isKept { // otherwise the called actor is locked until the decision, also on this node
 		if s.callers != nil {
 			c.Local = s.callers
@@ -110,7 +110,7 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.Call, *rpc.Failure) {
 // nextCallID returns the ID of a call with this request. It is the same in all attempts and in all releases. The caller holds
 // s.mu.
 func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
-	key := methodOf{o.Actor, o.Method.Name}
+	key := methodOf{o.ActorID, o.Method.Name}
 	if s.counts == nil {
 		s.counts = make(map[methodOf]uint32)
 	}

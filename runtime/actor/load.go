@@ -53,7 +53,7 @@ func load(a *activation) *rpc.Failure {
 	}
 	j.KeepPast(a.shard.kind.processes.KeepsPast)
 	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true}
-	d.member = group.New(j, d)
+	d.participant = group.New(j, d)
 	if a.shard.kind.newState != nil {
 		if d.state, err = a.shard.kind.decodeState(d.base); err != nil {
 			return rpc.Refuse(connect.CodeDataLoss, "the stored state of a %s cannot be read as a %s: %v", a.self.Kind(),
@@ -111,7 +111,7 @@ func flush(d *durable) error {
 	if d == nil {
 		return nil
 	}
-	err := d.member.Settle()
+	err := d.participant.Settle()
 	if err != nil {
 		dropFailed(d.activation)
 	}
@@ -140,7 +140,7 @@ func discardInstance(a *activation) {
 // are the reason, or what the turn wanted to store, unless a turn has deleted the actor. Then the instance began with an empty state.
 func dropFailed(a *activation) {
 	d := a.durable
-	if err := d.member.Settle(); (isOutdated(err) || isRefused(err)) && !d.deletes {
+	if err := d.participant.Settle(); (isOutdated(err) || isRefused(err)) && !d.deletes {
 		reload(a)
 	} else {
 		forget(a)
@@ -166,7 +166,7 @@ func reload(a *activation) {
 // activates it again.
 func forget(a *activation) {
 	if a.durable != nil {
-		a.durable.member.Leave()
+		a.durable.participant.Leave()
 	}
 	if a.actor != nil {
 		a.shard.kind.metrics.Count(telemetry.Passivation)

@@ -183,7 +183,7 @@ func pop(a *activation) (c *call, next int) {
 		}
 		return c, nextTurn
 	}
-	if a.durable != nil && a.durable.member.IsOpen() {
+	if a.durable != nil && a.durable.participant.IsOpen() {
 		return nil, nextClose
 	}
 	if a.departure != departNever {
@@ -326,7 +326,7 @@ func isAwaited(a *activation, present *Turn) bool {
 // commit, or for accepted messages that come first. The caller holds a.mu, and no turn runs.
 func mayNeedStore(a *activation) bool {
 	if d := a.durable; d != nil {
-		return d.accepted.Load() != 0 || d.member.IsPending()
+		return d.accepted.Load() != 0 || d.participant.IsPending()
 	}
 	return a.needsLoad || a.shard.node.journal != nil && !a.shard.outbox.Started()
 }

@@ -12,7 +12,7 @@ func TestRepeatStaysInItsTransaction(t *testing.T) {
 	in := func(number uint64) *call {
 		c := &call{callExtras: new(callExtras)}
 		if c.CallID.Key = "key"; number != 0 {
-			c.transaction = &transaction.Call{Info: transaction.Info{ID: transaction.ID{Number: number}}}
+			c.transaction = &transaction.CallData{Info: transaction.Info{ID: transaction.ID{Number: number}}}
 		}
 		return c
 	}

@@ -26,9 +26,9 @@ func recall(c *call) (r rpc.Result, done bool) {
 	if fail := admitCaller(d, c); fail != nil {
 		return rpc.Failed(fail), true
 	}
-	d.member.Lock()
+	d.participant.Lock()
 	reply, verdict := d.journal.Look(c.CallID, c.method.spec.Name, c.watermark, c.open...)
-	d.member.Unlock()
+	d.participant.Unlock()
 	if verdict == guarantee.Full && c.stores != nil {
 		return rpc.Result{}, false // the calls whose replies fill the window may wait for this transaction
 	}
@@ -79,9 +79,9 @@ func admitCaller(d *durable, c *call) *rpc.Failure {
 	if c.CallID.Key != "" || session == n.id {
 		return nil
 	}
-	d.member.Lock()
+	d.participant.Lock()
 	known := d.journal.Knows(session)
-	d.member.Unlock()
+	d.participant.Unlock()
 	if guarantee.IsShardCaller(session) {
 		if known || c.peer == nil {
 			return nil

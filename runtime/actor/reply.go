@@ -46,7 +46,7 @@ func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 		l.root.answer = replyAfterCommit(d, c, r)
 		return rpc.Result{}, true
 	}
-	if d == nil || d.reply == nil && !d.member.IsPending() {
+	if d == nil || d.reply == nil && !d.participant.IsPending() {
 		return r, false
 	}
 	if reply := d.reply; reply != nil {
@@ -54,19 +54,19 @@ func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 		reply.Send(replyAfterCommit(d, c, r))
 		return rpc.Result{}, true
 	}
-	d.member.Lock()
-	err := d.member.Err()
-	if err == nil && d.member.IsUnstored() {
-		d.member.Hold(replyAfterCommit(d, c, r))
-		d.member.Unlock()
+	d.participant.Lock()
+	err := d.participant.Err()
+	if err == nil && d.participant.IsUnstored() {
+		d.participant.Hold(replyAfterCommit(d, c, r))
+		d.participant.Unlock()
 		return rpc.Result{}, true
 	}
-	d.member.Unlock()
+	d.participant.Unlock()
 	switch {
 	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
 		r = rpc.Failed(earlierTurnConflicted())
 	case err != nil && (r.Fail == nil || r.Fail.IsAnswer()):
-		r = rpc.Failed(c.notStored(commitFailure(d, c, r, group.Result{Err: err})))
+		r = rpc.Failed(c.notStored(commitFailure(d, c, r, group.CommitResult{Err: err})))
 	case err == nil:
 		if fail := d.activation.shard.checkOwner(c, time.Now()); fail != nil {
 			r = rpc.Failed(fail)
@@ -79,14 +79,14 @@ func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 }
 
 // replyAfterCommit ends the turn of c, and returns a function that sends its result after the commit.
-func replyAfterCommit(d *durable, c *call, r rpc.Result) func(group.Result) {
+func replyAfterCommit(d *durable, c *call, r rpc.Result) func(group.CommitResult) {
 	joined := c.release()
-	return func(s group.Result) { answerStored(d, c, joined, r, s) }
+	return func(s group.CommitResult) { answerStored(d, c, joined, r, s) }
 }
 
 // answerStored sends a result that has waited for a commit to the callers of c and of its repeats. If the commit was refused
 // because of other actors, c runs again.
-func answerStored(d *durable, c, joined *call, r rpc.Result, s group.Result) {
+func answerStored(d *durable, c, joined *call, r rpc.Result, s group.CommitResult) {
 	now := time.Now()
 	if gone := d.activation.shard.checkOwner(nil, now); gone != nil {
 		r = rpc.Failed(gone)
@@ -112,7 +112,7 @@ const maxUnsharedTurns = 64
 // the commit again, and it contains only this call, the failure becomes the result of the call.
 // Otherwise it is unknown which call is the reason. Then all calls are retried, and each is stored
 // alone.
-func commitFailure(d *durable, c *call, r rpc.Result, s group.Result) *rpc.Failure {
+func commitFailure(d *durable, c *call, r rpc.Result, s group.CommitResult) *rpc.Failure {
 	f := notCommitted(s.Err)
 	switch {
 	case f.Retryable || f.Outcome != guarantee.NotCommitted:

@@ -86,7 +86,7 @@ func (a *activation) link() *jobLink { return &a.sharing }
 // of them costs little more than one for the first call. It returns true if a call has arrived. It
 // does nothing for an actor with one caller.
 func gatherCalls(d *durable) bool {
-	if !d.member.IsContended() {
+	if !d.participant.IsContended() {
 		return false
 	}
 	for range group.CallerSwitches {
@@ -104,6 +104,6 @@ func closeGroup(d *durable) {
 	if d.err() != nil {
 		dropFailed(d.activation)
 	} else {
-		d.member.Close()
+		d.participant.Close()
 	}
 }

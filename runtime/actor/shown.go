@@ -99,8 +99,8 @@ func describeWrite(c *call, l *actorLock, publishes bool) *linkv1.ShownPart {
 	if w.previous > 0 {
 		w.shown = proto.CloneOf(l.writes[w.previous-1].shown)
 	} else {
-		d.member.Lock()
-		defer d.member.Unlock()
+		d.participant.Lock()
+		defer d.participant.Unlock()
 		w.shown = &linkv1.ShownPart{Before: d.journal.State(), BeganNanos: c.began.UnixNano()}
 	}
 	p := w.shown
@@ -109,7 +109,7 @@ func describeWrite(c *call, l *actorLock, publishes bool) *linkv1.ShownPart {
 		p.IsDeleted = true
 		p.Tasks = slices.DeleteFunc(p.Tasks, func(t *linkv1.ShownTask) bool { // see clearActor
 			m := t.GetMessage()
-			return m.GetTimer() != "" && (rpc.Actor{Kind: m.GetKind(), Key: m.GetKey()}) == c.activation.id()
+			return m.GetTimer() != "" && (rpc.ActorID{Kind: m.GetKind(), Key: m.GetKey()}) == c.activation.id()
 		})
 	}
 	return p

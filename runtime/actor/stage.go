@@ -130,9 +130,9 @@ func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 func runAfterCommit(c *call) {
 	run := c.turn.takeAfterCommit(nil)
 	if d := c.activation.durable; d != nil {
-		d.member.Lock()
-		defer d.member.Unlock()
-		if d.member.Err() != nil || d.member.After(run) {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		if d.participant.Err() != nil || d.participant.After(run) {
 			return
 		}
 	}

@@ -40,7 +40,7 @@ func (s processShard) Identify(key string, number uint64, step string) string {
 }
 
 // Turn implements process.Shard. The turn is an ordinary call, so it can call other actors, and run again after a conflict.
-func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message, t process.Turn) *rpc.Failure {
+func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message, t process.TurnWork) *rpc.Failure {
 	spec := s.kind.methods[of.GetMethod()].spec
 	c := &call{nested: true, reached: true, began: time.Now(), callExtras: &callExtras{origin: originProcess,
 		storedTask: storedTask{callID: t.ID, step: t.Step}}}
@@ -58,7 +58,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 		return nil, t.Run(ctx, &processActor{durable: d, turn: turn, before: d.base})
 	}})
 	c.turn.caller, c.turn.deadline = ctx, c.began.Add(s.node.CallTimeout)
-	o := &rpc.Call{Method: spec, Actor: rpc.Actor{Kind: s.id.Kind, Key: key}, Shard: s.id.Number,
+	o := &rpc.Call{Method: spec, ActorID: rpc.ActorID{Kind: s.id.Kind, Key: key}, Shard: s.id.Number,
 		Timing: rpc.Timing{Began: c.began, Deadline: c.turn.deadline}}
 	return finalRefusal(s.await(ctx, o, c).Fail)
 }

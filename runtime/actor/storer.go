@@ -69,9 +69,9 @@ func leaveToStorer(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 	if err != nil {
 		return undo(s.storeItself(err.Error()))
 	}
-	d.member.Lock()
+	d.participant.Lock()
 	s.isStaged, s.root.running = true, nil
-	d.member.Unlock()
+	d.participant.Unlock()
 	l.isSent, l.root = true, &remoteRoot{call: c}
 	a.shard.node.workers.run(&storing{scope: s, parts: append(parts, own)})
 	return r
@@ -122,7 +122,7 @@ func (n *node) storeParts(ctx context.Context, info transaction.Info, level guar
 	parts[0], parts[first] = parts[first], parts[0]
 	payload, err := transaction.EncodeReply(transaction.Changes{Parts: parts, Statements: statements}, nil)
 	if err == nil {
-		payload, err = transaction.EncodeCall(&transaction.Call{Info: info}, payload)
+		payload, err = transaction.EncodeCall(&transaction.CallData{Info: info}, payload)
 	}
 	if err != nil {
 		return rpc.Unreadable(err)

@@ -48,16 +48,16 @@ var errOlderNode = errors.New("a node of the cluster runs an older release of Ca
 func claimAll(d *durable, t journal.Delta) (err error) {
 	n := d.activation.shard.node
 	n.workers.yield(d.activation)
-	_ = d.member.Settle() // the hand-over returns the error
-	d.member.Lock()
+	_ = d.participant.Settle() // the hand-over returns the error
+	d.participant.Lock()
 	may := d.journal.ClaimAll()
-	d.member.Unlock()
+	d.participant.Unlock()
 	if !may {
 		return errOlderNode
 	}
 	t.Alone = true
 	d.stageDelta(t, func(result error) { err = result })
-	_ = d.member.Settle()
+	_ = d.participant.Settle()
 	if err != nil {
 		d.activation.retryBackground()
 	}

@@ -54,7 +54,7 @@ func (l *actorLock) isOpen() bool {
 func (l *actorLock) settle() error {
 	a := l.activation
 	d := a.durable
-	d.member.Lock()
+	d.participant.Lock()
 	stored, known, err := l.decided(), true, error(nil)
 	if l.isOpen() {
 		stored, err = l.resolve()
@@ -65,7 +65,7 @@ func (l *actorLock) settle() error {
 		known = d.journal.End(l.commitID(stored))
 	}
 	d.updateFlags()
-	d.member.Unlock()
+	d.participant.Unlock()
 	switch {
 	case err != nil:
 		a.shard.noteFence(err)
@@ -113,9 +113,9 @@ func (l *actorLock) resolve() (stored int, err error) {
 func (l *actorLock) restore(n int) *rpc.Failure {
 	a := l.activation
 	d := a.durable
-	d.member.Lock()
+	d.participant.Lock()
 	_, ok := d.journal.Restore(l.commitID(n))
-	d.member.Unlock()
+	d.participant.Unlock()
 	if !ok {
 		return retryTransaction("%s has gone back to a state before the transaction's latest call", a.self.Kind())
 	}

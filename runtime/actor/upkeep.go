@@ -42,9 +42,9 @@ func keepUp(a *activation) {
 	if flush(d) != nil || a.durable != d {
 		return
 	}
-	d.member.Lock()
+	d.participant.Lock()
 	lifetime, old := d.journal.Lifetime(), d.journal.ForgetPast(a.shard.node.Clock.Now(), MaxSends)
-	d.member.Unlock()
+	d.participant.Unlock()
 	switch {
 	case lifetime == journal.Outdated:
 		stageUpdate(a, outbox.Update{Changes: old})
@@ -54,9 +54,9 @@ func keepUp(a *activation) {
 		expire(a)
 	case lifetime == journal.Lives && len(d.base) > 0:
 		// The agenda is outdated, for example because the kind has got a longer ttl.
-		d.member.Lock()
+		d.participant.Lock()
 		d.journal.ReplaceAgenda()
-		d.member.Unlock()
+		d.participant.Unlock()
 		d.stageDelta(journal.Delta{State: d.base, Unused: true}, a.whenStored(nil))
 	}
 	if a.actor == nil {
@@ -85,9 +85,9 @@ func expire(a *activation) {
 func removeStored(a *activation) {
 	a.shard.node.workers.yield(a)
 	d := a.durable
-	d.member.Lock()
+	d.participant.Lock()
 	_, err := d.journal.Remove(a.shard.ctx)
-	d.member.Unlock()
+	d.participant.Unlock()
 	if err != nil {
 		a.shard.noteFence(err)
 		a.shard.node.Logger.Debug("an actor without a state cannot be removed from the store; trying again later",

@@ -95,7 +95,7 @@ type interception struct {
 func (o *outgoing) prepareAttempt() {
 	o.Repeat = (o.tries > 0 || o.maybeSent) && o.Level > guarantee.AtMostOnce
 	if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
-		o.Watermark, o.Open = o.sequencer.Watermark(o.Actor)
+		o.Watermark, o.Open = o.sequencer.Watermark(o.ActorID)
 	}
 }
 

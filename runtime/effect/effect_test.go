@@ -70,7 +70,7 @@ func inLab(t *testing.T, scripts map[string]lab.Script, test func(*site)) {
 }
 
 // call describes a call, such as "Account/alice Pay {}", for a node.
-func (s *site) call(node int, line string) effect.Call {
+func (s *site) call(node int, line string) effect.Proposal {
 	s.Helper()
 	words := strings.SplitN(line, " ", 3)
 	name, key, _ := strings.Cut(words[0], "/")
@@ -79,14 +79,14 @@ func (s *site) call(node int, line string) effect.Call {
 		s.Fatal(err)
 	}
 	m, _ := kind.Method(words[1])
-	c := effect.Call{Kind: kind, Method: m, Key: key, Request: m.NewRequest(false), Principal: "ann"}
+	c := effect.Proposal{Kind: kind, Method: m, Key: key, Request: m.NewRequest(false), Principal: "ann"}
 	if err := protojson.Unmarshal([]byte(words[2]), c.Request); err != nil {
 		s.Fatal(err)
 	}
 	return c
 }
 
-func (s *site) try(node int, line, approved string) (effect.Result, error) {
+func (s *site) try(node int, line, approved string) (effect.TryResult, error) {
 	c := s.call(node, line)
 	c.Approved = approved
 	return s.Node(node).Runtime().Effects().Try(s.Context(), c)
@@ -104,7 +104,7 @@ func (s *site) preview(line string) *cajun.Effect {
 }
 
 // approve makes an approved call through another node than that of preview.
-func (s *site) approve(line, id string) effect.Result {
+func (s *site) approve(line, id string) effect.TryResult {
 	s.Helper()
 	result, err := s.try(1, line, id)
 	if err != nil {

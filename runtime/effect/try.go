@@ -27,8 +27,8 @@ const (
 	UserTime, OperatorTime = 15 * time.Minute, 24 * time.Hour
 )
 
-// Call is a call that is stored only with approved changes.
-type Call struct {
+// Proposal is a call that is stored only with approved changes.
+type Proposal struct {
 	Kind    *schema.Kind
 	Method  *schema.Method
 	Key     string
@@ -47,11 +47,11 @@ type Call struct {
 	// IsOperator allows calls of actors whose node has no state store, although nothing then keeps an approval from working twice.
 	IsOperator bool
 	// Then makes further calls in the transaction when the effect is accepted. It may be nil.
-	Then func(context.Context, Result) error
+	Then func(context.Context, TryResult) error
 }
 
-// Result is the result of Runner.Try.
-type Result struct {
+// TryResult is the result of Runner.Try.
+type TryResult struct {
 	// Effect is empty after a replay.
 	Effect *effectv1.Effect
 	// Reply is nil if the effect is unknown, and the call has not run.
@@ -65,27 +65,27 @@ type Result struct {
 }
 
 // IsEmpty reports whether the call changes nothing, and so needs no approval.
-func (r Result) IsEmpty() bool { return !r.Effect.GetIsUnknown() && len(r.Effect.GetActors()) == 0 }
+func (r TryResult) IsEmpty() bool { return !r.Effect.GetIsUnknown() && len(r.Effect.GetActors()) == 0 }
 
-// trial is a Call on its way.
+// trial is a Proposal on its way.
 type trial struct {
-	Call
+	Proposal
 	runner *Runner
 	key    secret
 	// approval has the name of the call, also if nothing is approved. identity is a hash of it, the principal and the call.
 	approval id
 	identity []byte
-	result   Result
+	result   TryResult
 	latest   *run
 	// hasNoStore is true if the actor cannot remember the call.
 	hasNoStore bool
 }
 
 // Try makes a call, and stores it if its effect is approved. Otherwise the effect in the result has an ID for the approval.
-func (r *Runner) Try(ctx context.Context, c Call) (Result, error) {
+func (r *Runner) Try(ctx context.Context, c Proposal) (TryResult, error) {
 	t, err := newTrial(ctx, r, c)
 	if err != nil {
-		return Result{}, err
+		return TryResult{}, err
 	}
 	for name, value := range c.Headers {
 		ctx = dispatch.WithHeader(ctx, name, value)
@@ -113,11 +113,11 @@ func (r *Runner) Try(ctx context.Context, c Call) (Result, error) {
 	return t.result, nil
 }
 
-func newTrial(ctx context.Context, r *Runner, c Call) (t *trial, err error) {
+func newTrial(ctx context.Context, r *Runner, c Proposal) (t *trial, err error) {
 	if c.Method.Streams() {
 		return nil, rpc.FailedPrecondition("%s replies with a stream, which has no preview", c.Method.Spec().Path()).WithCause(ErrNoPreview).Err()
 	}
-	t = &trial{Call: c, runner: r}
+	t = &trial{Proposal: c, runner: r}
 	if t.key, err = loadSecret(ctx, r); err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func newTrial(ctx context.Context, r *Runner, c Call) (t *trial, err error) {
 }
 
 // Identity returns a hash of a call, its principal and a name. It is the same on all nodes.
-func Identity(c Call, name string) ([]byte, error) {
+func Identity(c Proposal, name string) ([]byte, error) {
 	request := dynamicpb.NewMessage(c.Request.ProtoReflect().Descriptor()) // generated code encodes fields in another order
 	if err := rpc.Recode(request, c.Request); err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request cannot be encoded: %v", err).Err()
@@ -153,7 +153,7 @@ func (t *trial) run(ctx context.Context, showing transaction.Showing, accept fun
 	}
 	name := hex.EncodeToString(t.identity)
 	err := actor.Show(ctx, t.runner.Calls.Actors, name, showing, func(ctx context.Context) (err error) {
-		t.result = Result{}
+		t.result = TryResult{}
 		t.latest, err = t.runner.describeRun(ctx, t.Request, func(ctx context.Context) error {
 			if t.isRemembered() {
 				ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+name)
@@ -216,7 +216,7 @@ func (t *trial) sign(whole *effectv1.Effect) {
 }
 
 // tryUnknown is Try for an actor without a state. Nobody can undo its call, so it runs only after the approval of its request.
-func (t *trial) tryUnknown(ctx context.Context) (Result, error) {
+func (t *trial) tryUnknown(ctx context.Context) (TryResult, error) {
 	err := t.run(ctx, transaction.Shown, func(*run) bool { return false }) // returns the reply of an equal call, or is refused
 	t.hasNoStore = t.IsOperator && connect.CodeOf(err) == connect.CodeFailedPrecondition && rpc.OutcomeOf(err) == guarantee.NotExecuted
 	if !errors.Is(err, ErrNoPreview) && !t.hasNoStore {

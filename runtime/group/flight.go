@@ -15,49 +15,49 @@ const CallerSwitches = 3
 
 // flight is a group on its way to the store.
 type flight struct {
-	members []*Member
-	// waiting has what waits for the commit, in the order of members.
+	participants []*Participant
+	// waiting has what waits for the commit, in the order of participants.
 	waiting  []waiting
 	launched *journal.Launched
 	err      error
 	alone    bool
-	// done is closed when no member needs the flight any more.
+	// done is closed when no participant needs the flight any more.
 	done chan struct{}
 }
 
-// launch begins to store the staged turns of the group. If a member is still on board of an earlier flight, it returns
+// launch begins to store the staged turns of the group. If a participant is still on board of an earlier flight, it returns
 // that one, which launches the group after its end. The caller holds the lock.
 func (g *group) launch() *flight {
-	for _, m := range g.members {
+	for _, m := range g.participants {
 		if m.flight != nil {
 			return m.flight
 		}
 	}
-	f := &flight{members: g.members, waiting: make([]waiting, len(g.members)), done: make(chan struct{})}
-	f.alone = len(g.members) == 1 && g.size.Turns == 1 && len(g.members[0].replies) <= 1
-	actors := make([]*journal.Actor, len(g.members))
-	for i, m := range g.members {
+	f := &flight{participants: g.participants, waiting: make([]waiting, len(g.participants)), done: make(chan struct{})}
+	f.alone = len(g.participants) == 1 && g.size.Turns == 1 && len(g.participants[0].replies) <= 1
+	actors := make([]*journal.Actor, len(g.participants))
+	for i, m := range g.participants {
 		m.owner.Launched()
 		actors[i], f.waiting[i] = m.Journal, m.take()
 		m.flight = f
 		m.isOpen.Store(false)
 	}
 	f.launched, f.err = journal.Launch(actors)
-	f.members[0].owner.Go(f.run)
+	f.participants[0].owner.Go(f.run)
 	g.sendHome()
 	return f
 }
 
-// run stores the commit, and launches what the members have staged meanwhile.
+// run stores the commit, and launches what the participants have staged meanwhile.
 func (f *flight) run() {
 	if f.err == nil {
-		contexts := make([]context.Context, len(f.members))
-		for i, m := range f.members {
+		contexts := make([]context.Context, len(f.participants))
+		for i, m := range f.participants {
 			contexts[i] = m.owner.Context()
 		}
 		f.err = f.launched.Write(contexts)
 	}
-	for i, m := range f.members {
+	for i, m := range f.participants {
 		if f.err == nil {
 			f.land(i, m)
 		} else {
@@ -65,12 +65,12 @@ func (f *flight) run() {
 		}
 	}
 	close(f.done)
-	if slices.ContainsFunc(f.members, (*Member).IsPending) {
+	if slices.ContainsFunc(f.participants, (*Participant).IsPending) {
 		for range CallerSwitches {
 			runtime.Gosched() // callers that were just answered may call again, and share the next commit
 		}
 	}
-	for _, m := range f.members {
+	for _, m := range f.participants {
 		g := m.lock()
 		if g.size.Turns > 0 {
 			g.gather()
@@ -80,10 +80,10 @@ func (f *flight) run() {
 	}
 }
 
-// land answers what has waited for the commit of a member.
-func (f *flight) land(i int, m *Member) {
+// land answers what has waited for the commit of a participant.
+func (f *flight) land(i int, m *Participant) {
 	for w := f.waiting[i]; ; {
-		w.tell(Result{})
+		w.tell(CommitResult{})
 		g := m.lock()
 		m.isContended.Store(len(w.replies)+len(m.replies) > 1)
 		if m.Journal.Waiting() > 0 || m.waiting.isEmpty() {
@@ -102,21 +102,21 @@ func (f *flight) land(i int, m *Member) {
 var errLost = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 	Err: errors.New("an earlier change could not be stored")}
 
-// crash undoes the turns of a member, and those of its present group, which have seen them.
-func (f *flight) crash(i int, m *Member) {
+// crash undoes the turns of a participant, and those of its present group, which have seen them.
+func (f *flight) crash(i int, m *Participant) {
 	g := m.lock()
-	members, lost := g.members, make([]waiting, len(g.members))
+	participants, lost := g.participants, make([]waiting, len(g.participants))
 	reason := m.Journal.Failure(f.err)
 	m.fail(reason, f)
-	for n, x := range members {
+	for n, x := range participants {
 		lost[n] = x.take()
 		x.fail(errLost, f)
 	}
 	g.sendHome()
 	g.mu.Unlock()
-	f.waiting[i].tell(Result{Err: reason, Alone: f.alone || f.launched.IsAlone(i)})
+	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.launched.IsAlone(i)})
 	for n := range lost {
-		lost[n].tell(Result{Err: errLost})
+		lost[n].tell(CommitResult{Err: errLost})
 	}
 	m.Lock()
 	m.flight = nil

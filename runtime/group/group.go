@@ -12,12 +12,12 @@ import (
 const maxGathering = time.Millisecond
 
 // group is a set of actors whose staged turns are stored in one commit. Each actor has a group for itself alone, its
-// home. A group with several members is the home of one of them.
+// home. A group with several participants is the home of one of them.
 type group struct {
 	// order is the place of the group if a goroutine locks several. It does not change.
-	order   uint64
-	mu      Mutex
-	members []*Member
+	order        uint64
+	mu           Mutex
+	participants []*Participant
 	// size is that of the staged turns.
 	size journal.Size
 	// timer launches the group after maxGathering.
@@ -26,7 +26,7 @@ type group struct {
 
 // makeRoom returns nil if the groups of these actors, and more, fit into one commit. Otherwise it launches the groups,
 // and returns a flight to wait for. A transaction without earlier turns always fits, because its size was checked before.
-func makeRoom(joined []*Member, more journal.Size, hasRoom bool) (ahead *flight) {
+func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *flight) {
 	var groups []*group
 	for _, m := range joined {
 		if g := m.in.Load(); g.size.Turns > 0 && !slices.Contains(groups, g) {
@@ -43,20 +43,20 @@ func makeRoom(joined []*Member, more journal.Size, hasRoom bool) (ahead *flight)
 }
 
 // link makes one group of the groups of these actors, which have staged more turns. The caller has locked all of them.
-func link(joined []*Member, more journal.Size) {
+func link(joined []*Participant, more journal.Size) {
 	g := joined[0].in.Load()
 	for _, m := range joined[1:] {
-		if other := m.in.Load(); len(other.members) > len(g.members) {
+		if other := m.in.Load(); len(other.participants) > len(g.participants) {
 			g = other
 		}
 	}
 	isFirst := g.size.Turns == 0
 	for _, m := range joined {
 		if other := m.in.Load(); other != g {
-			for _, x := range other.members {
+			for _, x := range other.participants {
 				x.in.Store(g)
 			}
-			g.members, g.size = append(g.members, other.members...), g.size.Plus(other.size)
+			g.participants, g.size = append(g.participants, other.participants...), g.size.Plus(other.size)
 			other.disband()
 		}
 	}
@@ -65,21 +65,21 @@ func link(joined []*Member, more journal.Size) {
 	}
 }
 
-// disband empties the group, whose members have left.
+// disband empties the group, whose participants have left.
 func (g *group) disband() {
-	g.members, g.size = nil, journal.Size{}
+	g.participants, g.size = nil, journal.Size{}
 	if g.timer != nil {
 		g.timer.Stop()
 	}
 }
 
-// sendHome gives each member a group for itself alone again. The caller holds the lock of their group, and has finished
-// all changes of the members.
+// sendHome gives each participant a group for itself alone again. The caller holds the lock of their group, and has finished
+// all changes of the participants.
 func (g *group) sendHome() {
-	members := g.members
+	participants := g.participants
 	g.disband()
-	for _, m := range members {
-		m.home.members = m.alone[:]
+	for _, m := range participants {
+		m.home.participants = m.alone[:]
 		m.in.Store(&m.home)
 	}
 }
@@ -107,7 +107,7 @@ func (g *group) gather() {
 // actors of other nodes for another transaction, because the handler may call them.
 func (g *group) waitsForHandler() bool {
 	roots, isShared := 0, false
-	for _, m := range g.members {
+	for _, m := range g.participants {
 		if m.owner.LocksOthers() {
 			roots, isShared = roots+1, m.owner.IsShared()
 		}
@@ -115,9 +115,9 @@ func (g *group) waitsForHandler() bool {
 	return g.size.Awaited == 0 && roots == 1 && isShared
 }
 
-// launchIfClosed launches the group if no member is about to add turns.
+// launchIfClosed launches the group if no participant is about to add turns.
 func (g *group) launchIfClosed() {
-	if g.size.Turns > 0 && !slices.ContainsFunc(g.members, func(m *Member) bool { return m.isOpen.Load() }) {
+	if g.size.Turns > 0 && !slices.ContainsFunc(g.participants, func(m *Participant) bool { return m.isOpen.Load() }) {
 		g.launch()
 	}
 }

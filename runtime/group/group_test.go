@@ -129,7 +129,7 @@ func (w *world) idle() {
 
 // actor implements group.Owner.
 type actor struct {
-	*group.Member
+	*group.Participant
 	world  *world
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -145,7 +145,7 @@ func (w *world) actor(key string) *actor {
 		a.shard = 1
 	}
 	a.ctx, a.cancel = context.WithCancel(w.t.Context())
-	a.Member = group.New(w.load(key, a.shard), a)
+	a.Participant = group.New(w.load(key, a.shard), a)
 	return a
 }
 
@@ -166,14 +166,14 @@ func (a *actor) Launched()                {}
 func (a *actor) Failed(error)             {}
 
 // sees returns the part of an actor that a transaction has read.
-func (a *actor) sees() group.Part {
+func (a *actor) sees() group.Called {
 	a.Lock()
 	defer a.Unlock()
-	return group.Part{Member: a.Member, Position: a.Journal.Position()}
+	return group.Called{Participant: a.Participant, Position: a.Journal.Position()}
 }
 
 // becomes returns the part of an actor whose state a transaction has changed.
-func (a *actor) becomes(content string) group.Part {
+func (a *actor) becomes(content string) group.Called {
 	a.world.t.Helper()
 	p := a.sees()
 	a.Lock()
@@ -187,7 +187,7 @@ func (a *actor) becomes(content string) group.Part {
 }
 
 // hand hands over a transaction, which sets the state of its root. The result gets the error of the commit.
-func (a *actor) hand(content string, called ...group.Part) (result chan error) {
+func (a *actor) hand(content string, called ...group.Called) (result chan error) {
 	a.world.t.Helper()
 	result = make(chan error, 1)
 	if err := a.HandOver(journal.Delta{State: []byte(content)}, called, nil, func(err error) { result <- err }, nil); err != nil {
@@ -276,8 +276,8 @@ func TestOutdatedReads(t *testing.T) {
 		c.Journal.End(nil) // the lock has ended without the transaction
 		c.Unlock()
 		d.Leave()
-		for what, p := range map[string]group.Part{"changed": read, "undone": changed, "gone": gone} {
-			if err := a.HandOver(journal.Delta{State: []byte("1")}, []group.Part{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+		for what, p := range map[string]group.Called{"changed": read, "undone": changed, "gone": gone} {
+			if err := a.HandOver(journal.Delta{State: []byte("1")}, []group.Called{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
 				t.Errorf("after an actor was %s, the hand-over returned %v, want ErrOutdated", what, err)
 			}
 		}
@@ -385,7 +385,7 @@ func TestRepliesWait(t *testing.T) {
 		read := func(name string) {
 			a.Lock()
 			defer a.Unlock()
-			if !a.Hold(func(group.Result) { replies <- name }) {
+			if !a.Hold(func(group.CommitResult) { replies <- name }) {
 				t.Error("a reply does not wait")
 			}
 		}
@@ -422,7 +422,7 @@ func TestLeave(t *testing.T) {
 		commit.deliver()
 		w.wantResult(result, "stored")
 		<-left
-		if err := b.HandOver(journal.Delta{State: []byte("1")}, []group.Part{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+		if err := b.HandOver(journal.Delta{State: []byte("1")}, []group.Called{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
 			t.Errorf("the hand-over with an actor that has left returned %v", err)
 		}
 	})
@@ -508,7 +508,7 @@ func TestLostTurnsAreToldFirst(t *testing.T) {
 				told.Store(turn, true)
 			}
 		}
-		hand := func(after func(error), called ...group.Part) {
+		hand := func(after func(error), called ...group.Called) {
 			if err := a.HandOver(journal.Delta{State: []byte("1")}, called, nil, after, nil); err != nil {
 				t.Fatal(err)
 			}

@@ -9,9 +9,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Part is what a transaction has done with an actor that it has called.
-type Part struct {
-	*Member
+// Called is what a transaction has done with an actor that it has called.
+type Called struct {
+	*Participant
 	// Position is the position of the actor's journal when the transaction called it.
 	Position uint64
 	// Commit is the ID of the prepared turn that the transaction keeps, or nil if it has not changed the actor.
@@ -41,7 +41,7 @@ var ErrOutdated = errors.New("an actor was changed after the transaction had cal
 //
 // HandOver returns ErrOutdated, the error of Join, or that of Err if the actor must be loaded again. Then it has staged
 // nothing.
-func (m *Member) HandOver(t journal.Delta, called []Part, shared Joiner, after func(error), reply *Reply) error {
+func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
 	for {
 		groups := lockGroups(m, called)
 		ahead, err := m.handOver(t, called, shared)
@@ -62,7 +62,7 @@ func (m *Member) HandOver(t journal.Delta, called []Part, shared Joiner, after f
 }
 
 // handOver is HandOver for a caller that has locked all groups. It returns the flight to wait for if there is no room.
-func (m *Member) handOver(t journal.Delta, called []Part, shared Joiner) (ahead *flight, err error) {
+func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) (ahead *flight, err error) {
 	if m.failed != nil {
 		return nil, m.failed
 	}
@@ -71,14 +71,14 @@ func (m *Member) handOver(t journal.Delta, called []Part, shared Joiner) (ahead 
 			return nil, err
 		}
 	}
-	joined := []*Member{m}
+	joined := []*Participant{m}
 	for _, p := range called {
 		switch {
 		case p.failed != nil || p.Journal.Position() != p.Position,
 			p.Commit != nil && !p.keep():
 			return nil, ErrOutdated
 		case p.Commit != nil || p.IsLocked || p.IsUnstored():
-			joined = append(joined, p.Member)
+			joined = append(joined, p.Participant)
 		default:
 			t.Reads = append(t.Reads, p.Journal.Check())
 		}
@@ -110,13 +110,13 @@ func (m *Member) handOver(t journal.Delta, called []Part, shared Joiner) (ahead 
 }
 
 // keep undoes the prepared turns that the transaction does not keep. It returns false if those to keep are gone.
-func (p *Part) keep() bool {
+func (p *Called) keep() bool {
 	_, ok := p.Journal.Restore(p.Commit)
 	return ok
 }
 
 // staged notes that a turn was staged.
-func (m *Member) staged(after func(error)) {
+func (m *Participant) staged(after func(error)) {
 	if after != nil {
 		m.after = append(m.after, after)
 	}
@@ -125,7 +125,7 @@ func (m *Member) staged(after func(error)) {
 }
 
 // lockGroups locks the groups of all actors of a transaction, and returns them.
-func lockGroups(m *Member, called []Part) (groups []*group) {
+func lockGroups(m *Participant, called []Called) (groups []*group) {
 	if len(called) == 0 {
 		return []*group{m.lock()}
 	}
@@ -140,8 +140,8 @@ func lockGroups(m *Member, called []Part) (groups []*group) {
 		for _, g := range groups {
 			g.mu.Lock()
 		}
-		hasMoved := func(m *Member) bool { return !slices.Contains(groups, m.in.Load()) }
-		if !hasMoved(m) && !slices.ContainsFunc(called, func(p Part) bool { return hasMoved(p.Member) }) {
+		hasMoved := func(m *Participant) bool { return !slices.Contains(groups, m.in.Load()) }
+		if !hasMoved(m) && !slices.ContainsFunc(called, func(p Called) bool { return hasMoved(p.Participant) }) {
 			return groups
 		}
 		for _, g := range groups {

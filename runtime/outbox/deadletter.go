@@ -43,7 +43,7 @@ func (o *Outbox) CanRetry(sender string) bool {
 }
 
 // finishRetry stores the result of an attempt to send a dead letter again.
-func (q *queue) finishRetry(e *entry, failure *Failure) {
+func (q *queue) finishRetry(e *entry, failure *FailedAttempt) {
 	o, sender := q.outbox, q.id.sender
 	o.mu.Lock()
 	delete(o.queues, q.id)

@@ -25,7 +25,7 @@ import (
 // Shard connects an outbox to the shard whose actors send the messages.
 type Shard interface {
 	// Receiver returns the actor that a message is for. It returns false if the cluster does not know the kind.
-	Receiver(m *statev1.Message) (rpc.Actor, bool)
+	Receiver(m *statev1.Message) (rpc.ActorID, bool)
 	// Delivers reports whether this node delivers messages of the shard now. A shard that moves to another
 	// node delivers only awaited messages: a running turn waits for them.
 	Delivers(awaited bool) bool
@@ -34,7 +34,7 @@ type Shard interface {
 	// IsGone reports whether the node has lost or released the shard. The next owner delivers its messages.
 	IsGone() bool
 	// Send makes one attempt to deliver a message. It returns nil after the receiver has handled the message.
-	Send(d *Delivery) *Failure
+	Send(d *Delivery) *FailedAttempt
 	// Store stores an update together with the sending actor.
 	Store(sender string, u Update)
 }
@@ -70,7 +70,7 @@ type Config struct {
 	Clock   Clock
 	Workers *Workers
 	// Metrics counts the dead letters. It is nil without metrics.
-	Metrics *telemetry.Kind
+	Metrics *telemetry.KindCounters
 	// LogsKeys is true if log lines may contain the keys of actors.
 	LogsKeys bool
 	Logger   *slog.Logger

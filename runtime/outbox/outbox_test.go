@@ -19,16 +19,16 @@ import (
 
 // fakeShard is a shard whose receivers run the function handle. Its store takes every update at once.
 type fakeShard struct {
-	handle func(d *Delivery) *Failure
+	handle func(d *Delivery) *FailedAttempt
 }
 
-func (s *fakeShard) Receiver(m *statev1.Message) (rpc.Actor, bool) {
-	return rpc.Actor{Kind: m.GetKind(), Key: m.GetKey()}, true
+func (s *fakeShard) Receiver(m *statev1.Message) (rpc.ActorID, bool) {
+	return rpc.ActorID{Kind: m.GetKind(), Key: m.GetKey()}, true
 }
-func (s *fakeShard) Delivers(bool) bool        { return true }
-func (s *fakeShard) IsPaused() bool            { return false }
-func (s *fakeShard) IsGone() bool              { return false }
-func (s *fakeShard) Send(d *Delivery) *Failure { return s.handle(d) }
+func (s *fakeShard) Delivers(bool) bool              { return true }
+func (s *fakeShard) IsPaused() bool                  { return false }
+func (s *fakeShard) IsGone() bool                    { return false }
+func (s *fakeShard) Send(d *Delivery) *FailedAttempt { return s.handle(d) }
 func (s *fakeShard) Store(_ string, u Update) {
 	if u.Stored != nil {
 		u.Stored()
@@ -44,7 +44,7 @@ func (c fakeClock) Elapsed() int64              { return c.Now() }
 func (c fakeClock) Since(t int64) time.Duration { return -c.Until(t) }
 
 // test runs f in a bubble with an outbox whose messages go to handle.
-func test(t *testing.T, handle func(d *Delivery) *Failure, f func(o *Outbox)) {
+func test(t *testing.T, handle func(d *Delivery) *FailedAttempt, f func(o *Outbox)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		var workers sync.WaitGroup
@@ -66,7 +66,7 @@ func send(o *Outbox, key string, n int) (sequences []uint64) {
 	var messages []journal.Outgoing
 	for range n {
 		m := &statev1.Message{Kind: "receiver", Key: key, Level: uint32(guarantee.ExactlyOnce)}
-		r := o.Sequencer.Reserve(rpc.Actor{Kind: "receiver", Key: key})
+		r := o.Sequencer.Reserve(rpc.ActorID{Kind: "receiver", Key: key})
 		sequences = append(sequences, r.Sequence)
 		messages = append(messages, journal.Outgoing{Sequence: r.Sequence, Row: &statev1.StoredTask{Message: m}})
 	}
@@ -79,9 +79,9 @@ func send(o *Outbox, key string, n int) (sequences []uint64) {
 func TestMessagesArriveInOrder(t *testing.T) {
 	var got []uint64 // no mutex: the race detector finds messages that are sent at the same time
 	attempts := 0
-	test(t, func(d *Delivery) *Failure {
+	test(t, func(d *Delivery) *FailedAttempt {
 		if attempts++; attempts%3 != 0 {
-			return &Failure{Reason: "no route", Outcome: guarantee.NotExecuted}
+			return &FailedAttempt{Reason: "no route", Outcome: guarantee.NotExecuted}
 		}
 		time.Sleep(time.Second)
 		got = append(got, d.ID.Sequence)
@@ -102,9 +102,9 @@ func TestMessagesArriveInOrder(t *testing.T) {
 func TestDeadLetterBlocksNoMessages(t *testing.T) {
 	var got []uint64
 	var poisoned uint64
-	test(t, func(d *Delivery) *Failure {
+	test(t, func(d *Delivery) *FailedAttempt {
 		if d.ID.Sequence == poisoned {
-			return &Failure{Reason: "no such account", Outcome: guarantee.Answered, Timeout: time.Second}
+			return &FailedAttempt{Reason: "no such account", Outcome: guarantee.Answered, Timeout: time.Second}
 		}
 		got = append(got, d.ID.Sequence)
 		return nil
@@ -116,7 +116,7 @@ func TestDeadLetterBlocksNoMessages(t *testing.T) {
 		if !slices.Equal(got, sent[1:]) {
 			t.Errorf("the receiver has got %v, want %v", got, sent[1:])
 		}
-		watermark, open := o.Sequencer.Watermark(rpc.Actor{Kind: "receiver", Key: "a"})
+		watermark, open := o.Sequencer.Watermark(rpc.ActorID{Kind: "receiver", Key: "a"})
 		if watermark <= sent[2] || !slices.Equal(open, sent[:1]) {
 			t.Errorf("the receiver forgets what is below %d except for %v, want %v", watermark, open, sent[:1])
 		}
@@ -129,7 +129,7 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 	var mu sync.Mutex
 	attempts := make(map[string]int)
 	var recovered chan struct{}
-	test(t, func(d *Delivery) *Failure {
+	test(t, func(d *Delivery) *FailedAttempt {
 		key := d.Message.GetKey()
 		mu.Lock()
 		attempts[key]++
@@ -139,7 +139,7 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 		case key == "healthy":
 			return nil
 		case first:
-			return &Failure{Reason: "no answer", Outcome: guarantee.MaybeExecuted}
+			return &FailedAttempt{Reason: "no answer", Outcome: guarantee.MaybeExecuted}
 		}
 		<-recovered
 		return nil
@@ -165,7 +165,7 @@ func TestFirstBackoff(t *testing.T) {
 		var longest time.Duration
 		for range 1000 {
 			clock := fakeClock{}
-			next := AddFailure(clock, new(statev1.Message), nil, &Failure{Timeout: time.Second})
+			next := AddFailure(clock, new(statev1.Message), nil, &FailedAttempt{Timeout: time.Second})
 			longest = max(longest, clock.Until(next.GetRetryNanos()))
 		}
 		if limit := guarantee.DefaultOneWayInitialBackoff; longest > limit || longest < limit*9/10 {

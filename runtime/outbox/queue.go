@@ -22,7 +22,7 @@ var deliveryBackoff = guarantee.RetryPolicy{InitialBackoff: 100 * time.Milliseco
 // own, so that it blocks no other message.
 type queueID struct {
 	sender     string
-	receiver   rpc.Actor
+	receiver   rpc.ActorID
 	deadLetter uint64
 }
 
@@ -165,7 +165,7 @@ func (e *entry) noteOutcome(outcome guarantee.Outcome) {
 }
 
 // handlerFailed plans the next run of a failed handler, or makes the message a dead letter.
-func (q *queue) handlerFailed(first *entry, failure *Failure) {
+func (q *queue) handlerFailed(first *entry, failure *FailedAttempt) {
 	o := q.outbox
 	t := AddFailure(o.Clock, first.message, first.retry, failure)
 	t.Maybe = first.repeat

@@ -40,8 +40,8 @@ type Clock interface {
 	Since(elapsed int64) time.Duration
 }
 
-// Failure describes a failed attempt to deliver or to handle a message.
-type Failure struct {
+// FailedAttempt describes a failed attempt to deliver or to handle a message.
+type FailedAttempt struct {
 	Reason  string
 	Outcome guarantee.Outcome
 	// Timeout is the longest time that the handler can have run. It is 0 if the failure does not depend on the
@@ -66,7 +66,7 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
-func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failure) *statev1.RetryState {
+func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *FailedAttempt) *statev1.RetryState {
 	next := &statev1.RetryState{
 		Attempts: t.GetAttempts(), Reason: shortened(f.Reason), Maybe: t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted,
 		FirstNanos: cmp.Or(t.GetFirstNanos(), clock.Elapsed()), HeldNanos: t.GetHeldNanos(),
@@ -112,7 +112,7 @@ func NewDeadLetter(clock Clock, m *statev1.Message, t *statev1.RetryState) *stat
 }
 
 // AddTaskFailure returns the row of a stored task after one more failure.
-func AddTaskFailure(clock Clock, row *statev1.StoredTask, f *Failure) *statev1.StoredTask {
+func AddTaskFailure(clock Clock, row *statev1.StoredTask, f *FailedAttempt) *statev1.StoredTask {
 	next := proto.CloneOf(row)
 	next.Retry = AddFailure(clock, row.GetMessage(), row.GetRetry(), f)
 	return next

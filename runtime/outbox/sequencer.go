@@ -17,12 +17,12 @@ type Sequencer struct {
 	last atomic.Uint64
 	mu   sync.Mutex
 	// windows has the receivers of EXACTLY_ONCE calls and of messages.
-	windows map[rpc.Actor]*window
+	windows map[rpc.ActorID]*window
 }
 
 // Reservation is the number of a message that may or may not be stored.
 type Reservation struct {
-	To       rpc.Actor
+	To       rpc.ActorID
 	Sequence uint64
 }
 
@@ -56,11 +56,11 @@ func (s *Sequencer) Next() uint64 { return s.last.Add(1) }
 func (s *Sequencer) Last() uint64 { return s.last.Load() }
 
 // window returns the window of an actor, and creates it if necessary. s.mu is held.
-func (s *Sequencer) window(to rpc.Actor) *window {
+func (s *Sequencer) window(to rpc.ActorID) *window {
 	w, ok := s.windows[to]
 	if !ok {
 		if s.windows == nil {
-			s.windows = make(map[rpc.Actor]*window)
+			s.windows = make(map[rpc.ActorID]*window)
 		}
 		w = new(window)
 		s.windows[to] = w
@@ -70,7 +70,7 @@ func (s *Sequencer) window(to rpc.Actor) *window {
 
 // Begin returns the number of an EXACTLY_ONCE call. While the caller has guarantee.MaxOutstanding calls to the actor in
 // progress, it returns a channel instead. Call Begin again when that is closed.
-func (s *Sequencer) Begin(to rpc.Actor) (sequence uint64, room <-chan struct{}) {
+func (s *Sequencer) Begin(to rpc.ActorID) (sequence uint64, room <-chan struct{}) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.window(to)
@@ -91,21 +91,21 @@ func (s *Sequencer) append(w *window) uint64 {
 }
 
 // Reserve returns the number of a message that will be stored first and sent later.
-func (s *Sequencer) Reserve(to rpc.Actor) Reservation {
+func (s *Sequencer) Reserve(to rpc.ActorID) Reservation {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return Reservation{to, s.append(s.window(to))}
 }
 
 // track makes a stored message outstanding.
-func (s *Sequencer) track(to rpc.Actor, sequence uint64) {
+func (s *Sequencer) track(to rpc.ActorID, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.window(to).put(numbered{sequence: sequence})
 }
 
 // except lets the watermark pass a dead letter, which may be sent again later.
-func (s *Sequencer) except(to rpc.Actor, sequence uint64) {
+func (s *Sequencer) except(to rpc.ActorID, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.window(to)
@@ -123,7 +123,7 @@ func (w *window) put(c numbered) {
 }
 
 // canExcept reports whether the watermark of an actor may pass one more dead letter.
-func (s *Sequencer) canExcept(to rpc.Actor) bool {
+func (s *Sequencer) canExcept(to rpc.ActorID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	n := 0
@@ -137,7 +137,7 @@ func (s *Sequencer) canExcept(to rpc.Actor) bool {
 
 // hasRoom reports whether the actor has room to remember the answer to a call: the call must be among the first
 // guarantee.MaxOutstanding calls in its window.
-func (s *Sequencer) hasRoom(to rpc.Actor, sequence uint64) bool {
+func (s *Sequencer) hasRoom(to rpc.ActorID, sequence uint64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	before := 0
@@ -154,7 +154,7 @@ func (s *Sequencer) hasRoom(to rpc.Actor, sequence uint64) bool {
 
 // Watermark returns the number below which the actor will receive no more calls, except for the calls in open.
 // It returns 0 if the actor has to remember no call.
-func (s *Sequencer) Watermark(to rpc.Actor) (watermark uint64, open []uint64) {
+func (s *Sequencer) Watermark(to rpc.ActorID) (watermark uint64, open []uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w, ok := s.windows[to]
@@ -171,7 +171,7 @@ func (s *Sequencer) Watermark(to rpc.Actor) (watermark uint64, open []uint64) {
 }
 
 // Finish notes that a call will not be sent again: it was answered or given up.
-func (s *Sequencer) Finish(to rpc.Actor, sequence uint64) {
+func (s *Sequencer) Finish(to rpc.ActorID, sequence uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if w, ok := s.windows[to]; ok {
@@ -183,7 +183,7 @@ func (s *Sequencer) Finish(to rpc.Actor, sequence uint64) {
 }
 
 // trim removes the finished calls that the watermark passes. s.mu is held.
-func (s *Sequencer) trim(to rpc.Actor, w *window) {
+func (s *Sequencer) trim(to rpc.ActorID, w *window) {
 	before := len(w.calls)
 	passed := true
 	w.calls = slices.DeleteFunc(w.calls, func(c numbered) bool {

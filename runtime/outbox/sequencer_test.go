@@ -12,7 +12,7 @@ import (
 // other messages.
 func TestWatermarkPassesDeadLetters(t *testing.T) {
 	var s Sequencer
-	to := rpc.Actor{Kind: "kind", Key: "key"}
+	to := rpc.ActorID{Kind: "kind", Key: "key"}
 	reserve := func(n int) (sequences []uint64) {
 		for range n {
 			sequences = append(sequences, s.Reserve(to).Sequence)

@@ -7,7 +7,7 @@ type Wait struct{ q *queue }
 
 // Wait returns a wait for the messages from one actor to another. It returns nil if a call need not wait.
 // Otherwise the next attempt to deliver the messages begins at once. Call End after the wait.
-func (o *Outbox) Wait(sender string, receiver rpc.Actor) *Wait {
+func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 	if o.undelivered.Load() == 0 || o.Shard.IsPaused() {
 		return nil
 	}

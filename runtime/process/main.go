@@ -177,7 +177,7 @@ func (r *Run) mustLook(a Actor) bool {
 func (r *Run) failed(row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
 	p := r.process
 	r.method.Metrics.Failed()
-	next := outbox.AddTaskFailure(p.Clock, row, &outbox.Failure{Reason: cause.Error(), Timeout: time.Second})
+	next := outbox.AddTaskFailure(p.Clock, row, &outbox.FailedAttempt{Reason: cause.Error(), Timeout: time.Second})
 	next.WaitsNanos = 0
 	if final := new(Final); errors.As(cause, &final) {
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step

@@ -73,7 +73,7 @@ type process struct {
 	number uint64
 	// run is nil while the process only waits.
 	run     *Run
-	metrics *telemetry.Process
+	metrics *telemetry.ProcessCounters
 	// waits has what the process waits for, by the name of the step.
 	waits map[string]*wait
 	// hold is how long the next run stays in memory while it only waits, or 0 for the default.

@@ -38,7 +38,7 @@ type Method struct {
 	Spec *rpc.Method
 	Run  func(r *Run, req proto.Message) error
 	// Metrics is nil without metrics.
-	Metrics *telemetry.Process
+	Metrics *telemetry.ProcessCounters
 }
 
 // Run is one run of a process. The next run begins at the top, and skips the steps that have a result.
@@ -393,7 +393,7 @@ func (r *Run) commit(step string, f func(context.Context, Actor, *statev1.Stored
 	for attempt := 1; ; attempt++ {
 		var answer error
 		unsaved, stores := r.takeUnsaved(), false
-		t := Turn{Step: step}
+		t := TurnWork{Step: step}
 		if step != "" {
 			t.ID = p.Identify(p.key, p.number, step)
 		}

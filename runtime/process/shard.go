@@ -12,15 +12,15 @@ import (
 type Shard interface {
 	// Turn runs t.Run like a handler in a turn of an actor, and returns nil after everything is stored. The failure is an
 	// answer if t.Run has returned an error. It may run several times. The message has started the process.
-	Turn(ctx context.Context, key string, m *statev1.Message, t Turn) *rpc.Failure
+	Turn(ctx context.Context, key string, m *statev1.Message, t TurnWork) *rpc.Failure
 	// Wake makes the actor call Processes.Start soon.
 	Wake(key string)
 	// Identify returns the ID of a step, which no other step of any process has.
 	Identify(key string, process uint64, step string) string
 }
 
-// Turn is what a process does in a turn of its actor.
-type Turn struct {
+// TurnWork is what a process does in a turn of its actor.
+type TurnWork struct {
 	// Step is the name of the step that runs in the turn, and ID its key. Both are empty if the turn only stores something.
 	Step, ID string
 	Run      func(context.Context, Actor) error

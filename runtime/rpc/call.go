@@ -14,11 +14,11 @@ import (
 	"github.com/cajun-go/cajun/transaction"
 )
 
-// Actor identifies an actor by its key and the identity of its kind, which does not change when the kind is renamed.
-type Actor struct{ Kind, Key string }
+// ActorID identifies an actor by its key and the identity of its kind, which does not change when the kind is renamed.
+type ActorID struct{ Kind, Key string }
 
 // Path returns the name of the actor in call chains and error messages.
-func (a Actor) Path() string { return a.Kind + "/" + a.Key }
+func (a ActorID) Path() string { return a.Kind + "/" + a.Key }
 
 // Call is an outgoing call to an actor. The caller's node fills it, and the actor's node runs it. If these are two
 // nodes, a link.Request carries its fields.
@@ -26,7 +26,7 @@ type Call struct {
 	link.Envelope
 	// Method describes the method as the caller knows it.
 	Method *Method
-	Actor
+	ActorID
 	// Shard is the number of the actor's shard.
 	Shard uint32
 	// Epoch is that of the shard's owner, if the attempt goes to another node.
@@ -49,7 +49,7 @@ type Call struct {
 	Watermark uint64
 	Open      []uint64
 	// Transaction describes the transaction that the call belongs to, or is nil.
-	Transaction *transaction.Call
+	Transaction *transaction.CallData
 }
 
 // NodeCall returns a call that another node answers itself, with a reply of this type. It ends with the deadline of ctx.

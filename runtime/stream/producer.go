@@ -26,8 +26,8 @@ type Owner interface {
 	Ended(*Producer)
 }
 
-// Turn is the context of the turn that opens a stream.
-type Turn interface {
+// TurnContext is the context of the turn that opens a stream.
+type TurnContext interface {
 	context.Context
 	// IsOver reports whether the turn has ended.
 	IsOver() bool
@@ -37,7 +37,7 @@ type Turn interface {
 type Config struct {
 	Method *rpc.Method
 	Owner  Owner
-	Turn   Turn
+	Turn   TurnContext
 	// Context ends the stream. Its cause becomes the reader's error.
 	Context context.Context
 	// Deadline ends the stream, too, unless it is zero.

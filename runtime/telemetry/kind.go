@@ -42,8 +42,8 @@ var eventMetrics = [events]Metric{
 
 var timerDelays = Metric{"cajun.timer.delay", "s", Histogram, "Time between the due time of a timer and its handler."}
 
-// Kind counts the events of the actors of one kind on this node.
-type Kind struct {
+// KindCounters counts the events of the actors of one kind on this node.
+type KindCounters struct {
 	name   string
 	export *exporter
 	counts [events]atomic.Uint64
@@ -52,15 +52,15 @@ type Kind struct {
 	delayed series
 
 	mu      sync.Mutex
-	methods []*Method
+	methods []*MethodCounters
 }
 
-func newKind(name string, e *exporter) *Kind {
-	return &Kind{name: name, export: e, delayed: e.series(&timerDelays, &durations, KindKey.String(name))}
+func newKind(name string, e *exporter) *KindCounters {
+	return &KindCounters{name: name, export: e, delayed: e.series(&timerDelays, &durations, KindKey.String(name))}
 }
 
 // Method returns new counters for a method.
-func (k *Kind) Method(name string) *Method {
+func (k *KindCounters) Method(name string) *MethodCounters {
 	if k == nil {
 		return nil
 	}
@@ -72,14 +72,14 @@ func (k *Kind) Method(name string) *Method {
 }
 
 // Count counts an event.
-func (k *Kind) Count(e Event) {
+func (k *KindCounters) Count(e Event) {
 	if k != nil {
 		k.counts[e].Add(1)
 	}
 }
 
 // TimerFired records how late the handler of a timer runs.
-func (k *Kind) TimerFired(late time.Duration) {
+func (k *KindCounters) TimerFired(late time.Duration) {
 	if k != nil {
 		k.delays.add(&durations, int64(max(0, late)))
 		k.delayed.record(int64(max(0, late)))
@@ -87,13 +87,13 @@ func (k *Kind) TimerFired(late time.Duration) {
 }
 
 // all returns the methods in the order of their creation.
-func (k *Kind) all() []*Method {
+func (k *KindCounters) all() []*MethodCounters {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return slices.Clone(k.methods)
 }
 
-func (k *Kind) collect(yield func(Sample)) {
+func (k *KindCounters) collect(yield func(Sample)) {
 	attributes := []attribute.KeyValue{KindKey.String(k.name)}
 	for e := range k.counts {
 		yield(Sample{Metric: &eventMetrics[e], Attributes: attributes, Value: float64(k.counts[e].Load())})

@@ -26,8 +26,8 @@ const (
 	maxStripes = 16
 )
 
-// Method counts the calls of a method on the node of its actors.
-type Method struct {
+// MethodCounters counts the calls of a method on the node of its actors.
+type MethodCounters struct {
 	kind, name string
 	// stripes divide the calls by the shards of their actors. So the processors rarely write to the same memory.
 	stripes []stripe
@@ -36,7 +36,7 @@ type Method struct {
 	// waited and taken pass the times to OpenTelemetry.
 	waited, taken series
 	// process is nil unless the method starts processes.
-	process *Process
+	process *ProcessCounters
 }
 
 // stripe has the counters of some of the shards.
@@ -48,20 +48,22 @@ type stripe struct {
 	failed    histogram
 }
 
-func newMethod(kind, name string, e *exporter) *Method {
+func newMethod(kind, name string, e *exporter) *MethodCounters {
 	n := 1
 	for n < runtime.GOMAXPROCS(0) && n < maxStripes {
 		n *= 2
 	}
-	m := &Method{kind: kind, name: name, stripes: make([]stripe, n)}
+	m := &MethodCounters{kind: kind, name: name, stripes: make([]stripe, n)}
 	m.waited, m.taken = e.series(&waits, &durations, m.attributes()...), e.series(&turns, &durations, m.attributes()...)
 	return m
 }
 
-func (m *Method) stripe(shard uint32) *stripe { return &m.stripes[int(shard)&(len(m.stripes)-1)] }
+func (m *MethodCounters) stripe(shard uint32) *stripe {
+	return &m.stripes[int(shard)&(len(m.stripes)-1)]
+}
 
 // Begin records that a call begins after it has waited in the mailbox of an actor.
-func (m *Method) Begin(shard uint32, waited time.Duration) {
+func (m *MethodCounters) Begin(shard uint32, waited time.Duration) {
 	if m != nil {
 		m.stripe(shard).waited.add(&durations, int64(max(0, waited)))
 		m.waited.record(int64(max(0, waited)))
@@ -70,7 +72,7 @@ func (m *Method) Begin(shard uint32, waited time.Duration) {
 
 // End records the answer to a call. The code is 0 for a success. The parameter took is the time of the handler and its
 // commit.
-func (m *Method) End(shard uint32, level guarantee.Level, code connect.Code, took time.Duration) {
+func (m *MethodCounters) End(shard uint32, level guarantee.Level, code connect.Code, took time.Duration) {
 	if m == nil {
 		return
 	}
@@ -85,7 +87,7 @@ func (m *Method) End(shard uint32, level guarantee.Level, code connect.Code, too
 }
 
 // attributes returns the attributes of the method, followed by others.
-func (m *Method) attributes(others ...attribute.KeyValue) []attribute.KeyValue {
+func (m *MethodCounters) attributes(others ...attribute.KeyValue) []attribute.KeyValue {
 	return methodAttributes(m.kind, m.name, others...)
 }
 
@@ -94,7 +96,7 @@ func methodAttributes(kind, name string, others ...attribute.KeyValue) []attribu
 }
 
 // calls returns the number of answered calls by level and code.
-func (m *Method) calls() (calls [levels][codes]uint64) {
+func (m *MethodCounters) calls() (calls [levels][codes]uint64) {
 	for level := range calls {
 		for code := range calls[level] {
 			calls[level][code] = m.failures[level][code].Load()
@@ -109,7 +111,7 @@ func (m *Method) calls() (calls [levels][codes]uint64) {
 }
 
 // times returns the time of calls in the mailbox, and the time of turns.
-func (m *Method) times() (waited, taken *Distribution) {
+func (m *MethodCounters) times() (waited, taken *Distribution) {
 	var all, turns []*histogram
 	for i := range m.stripes {
 		s := &m.stripes[i]
@@ -121,7 +123,7 @@ func (m *Method) times() (waited, taken *Distribution) {
 	return durations.read(all...), durations.read(turns...)
 }
 
-func (m *Method) collect(yield func(Sample)) {
+func (m *MethodCounters) collect(yield func(Sample)) {
 	for level, byCode := range m.calls() {
 		for code, n := range byCode {
 			if n > 0 {

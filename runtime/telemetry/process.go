@@ -17,8 +17,8 @@ var (
 // processStateKey has the values running and waiting.
 const processStateKey = attribute.Key("cajun.process.state")
 
-// Process counts the processes of a method on the node of their actors.
-type Process struct {
+// ProcessCounters counts the processes of a method on the node of their actors.
+type ProcessCounters struct {
 	running, waiting atomic.Int64
 	failures         atomic.Uint64
 	steps            histogram
@@ -27,16 +27,16 @@ type Process struct {
 }
 
 // Process returns the counters of a method that starts processes. Call it before the first call of the method.
-func (m *Method) Process(e *Kind) *Process {
+func (m *MethodCounters) Process(e *KindCounters) *ProcessCounters {
 	if m == nil {
 		return nil
 	}
-	m.process = &Process{taken: e.export.series(&stepTimes, &durations, m.attributes()...)}
+	m.process = &ProcessCounters{taken: e.export.series(&stepTimes, &durations, m.attributes()...)}
 	return m.process
 }
 
 // Add changes the numbers of processes that run and that wait.
-func (p *Process) Add(running, waiting int64) {
+func (p *ProcessCounters) Add(running, waiting int64) {
 	if p != nil {
 		p.running.Add(running)
 		p.waiting.Add(waiting)
@@ -44,21 +44,21 @@ func (p *Process) Add(running, waiting int64) {
 }
 
 // Failed counts a failed run.
-func (p *Process) Failed() {
+func (p *ProcessCounters) Failed() {
 	if p != nil {
 		p.failures.Add(1)
 	}
 }
 
 // Step records the time of a step.
-func (p *Process) Step(took time.Duration) {
+func (p *ProcessCounters) Step(took time.Duration) {
 	if p != nil {
 		p.steps.add(&durations, int64(max(0, took)))
 		p.taken.record(int64(max(0, took)))
 	}
 }
 
-func (p *Process) collect(m *Method, yield func(Sample)) {
+func (p *ProcessCounters) collect(m *MethodCounters, yield func(Sample)) {
 	if p == nil {
 		return
 	}

@@ -24,7 +24,7 @@ type Recorder struct {
 	commits commits
 
 	mu      sync.Mutex
-	kinds   []*Kind
+	kinds   []*KindCounters
 	sources []Source
 }
 
@@ -61,7 +61,7 @@ func (r *Recorder) Close() error {
 }
 
 // Kind returns new counters for a kind that the node hosts.
-func (r *Recorder) Kind(name string) *Kind {
+func (r *Recorder) Kind(name string) *KindCounters {
 	if r == nil {
 		return nil
 	}
@@ -107,7 +107,7 @@ func (r *Recorder) Committed(size int, took time.Duration, err error) {
 }
 
 // hosted returns the kinds of the node.
-func (r *Recorder) hosted() []*Kind {
+func (r *Recorder) hosted() []*KindCounters {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.kinds)

@@ -90,7 +90,7 @@ func TestApprovals(t *testing.T) {
 	kind, _ := node.Runtime().Kind(t.Context(), "lab.v1.Account")
 	ask := func(cents int64) string {
 		m, _ := kind.Method("Pay")
-		c := effect.Call{Kind: kind, Method: m, Key: "alice", Request: &labv1.PayRequest{To: "bob", Cents: cents}, Principal: "ann", Name: "tool"}
+		c := effect.Proposal{Kind: kind, Method: m, Key: "alice", Request: &labv1.PayRequest{To: "bob", Cents: cents}, Principal: "ann", Name: "tool"}
 		preview, first := node.Runtime().Effects().Try(t.Context(), c)
 		id, second := approval.Ask(t.Context(), node, c, preview)
 		if err := errors.Join(first, second); err != nil {

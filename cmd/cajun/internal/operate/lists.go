@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"

@@ -10,11 +10,10 @@ import (
 	"os"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
-
-	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"

@@ -48,7 +48,6 @@ func refuseExtensions(file *protogen.File, found *Problems) {
 			refuseIndex(found, x, "an extension cannot be indexed: mark a field that the state declares itself")
 		}
 	}
-
 }
 
 func isKey(field *protogen.Field) bool {

@@ -19,9 +19,9 @@ const abortGrace = 250 * time.Millisecond
 // callKey is the context key of the *call in a handler.
 type callKey struct{}
 
-// call is the HTTP side of a call that this node serves. It is the http.ResponseWriter of its handler. Its deadlines
+// servedCall is the HTTP side of a call that this node serves. It is the http.ResponseWriter of its handler. Its deadlines
 // can be set at any time, which http.ResponseController does not allow.
-type call struct {
+type servedCall struct {
 	http.ResponseWriter
 	certificate *x509.Certificate // of the client, or nil
 	heard       atomic.Bool       // data has arrived
@@ -37,17 +37,17 @@ type call struct {
 
 // withCall converts a handler with a *call into a Connect handler. After the handler has returned, the deadline
 // prevents that Connect and net/http wait for the rest of the request.
-func withCall(serve func(*call, connect.ServerStream) error) connect.ServerFunc {
+func withCall(serve func(*servedCall, connect.ServerStream) error) connect.ServerFunc {
 	return func(ctx context.Context, _ connect.Spec, wire connect.ServerStream) error {
-		call := ctx.Value(callKey{}).(*call)
+		call := ctx.Value(callKey{}).(*servedCall)
 		defer call.setReadDeadline(longAgo())
 		return serve(call, wire)
 	}
 }
 
 // newCall returns the *call of a request. It also wraps the body of r to detect when data arrives.
-func newCall(w http.ResponseWriter, r *http.Request) *call {
-	c := &call{
+func newCall(w http.ResponseWriter, r *http.Request) *servedCall {
+	c := &servedCall{
 		ResponseWriter: w, response: http.NewResponseController(w), canceled: r.Context().Done(),
 		takesOver: r.URL.Path == receiveProcedure && r.ProtoMajor == 1 && r.ProtoAtLeast(1, 1),
 	}
@@ -59,7 +59,7 @@ func newCall(w http.ResponseWriter, r *http.Request) *call {
 }
 
 // Write implements http.ResponseWriter.
-func (c *call) Write(p []byte) (int, error) {
+func (c *servedCall) Write(p []byte) (int, error) {
 	if c.body != nil {
 		return c.body.Write(p)
 	}
@@ -68,7 +68,7 @@ func (c *call) Write(p []byte) (int, error) {
 
 // Flush implements http.Flusher. The first Flush sends the header. After that, a response to Receive over HTTP/1.1 is
 // written directly to the connection, because net/http needs several system calls per batch.
-func (c *call) Flush() {
+func (c *servedCall) Flush() {
 	if c.body != nil {
 		_ = c.body.Flush() // the next Write returns the same error
 		return
@@ -84,7 +84,7 @@ func (c *call) Flush() {
 
 // watch returns a channel that is closed when the client gives up the call. The request must not be read after watch.
 // The caller must call stop.
-func (c *call) watch() (gone <-chan struct{}, stop func()) {
+func (c *servedCall) watch() (gone <-chan struct{}, stop func()) {
 	if c.conn == nil {
 		return c.canceled, func() {}
 	}
@@ -100,18 +100,18 @@ func (c *call) watch() (gone <-chan struct{}, stop func()) {
 }
 
 // setReadDeadline interrupts reads at time t, or never if t is zero.
-func (c *call) setReadDeadline(t time.Time) {
+func (c *servedCall) setReadDeadline(t time.Time) {
 	c.control(func(r *http.ResponseController) error { return r.SetReadDeadline(t) })
 }
 
 // interrupt ends reads immediately. It ends writes after a short time, in which the handler can send the reason.
-func (c *call) interrupt() {
+func (c *servedCall) interrupt() {
 	c.setReadDeadline(longAgo())
 	c.control(func(r *http.ResponseController) error { return r.SetWriteDeadline(time.Now().Add(abortGrace)) })
 }
 
 // control calls set unless the handler has returned.
-func (c *call) control(set func(*http.ResponseController) error) {
+func (c *servedCall) control(set func(*http.ResponseController) error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.response != nil {
@@ -120,7 +120,7 @@ func (c *call) control(set func(*http.ResponseController) error) {
 }
 
 // end completes the response after the handler has returned.
-func (c *call) end() {
+func (c *servedCall) end() {
 	if c.body != nil {
 		_ = c.body.end()
 		closeNow(c.conn)

@@ -9,16 +9,16 @@ import (
 	"github.com/cajun-go/cajun/journal"
 )
 
-// Member is an actor in memory, until it leaves memory or a commit of it fails.
-type Member struct {
+// Participant is an actor in memory, until it leaves memory or a commit of it fails.
+type Participant struct {
 	// Journal is the stored part of the actor. Lock guards it.
 	Journal *journal.Actor
 	owner   Owner
 	// in is the group that the actor belongs to. Without others, that is home.
 	in   atomic.Pointer[group]
 	home group
-	// alone has only this member.
-	alone [1]*Member
+	// alone has only this participant.
+	alone [1]*Participant
 
 	// isOpen is true while the actor may soon add turns to those that are staged, and isPending while turns or replies
 	// wait for a commit. Both are true after a failure. isContended is true if several replies have waited for the last
@@ -49,23 +49,23 @@ type Owner interface {
 	Failed(error)
 }
 
-// Result is the result of a commit.
-type Result struct {
+// CommitResult is the result of a commit.
+type CommitResult struct {
 	// Err is nil if the commit is stored, and otherwise a *journal.Error.
 	Err error
 	// Alone is true if the commit had only one turn and one reply.
 	Alone bool
 }
 
-// Reply is the reply of a turn that was handed over. It waits for the commit with this turn, and for no other one.
-type Reply struct {
+// HeldReply is the reply of a turn that was handed over. It waits for the commit with this turn, and for no other one.
+type HeldReply struct {
 	mu     sync.Mutex
-	result *Result
-	send   func(Result)
+	result *CommitResult
+	send   func(CommitResult)
 }
 
 // Send calls f with the result of the commit: at once if it is known, and otherwise later.
-func (r *Reply) Send(f func(Result)) {
+func (r *HeldReply) Send(f func(CommitResult)) {
 	r.mu.Lock()
 	known := r.result
 	r.send = f
@@ -76,7 +76,7 @@ func (r *Reply) Send(f func(Result)) {
 }
 
 // tell passes the result of the commit on.
-func (r *Reply) tell(result Result) {
+func (r *HeldReply) tell(result CommitResult) {
 	r.mu.Lock()
 	send := r.send
 	r.result = &result
@@ -89,10 +89,10 @@ func (r *Reply) tell(result Result) {
 // waiting has the functions that wait for a commit. Those in after run before the replies.
 type waiting struct {
 	after   []func(error)
-	replies []func(Result)
+	replies []func(CommitResult)
 }
 
-func (w *waiting) tell(r Result) {
+func (w *waiting) tell(r CommitResult) {
 	for _, f := range w.after {
 		f(r.Err)
 	}
@@ -113,23 +113,23 @@ func (w *waiting) take() waiting {
 // errGone is the failure of an actor that has left memory.
 var errGone = errors.New("the actor has left memory")
 
-// New returns a member without unstored turns.
-func New(j *journal.Actor, owner Owner) *Member {
-	m := &Member{Journal: j, owner: owner}
+// New returns a participant without unstored turns.
+func New(j *journal.Actor, owner Owner) *Participant {
+	m := &Participant{Journal: j, owner: owner}
 	m.alone[0] = m
-	m.home.order, m.home.members = j.Number(), m.alone[:]
+	m.home.order, m.home.participants = j.Number(), m.alone[:]
 	m.in.Store(&m.home)
 	return m
 }
 
 // Lock locks the actor, and those that are stored with it.
-func (m *Member) Lock() { m.lock() }
+func (m *Participant) Lock() { m.lock() }
 
 // Unlock unlocks the actor.
-func (m *Member) Unlock() { m.in.Load().mu.Unlock() }
+func (m *Participant) Unlock() { m.in.Load().mu.Unlock() }
 
 // lock locks the group of the actor, and returns it.
-func (m *Member) lock() *group {
+func (m *Participant) lock() *group {
 	for {
 		g := m.in.Load()
 		g.mu.Lock()
@@ -141,23 +141,23 @@ func (m *Member) lock() *group {
 }
 
 // IsOpen reports whether the actor has to call Close, or must be loaded again, when its mailbox is empty.
-func (m *Member) IsOpen() bool { return m.isOpen.Load() }
+func (m *Participant) IsOpen() bool { return m.isOpen.Load() }
 
 // IsPending reports whether turns or replies may wait for a commit, or have failed. It takes no lock.
-func (m *Member) IsPending() bool { return m.isPending.Load() }
+func (m *Participant) IsPending() bool { return m.isPending.Load() }
 
 // IsContended reports whether several replies have waited for the last commit. Their callers may call again soon.
-func (m *Member) IsContended() bool { return m.isContended.Load() }
+func (m *Participant) IsContended() bool { return m.isContended.Load() }
 
 // IsUnstored reports whether the actor has changes that may not be stored. The caller holds the lock.
-func (m *Member) IsUnstored() bool { return m.Journal.Waiting() > 0 || m.flight != nil }
+func (m *Participant) IsUnstored() bool { return m.Journal.Waiting() > 0 || m.flight != nil }
 
 // Err returns the reason why the actor must be loaded again, or nil. The caller holds the lock.
-func (m *Member) Err() error { return m.failed }
+func (m *Participant) Err() error { return m.failed }
 
 // Hold keeps the reply of a turn without changes until everything that it may show is stored. It returns false if that is
 // the case already. The caller holds the lock, and has checked Err.
-func (m *Member) Hold(reply func(Result)) bool {
+func (m *Participant) Hold(reply func(CommitResult)) bool {
 	if !m.IsUnstored() {
 		return false
 	}
@@ -166,7 +166,7 @@ func (m *Member) Hold(reply func(Result)) bool {
 }
 
 // After is Hold for a function that runs before the replies.
-func (m *Member) After(f func(error)) bool {
+func (m *Participant) After(f func(error)) bool {
 	if !m.IsUnstored() {
 		return false
 	}
@@ -175,7 +175,7 @@ func (m *Member) After(f func(error)) bool {
 }
 
 // Close tells that the actor has no more turns to add. The last actor of a group launches it.
-func (m *Member) Close() {
+func (m *Participant) Close() {
 	g := m.lock()
 	defer g.mu.Unlock()
 	m.isOpen.Store(false)
@@ -184,7 +184,7 @@ func (m *Member) Close() {
 
 // Settle stores all turns of the actor, and waits until no commit has it on board. It returns the reason if the actor
 // must be loaded again. Then everything that has waited for the lost turns knows it, so the actor can be loaded now.
-func (m *Member) Settle() error {
+func (m *Participant) Settle() error {
 	for {
 		g := m.lock()
 		ahead, failed, crashed := m.flight, m.failed, m.crashed
@@ -203,7 +203,7 @@ func (m *Member) Settle() error {
 }
 
 // Leave stores all turns of an actor that leaves memory, like Settle. Transactions that have read the actor run again.
-func (m *Member) Leave() {
+func (m *Participant) Leave() {
 	_ = m.Settle()
 	g := m.lock()
 	defer g.mu.Unlock()
@@ -212,8 +212,8 @@ func (m *Member) Leave() {
 	}
 }
 
-// fail makes the actor load again. The caller holds the lock of its group, which the member has left.
-func (m *Member) fail(err error, crashed *flight) {
+// fail makes the actor load again. The caller holds the lock of its group, which the participant has left.
+func (m *Participant) fail(err error, crashed *flight) {
 	if m.failed == nil {
 		m.failed, m.crashed = err, crashed
 		m.isPending.Store(true)
