@@ -169,6 +169,9 @@ from many.actors, generate_series(2, %d) i where kind = 'bench.v1.Visit'; analyz
 			began, table := time.Now(), ""
 			startClinic(b, postgres, c.name, true)
 			for ; number("select count(*) from many."+table) < n; time.Sleep(time.Duration(n) * 5 * time.Microsecond) {
+				if time.Since(began) > 10*time.Minute {
+					b.Fatalf("the copy %q has fewer than %d rows after 10 minutes", table, n)
+				}
 				_ = db.QueryRow(b.Context(), "select tablename from pg_tables where tablename ~ '_copy$'").Scan(&table)
 			}
 			b.ReportMetric(time.Since(began).Seconds(), "s/fill")
