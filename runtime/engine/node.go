@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"maps"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -153,21 +151,17 @@ func (n *Node) Ready() error {
 	return n.peers.Reachable()
 }
 
-// Cluster returns the node's view of the cluster.
-func (n *Node) Cluster() Cluster {
-	l, _ := n.leader.Leader()
-	return newCluster(n.config.Cluster, l, n.view.Snapshot(), n.table)
+// Cluster returns the name of the cluster, and the session of its leader. That is empty without a leader.
+func (n *Node) Cluster() (name, leader string) {
+	leader, _ = n.leader.Leader()
+	return n.config.Cluster, leader
 }
 
-// Member returns the live node with this session, or false without such a node. It costs less than
-// Cluster.
-func (n *Node) Member(session string) (ClusterMember, bool) {
-	m, ok := n.view.Get(session)
-	if !ok {
-		return ClusterMember{}, false
-	}
-	return clusterMember(&m, slices.Sorted(maps.Keys(m.Kinds))), true
-}
+// Members returns the live nodes, as far as this node knows.
+func (n *Node) Members() *member.Snapshot { return n.view.Snapshot() }
+
+// Shards returns the node's copy of the shard records.
+func (n *Node) Shards() *placement.Table { return n.table }
 
 // Done returns a channel that is closed when the node has stopped.
 func (n *Node) Done() <-chan struct{} { return n.done }
