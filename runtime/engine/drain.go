@@ -102,19 +102,9 @@ const maxLinger = 5 * time.Second
 func (n *Node) linger(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maxLinger)
 	defer cancel()
-	pause := time.NewTimer(drainLinger)
-	defer pause.Stop()
-	for {
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-			return
-		case <-n.ctx.Done():
-			return
-		}
-		if n.dispatcher.Waiting() == 0 {
-			return
-		}
-		pause.Reset(drainLinger / 10)
+	defer context.AfterFunc(n.ctx, cancel)()
+	pause := drainLinger
+	for sleep.For(ctx, pause) && n.dispatcher.Waiting() > 0 {
+		pause = drainLinger / 10
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -220,10 +221,8 @@ func (n *Node) watchSession() {
 func (n *Node) stop(err error) {
 	n.stopping.Do(func() {
 		n.err = err
-		for i := len(n.services) - 1; i >= 0; i-- {
-			if err := n.services[i].Close(); err != nil {
-				n.logger.Warn("a service did not close cleanly", "error", err)
-			}
+		for _, s := range slices.Backward(n.services) {
+			n.warnIf(s.Close(), "a service did not close cleanly")
 		}
 		n.cancel(rpc.ErrClosed)
 		waitForTurns := func() {}
@@ -237,22 +236,22 @@ func (n *Node) stop(err error) {
 		waitForTurns()
 		n.tasks.Wait()
 		if n.endpoint != nil {
-			if err := n.endpoint.Close(); err != nil {
-				n.logger.Warn("the link did not close cleanly", "error", err)
-			}
+			n.warnIf(n.endpoint.Close(), "the link did not close cleanly")
 		}
 		for _, closeStores := range n.closeStores {
-			if err := closeStores(); err != nil {
-				n.logger.Warn("the stores did not close cleanly", "error", err)
-			}
+			n.warnIf(closeStores(), "the stores did not close cleanly")
 		}
-		if err := n.metrics.Close(); err != nil {
-			n.logger.Warn("the provider of OpenTelemetry has refused a metric", "error", err)
-		}
+		n.warnIf(n.metrics.Close(), "the provider of OpenTelemetry has refused a metric")
 		n.logStop()
 		close(n.done)
 	})
-	<-n.done
+}
+
+// warnIf logs the error of a part that stops, unless it is nil.
+func (n *Node) warnIf(err error, text string) {
+	if err != nil {
+		n.logger.Warn(text, "error", err)
+	}
 }
 
 // logStop logs the end of a node that has started. Start returns the error of other nodes.
@@ -282,9 +281,7 @@ func (n *Node) stopCluster() {
 		n.detector.Close()
 	}
 	if n.leader != nil {
-		if err := n.leader.Close(ctx); err != nil {
-			n.logger.Warn("the node could not give up the leadership; it ends with the lease", "error", err)
-		}
+		n.warnIf(n.leader.Close(ctx), "the node could not give up the leadership; it ends with the lease")
 	}
 	if n.manager != nil {
 		n.manager.Close()
@@ -293,9 +290,7 @@ func (n *Node) stopCluster() {
 		n.clock.Close()
 	}
 	if n.session != nil {
-		if err := n.session.Close(ctx); err != nil {
-			n.logger.Warn("the node's lease could not be revoked; other nodes take over its shards when the lease expires",
-				"error", err)
-		}
+		n.warnIf(n.session.Close(ctx),
+			"the node's lease could not be revoked; other nodes take over its shards when the lease expires")
 	}
 }
