@@ -113,23 +113,16 @@ func (r *Registry) findKind(ctx context.Context, name string) (*Kind, error) {
 	for {
 		members := r.View.Snapshot()
 		r.mu.Lock()
-		k := r.known[name]
-		if k != nil && k.loading == nil && k.fresh(members.Generation()) {
-			kind, fail := k.kind, k.fail
-			r.mu.Unlock()
-			if kind != nil {
-				return kind, nil
-			}
-			return nil, fail.Err()
-		}
-		loading := r.load(k, name, info.Identity, members)
-		var known *Kind
-		if k != nil {
-			known = k.kind
-		}
+		k := r.entry(name, info.Identity, members)
+		kind, fail, loading := k.kind, k.fail, k.loading
 		r.mu.Unlock()
-		if known != nil && isHosted(info.Identity, members) {
-			return known, nil // calls do not wait for the store after each change of the members
+		switch {
+		case loading == nil && kind == nil:
+			return nil, fail.Err()
+		case loading == nil:
+			return kind, nil
+		case kind != nil && isHosted(info.Identity, members):
+			return kind, nil // calls do not wait for the store after each change of the members
 		}
 		select {
 		case <-loading:
@@ -141,19 +134,19 @@ func (r *Registry) findKind(ctx context.Context, name string) (*Kind, error) {
 	}
 }
 
-// load starts to look up a kind, unless a look-up is running. It returns a channel that is closed
-// at the end. The caller holds r.mu.
-func (r *Registry) load(k *knownKind, name, identity string, members *member.Snapshot) <-chan struct{} {
-	if k != nil && k.loading != nil {
-		return k.loading
-	}
-	if k == nil {
+// entry returns the entry of a kind. It starts a look-up, unless the entry is fresh or a look-up is running. The caller
+// holds r.mu.
+func (r *Registry) entry(name, identity string, members *member.Snapshot) *knownKind {
+	k := r.known[name]
+	switch {
+	case k == nil:
 		r.prune(members)
 		k = &knownKind{identity: identity}
 		r.known[name] = k
+	case k.loading != nil || k.fresh(members.Generation()):
+		return k
 	}
-	loading := make(chan struct{})
-	k.loading = loading
+	k.loading = make(chan struct{})
 	before := *k
 	r.Tasks.Go(func() {
 		after := r.lookUp(before, name, members)
@@ -162,9 +155,9 @@ func (r *Registry) load(k *knownKind, name, identity string, members *member.Sna
 		defer r.mu.Unlock()
 		after.generation, after.loading = members.Generation(), nil
 		*k = after
-		close(loading)
+		close(before.loading)
 	})
-	return loading
+	return k
 }
 
 // prune removes the kinds that no live node hosts. The caller holds r.mu.
