@@ -131,28 +131,20 @@ func (q Query) Limit(n int) Query {
 	return q
 }
 
-// scan returns the part of the index with the actors of the query.
-func (q Query) scan() scan {
-	s := scan{caller: q.caller, kind: q.kind, index: q.index, part: state.Range{Descending: q.descending, Limit: q.limit}}
+// part returns the part of the index with the actors of the query.
+func (q Query) part() state.Range {
+	part := state.Range{Descending: q.descending, Limit: q.limit}
 	if q.isByKey() {
-		s.part.From.Key, s.part.To.Key = q.low, q.high
-		return s
+		part.From.Key, part.To.Key = q.low, q.high
+		return part
 	}
 	prefix := q.values.Prefix(q.equal...)
 	from, to := prefix, index.After(prefix)
 	if q.high != "" {
 		from, to = q.values.Present(q.equal...), q.high // no limit matches an absent field
 	}
-	s.part.From.Value, s.part.To.Value = cmp.Or(q.low, from), to
-	return s
-}
-
-// All returns the keys of the actors.
-func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
-	if q.fail != nil {
-		return func(yield func(string, error) bool) { yield("", q.fail.Err()) }
-	}
-	return q.scan().all(ctx, q.limit)
+	part.From.Value, part.To.Value = cmp.Or(q.low, from), to
+	return part
 }
 
 // Count returns the number of the actors, at most the limit.
@@ -160,7 +152,7 @@ func (q Query) Count(ctx context.Context) (int, error) {
 	if q.fail != nil {
 		return 0, q.fail.Err()
 	}
-	n, err := dispatch.Count(ctx, q.caller, q.kind, q.index, q.scan().part)
+	n, err := dispatch.Count(ctx, q.caller, q.kind, q.index, q.part())
 	return min(n, cmp.Or(q.limit, n)), err
 }
 
@@ -169,7 +161,7 @@ func (q Query) States(ctx context.Context, t protoreflect.MessageType) iter.Seq2
 	return func(yield func(Stored, error) bool) {
 		if q.fail != nil {
 			yield(Stored{}, q.fail.Err())
-		} else if err := q.scan().read(ctx, t, func(s Stored) bool { return yield(s, nil) }); err != nil {
+		} else if err := q.read(ctx, q.part(), t, func(s Stored) bool { return yield(s, nil) }); err != nil {
 			yield(Stored{}, err)
 		}
 	}
@@ -178,11 +170,11 @@ func (q Query) States(ctx context.Context, t protoreflect.MessageType) iter.Seq2
 // Page returns the keys of the actors after a page token, and the token of the next page. An empty token stands for the
 // first page, and means that there is no next page.
 func (q Query) Page(ctx context.Context, token string) (keys []string, next string, err error) {
-	s, size, err := q.pageAfter(token)
+	part, size, err := q.pageAfter(token)
 	if err != nil {
 		return nil, "", err
 	}
-	found, err := s.page(ctx, size+1)
+	found, err := q.find(ctx, part, size+1)
 	if err != nil {
 		return nil, "", err
 	}
@@ -198,13 +190,13 @@ func (q Query) Page(ctx context.Context, token string) (keys []string, next stri
 
 // StatesPage is Page with the states. A page ends early after maxPageBytes.
 func (q Query) StatesPage(ctx context.Context, t protoreflect.MessageType, token string) (page []Stored, next string, err error) {
-	s, size, err := q.pageAfter(token)
+	part, size, err := q.pageAfter(token)
 	if err != nil {
 		return nil, "", err
 	}
-	s.part.Limit = size + 1
+	part.Limit = size + 1
 	bytes := 0
-	err = s.read(ctx, t, func(a Stored) bool {
+	err = q.read(ctx, part, t, func(a Stored) bool {
 		if bytes += a.size; len(page) == size || bytes > maxPageBytes && len(page) > 0 {
 			next = q.token(page[len(page)-1].position)
 			return false
@@ -219,18 +211,18 @@ func (q Query) StatesPage(ctx context.Context, t protoreflect.MessageType, token
 }
 
 // pageAfter returns the part of the index behind a page token, and the size of a page.
-func (q Query) pageAfter(token string) (s scan, size int, err error) {
+func (q Query) pageAfter(token string) (part state.Range, size int, err error) {
 	if q.fail != nil {
-		return s, 0, q.fail.Err()
+		return part, 0, q.fail.Err()
 	}
-	if s = q.scan(); token != "" {
+	if part = q.part(); token != "" {
 		last, ok := q.parse(token)
 		if !ok {
-			return s, 0, rpc.Refuse(connect.CodeInvalidArgument, "the page token is not from this query: begin with an empty token").Err()
+			return part, 0, rpc.Refuse(connect.CodeInvalidArgument, "the page token is not from this query: begin with an empty token").Err()
 		}
-		s.part = s.part.Behind(last)
+		part = part.Behind(last)
 	}
-	return s, min(cmp.Or(q.limit, defaultPage), maxPage), nil
+	return part, min(cmp.Or(q.limit, defaultPage), maxPage), nil
 }
 
 // mark identifies the query in its tokens. The limits of a range are not part of it, because a limit such as the

@@ -22,25 +22,19 @@ import (
 // end early.
 const firstPage = 64
 
-// scan is a part of an index.
-type scan struct {
-	caller dispatch.Caller
-	kind   *rpc.Kind
-	index  rpc.Index
-	part   state.Range
-}
-
-// all returns the keys of the actors in the scan, at most limit. 0 means no limit. It reads the entries in pages, so it
-// needs little memory.
-func (s scan) all(ctx context.Context, limit int) iter.Seq2[string, error] {
+// All returns the keys of the actors. It reads the entries in pages, so it needs little memory.
+func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
-		s := s // a second loop begins from the start
-		left, size := limit, firstPage
+		if q.fail != nil {
+			yield("", q.fail.Err())
+			return
+		}
+		part, left, size := q.part(), q.limit, firstPage
 		for {
-			if limit > 0 {
+			if q.limit > 0 {
 				size = min(size, left)
 			}
-			page, err := s.page(ctx, size)
+			page, err := q.find(ctx, part, size)
 			if err != nil {
 				yield("", err)
 				return
@@ -53,16 +47,16 @@ func (s scan) all(ctx context.Context, limit int) iter.Seq2[string, error] {
 			if left -= len(page); len(page) < size || left == 0 {
 				return
 			}
-			s.part = s.part.Behind(page[len(page)-1].Position())
+			part = part.Behind(page[len(page)-1].Position())
 			size = min(2*size, dispatch.MaxFound)
 		}
 	}
 }
 
-// page returns the first entries of the scan, at most size. A shorter list contains the last entries.
-func (s scan) page(ctx context.Context, size int) ([]state.Found, error) {
-	s.part.Limit = size
-	return dispatch.Find(ctx, s.caller, s.kind, s.index, s.part)
+// find returns the first entries in a part of the index, at most size. A shorter list contains the last entries.
+func (q Query) find(ctx context.Context, part state.Range, size int) ([]state.Found, error) {
+	part.Limit = size
+	return dispatch.Find(ctx, q.caller, q.kind, q.index, part)
 }
 
 // Stored is an actor with its state.
@@ -74,12 +68,12 @@ type Stored struct {
 	size     int // of the encoded state
 }
 
-// read calls yield for the actors in the scan, until it returns false. Then it returns nil.
-func (s scan) read(ctx context.Context, t protoreflect.MessageType, yield func(Stored) bool) (damage error) {
-	err := dispatch.Read(ctx, s.caller, s.kind, s.index, s.part, func(f dispatch.Found) bool {
+// read calls yield for the actors in a part of the index, until it returns false. Then it returns nil.
+func (q Query) read(ctx context.Context, part state.Range, t protoreflect.MessageType, yield func(Stored) bool) (damage error) {
+	err := dispatch.Read(ctx, q.caller, q.kind, q.index, part, func(f dispatch.Found) bool {
 		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
 		if err := (proto.UnmarshalOptions{AllowPartial: true}).Unmarshal(f.State, a.State); err != nil {
-			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", s.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()
+			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", q.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()
 		}
 		return damage == nil && yield(a)
 	})
