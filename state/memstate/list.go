@@ -43,14 +43,11 @@ func compareShards(a, b state.Shard) int {
 
 // Fences implements state.Store.
 func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]state.Seal, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, state.CheckLimit(limit))
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	if err := state.CheckLimit(limit); err != nil {
-		return nil, err
-	}
 	var list []state.Seal
 	for shard, fence := range s.fences {
 		if compareShards(shard, after) > 0 {
@@ -63,14 +60,11 @@ func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]sta
 
 // Agenda implements state.Store.
 func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, state.CheckList(shard, limit))
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	if err := state.CheckList(shard, limit); err != nil {
-		return nil, err
-	}
 	var list []state.Entry
 	from := agenda{actor: state.Actor{Shard: shard, Key: after}}
 	s.agendas.AscendGreaterOrEqual(from, func(a agenda) bool {
@@ -87,14 +81,11 @@ func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, lim
 
 // AgendaShards implements state.Store.
 func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, state.CheckList(state.Shard{Kind: kind}, limit))
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	if err := state.CheckList(state.Shard{Kind: kind}, limit); err != nil {
-		return nil, err
-	}
 	var list []uint32
 	for next := uint64(from); next <= math.MaxUint32 && len(list) < limit; {
 		found := false
@@ -115,14 +106,11 @@ func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limi
 
 // Find implements state.Store.
 func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, r.Check())
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	if err := r.Check(); err != nil {
-		return nil, err
-	}
 	return s.findLocked(r), nil
 }
 
@@ -160,7 +148,7 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 	if err := r.Check(); err != nil {
 		return err
 	}
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -190,14 +178,11 @@ func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
 
 // Scan implements state.Store.
 func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, state.CheckList(shard, limit))
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	if err := state.CheckList(shard, limit); err != nil {
-		return nil, err
-	}
 	var list []state.Stored
 	s.keys.AscendGreaterOrEqual(state.Actor{Shard: shard, Key: after}, func(a state.Actor) bool {
 		if a.Shard != shard || len(list) == limit {

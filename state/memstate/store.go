@@ -55,7 +55,7 @@ func New() *Store {
 
 // Bind implements state.Store.
 func (s *Store) Bind(ctx context.Context, clusterID string) error {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func (s *Store) Bind(ctx context.Context, clusterID string) error {
 
 // Cluster implements state.Store.
 func (s *Store) Cluster(ctx context.Context) (string, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, nil)
 	if err != nil {
 		return "", err
 	}
@@ -84,7 +84,7 @@ func (s *Store) Cluster(ctx context.Context) (string, error) {
 // Seal implements state.Store.
 func (s *Store) Seal(ctx context.Context, seals []state.Seal) []error {
 	errs := make([]error, len(seals))
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, nil)
 	if err != nil {
 		for i := range errs {
 			errs[i] = err
@@ -112,14 +112,11 @@ func (s *Store) sealLocked(seal state.Seal) error {
 
 // Load implements state.Store.
 func (s *Store) Load(ctx context.Context, a state.Actor, fence state.Fence) (state.Snapshot, error) {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, a.Check())
 	if err != nil {
 		return state.Snapshot{}, err
 	}
 	defer unlock()
-	if err := a.Check(); err != nil {
-		return state.Snapshot{}, err
-	}
 	if err := s.checkFenceLocked(a.Shard, fence); err != nil {
 		return state.Snapshot{}, err
 	}
@@ -142,14 +139,11 @@ func (a *actor) snapshot() state.Snapshot {
 
 // Commit implements state.Store.
 func (s *Store) Commit(ctx context.Context, commits []state.Commit) error {
-	unlock, err := s.enter(ctx)
+	unlock, err := s.enter(ctx, limits.Check(commits))
 	if err != nil {
 		return err
 	}
 	defer unlock()
-	if err := limits.Check(commits); err != nil {
-		return err
-	}
 	for _, c := range commits {
 		if err := s.checkFenceLocked(c.Actor.Shard, c.Fence); err != nil {
 			return err
@@ -217,17 +211,21 @@ func (s *Store) Close() error {
 }
 
 // enter locks the store and returns the function that unlocks it, or an error if the store is closed or ctx has ended.
-func (s *Store) enter(ctx context.Context) (unlock func(), err error) {
+// Otherwise it returns invalid, which is the result of the check of the caller's arguments.
+func (s *Store) enter(ctx context.Context, invalid error) (unlock func(), err error) {
 	s.mu.Lock()
-	if s.closed {
-		s.mu.Unlock()
-		return nil, state.ErrClosed
+	switch {
+	case s.closed:
+		err = state.ErrClosed
+	case ctx.Err() != nil:
+		err = fmt.Errorf("state: nothing was written: %w", ctx.Err())
+	case invalid != nil:
+		err = invalid
+	default:
+		return s.mu.Unlock, nil
 	}
-	if err := ctx.Err(); err != nil {
-		s.mu.Unlock()
-		return nil, fmt.Errorf("state: nothing was written: %w", err)
-	}
-	return s.mu.Unlock, nil
+	s.mu.Unlock()
+	return nil, err
 }
 
 func (s *Store) checkFenceLocked(shard state.Shard, fence state.Fence) error {
