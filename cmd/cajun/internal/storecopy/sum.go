@@ -6,7 +6,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"hash"
 	"slices"
 	"sync"
 
@@ -21,13 +20,6 @@ type Sum struct {
 	// Hash is the sum of a SHA-256 for each shard, actor and index entry, in four numbers. So it does not depend on the
 	// order in which they are read. It does not contain the versions of actors.
 	Hash [4]uint64
-}
-
-func (s *Sum) add(h hash.Hash) {
-	digest := h.Sum(nil)
-	for i := range s.Hash {
-		s.Hash[i] += binary.BigEndian.Uint64(digest[8*i:])
-	}
 }
 
 // Of reads a whole store and returns its sum. progress is called from several goroutines with the present sum.
@@ -85,11 +77,7 @@ type total struct {
 type indexName struct{ kind, index string }
 
 func (t *total) addShard(f state.Seal) {
-	h := digest("shard", f.Shard.Kind, fmt.Sprint(f.Shard.Number), fmt.Sprint(f.Fence.Epoch), f.Fence.Session)
-	t.change(func(s *Sum) {
-		s.Shards++
-		s.add(h)
-	})
+	t.add(Sum{Shards: 1}, "shard", f.Shard.Kind, fmt.Sprint(f.Shard.Number), fmt.Sprint(f.Fence.Epoch), f.Fence.Session)
 }
 
 func (t *total) addActor(a actor) {
@@ -99,16 +87,12 @@ func (t *total) addActor(a actor) {
 		parts = append(parts, row.Name, string(row.Value))
 		bytes += len(row.Name) + len(row.Value)
 	}
-	h := digest(parts...)
-	t.change(func(s *Sum) {
-		s.Actors++
-		s.Rows += int64(len(a.Rows))
-		s.Bytes += int64(bytes)
-		s.add(h)
-		for _, e := range a.index {
-			t.indexes[indexName{a.shard.Kind, e.Index}] = true
-		}
-	})
+	t.mu.Lock()
+	for _, e := range a.index {
+		t.indexes[indexName{a.shard.Kind, e.Index}] = true
+	}
+	t.mu.Unlock()
+	t.add(Sum{Actors: 1, Rows: int64(len(a.Rows)), Bytes: int64(bytes)}, parts...)
 }
 
 // addIndexes reads the indexes in which the actors have entries.
@@ -121,11 +105,7 @@ func (t *total) addIndexes(ctx context.Context, store state.Store) error {
 				return fmt.Errorf("index %s of %s cannot be read: %w", name.index, name.kind, err)
 			}
 			for _, f := range page {
-				h := digest("index", name.kind, name.index, f.Value, fmt.Sprint(f.Actor.Shard.Number), f.Actor.Key)
-				t.change(func(s *Sum) {
-					s.IndexEntries++
-					s.add(h)
-				})
+				t.add(Sum{IndexEntries: 1}, "index", name.kind, name.index, f.Value, fmt.Sprint(f.Actor.Shard.Number), f.Actor.Key)
 				r.From = f.Position().Next()
 			}
 			more = len(page) == pageSize
@@ -134,10 +114,18 @@ func (t *total) addIndexes(ctx context.Context, store state.Store) error {
 	return nil
 }
 
-// change changes the sum, and reports it.
-func (t *total) change(f func(*Sum)) {
+// add adds the counts of a shard, an actor or an index entry, and the hash of its parts. It reports the new sum.
+func (t *total) add(counts Sum, parts ...string) {
+	hash := digest(parts)
 	t.mu.Lock()
-	f(&t.all)
+	t.all.Shards += counts.Shards
+	t.all.Actors += counts.Actors
+	t.all.Rows += counts.Rows
+	t.all.IndexEntries += counts.IndexEntries
+	t.all.Bytes += counts.Bytes
+	for i := range t.all.Hash {
+		t.all.Hash[i] += binary.BigEndian.Uint64(hash[8*i:])
+	}
 	now := t.all
 	t.mu.Unlock()
 	if t.progress != nil {
@@ -146,11 +134,11 @@ func (t *total) change(f func(*Sum)) {
 }
 
 // digest returns the hash of parts. The length of each part is part of the hash.
-func digest(parts ...string) hash.Hash {
+func digest(parts []string) []byte {
 	h := sha256.New()
 	for _, p := range parts {
 		h.Write(binary.BigEndian.AppendUint64(nil, uint64(len(p))))
 		h.Write([]byte(p))
 	}
-	return h
+	return h.Sum(nil)
 }
