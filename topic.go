@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
@@ -50,7 +51,7 @@ type subscriber[E proto.Message] struct {
 	first int
 	// behind is true after an event was dropped, because the queue was full.
 	behind bool
-	ready  chan struct{}
+	ready  sleep.Bell
 }
 
 // Publish sends a copy of event to the subscribers. In a handler, they get it after the changes of
@@ -83,10 +84,7 @@ func (t *Topic[E]) deliver(number uint64, event E) {
 		default:
 			s.behind = true
 		}
-		select {
-		case s.ready <- struct{}{}:
-		default:
-		}
+		s.ready.Ring()
 	}
 }
 
@@ -102,7 +100,7 @@ func (t *Topic[E]) limit() int {
 // subscriber that falls more than Buffer events behind gets a ResourceExhausted error. Other subscribers do not wait
 // for it. Subscribers share the events: do not change them.
 func (t *Topic[E]) Subscribe(ctx context.Context, first ...E) iter.Seq2[E, error] {
-	s := &subscriber[E]{first: len(first), ready: make(chan struct{}, 1)}
+	s := &subscriber[E]{first: len(first), ready: sleep.NewBell()}
 	for _, e := range first {
 		s.queue = append(s.queue, proto.CloneOf(e))
 	}

@@ -86,7 +86,7 @@ var rules = []struct {
 	{"runtime/inspect", []string{"internal/sleep", "runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
 	{"runtime/engine", []string{"runtime/effect", "pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},
 	{"runtime/internal/gen", []string{front, "guarantee", "gen"}}, // for tests
-	{front, []string{"placement", "runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
+	{front, []string{"internal/sleep", "placement", "runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
 	{"runtime", []string{front, "guarantee", "metadata", "state", "link"}}, // deprecated names of front
 	{"internal/approval", []string{front, "guarantee", "state", "internal/column", "runtime/effect", "runtime/rpc", "gen"}},
 	{"internal/lab", []string{front, "guarantee", "gen"}}, // for tests
