@@ -24,22 +24,14 @@ func (t *interner) text(in *fields) string {
 		return ""
 	}
 	if len(b) > internMax {
-		in.checkText(b)
-		if in.err != nil {
-			return ""
-		}
-		return string(b)
+		return in.textOf(b)
 	}
 	if t.slots == nil {
 		t.slots = make([]string, internSlots)
 	}
 	slot := &t.slots[maphash.Bytes(t.seed, b)%internSlots]
 	if *slot != string(b) {
-		in.checkText(b)
-		if in.err != nil {
-			return ""
-		}
-		*slot = string(b)
+		*slot = in.textOf(b)
 	}
 	return *slot
 }
