@@ -11,19 +11,8 @@ import (
 	"connectrpc.com/connect/v2/connecthttp"
 )
 
-// dialGRPC is like dial, but calls Receive and Send in the gRPC protocol, on one HTTP/2 connection.
-func (d *dialer) dialGRPC(ctx context.Context, session, address string) (*connection, error) {
-	secure, err := clientTLS(ctx, d.cfg, d.address)
-	if err != nil {
-		return nil, err
-	}
-	if secure != nil {
-		secure.NextProtos = []string{"h2"}
-	}
-	conn, err := d.connect(ctx, secure, address)
-	if err != nil {
-		return nil, err
-	}
+// callGRPC is the rest of dial in the gRPC protocol. It calls Receive and Send on one HTTP/2 connection.
+func (d *dialer) callGRPC(ctx context.Context, conn net.Conn, session, address string) (*connection, error) {
 	life, cancel := context.WithCancel(d.life)
 	abort := func() {
 		cancel()
@@ -31,16 +20,13 @@ func (d *dialer) dialGRPC(ctx context.Context, session, address string) (*connec
 	}
 	stop := context.AfterFunc(ctx, abort)
 	client, err := newGRPCClient(ctx, conn)
+	service := d.service(client, address, connecthttp.WithGRPC())
 	var c *connection
 	if err == nil {
-		c, err = d.introduce(life, client, session, address, connecthttp.WithGRPC())
-	}
-	if err == nil {
-		c.greeting, err = newHello(d.cfg, session, c.hello.Token)
+		c, err = d.introduce(life, service, session, address)
 	}
 	var send connect.ClientStream
 	if err == nil {
-		service := connecthttp.NewTransport(client, "http://"+host(address), d.options(connecthttp.WithGRPC())...)
 		send, err = service.NewClientStream(life, sendSpec())
 	}
 	if !stop() {
