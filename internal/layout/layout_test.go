@@ -55,7 +55,7 @@ var rules = []struct {
 	{"metadata", []string{"internal/calls", "gen", "internal/ended", "internal/etcdonce", "internal/etcdclient", "internal/pgclient", "internal/sleep", "internal/bubble"}},
 	{"state", []string{"internal/column", "gen", "guarantee", "internal/etcdonce", "internal/pgclient", "internal/sleep"}},
 	{"index", []string{"state"}},
-	{"link", []string{"guarantee", "gen", "internal/hosts", "internal/protocol", "internal/servertls", "internal/sleep"}},
+	{"link", []string{"internal/calls", "guarantee", "gen", "internal/hosts", "internal/protocol", "internal/servertls", "internal/sleep"}},
 	{"internal/onekey", []string{"metadata"}},
 	{"member", []string{"internal/onekey", "internal/sleep", "internal/ended", "internal/protocol", "metadata", "gen"}},
 	{"detector", []string{"internal/sleep", "member", "metadata"}},

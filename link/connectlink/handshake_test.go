@@ -298,9 +298,7 @@ func TestCloseInterruptsHandshakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	eventually(t, "the handler", func() bool {
-		node.server.mu.Lock()
-		defer node.server.mu.Unlock()
-		return node.server.accepted == 1
+		return node.server.accepted.Load() == 1
 	})
 	start := time.Now()
 	if err := node.Close(); err != nil || time.Since(start) > patience {

@@ -68,16 +68,10 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 		}
 		if (len(p.streams) == 0 || insist && p.broken == nil) && !p.reporting {
 			if p.dialing == nil {
-				if err := p.mayDial(address, insist); err != nil {
+				if err := p.startDial(address, insist); err != nil {
 					p.mu.Unlock()
 					return nil, err
 				}
-				d, err := p.startDial(address)
-				if err != nil {
-					p.mu.Unlock()
-					return nil, err
-				}
-				p.dialing = d
 			}
 			mine = p.dialing
 		}
@@ -87,7 +81,7 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 		case <-changed:
 		case <-ctx.Done():
 			return nil, ctx.Err()
-		case <-p.peers.closing:
+		case <-p.peers.running.Life.Done():
 			return nil, link.ErrClosed
 		}
 	}
@@ -104,32 +98,29 @@ func (p *peer) hasDialedLocked() bool {
 	return slices.ContainsFunc(p.streams, func(s *stream) bool { return s.dialed })
 }
 
-func (p *peer) mayDial(address string, insist bool) error {
-	switch {
-	case address == "":
+// startDial starts an attempt to open a stream. Without insist, it returns the error of a recent attempt instead. The
+// caller holds p.mu.
+func (p *peer) startDial(address string, insist bool) error {
+	if address == "" {
 		return link.ErrNoAddress
-	case insist:
-		return nil
 	}
-	return p.peers.failures.recent(p.session, address)
-}
-
-// startDial starts an attempt to open a stream. The caller holds p.mu.
-func (p *peer) startDial(address string) (*dial, error) {
-	if !p.peers.begin() {
-		return nil, link.ErrClosed
+	if err := p.peers.failures.recent(p.session, address); err != nil && !insist {
+		return err
 	}
 	if _, err := p.peers.acquire(p.session); err != nil {
-		p.peers.wg.Done()
-		return nil, err
+		return err
 	}
 	d := new(dial)
-	go func() {
-		defer p.peers.wg.Done()
+	started := p.peers.running.Go(func(context.Context) {
 		defer p.peers.release(p)
 		p.dial(d, address)
-	}()
-	return d, nil
+	})
+	if !started {
+		p.peers.release(p)
+		return link.ErrClosed
+	}
+	p.dialing = d
+	return nil
 }
 
 // dial opens a stream and runs it.
@@ -137,16 +128,13 @@ func (p *peer) dial(d *dial, address string) {
 	ctx, cancel := context.WithTimeout(p.peers.life, p.peers.transport.dialTimeout)
 	defer cancel()
 	s, first, err := p.open(ctx, address)
+	if err != nil && p.peers.isClosing() {
+		err = link.ErrClosed
+	}
+	p.dialed(d, address, err)
 	if err != nil {
-		select {
-		case <-p.peers.closing:
-			err = link.ErrClosed
-		default:
-		}
-		p.dialed(d, address, err)
 		return
 	}
-	p.dialed(d, address, nil)
 	err = s.run(first)
 	s.wire.abort()
 	p.detach(s)
@@ -183,11 +171,9 @@ func (p *peer) dialed(d *dial, address string, err error) {
 func (p *peer) attach(ctx context.Context, s *stream) error {
 	for {
 		p.mu.Lock()
-		select {
-		case <-p.peers.closing:
+		if p.peers.isClosing() {
 			p.mu.Unlock()
 			return link.ErrClosed
-		default:
 		}
 		if p.broken == nil && !p.reporting {
 			old := p.sameDialer(s)
@@ -204,7 +190,7 @@ func (p *peer) attach(ctx context.Context, s *stream) error {
 		case <-changed:
 		case <-ctx.Done():
 			return fmt.Errorf("connectlink: waiting for the previous stream to end: %w", ctx.Err())
-		case <-p.peers.closing:
+		case <-p.peers.running.Life.Done():
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/calls"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -22,14 +23,13 @@ type peers struct {
 	sessions  sync.Map // from session to *peer
 	traffic   traffic
 
-	// life is cancelled when everything must stop. closing is closed when nothing new may start.
-	life    context.Context
-	stop    context.CancelFunc
-	closing chan struct{}
+	// life is cancelled when everything must stop.
+	life context.Context
+	stop context.CancelFunc
+	// running has the dials and the calls from peers. Its Life ends when nothing new may start.
+	running *calls.Group
 
-	mu     sync.Mutex
-	closed bool
-	wg     sync.WaitGroup // Add is called with mu held and closed unset
+	mu sync.Mutex // guards the users of peers
 }
 
 // traffic has the counters of link.Traffic.
@@ -38,7 +38,7 @@ type traffic struct{ sent, received, opened, broken atomic.Uint64 }
 // newPeers returns the peers of a node. The parameter address is the address of the node for other nodes, if it has
 // one.
 func newPeers(t *transport, cfg link.Config, address string) *peers {
-	ps := &peers{transport: t, cfg: cfg, closing: make(chan struct{})}
+	ps := &peers{transport: t, cfg: cfg, running: calls.NewGroup(link.ErrClosed)}
 	ps.life, ps.stop = context.WithCancel(context.Background())
 	ps.dialer = dialer{
 		cfg: &ps.cfg, network: t.network(&ps.cfg), address: address, timeout: t.dialTimeout, grpc: t.grpc, life: ps.life,
@@ -73,7 +73,7 @@ func (ps *peers) acquire(session string) (*peer, error) {
 	}
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	if ps.closed {
+	if ps.isClosing() {
 		return nil, link.ErrClosed
 	}
 	var p *peer
@@ -95,32 +95,18 @@ func (ps *peers) release(p *peer) {
 	}
 }
 
-// begin registers a goroutine that close waits for. The goroutine must call ps.wg.Done.
-func (ps *peers) begin() bool {
-	ps.mu.Lock()
-	defer ps.mu.Unlock()
-	if ps.closed {
-		return false
-	}
-	ps.wg.Add(1)
-	return true
-}
+// isClosing reports whether close was called.
+func (ps *peers) isClosing() bool { return ps.running.Life.Err() != nil }
 
-// close ends all streams, and waits for all registered goroutines. Queued frames are still sent, if that takes no
+// close ends all streams, and waits for all dials and calls. Queued frames are still sent, if that takes no
 // longer than closeGrace.
 func (ps *peers) close() {
-	ps.mu.Lock()
-	first := !ps.closed
-	ps.closed = true
-	ps.mu.Unlock()
-	if first {
-		close(ps.closing)
-	}
 	done := make(chan struct{})
 	go func() {
-		ps.wg.Wait()
+		ps.running.End()
 		close(done)
 	}()
+	<-ps.running.Life.Done() // no stream is added after this
 	ps.eachStream(func(s *stream) { s.out.close(false) })
 	select {
 	case <-done:
