@@ -1,6 +1,7 @@
 package connectlink
 
 import (
+	"maps"
 	"sync"
 	"time"
 )
@@ -47,18 +48,11 @@ func (fs *failures) record(session, address string, err error) {
 	}
 	now := time.Now()
 	if len(fs.of) >= manyFailures {
-		for k, f := range fs.of {
-			if now.After(f.until.Add(longestWait)) {
-				delete(fs.of, k)
-			}
-		}
+		maps.DeleteFunc(fs.of, func(_ failureKey, f failure) bool { return now.After(f.until.Add(longestWait)) })
 	}
 	if fs.of == nil {
 		fs.of = make(map[failureKey]failure)
 	}
-	pause := firstPause
-	if last, ok := fs.of[key]; ok {
-		pause = min(2*last.pause, longestWait)
-	}
+	pause := min(max(2*fs.of[key].pause, firstPause), longestWait)
 	fs.of[key] = failure{err: err, until: now.Add(pause), pause: pause}
 }

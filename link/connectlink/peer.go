@@ -58,7 +58,7 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 		p.mu.Lock()
 		s := p.best.Load()
 		switch {
-		case insist && (mine != nil && mine.done || p.hasDialedLocked()),
+		case insist && (mine != nil && mine.done || p.find(true) != nil),
 			!insist && s != nil && !s.out.closed.Load():
 			p.mu.Unlock()
 			return s, nil
@@ -91,11 +91,18 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 func (p *peer) hasDialed() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.hasDialedLocked()
+	return p.find(true) != nil
 }
 
-func (p *peer) hasDialedLocked() bool {
-	return slices.ContainsFunc(p.streams, func(s *stream) bool { return s.dialed })
+// find returns the stream that this node has dialed, or without dialed the one that the peer has dialed. It returns nil
+// if there is none. The caller holds p.mu.
+func (p *peer) find(dialed bool) *stream {
+	for _, s := range p.streams {
+		if s.dialed == dialed {
+			return s
+		}
+	}
+	return nil
 }
 
 // startDial starts an attempt to open a stream. Without insist, it returns the error of a recent attempt instead. The
@@ -176,7 +183,7 @@ func (p *peer) attach(ctx context.Context, s *stream) error {
 			return link.ErrClosed
 		}
 		if p.broken == nil && !p.reporting {
-			old := p.sameDialer(s)
+			old := p.find(s.dialed)
 			if old == nil {
 				p.add(s)
 				p.mu.Unlock()
@@ -193,15 +200,6 @@ func (p *peer) attach(ctx context.Context, s *stream) error {
 		case <-p.peers.running.Life.Done():
 		}
 	}
-}
-
-func (p *peer) sameDialer(s *stream) *stream {
-	for _, old := range p.streams {
-		if old.dialed == s.dialed {
-			return old
-		}
-	}
-	return nil
 }
 
 // add adds a stream. The caller holds p.mu.
