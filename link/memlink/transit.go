@@ -1,8 +1,9 @@
 package memlink
 
 import (
-	"container/heap"
 	"math/rand/v2"
+	"slices"
+	"sort"
 	"time"
 
 	"github.com/cajun-go/cajun/link"
@@ -13,9 +14,8 @@ const leastHold = time.Millisecond
 
 // transit contains the frames in transit from one endpoint to another, and applies faults to them.
 type transit struct {
-	route   uint64 // identifies both endpoints in every run
-	frames  delayed
-	count   uint64
+	route   uint64         // identifies both endpoints in every run
+	frames  []delayedFrame // ordered by arrival time, and then by the time of sending
 	plan    *link.Faults
 	random  *rand.Rand
 	lastDue time.Time
@@ -28,9 +28,9 @@ func (t *transit) add(frame []byte, plan *link.Faults) (size int) {
 		t.random = rand.New(rand.NewPCG(plan.Seed, t.route))
 	}
 	for _, due := range t.arrivals(time.Now()) {
-		t.count++
 		size += len(frame)
-		heap.Push(&t.frames, delayedFrame{due: due, order: t.count, frame: frame})
+		i := sort.Search(len(t.frames), func(i int) bool { return t.frames[i].due.After(due) })
+		t.frames = slices.Insert(t.frames, i, delayedFrame{due: due, frame: frame})
 	}
 	return size
 }
@@ -43,7 +43,8 @@ func (t *transit) arrived(batch []byte) ([]byte, time.Duration) {
 	}
 	now := time.Now()
 	for len(t.frames) > 0 && !t.frames[0].due.After(now) {
-		batch = append(batch, heap.Pop(&t.frames).(delayedFrame).frame...)
+		batch = append(batch, t.frames[0].frame...)
+		t.frames[0], t.frames = delayedFrame{}, t.frames[1:]
 	}
 	if len(t.frames) == 0 {
 		return batch, time.Hour
@@ -84,30 +85,5 @@ func scale(share float64, d time.Duration) time.Duration {
 // delayedFrame is a frame in transit.
 type delayedFrame struct {
 	due   time.Time
-	order uint64
 	frame []byte
-}
-
-// delayed is a heap of frames, ordered by arrival time.
-type delayed []delayedFrame
-
-func (d delayed) Len() int { return len(d) }
-
-func (d delayed) Less(i, j int) bool {
-	if d[i].due.Equal(d[j].due) {
-		return d[i].order < d[j].order
-	}
-	return d[i].due.Before(d[j].due)
-}
-
-func (d delayed) Swap(i, j int) { d[i], d[j] = d[j], d[i] }
-
-func (d *delayed) Push(x any) { *d = append(*d, x.(delayedFrame)) }
-
-func (d *delayed) Pop() any {
-	last := len(*d) - 1
-	x := (*d)[last]
-	(*d)[last] = delayedFrame{}
-	*d = (*d)[:last]
-	return x
 }
