@@ -7,6 +7,7 @@
 package memlink
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -87,18 +88,13 @@ func (n *Network) open(cfg link.Config) (*endpoint, error) {
 		network: n, cfg: cfg, encoder: link.NewEncoder(cfg.MaxMessage, false), number: n.opened, stopped: make(chan struct{}),
 	}
 	if !cfg.ClientOnly {
-		if cfg.Listen == "" {
-			cfg.Listen = fmt.Sprintf("mem:%d", n.opened)
-		}
-		if cfg.Advertise == "" {
-			cfg.Advertise = cfg.Listen
-		}
-		for _, address := range []string{cfg.Listen, cfg.Advertise} {
+		e.listen = cmp.Or(cfg.Listen, fmt.Sprintf("mem:%d", n.opened))
+		e.address = cmp.Or(cfg.Advertise, e.listen)
+		for _, address := range []string{e.listen, e.address} {
 			if n.addresses[address] != nil {
 				return nil, fmt.Errorf("memlink: the address %q is in use", address)
 			}
 		}
-		e.listen, e.address = cfg.Listen, cfg.Advertise
 		n.addresses[e.listen], n.addresses[e.address] = e, e
 	}
 	n.sessions[cfg.Session] = e
@@ -145,10 +141,9 @@ func (n *Network) disturb(f fault, ways ...[2]string) {
 	}
 	for _, e := range n.sessions {
 		for _, s := range e.allStreams() {
-			if s.ended.Load() || s.ends[0] != e { // visits each stream only once
-				continue
+			if !s.ended.Load() && s.in[0].owner == e { // visits each stream only once
+				n.apply(s)
 			}
-			n.apply(s)
 		}
 	}
 	n.broadcast()
@@ -164,7 +159,7 @@ func (n *Network) apply(s *stream) {
 				lost = append(lost, in)
 			}
 		case refusing:
-			if s.ends[0] == in.from {
+			if s.in[0].owner == in.from {
 				n.end(s, errRefused, true)
 				return
 			}
@@ -185,10 +180,7 @@ func (n *Network) Heal() {
 			for _, in := range s.in {
 				in.severed.Store(false)
 			}
-			s.cuts++
-			if s.detect != nil {
-				s.detect.Stop()
-			}
+			s.stopDetection()
 		}
 	}
 	n.broadcast()
@@ -238,19 +230,20 @@ func (n *Network) broadcast() {
 
 // sever drops the frames in transit to some inboxes of a stream. After DetectionDelay it ends the stream.
 func (n *Network) sever(s *stream, lost []*inbox) {
-	s.cuts++
-	cuts := s.cuts
+	s.stopDetection()
 	for _, in := range lost {
 		in.severed.Store(true)
 		in.discard()
 	}
-	s.detect = time.AfterFunc(DetectionDelay, func() {
+	var detect *time.Timer
+	detect = time.AfterFunc(DetectionDelay, func() {
 		n.mu.Lock()
 		defer n.mu.Unlock()
-		if s.cuts == cuts {
+		if s.detect == detect {
 			n.end(s, errPartitioned, true)
 		}
 	})
+	s.detect = detect
 }
 
 // remove removes an endpoint from the network. With drop, frames that its peers have not received yet are lost.
@@ -261,10 +254,8 @@ func (n *Network) remove(e *endpoint, reason error, drop bool) {
 	e.removed = true
 	close(e.stopped)
 	delete(n.sessions, e.cfg.Session)
-	if !e.cfg.ClientOnly {
-		delete(n.addresses, e.listen)
-		delete(n.addresses, e.address)
-	}
+	delete(n.addresses, e.listen)
+	delete(n.addresses, e.address)
 	for _, s := range e.allStreams() {
 		n.end(s, reason, drop)
 	}
@@ -277,10 +268,7 @@ func (n *Network) end(s *stream, reason error, drop bool) {
 	if s.ended.Swap(true) {
 		return
 	}
-	s.cuts++
-	if s.detect != nil {
-		s.detect.Stop()
-	}
+	s.stopDetection()
 	for _, in := range s.in {
 		in.end(reason, drop)
 	}
@@ -288,7 +276,7 @@ func (n *Network) end(s *stream, reason error, drop bool) {
 
 // connect creates a stream between two endpoints that have none.
 func (n *Network) connect(a, b *endpoint) *stream {
-	s := &stream{ends: [2]*endpoint{a, b}, readers: 2}
+	s := &stream{readers: 2}
 	s.in = [2]*inbox{newInbox(s, a, b), newInbox(s, b, a)}
 	a.streams.Store(b.cfg.Session, s)
 	b.streams.Store(a.cfg.Session, s)
@@ -303,8 +291,9 @@ func (n *Network) release(s *stream) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if s.readers--; s.readers == 0 {
-		s.ends[0].streams.Delete(s.ends[1].cfg.Session)
-		s.ends[1].streams.Delete(s.ends[0].cfg.Session)
+		for _, in := range s.in {
+			in.owner.streams.Delete(in.from.cfg.Session)
+		}
 		n.broadcast()
 	}
 }

@@ -34,8 +34,7 @@ type queue struct {
 	late   transit
 	size   int           // bytes in ready, in late, and in the batch of the reader
 	room   chan struct{} // closed when size has decreased; nil when no sender waits
-	ended  bool
-	reason error
+	reason error         // why the stream has ended, or nil
 }
 
 // put queues a frame, and waits for room if necessary. It returns errEnded or the context's error if the frame was not
@@ -43,7 +42,7 @@ type queue struct {
 func (q *queue) put(ctx context.Context, f *link.Frame, encoded *link.Encoded) error {
 	for {
 		q.mu.Lock()
-		if q.ended {
+		if q.reason != nil {
 			q.mu.Unlock()
 			return errEnded
 		}
@@ -94,10 +93,7 @@ func (q *queue) take(batch []byte) ([]byte, time.Duration, error) {
 		batch = nil
 	}
 	batch, q.ready = ready, batch[:0]
-	if q.ended {
-		return batch, wait, q.reason
-	}
-	return batch, wait, nil
+	return batch, wait, q.reason
 }
 
 // done releases the room of n bytes.
@@ -119,7 +115,7 @@ func (q *queue) discard() {
 // end refuses new frames. Queued frames are delivered before PeerDown, unless drop is set.
 func (q *queue) end(reason error, drop bool) {
 	q.mu.Lock()
-	q.ended, q.reason, q.late.frames = true, reason, nil
+	q.reason, q.late.frames = reason, nil
 	if drop {
 		q.drop.Store(true)
 		q.ready = q.ready[:0]

@@ -11,16 +11,21 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// stream connects two endpoints. in[i] contains the frames that ends[i] has not received yet.
+// stream connects two endpoints.
 type stream struct {
-	ends  [2]*endpoint // the first one has opened the stream
-	in    [2]*inbox
+	in    [2]*inbox // the owner of the first one has opened the stream
 	ended atomic.Bool
-	// The fields below are guarded by Network.mu. cuts counts partitions and heals, so that an outdated detection has
-	// no effect.
-	cuts    int
+	// The fields below are guarded by Network.mu. detect ends the stream after a partition, and is nil without one.
 	detect  *time.Timer
 	readers int
+}
+
+// stopDetection keeps an earlier partition from ending the stream. The caller holds Network.mu.
+func (s *stream) stopDetection() {
+	if s.detect != nil {
+		s.detect.Stop()
+		s.detect = nil
+	}
 }
 
 // to returns the inbox for frames to the session.
