@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"sync"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -45,9 +46,9 @@ type server struct {
 	config *config
 	log    *slog.Logger
 	http   *http.Server
-	// abort cancels all requests. serving is closed when the server accepts no more connections.
+	// abort cancels all requests. serving waits until the server accepts no more connections.
 	abort   context.CancelFunc
-	serving chan struct{}
+	serving sync.WaitGroup
 }
 
 // listen starts the console of a node.
@@ -60,7 +61,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 		return nil, fmt.Errorf("console: %w", err)
 	}
 	base, abort := context.WithCancel(context.Background())
-	s := &server{node: n, addr: addr, config: c, log: n.Logger(), abort: abort, serving: make(chan struct{})}
+	s := &server{node: n, addr: addr, config: c, log: n.Logger(), abort: abort}
 	s.http = &http.Server{
 		Handler: s.handler(), ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout,
 		BaseContext: func(net.Listener) context.Context { return base },
@@ -69,17 +70,14 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	if c.tls != nil {
 		scheme = "https"
 	}
-	go s.accept(servertls.Prepare(s.http, c.tls, "console", s.log), netutil.LimitListener(l, maxConnections))
+	serve := servertls.Prepare(s.http, c.tls, "console", s.log)
+	s.serving.Go(func() {
+		if err := serve(netutil.LimitListener(l, maxConnections)); !errors.Is(err, http.ErrServerClosed) {
+			s.log.Error("the console has stopped accepting connections", "error", err)
+		}
+	})
 	s.log.Info("console started", "url", scheme+"://"+l.Addr().String())
 	return s, nil
-}
-
-// accept accepts connections until the server is closed.
-func (s *server) accept(serve func(net.Listener) error, l net.Listener) {
-	defer close(s.serving)
-	if err := serve(l); !errors.Is(err, http.ErrServerClosed) {
-		s.log.Error("the console has stopped accepting connections", "error", err)
-	}
 }
 
 // Close implements cajun.Service. It ends streams at once, and gives other requests closeTimeout to end.
@@ -90,7 +88,7 @@ func (s *server) Close() error {
 	if s.http.Shutdown(ctx) != nil {
 		_ = s.http.Close()
 	}
-	<-s.serving
+	s.serving.Wait()
 	return nil
 }
 
