@@ -69,7 +69,8 @@ type Stored struct {
 }
 
 // read calls yield for the actors in a part of the index, until it returns false. Then it returns nil.
-func (q Query) read(ctx context.Context, part state.Range, t protoreflect.MessageType, yield func(Stored) bool) (damage error) {
+func (q Query) read(ctx context.Context, part state.Range, t protoreflect.MessageType,
+	yield func(Stored) bool) (damage error) {
 	err := dispatch.Read(ctx, q.caller, q.kind, q.index, part, func(f dispatch.Found) bool {
 		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
 		if err := (proto.UnmarshalOptions{AllowPartial: true}).Unmarshal(f.State, a.State); err != nil {

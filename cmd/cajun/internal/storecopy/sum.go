@@ -105,7 +105,8 @@ func (t *total) addIndexes(ctx context.Context, store state.Store) error {
 				return fmt.Errorf("index %s of %s cannot be read: %w", name.index, name.kind, err)
 			}
 			for _, f := range page {
-				t.add(Sum{IndexEntries: 1}, "index", name.kind, name.index, f.Value, fmt.Sprint(f.Actor.Shard.Number), f.Actor.Key)
+				t.add(Sum{IndexEntries: 1}, "index", name.kind, name.index, f.Value,
+					fmt.Sprint(f.Actor.Shard.Number), f.Actor.Key)
 				r.From = f.Position().Next()
 			}
 			more = len(page) == pageSize
