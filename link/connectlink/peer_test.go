@@ -204,6 +204,8 @@ func TestSendersShareADial(t *testing.T) {
 		})
 	}
 	wg.Wait()
+	// A dial returns before the proxy has accepted its second connection.
+	eventually(t, "both connections", func() bool { return listener.dials() >= 2 })
 	if n := listener.dials(); n != 2 {
 		t.Errorf("50 senders opened %d connections, want one stream on two", n)
 	}
