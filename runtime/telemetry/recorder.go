@@ -42,7 +42,7 @@ func New(node string, provider metric.MeterProvider) *Recorder {
 	e := newExporter(node, provider)
 	r := &Recorder{export: e}
 	r.commits.timed, r.commits.sized = e.series(&commitTimes, &durations), e.series(&commitSizes, &sizes)
-	own := []*Metric{&commitFailures, &answers, &retries, &failures}
+	own := []*Metric{&commitFailures, &answers, &retries, &failures, &processes, &failedRuns}
 	for i := range eventMetrics {
 		own = append(own, &eventMetrics[i])
 	}

@@ -96,6 +96,16 @@ func TestOpenTelemetry(t *testing.T) {
 	reader := sdk.NewManualReader()
 	r := telemetry.New("n", sdk.NewMeterProvider(sdk.WithReader(reader)))
 	record(r)
+	kind := r.Kind("orders")
+	process := kind.Method("Ship").Process(kind)
+	process.Failed()
+	process.Step(time.Second)
+	kind.TimerFired(time.Second)
+	caller := r.Caller("orders", "Ship")
+	caller.Returned(time.Second)
+	caller.Retried()
+	caller.Failed(connect.CodeInternal, guarantee.Answered)
+	r.Committed(1, time.Second, nil)
 	read := func() map[string]metricdata.Aggregation {
 		var all metricdata.ResourceMetrics
 		if err := reader.Collect(t.Context(), &all); err != nil {
@@ -110,6 +120,11 @@ func TestOpenTelemetry(t *testing.T) {
 		return byName
 	}
 	got := read()
+	r.Collect(func(s telemetry.Sample) {
+		if got[s.Metric.Name] == nil {
+			t.Errorf("only Prometheus gets %s", s.Metric.Name)
+		}
+	})
 	calls, _ := got["cajun.calls"].(metricdata.Sum[float64])
 	total := 0.0
 	for _, p := range calls.DataPoints {
