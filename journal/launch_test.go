@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
+	"strings"
 	"testing"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -168,5 +170,59 @@ func TestUnstorableTurnOfAnotherActor(t *testing.T) {
 	innocent, guilty := new(journal.Error), new(journal.Error)
 	if !errors.As(errs[0], &innocent) || !innocent.Outdated || !errors.As(errs[1], &guilty) || guilty.Outdated {
 		t.Errorf("the errors are %v", errs)
+	}
+}
+
+// keeping is a store that keeps the arguments of Commit, like one that applies them after its timeout.
+type keeping struct {
+	state.Store
+	sent [][]state.Commit
+}
+
+func (k *keeping) Commit(ctx context.Context, commits []state.Commit) error {
+	if k.sent = append(k.sent, commits); len(k.sent) == 1 {
+		return context.DeadlineExceeded
+	}
+	return k.Store.Commit(ctx, commits)
+}
+
+// TestLostWriteKeepsItsVersion checks that the repeat of a lost write does not change the first one. With the next
+// version, a late first write could take effect.
+func TestLostWriteKeepsItsVersion(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	k := &keeping{Store: b.real}
+	b.Journal = journal.New(k, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
+	if err := b.load("a", mine).Commit(t.Context(), turn(1, "new")); err != nil {
+		t.Fatal(err)
+	}
+	if first, last := k.sent[0][0], k.sent[len(k.sent)-1][0]; first.Version != 0 || last.Version != 1 {
+		t.Errorf("the first write has version %d and the last one %d, want 0 and 1", first.Version, last.Version)
+	}
+}
+
+// TestCheckedTurnFits checks that a turn which CheckSize accepts can be stored, also with the largest key and indexes.
+func TestCheckedTurnFits(t *testing.T) {
+	t.Parallel()
+	index := func(encoded []byte) (entries []state.IndexEntry) {
+		for i := 0; i < journal.MaxIndexEntries && len(encoded) > 0; i++ {
+			entries = append(entries, state.IndexEntry{Index: fmt.Sprintf("%0*d", state.MaxIndexBytes, i),
+				Value: fmt.Sprintf("%0*d", state.MaxValueBytes, len(encoded))})
+		}
+		return entries
+	}
+	b := newFixture(t)
+	a, err := b.Load(t.Context(), state.Actor{Shard: shard, Key: strings.Repeat("k", state.MaxKeyBytes)}, mine, index)
+	if err != nil {
+		t.Fatal(err)
+	}
+	size := journal.MaxTurn - 100_000
+	for ; a.CheckSize(journal.Delta{State: make([]byte, size)}) == nil; size += 1000 {
+		if err := a.Commit(t.Context(), journal.Delta{State: make([]byte, size)}); err != nil {
+			t.Fatalf("a state of %d bytes was accepted, but: %v", size, err)
+		}
+	}
+	if size < journal.MaxTurn-50_000 {
+		t.Errorf("a state of %d bytes was refused", size)
 	}
 }
