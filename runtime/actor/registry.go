@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -32,7 +31,7 @@ type membership struct {
 	locks []lock
 	// called has the nodes that got calls of the transaction from this node. This node forwards the
 	// decision to them.
-	called map[string]struct{}
+	called []string
 	// decision is nil until the transaction has ended.
 	decision *transaction.Decision
 }
@@ -91,18 +90,17 @@ func (ts *transactions) open(id transaction.ID, s root) {
 func (ts *transactions) calls(id transaction.ID, session string) {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	m := ts.get(id)
-	if m.called == nil {
-		m.called = make(map[string]struct{})
+	if m := ts.get(id); !slices.Contains(m.called, session) {
+		m.called = append(m.called, session)
 	}
-	m.called[session] = struct{}{}
 }
 
 // knows registers that a node needs no decision, because it has stored the transaction.
 func (ts *transactions) knows(id transaction.ID, session string) {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	delete(ts.get(id).called, session)
+	m := ts.get(id)
+	m.called = slices.DeleteFunc(m.called, func(called string) bool { return called == session })
 }
 
 // hasEnded reports whether a transaction has ended.
@@ -145,7 +143,7 @@ func (ts *transactions) decide(id transaction.ID, d transaction.Decision) (locks
 	if m.decision != nil {
 		return nil, nil
 	}
-	locks, called = m.locks, slices.Collect(maps.Keys(m.called))
+	locks, called = m.locks, m.called
 	*m = membership{decision: &d}
 	return locks, called
 }
