@@ -305,6 +305,17 @@ func (t *Turn) effects() *effects {
 	return t.effect
 }
 
+// withEffects calls f with the effects of the turn, while they are locked. It returns a failure after the end of the turn.
+func (t *Turn) withEffects(f func(*effects) *rpc.Failure) *rpc.Failure {
+	e := t.effects()
+	if e == nil {
+		return turnHasEnded()
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return f(e)
+}
+
 // end is called when the handler has returned. After that, the turn accepts no more effects. It returns them, or nil if there
 // are none, and the reason if the turn must run again.
 func (t *Turn) end() (e *effects, retry *rpc.Failure) {

@@ -84,25 +84,22 @@ func loadAgain(a *activation) *rpc.Failure {
 // change calls f with the effects of a handler that is running, while they are locked. The actor's stored part is loaded then.
 // what names the effect in an error.
 func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
-	c, e := t.call, t.effects()
-	if e == nil {
-		return turnHasEnded()
-	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	switch {
-	case e.closed || t.IsOver():
-		return turnHasEnded()
-	case c.method.spec.Options.NoSideEffects:
-		return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: remove the option from the method",
-			c.method.spec.Path(), what)
-	case e.durable == nil:
-		if fail := load(c.activation); fail != nil {
-			return fail
+	c := t.call
+	return t.withEffects(func(e *effects) *rpc.Failure {
+		switch {
+		case e.closed || t.IsOver():
+			return turnHasEnded()
+		case c.method.spec.Options.NoSideEffects:
+			return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: remove the option "+
+				"from the method", c.method.spec.Path(), what)
+		case e.durable == nil:
+			if fail := load(c.activation); fail != nil {
+				return fail
+			}
+			e.durable = c.activation.durable
 		}
-		e.durable = c.activation.durable
-	}
-	return f(e)
+		return f(e)
+	})
 }
 
 // flush stores the turns of the actor, and waits for them. It returns the error if the actor's memory was dropped because

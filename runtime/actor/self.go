@@ -63,10 +63,7 @@ func (s *Self) Passivate() { s.owner.requestPassivation() }
 
 // Delete makes the commit of the turn delete the actor. ctx must be the context of the turn's handler.
 func (s *Self) Delete(ctx context.Context) error {
-	if fail := s.owner.delete(ctx); fail != nil {
-		return fail.Err()
-	}
-	return nil
+	return s.owner.delete(ctx).Err()
 }
 
 // debugOnly is a log value that is visible only at debug level.

@@ -16,10 +16,7 @@ func uniqueFields(n *node) journal.Unique {
 	var may atomic.Bool
 	return journal.Unique{
 		Admit: func(ctx context.Context, kind string) error {
-			if fail := n.excludeOlderHosts(ctx, kind, aUniqueValue); fail != nil {
-				return fail.Err()
-			}
-			return nil
+			return n.excludeOlderHosts(ctx, kind, aUniqueValue).Err()
 		},
 		MayClaim: func() bool {
 			if !may.Load() && n.View.Snapshot().Protocol() >= protocol.V3 {

@@ -79,10 +79,7 @@ func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r 
 		building := &IndexBuildingError{Kind: kind.Name, Index: x.Fields, Done: int(s.building.GetDone()), Total: int(s.building.GetShards())}
 		fail = rpc.Unavailable("%v", building).WithCause(building)
 	}
-	if fail != nil {
-		return rpc.CallerError(ctx, time.Time{}, fail.Err())
-	}
-	return nil
+	return rpc.CallerError(ctx, time.Time{}, fail.Err())
 }
 
 // whileComplete runs read if the index contains all actors. It runs it again if the index has changed meanwhile.

@@ -155,8 +155,11 @@ func (f *Failure) WithOutcome(o guarantee.Outcome) *Failure {
 }
 
 // Err returns the error for the caller, with the outcome of this call. Outcomes of other calls,
-// which the handler has made, are not part of the error.
+// which the handler has made, are not part of the error. Err returns nil if f is nil.
 func (f *Failure) Err() error {
+	if f == nil {
+		return nil
+	}
 	e := connect.NewError(f.Code, f.Message)
 	for _, d := range f.Details {
 		e = e.WithDetail(d)
