@@ -42,17 +42,11 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 
 // Begin waits until the earlier calls of the handler have returned.
 func (s *Scope) Begin(ctx context.Context) *rpc.Failure {
-	select {
-	case s.slot <- struct{}{}: // without ctx.Done, which creates timers
-	default:
-		select {
-		case s.slot <- struct{}{}:
-		case <-ctx.Done():
-			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
-		}
+	if !s.slot.try() && !s.slot.take(ctx) { // try needs no ctx.Done, which creates timers
+		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
 	}
 	if retry := s.aborted(); retry != nil {
-		<-s.slot
+		s.slot.release()
 		return retry
 	}
 	return nil
@@ -139,7 +133,7 @@ func (s *Scope) Calls(session string) { s.node.transactions.calls(s.ID, session)
 // Returned adds the parts and statements that a call has returned to the transaction, and lets the next call begin. It returns
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
-	defer func() { <-s.slot }()
+	defer s.slot.release()
 	changes := cmp.Or(r.Changes, new(transaction.Changes))
 	parts, fail := changes.Parts, r.Fail
 	if fail == nil {

@@ -19,7 +19,7 @@ import (
 
 func newShard(n *node, k *Hosted, id state.Shard, epoch uint64) *Shard {
 	s := &Shard{node: n, kind: k, id: id, epoch: epoch, ownership: n.members.ownerships.Add(1),
-		idle: make(chan struct{}, 1), actors: make(map[string]*activation)}
+		idle: sleep.NewBell(), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
 	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Epoch: epoch, Clock: n.Clock, Workers: n.outboxes,
 		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(m *statev1.Message, reason string) {
@@ -46,7 +46,7 @@ func takeOver(s *Shard) {
 				return
 			}
 		case e.Agenda.Due == journal.AtOnce || e.Agenda.Dead > 0:
-			if !s.takeLoadSlot() {
+			if !s.node.loads.take(s.ctx) {
 				return
 			}
 			loading.Add(1)

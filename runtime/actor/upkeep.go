@@ -21,7 +21,7 @@ func keepUpShard(s *Shard) {
 		if !journal.IsUpkeep(e.Agenda) || e.Agenda.Due > s.node.Clock.Now()/int64(time.Millisecond) {
 			continue
 		}
-		if s.phase.Load() != shardServing || !s.takeLoadSlot() {
+		if s.phase.Load() != shardServing || !s.node.loads.take(s.ctx) {
 			return
 		}
 		s.inSlot(e.Key, func() {}, func(a *activation, finish func()) {
