@@ -118,16 +118,23 @@ func flush(d *durable) error {
 // discardInstance drops the instance of an actor, because a handler may still run in part after a
 // panic. Changes that are prepared for a transaction stay.
 func discardInstance(a *activation) {
-	d := a.durable
-	if a.lock == nil || d == nil {
+	if a.lock == nil || a.durable == nil {
 		forget(a)
-		return
+	} else {
+		dropInstance(a)
 	}
+}
+
+// dropInstance drops the instance of an actor, and keeps its stored part. The next instance gets another message with
+// the state before the turn, because the old instance and its reply may still use the old message.
+func dropInstance(a *activation) {
 	a.actor = nil
 	a.endStreams(stream.ErrPassivated)
-	if d.state != nil {
-		d.state = a.shard.kind.newState()
+	d := a.durable
+	if d == nil || d.state == nil {
+		return
 	}
+	d.state = a.shard.kind.newState()
 	if d.rollback() != nil {
 		forget(a)
 	}
