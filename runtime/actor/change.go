@@ -87,9 +87,14 @@ func changeProcess(d *durable, c *call, j *journal.Actor) (changes []journal.Cha
 // cancelProcess returns the changes that end a process or its dead letter, and a function for the result of their commit.
 func cancelProcess(d *durable, number uint64, row *statev1.StoredTask) ([]journal.Change, func(error)) {
 	changes, stored := d.activation.shard.processes.Cancel(d.activation.self.key, number, row, d.journal)
-	return changes, func(err error) {
+	return changes, ifStored(stored)
+}
+
+// ifStored returns a function for the result of a commit, which calls do after a success.
+func ifStored(do func()) func(error) {
+	return func(err error) {
 		if err == nil {
-			stored()
+			do()
 		}
 	}
 }
@@ -216,7 +221,7 @@ func changeTimer(d *durable, c *call, j *journal.Actor) ([]journal.Change, *rpc.
 		if err != nil {
 			return nil, unreadableTimer(s, name, err)
 		}
-		return []journal.Change{putTimer(name, next)}, nil
+		return []journal.Change{journal.PutTimer(name, next)}, nil
 	}
 	// The actor accepts the call as a message. So the due times stay the same, and a pause does not matter.
 	have, m := j.Counts(), row.GetMessage()
@@ -261,17 +266,10 @@ func deadChanges(d *durable, c *call, j *journal.Actor) (changes []journal.Chang
 	to, known := a.shard.Receiver(m)
 	changes = append(changes, journal.RemoveDead(sequence))
 	keepsNumber := outbox.KeepsNumber(row)
-	stored := func(do func()) func(error) {
-		return func(err error) {
-			if err == nil {
-				do()
-			}
-		}
-	}
-	sendAgain := stored(func() { out.Add(a.self.key, j.Outbox(), false) })
+	sendAgain := ifStored(func() { out.Add(a.self.key, j.Outbox(), false) })
 	switch {
 	case c.task.Kind == link.TaskDiscard && keepsNumber:
-		return changes, stored(func() { out.Sequencer.Finish(to, sequence) }), nil
+		return changes, ifStored(func() { out.Sequencer.Finish(to, sequence) }), nil
 	case row.GetStartedNanos() != 0 && c.task.Kind == link.TaskDiscard:
 		more, then := cancelProcess(d, sequence, row)
 		return append(changes, more...), then, nil

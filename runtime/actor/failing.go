@@ -1,8 +1,10 @@
 package actor
 
 import (
+	"slices"
 	"sync"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
 )
@@ -47,28 +49,26 @@ func (f *failing) all() (list []outbox.Failing) {
 
 // failingTasks returns the accepted messages and the timers whose handlers have failed, by method.
 func failingTasks(j *journal.Actor, clock outbox.Clock) (tasks []outbox.Failing) {
-	index := make(map[string]int)
-	add := func(f outbox.Failing) {
-		if i, known := index[f.Method]; known {
-			tasks[i].Join(f)
+	add := func(row *statev1.StoredTask) {
+		if row.GetRetry().GetAttempts() == 0 {
 			return
 		}
-		index[f.Method] = len(tasks)
-		tasks = append(tasks, f)
+		f := outbox.FailingTask(clock, row.GetMessage(), row.GetRetry())
+		if i := slices.IndexFunc(tasks, func(known outbox.Failing) bool { return known.Method == f.Method }); i >= 0 {
+			tasks[i].Join(f)
+		} else {
+			tasks = append(tasks, f)
+		}
 	}
 	for _, row := range j.Received {
-		if row.GetRetry().GetAttempts() > 0 {
-			add(outbox.FailingTask(clock, row.GetMessage(), row.GetRetry()))
-		}
+		add(row)
 	}
 	for _, row := range j.Processes {
-		if row.GetRetry().GetAttempts() > 0 {
-			add(outbox.FailingTask(clock, row.GetMessage(), row.GetRetry()))
-		}
+		add(row)
 	}
 	for _, row := range j.Timers {
-		if row.GetRetry().GetAttempts() > 0 && !journal.IsPaused(row) {
-			add(outbox.FailingTask(clock, row.GetMessage(), row.GetRetry()))
+		if !journal.IsPaused(row) {
+			add(row)
 		}
 	}
 	return tasks
