@@ -22,11 +22,9 @@ func PutPast(sequence uint64, row *statev1.StoredTask) Change {
 // Past returns the ended processes, ordered by start.
 func (p *processes) Past(now int64) iter.Seq2[uint64, *statev1.StoredTask] {
 	return func(yield func(uint64, *statev1.StoredTask) bool) {
-		for _, sequence := range slices.Sorted(maps.Keys(p.past)) {
-			if !p.isForgotten(p.past[sequence], now) && !yield(sequence, p.past[sequence]) {
-				return
-			}
-		}
+		inOrder(p.past, func(sequence uint64, row *statev1.StoredTask) bool {
+			return p.isForgotten(row, now) || yield(sequence, row)
+		})
 	}
 }
 
