@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"strings"
 	"sync"
 	"time"
@@ -290,9 +291,7 @@ func (s *unaryStream) options() context.Context {
 		}
 		headers[strings.ToLower(name)] = rpc.ValidText(strings.Join(values, ", "))
 	}
-	for name, value := range o.headers {
-		headers[name] = value
-	}
+	maps.Copy(headers, o.headers)
 	o.headers = headers
 	return o.in(s.ctx)
 }
