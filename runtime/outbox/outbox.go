@@ -109,12 +109,8 @@ func New(c Config) *Outbox {
 // Start begins to deliver messages. Call it after Load has seen every actor with messages of earlier owners,
 // because the watermark must not pass their numbers.
 func (o *Outbox) Start() {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.started.Store(true) // under the lock, so that either Start or Add schedules a queue
-	for _, q := range o.queues {
-		q.schedule(0)
-	}
+	o.started.Store(true) // before Resume takes the lock, so that either Resume or Add schedules a queue
+	o.Resume()
 }
 
 // Resume begins to deliver messages after a pause.

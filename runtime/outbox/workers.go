@@ -38,25 +38,20 @@ func (w *Workers) add(attempt func(), hasFailed bool) {
 
 // run is the loop of one worker.
 func (w *Workers) run() {
-	for {
-		attempt, hasFailed := w.next()
-		if attempt == nil {
-			return
-		}
+	for attempt, hasFailed := w.next(false); attempt != nil; attempt, hasFailed = w.next(hasFailed) {
 		attempt()
-		if hasFailed {
-			w.mu.Lock()
-			w.onFailed--
-			w.mu.Unlock()
-		}
 	}
 }
 
 // next returns the next attempt, and whether it comes from failed. Without an attempt the worker ends. The workers
-// that make an attempt from failed take the next one of this sort themselves.
-func (w *Workers) next() (attempt func(), hasFailed bool) {
+// that make an attempt from failed take the next one of this sort themselves. hadFailed is the result of the worker's
+// previous call.
+func (w *Workers) next(hadFailed bool) (attempt func(), hasFailed bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if hadFailed {
+		w.onFailed--
+	}
 	switch {
 	case len(w.ready) > 0:
 		attempt, w.ready = w.ready[0], w.ready[1:]
