@@ -3,7 +3,10 @@
 // and uses no network, so every rule can be tested by itself.
 package guarantee
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // Level is the delivery guarantee of a call.
 type Level uint8
@@ -43,12 +46,5 @@ func (l Level) Valid() bool { return l <= ExactlyOnce }
 // order. The first declared level that is not Unspecified applies, or AtMostOnce if all are Unspecified. The level
 // asked by the call itself can raise the result, and never lowers it.
 func Resolve(asked Level, declared ...Level) Level {
-	level := AtMostOnce
-	for _, d := range declared {
-		if d != Unspecified {
-			level = d
-			break
-		}
-	}
-	return max(level, asked)
+	return max(cmp.Or(declared...), AtMostOnce, asked)
 }

@@ -138,8 +138,7 @@ func Unavailable(format string, args ...any) *Failure {
 // Lost returns the failure of an attempt whose reply cannot arrive any more. The handler may have
 // run.
 func Lost(format string, args ...any) *Failure {
-	return &Failure{Code: connect.CodeUnavailable, Message: CleanText(fmt.Sprintf(format, args...)),
-		Outcome: guarantee.MaybeExecuted, Retryable: true}
+	return Unavailable(format, args...).WithOutcome(guarantee.MaybeExecuted)
 }
 
 // WithCause sets the cause and returns f.
