@@ -17,12 +17,12 @@ import (
 // nothing to store. The state and the effects of a turn that has failed are undone already.
 func encodeTurn(d *durable, c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
 	fail := r.Fail
-	deletes := fail == nil && e != nil && e.deletion.wanted
+	deletes := fail == nil && e.deletes()
 	delta = journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.step == ""}
 	switch {
 	case c.unfinished != nil:
 		delta.Changes = c.unfinished.changes(d, c.storedTask, fail)
-	case c.origin == originMessage || c.origin == originTimer:
+	case c.isStoredTask():
 		delta.Changes = d.changesAfterSuccess(c)
 	}
 	if e != nil {
@@ -55,7 +55,7 @@ func stateAfter(d *durable, c *call) (encoded []byte, changed bool, unstorable *
 	if err == nil && bytes.Equal(after, d.base) {
 		return d.base, false, nil
 	}
-	if err == nil && len(after) >= nestingCheckSize {
+	if err == nil {
 		err = a.shard.kind.checkNesting(after)
 	}
 	switch {

@@ -66,15 +66,11 @@ func (s *Scope) storeSeen() *rpc.Failure {
 	}
 	s.mu.Unlock()
 	if isKept {
-		fail := s.storeItself("it has seen changes of another node that may not be stored")
-		s.abort(fail)
-		return fail
+		return s.abort(s.storeItself("it has seen changes of another node that may not be stored"))
 	}
 	for _, d := range seen {
 		if d.participant.Settle() != nil {
-			fail := retryTransaction("an actor that it has called could not be stored")
-			s.abort(fail)
-			return fail
+			return s.abort(retryTransaction("an actor that it has called could not be stored"))
 		}
 	}
 	return nil
@@ -147,8 +143,7 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 		if s.isLeft() {
 			fail = s.storeItself(fail.Message)
 		}
-		s.abort(fail)
-		return fail
+		return s.abort(fail)
 	case s.turn != nil && s.turn.call.unfinished.waitsFor(fail),
 		s.turn != nil && s.turn.call.durableOneWay() && isTransient(fail) && s.turn.interruption() != nil:
 		// A timeout of another actor does not count as a failed run of a message's handler.
@@ -173,8 +168,7 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 		if errors.As(err, new(*state.PartitionError)) {
 			f = rpc.FailedPrecondition("the call of %s is undone: %v", o.Method.Path(), err)
 		}
-		f.Outcome = guarantee.NotCommitted
-		return f
+		return f.WithOutcome(guarantee.NotCommitted)
 	}
 	return fail
 }

@@ -74,7 +74,7 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 	}
 	// The phase is checked again while a.mu is held, as in rejectQueued. So no call arrives after a
 	// draining shard has emptied the mailbox.
-	if phase := a.shard.phase.Load(); phase == shardGone || phase == shardDraining && !mayPassDrain(c) {
+	if !a.shard.admits(mayPassDrain(c)) {
 		return false, a.shard.notOwner()
 	}
 	if c.repeat {

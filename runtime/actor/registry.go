@@ -38,8 +38,8 @@ type membership struct {
 
 // root is the scope that decides about a transaction.
 type root interface {
-	// abort undoes the running turn, which runs again.
-	abort(why *rpc.Failure)
+	// abort undoes the running turn, which runs again. It returns why.
+	abort(why *rpc.Failure) *rpc.Failure
 }
 
 // lock is an actor that a transaction has locked.

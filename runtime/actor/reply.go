@@ -1,11 +1,11 @@
 package actor
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/runtime/group"
@@ -42,7 +42,7 @@ func sendResult(c *call, r rpc.Result) (waits bool) {
 // holdReply keeps the result of a turn until its changes are stored, and also those of earlier turns that it may show. It
 // returns false if the caller can get the returned result at once.
 func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
-	if l := c.activation.lock; l != nil && l.rootOf(c) != nil {
+	if l := c.activation.lock; l.holdsResult(c) {
 		l.root.answer = replyAfterCommit(d, c, r)
 		return rpc.Result{}, true
 	}
@@ -148,7 +148,7 @@ func retryTurn(c *call) {
 		return
 	}
 	next := &call{
-		method: c.method, req: originalRequest(c), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
+		method: c.method, req: cmp.Or(c.requestCopy, c.req), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
 		nested: c.nested, replyTo: c.replyTo, began: time.Now(),
 	}
 	extras := *c.callExtras
@@ -173,12 +173,4 @@ func retryTurn(c *call) {
 		return
 	}
 	time.AfterFunc(turnBackoff.Pause(next.attempt-1, rand.Float64()), put)
-}
-
-// originalRequest returns the request as the caller has sent it.
-func originalRequest(c *call) proto.Message {
-	if c.requestCopy != nil {
-		return c.requestCopy
-	}
-	return c.req
 }

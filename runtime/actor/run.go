@@ -79,9 +79,6 @@ func (a *activation) runInline(c *call) (answered bool) {
 	return !c.runCall()
 }
 
-// link implements job.
-func (a *activation) link() *jobLink { return &a.sharing }
-
 // gatherCalls lets the callers that got the last replies make their next calls. One commit for all
 // of them costs little more than one for the first call. It returns true if a call has arrived. It
 // does nothing for an actor with one caller.

@@ -50,9 +50,7 @@ func isShown(c *call) bool { return c.transaction != nil && c.transaction.IsShow
 func joinShown(s *Scope, o *rpc.Call) *rpc.Failure {
 	switch {
 	case o.Method.Streams:
-		fail := notShown("%s replies with a stream", o.Method.Path())
-		s.abort(fail)
-		return fail
+		return s.abort(notShown("%s replies with a stream", o.Method.Path()))
 	case !o.Method.OneWay || o.Task.Kind.SetsTimer():
 	case s.turn != nil:
 		o.Task.Kind, o.Level = link.TaskAccept, max(o.Level, guarantee.AtLeastOnce)

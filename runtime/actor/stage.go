@@ -46,7 +46,7 @@ func stage(c *call, r rpc.Result) rpc.Result {
 	if len(c.turn.afterCommit) > 0 {
 		runAfterCommit(c)
 	}
-	if e != nil && e.deletion.wanted {
+	if e.deletes() {
 		a.retire()
 	}
 	return r

@@ -104,6 +104,5 @@ func takeStatements(s *Scope, err error, parts []transaction.Part) ([]state.Stat
 	default:
 		return s.statements, nil
 	}
-	refused.Outcome = guarantee.NotCommitted
-	return nil, refused
+	return nil, refused.WithOutcome(guarantee.NotCommitted)
 }

@@ -48,7 +48,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 		c.Headers = of.GetHeaders() // for the span
 	}
 	c.Level = guarantee.AtLeastOnce
-	c.method = newHostedMethod(Handler{method: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {
+	c.method = newHostedMethod(Handler{spec: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {
 		turn := TurnFrom(ctx)
 		renewDeadline(turn.call, time.Now())
 		var d *durable

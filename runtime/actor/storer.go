@@ -85,9 +85,6 @@ type storing struct {
 	parts []transaction.Part
 }
 
-// link implements job.
-func (st *storing) link() *jobLink { return &st.jobLink }
-
 // run asks the node to store the transaction, and tells everybody the decision.
 func (st *storing) run() {
 	s, n, parts := st.scope, st.scope.node, st.parts

@@ -57,6 +57,9 @@ type jobLink struct {
 	shared atomic.Bool
 }
 
+// link implements job.
+func (l *jobLink) link() *jobLink { return l }
+
 // worker is a goroutine that runs the activations from work, one at a time. If it gets nil, it runs
 // the shared activations until its period ends.
 type worker struct {
