@@ -85,7 +85,7 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 			return false, nil
 		}
 	}
-	limit := a.shard.kind.spec.Mailbox()
+	limit := a.shard.kind.capacity
 	if c.nested || c.transaction != nil || c.isMessage || c.attempt > 0 {
 		// A turn waits for this call. The calls in the full mailbox may wait for the same turn, and
 		// the deadlock is detected only if the call is in the mailbox.
@@ -317,7 +317,7 @@ func isAwaitedBy(a *activation, actor string, present *Turn) bool {
 // in it. Repeats of the call of the present turn do not count.
 func isAwaited(a *activation, present *Turn) bool {
 	return a.hasQueued(func(c *call) bool {
-		full := int(a.queued) >= a.shard.kind.spec.Mailbox()
+		full := int(a.queued) >= a.shard.kind.capacity
 		return full || c.CallID != present.call.CallID && (len(c.Chain) > 0 || c.isMessage)
 	})
 }

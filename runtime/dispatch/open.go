@@ -47,9 +47,9 @@ func sendOpening(ctx context.Context, d *Dispatcher, o *outgoing) *rpc.Failure {
 	o.events = stream.NewReader(o.openCtx, d.Context, o.Method)
 	fail := d.callWithRetries(ctx, o).Fail
 	if fail == nil && !o.events.IsOpen() {
-		return rpc.Refuse(connect.CodeUnimplemented,
-			"the actor's node returned one reply to %s instead of a stream: it runs another version of the service",
-			o.Method.Path()).WithOutcome(guarantee.MaybeExecuted)
+		fail = rpc.Refuse(connect.CodeUnimplemented,
+			"the actor's node returned one reply to %s instead of a stream: it runs another version of the service", o.Method.Path())
+		fail.Outcome = guarantee.MaybeExecuted
 	}
 	return fail
 }

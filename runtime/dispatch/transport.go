@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"maps"
 	"strings"
 	"sync"
 	"time"
@@ -291,7 +290,9 @@ func (s *unaryStream) options() context.Context {
 		}
 		headers[strings.ToLower(name)] = rpc.ValidText(strings.Join(values, ", "))
 	}
-	maps.Copy(headers, o.headers)
+	for name, value := range o.headers {
+		headers[name] = value
+	}
 	o.headers = headers
 	return o.in(s.ctx)
 }
