@@ -361,3 +361,30 @@ func TestChangedTimers(t *testing.T) {
 		}
 	})
 }
+
+// TestRunTimerBeforeACall checks that the call of a timer that an operator runs has its due time, also if another call
+// makes the actor handle it before its commit.
+func TestRunTimerBeforeACall(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 1, cajun.WithState(&slowAlone{Store: memstate.New()}))
+		ctx, a := testContext(t), w.counterOn(0, 0, "a")
+		if err := cajun.Schedule(ctx, a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
+			t.Fatal(err)
+		}
+		ran := make(chan error)
+		go func() {
+			_, err := w.Node(0).Runtime().Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{
+				Kind: probev1cajun.CounterKind, Key: key(a), Name: "nightly", Change: adminv1.TimerChange_TIMER_CHANGE_RUN})
+			ran <- err
+		}()
+		during(5 * time.Millisecond) // the commit is on its way
+		w.sumOf(t, a, 1)
+		if err := <-ran; err != nil {
+			t.Fatal(err)
+		}
+		if due, n := w.ticks(); n != 1 {
+			t.Errorf("the calls stand for %d due times: %q, want 1", n, due)
+		}
+	})
+}
