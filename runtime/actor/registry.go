@@ -46,8 +46,6 @@ type root interface {
 type lock interface {
 	// decide ends the lock after the decision about the transaction.
 	decide(transaction.Decision)
-	// inquire asks the node of the root for the decision.
-	inquire()
 }
 
 // get returns the membership in a transaction, which it creates if necessary. The caller holds
@@ -120,19 +118,6 @@ func (ts *transactions) lock(id transaction.ID, l lock) *transaction.Decision {
 		m.locks = append(m.locks, l)
 	}
 	return m.decision
-}
-
-// locksWithoutRoot returns the locks of transactions that nobody decides about any more. The function isMember reports
-// whether a session is a member.
-func (ts *transactions) locksWithoutRoot(isMember func(session string) bool) (locks []lock) {
-	ts.mu.Lock()
-	defer ts.mu.Unlock()
-	for id, m := range ts.known {
-		if len(m.locks) > 0 && !isMember(id.Session) {
-			locks = append(locks, m.locks...)
-		}
-	}
-	return locks
 }
 
 // decide ends a transaction. It returns the actors and nodes that wait for the decision.
