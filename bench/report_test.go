@@ -18,7 +18,7 @@ import (
 // as the flag -count requires. So the runs that are compared are close in time.
 func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
-	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, all runs take less than ten minutes
+	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
