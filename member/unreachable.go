@@ -122,19 +122,27 @@ func (j *evaluation) failures(i int) int {
 			}
 		}
 	}
-	watched, apart := 0, 0
+	watched, apart, last := 0, 0, 0
 	for m, n := range j.ring.watched(i) {
 		if !j.excluded[m] {
-			watched++
+			watched, last = watched+1, m
 			if j.links[m*watchersPerMember+n] == cannotTalk {
 				apart++
 			}
 		}
 	}
-	if 2*failing > watchers || watched > 0 && apart == watched {
+	// If a host watches only one member, and no watcher can dial that one, the fault is not the host's.
+	if 2*failing > watchers || apart == watched && (watched > 1 || watched == 1 && !j.isUndialable(last)) {
 		return failing + apart
 	}
 	return 0
+}
+
+// isUndialable reports whether a host has all its watchers, and each of them reports that it cannot dial it.
+func (j *evaluation) isUndialable(i int) bool {
+	return !slices.ContainsFunc(j.links[i*watchersPerMember:][:watchersPerMember], func(l linkState) bool {
+		return l != cannotDial && l != cannotTalk
+	})
 }
 
 // keepLargestGroup excludes all members that cannot communicate with the largest group.

@@ -379,3 +379,20 @@ func TestRingDependsOnlyOnTheMembers(t *testing.T) {
 		}
 	}
 }
+
+// TestWatcherOfAnUndialableHostStays checks that only the host behind a firewall is excluded. In a few rings, another host
+// watches nobody else, so that all its checks fail.
+func TestWatcherOfAnUndialableHostStays(t *testing.T) {
+	for seed := range uint64(3000) {
+		s := newTestMembers(seed, 9, 0)
+		hidden := s.hosts[1]
+		reports := make(map[string]storedReport)
+		for _, watcher := range s.ring.watchersOf(hidden) {
+			isLinked := slices.Contains(s.ring.watchedBy(hidden), watcher)
+			reports[watcher] = storedReport{Report: Report{hidden: {Linked: isLinked}}}
+		}
+		if got := findUnreachable(s.ring, &s.members, reports); len(got) != 1 || got[hidden] == "" {
+			t.Errorf("seed %d: %d hosts are unreachable, want only the hidden one", seed, len(got))
+		}
+	}
+}
