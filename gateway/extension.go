@@ -40,7 +40,7 @@ type Port interface {
 // Detour makes a call in another way, after the interceptors and the authorizer have accepted it.
 type Detour struct {
 	Via string
-	// Call returns the reply, or nil without one. Its errors are those of calls.
+	// Call returns the reply, or nil without one. Call returns the same errors as a call of an actor.
 	Call func(context.Context, DetouredCall) (proto.Message, error)
 }
 

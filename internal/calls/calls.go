@@ -1,4 +1,4 @@
-// Package calls lets the method Close of a store cancel the running calls, and wait for them.
+// Package calls lets the method Close of a store or a link cancel the running calls, and wait for them.
 package calls
 
 import (

@@ -69,7 +69,7 @@ type statements struct {
 func newStatements(schema string) statements {
 	in := func(sql string) string { return pgclient.InSchema(schema, sql) }
 	return statements{
-		// The columns are those of list. Get needs no revision.
+		// This statement has the same columns as list. Get needs no revision.
 		get: in(`select 0::bigint, key, value, created, modified, lease from {schema}.metadata_entries where key = $1::bytea`),
 		// Without an end, the list contains all keys from $1 on.
 		list: in(`

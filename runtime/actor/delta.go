@@ -13,7 +13,7 @@ import (
 
 // This file encodes what a turn has changed.
 
-// encodeTurn returns what a turn changes at its actor, with the reply if that must be stored. changes is false if there is
+// encodeTurn returns what a turn changes at its actor, with a reply that must be stored. The result changes is false if there is
 // nothing to store. The state and the effects of a turn that has failed are undone already.
 func encodeTurn(d *durable, c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
 	fail := r.Fail

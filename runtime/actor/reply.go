@@ -39,8 +39,8 @@ func sendResult(c *call, r rpc.Result) (waits bool) {
 	return waits
 }
 
-// holdReply keeps the result of a turn until its changes are stored, and also those of earlier turns that it may show. It
-// returns false if the caller can get the returned result at once.
+// holdReply keeps the result of a turn until its changes are stored. The result also waits for earlier turns that it may show.
+// holdReply returns false if the caller can get the returned result at once.
 func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 	if l := c.activation.lock; l.holdsResult(c) {
 		l.root.answer = replyAfterCommit(d, c, r)

@@ -40,8 +40,8 @@ func uniqueFields(n *node) journal.Unique {
 // errOlderNode is the reason why an actor is not refreshed yet.
 var errOlderNode = errors.New("a node of the cluster runs an older release of Cajun, which does not know unique fields")
 
-// claimAll stores a turn of the upkeep, which also claims the values of all unique fields. What earlier turns have changed is
-// stored before. The error names the other actor if two have the same value.
+// claimAll stores a turn of the upkeep, which also claims the values of all unique fields. The earlier turns are
+// stored first. The error names the other actor if two have the same value.
 func claimAll(d *durable, t journal.Delta) (err error) {
 	n := d.activation.shard.node
 	n.workers.yield(d.activation)

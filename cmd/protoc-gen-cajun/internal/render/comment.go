@@ -92,7 +92,7 @@ func commentLines(text string) []string {
 	return lines
 }
 
-// commentOr returns the lines of a proto comment, or those of a text if there is no comment.
+// commentOr returns the lines of a proto comment, or the lines of a text if there is no comment.
 func commentOr(own, text string) []string {
 	if lines := commentLines(own); lines != nil {
 		return lines
