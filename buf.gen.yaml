@@ -15,3 +15,4 @@ inputs:
   - directory: gateway/internal/proto
 
   - directory: internal/lab/proto
+  - directory: internal/histories/proto

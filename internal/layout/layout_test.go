@@ -104,6 +104,7 @@ var rules = []struct {
 	{"deploy", nil},
 	{"examples", []string{"mcp", "gen", front, "console", "metadata/memmeta", "state/memstate", "gateway", "guarantee", "cajunetcd", "cajunpg", "cajuntest", "link", "member", "metadata", "metadata/embedetcd", "state"}},
 	{"crashtest", []string{"gen", front, "link", "link/connectlink", "metadata", "metadata/etcdmeta", "placement", "state", "state/etcdstate", "runtime/internal/gen", "guarantee", "member", "cajunetcd", "cajunpg", "metadata/embedetcd", "examples/gen"}},
+	{"internal/histories", []string{front, "guarantee", "gen"}}, // for tests
 	{"internal/nobody", nil},
 	{"internal/thorough", nil},
 	{"internal/usermodule", []string{"internal/thorough"}},

@@ -1,0 +1,73 @@
+package histories
+
+import (
+	"math/rand/v2"
+	"time"
+)
+
+const (
+	// longDeadline is the deadline of the calls that are not meant to time out.
+	longDeadline = 30 * time.Second
+	// hangBound is how long a call may be open while there is no fault. A node that is gone keeps its actors for the 5 s of its
+	// lease. After that, the longest pause before another attempt to recover them is 5 s.
+	hangBound = 10 * time.Second
+)
+
+// settings describe the cluster, the load and the faults of a history.
+type settings struct {
+	Seed                       uint64
+	Nodes, Clients, Operations int
+	// Hot lists get most of the load, and Cold lists get the rest.
+	Hot, Cold int
+	Ways      []way
+	// Commit is the usual time of a commit. The sleeps and timeouts of handlers are multiples of it.
+	Commit time.Duration
+	// Load is the time of a load from the store, and Delay is the longest delay of a message.
+	Load, Delay time.Duration
+	// GiveUp is the percentage of the handlers that make a call which they will probably give up.
+	GiveUp int
+	// Errors turns on handlers that fail or abandon a call, short deadlines of clients, and idempotency keys.
+	Errors, Panics bool
+	Faults         []faultKind
+	// Sabotage makes reads leave their transaction.
+	Sabotage bool `json:",omitempty"`
+}
+
+func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+// drawSettings returns the settings of a seed. Consecutive seeds have different sorts of faults.
+func drawSettings(seed uint64) settings {
+	r := rand.New(rand.NewPCG(seed, 0))
+	s := settings{
+		Seed: seed, Nodes: 3, Clients: 4 + r.IntN(7), Operations: 300, Hot: 2 + r.IntN(3), Cold: 3 + r.IntN(10), Ways: allWays(),
+		Commit: pick(r, 400*time.Microsecond, 2*time.Millisecond, 8*time.Millisecond),
+		Load:   pick(r, 0, 100*time.Microsecond, 100*time.Microsecond, time.Millisecond),
+		Delay:  pick(r, 0, 100*time.Microsecond, time.Millisecond),
+		GiveUp: pick(r, 0, 15, 30, 30, 60, 60), Errors: r.IntN(4) > 0, Panics: r.IntN(3) == 0,
+	}
+	if r.IntN(2) == 0 { // Few ways meet each other more often.
+		s.Ways = []way{pick(r, wayAtomically, wayRoot), pick(r, waySingle, wayLoose)}
+		for range 3 {
+			s.Ways = append(s.Ways, pick(r, allWays()...))
+		}
+	}
+	network := []faultKind{faultPartition, faultLose, faultPause, faultCutAtReturn}
+	nodes := []faultKind{faultKill, faultDrain, faultClock, faultKillAtReturn}
+	switch seed % 8 {
+	case 0, 4:
+		s.Nodes = pick(r, 1, 2, 2, 3, 3)
+	case 1:
+		s.Faults = []faultKind{faultCutAtReturn}
+	case 2:
+		s.Faults = []faultKind{faultLink}
+	case 3:
+		s.Nodes, s.Faults = pick(r, 1, 2, 3, 3), []faultKind{faultStore}
+	case 5:
+		s.Faults = network
+	case 6:
+		s.Faults = nodes
+	case 7:
+		s.Faults = append(append(network, nodes...), faultLink, faultStore)
+	}
+	return s
+}
