@@ -151,8 +151,8 @@ func TestViewOfOtherProtocols(t *testing.T) {
 		for _, test := range []struct {
 			runs, lowest protocol.Version
 			hosts        bool
-		}{{protocol.Own, protocol.Own, true}, {protocol.V2, protocol.V2, true}, {protocol.Own + 1, protocol.Own, true},
-			{protocol.V1, protocol.V1, false}, {protocol.Own + 2, protocol.Own, false}} {
+		}{{protocol.Own, protocol.Own, true}, {protocol.Own - 1, protocol.Own - 1, true}, {protocol.Own + 1, protocol.Own, true},
+			{protocol.Own - 2, protocol.Own - 2, false}, {protocol.Own + 2, protocol.Own, false}} {
 			if err := other.Update(t.Context(), func(m *Member) { m.Protocol = test.runs }); err != nil {
 				t.Fatal(err)
 			}

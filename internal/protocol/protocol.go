@@ -23,11 +23,13 @@ const (
 	// V2 is the protocol of commit a5b0225. A handler and its calls are one transaction, and stored messages, timers and
 	// dead letters have one form.
 	V2
-	// V3 adds the number itself to the member record and to Hello.
+	// V3 is the protocol of commit 58024d6. It adds the number itself to the member record and to Hello.
 	V3
+	// V4 adds optional fields and a task for nodes to the frames of transactions.
+	V4
 
 	// Own is the protocol of this version.
-	Own = V3
+	Own = V4
 )
 
 // Check returns an error if two nodes cannot be in one cluster. The first one is named by a, and the second one by b.

@@ -26,7 +26,8 @@ func TestGRPCServer(t *testing.T) {
 			return err
 		}
 		hello := &linkv1.Hello{
-			Version: link.Version, Cluster: call.GetHello().GetCluster(), From: "server", To: call.GetHello().GetFrom(), Token: "t",
+			Version: link.Version, Protocol: ownProtocol,
+			Cluster: call.GetHello().GetCluster(), From: "server", To: call.GetHello().GetFrom(), Token: "t",
 		}
 		if err := stream.SendMsg(&linkv1.Batch{Hello: hello}); err != nil {
 			return err

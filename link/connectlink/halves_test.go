@@ -28,7 +28,7 @@ func TestOtherClients(t *testing.T) {
 			client := &http.Client{Transport: &http.Transport{Protocols: protocols}}
 			defer client.CloseIdleConnections()
 			service := connecthttp.NewTransport(client, "http://"+node.Address())
-			hello := &linkv1.Hello{Version: 1, Cluster: "c", From: "other", To: "node"}
+			hello := &linkv1.Hello{Version: 1, Protocol: ownProtocol, Cluster: "c", From: "other", To: "node"}
 			receive, err := service.NewClientStream(t.Context(), receiveSpec())
 			if err != nil {
 				t.Fatal(err)
@@ -79,7 +79,7 @@ func TestGRPCClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	hello := &linkv1.Hello{Version: link.Version, Cluster: "c", From: "other", To: "node"}
+	hello := &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "other", To: "node"}
 	receive, err := conn.NewStream(t.Context(), &grpc.StreamDesc{ServerStreams: true}, receiveProcedure)
 	if err != nil {
 		t.Fatal(err)
@@ -147,7 +147,7 @@ func TestSendBelongsToReceive(t *testing.T) {
 		return stream
 	}
 	hello := func(from, token string) *linkv1.Hello {
-		return &linkv1.Hello{Version: link.Version, Cluster: "c", From: from, To: "node", Token: token}
+		return &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: from, To: "node", Token: token}
 	}
 	receive := call(receiveSpec(), mine)
 	var batch linkv1.Batch

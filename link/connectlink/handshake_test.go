@@ -25,13 +25,13 @@ import (
 func TestBadPeersAreRefused(t *testing.T) {
 	node := openNode(t, "node", func(c *link.Config) { c.MaxMessage = 1000 })
 	friend := openNode(t, "friend", nil)
-	good := &linkv1.Hello{Version: link.Version, Cluster: "c", From: "stranger", To: "node"}
+	good := &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "stranger", To: "node"}
 	hello := helloBatch(t, good)
 	frame := appendRequest(t, nil, link.Request{ID: 66})
 	malformed := []byte{0x12, 0x02, 0x0a, 0x05} // a request whose ID is length-delimited
 	over := appendRequest(t, nil, link.Request{ID: 67, Payload: make([]byte, 1001)})
 	with := func(change func(*linkv1.Hello)) []byte {
-		h := &linkv1.Hello{Version: good.Version, Cluster: good.Cluster, From: good.From, To: good.To}
+		h := &linkv1.Hello{Version: good.Version, Protocol: good.Protocol, Cluster: good.Cluster, From: good.From, To: good.To}
 		change(h)
 		return helloBatch(t, h)
 	}
@@ -46,6 +46,7 @@ func TestBadPeersAreRefused(t *testing.T) {
 		"hello again":   {[][]byte{hello, hello}, connect.CodeInvalidArgument, "second Hello"},
 		"version":       {[][]byte{with(func(h *linkv1.Hello) { h.Version = 99 })}, connect.CodeFailedPrecondition, "version 99"},
 		"protocol":      {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 99 })}, connect.CodeFailedPrecondition, "runs protocol 99"},
+		"no protocol":   {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 0 })}, connect.CodeFailedPrecondition, "runs protocol 2"},
 		"cluster":       {[][]byte{with(func(h *linkv1.Hello) { h.Cluster = "x" })}, connect.CodeNotFound, `cluster "x"`},
 		"session":       {[][]byte{with(func(h *linkv1.Hello) { h.To = "old" })}, connect.CodeNotFound, `looks for "old"`},
 		"nobody":        {[][]byte{with(func(h *linkv1.Hello) { h.From = "" })}, connect.CodeInvalidArgument, "no session"},
@@ -90,9 +91,9 @@ func TestProtocol1IsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_ = wire.Send(helloBatch(t, &linkv1.Hello{Version: link.Version, Cluster: "c", From: "stranger", To: "node"}))
+	_ = wire.Send(helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "stranger", To: "node"}))
 	err = wire.Receive(new(firstBatch))
-	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs protocol 1, node 3: stop all nodes") {
+	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs protocol 1, node 4: stop all nodes") {
 		t.Errorf("the node says %v", err)
 	}
 }
@@ -100,7 +101,7 @@ func TestProtocol1IsRefused(t *testing.T) {
 func TestFramesBehindHelloAndOfTheFuture(t *testing.T) {
 	node := openNode(t, "node", nil)
 	wire := dialRaw(t, node.Address())
-	hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Cluster: "c", From: "stranger", To: "node"})
+	hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "stranger", To: "node"})
 	batch := appendRequest(t, nil, link.Request{ID: 5})
 	unknown := protowire.AppendBytes(protowire.AppendTag(nil, 77, protowire.BytesType), []byte("new"))
 	batch = appendRequest(t, append(batch, unknown...), link.Request{ID: 6})
@@ -160,7 +161,7 @@ func serveHTTP(t *testing.T, handler http.Handler) string {
 func TestStrangeServers(t *testing.T) {
 	node := openNode(t, "node", nil)
 	hello := func(change func(*linkv1.Hello)) []byte {
-		h := &linkv1.Hello{Version: link.Version, Cluster: "c", From: "peer", To: "node"}
+		h := &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "peer", To: "node"}
 		change(h)
 		return helloBatch(t, h)
 	}
@@ -251,7 +252,7 @@ func TestSilentClientTimesOut(t *testing.T) {
 			return send
 		},
 		"no Send": func(w *rawStream) connect.ClientStream {
-			hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Cluster: "c", From: "silent", To: "node"})
+			hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "silent", To: "node"})
 			if err := errors.Join(w.Send(hello), w.Receive(new(firstBatch))); err != nil {
 				t.Fatal(err)
 			}

@@ -14,6 +14,7 @@ import (
 	"connectrpc.com/connect/v2/connecthttp"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -194,6 +195,9 @@ func (w *rawStream) Receive(batch *firstBatch) error {
 	}
 	return w.receive.Receive(batch)
 }
+
+// ownProtocol is the protocol in the Hello of peers that the tests write by hand.
+const ownProtocol = uint32(protocol.Own)
 
 func helloBatch(t *testing.T, h *linkv1.Hello) []byte {
 	t.Helper()

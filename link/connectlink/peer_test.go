@@ -99,7 +99,7 @@ func TestBothDialAndOneStays(t *testing.T) {
 // dial again if its stream still worked.
 func TestSecondStreamReplacesTheFirst(t *testing.T) {
 	node := openNode(t, "node", nil)
-	hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Cluster: "c", From: "peer", To: "node"})
+	hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "peer", To: "node"})
 	first, second := dialRaw(t, node.Address()), dialRaw(t, node.Address())
 	var batch firstBatch
 	if err := errors.Join(first.Send(hello), first.join(nil), first.Receive(&batch)); err != nil {

@@ -11,15 +11,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"github.com/cajun-go/cajun"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/metadata"
-	"github.com/cajun-go/cajun/metadata/memmeta"
 	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
 	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -184,43 +179,6 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 			})
 		})
 	}
-}
-
-// TestBusyActorBesideOldNode checks that no node keeps changes while the cluster has a node of release a5b0225.
-func TestBusyActorBesideOldNode(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		meta := memmeta.New()
-		defer meta.Close()
-		space, err := metadata.NewSpace(cajun.DefaultCluster)
-		if err != nil {
-			t.Fatal(err)
-		}
-		value, err := proto.Marshal(&statev1.Member{Session: "old", Name: "old", ClientOnly: true, Process: "p",
-			Phase: statev1.MemberPhase_MEMBER_PHASE_UP})
-		if err != nil {
-			t.Fatal(err)
-		}
-		lease, err := meta.Grant(t.Context(), time.Hour)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, err := meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member("old"), value, lease.ID)}}); err != nil {
-			t.Fatal(err)
-		}
-		p := newPayers(t, cajun.WithMetadata(meta))
-		const n = 5
-		took := min(p.pay(t, n), p.each(t, n, func(probev1cajun.CounterPid) error {
-			return cajun.Atomically(testContext(t), p.Node(0), func(ctx context.Context) error {
-				_, err := p.shop.AddOnce(ctx, &probev1.AddRequest{Amount: 1})
-				return err
-			})
-		}))
-		if took < time.Duration(n*len(p.all))*10*time.Millisecond {
-			t.Errorf("%d payments took %v, less than one commit for each", n*len(p.all), took)
-		}
-		p.sumOf(t, p.shop, int64(2*n*len(p.all)))
-	})
 }
 
 // TestRootOfBusyActorIsStoredFirst checks payers that also handle calls of others. Such a turn may still wait for its commit

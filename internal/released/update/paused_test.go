@@ -4,7 +4,7 @@ package update
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"log/slog"
 	"os/exec"
 	"strings"
@@ -22,12 +22,16 @@ import (
 	record "github.com/cajun-go/cajun/pause"
 )
 
-// TestReleaseWithoutNewData starts a process, or stores the value of a unique field. Then nodes of the newest release must not
+// unchecked is the last release whose nodes do not compare protocols. They would start with the stores of later releases, so
+// records in the stores must refuse them.
+const unchecked = "a5b0225"
+
+// TestReleaseWithoutNewData starts a process, or stores the value of a unique field. Then nodes of the release unchecked must not
 // host the kind, because they cannot load the actor, or would not free the value. They can still host other kinds.
 func TestReleaseWithoutNewData(t *testing.T) {
 	t.Parallel()
-	thorough.Only(t, "it compiles the newest release")
-	released := compile(t, newest(t))
+	thorough.Only(t, "it compiles an earlier release")
+	released := compile(t, unchecked)
 	t.Run("process", func(t *testing.T) { refusesAfter(t, released, startProcess) })
 	t.Run("unique field", func(t *testing.T) { refusesAfter(t, released, takeUniqueValue) })
 }
@@ -91,11 +95,11 @@ func refusesAfter(t *testing.T, released string, use func(*testing.T, *cajun.Kin
 	}
 }
 
-// TestPausedCluster pauses a cluster of the newest release. Its nodes do not know the pause, so they must not start.
+// TestPausedCluster pauses a cluster of the release unchecked. Its nodes do not know the pause, so they must not start.
 func TestPausedCluster(t *testing.T) {
 	t.Parallel()
-	thorough.Only(t, "it compiles the newest release")
-	released := compile(t, newest(t))
+	thorough.Only(t, "it compiles an earlier release")
+	released := compile(t, unchecked)
 	quiet := slog.New(slog.DiscardHandler)
 	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
 	if err != nil {
@@ -115,8 +119,8 @@ func TestPausedCluster(t *testing.T) {
 	}
 }
 
-// TestReleaseRefusesPreviews previews a call of an actor on a node of the newest release, which would execute it.
-func TestReleaseRefusesPreviews(t *testing.T) {
+// TestPreviewOnRelease previews a call of an actor on a node of the newest release. That node must report the change, and undo it.
+func TestPreviewOnRelease(t *testing.T) {
 	t.Parallel()
 	thorough.Only(t, "it compiles the newest release")
 	released, quiet := compile(t, newest(t)), slog.New(slog.DiscardHandler)
@@ -132,12 +136,12 @@ func TestReleaseRefusesPreviews(t *testing.T) {
 	}
 	defer node.Close()
 	account := bankv1cajun.NewAccountPid(node, "previewed")
-	_, err = cajun.Preview(t.Context(), node, "open", func(ctx context.Context) error {
-		_, _ = account.Open(ctx, &bankv1.OpenRequest{Cents: 5})
-		return nil
+	effect, err := cajun.Preview(t.Context(), node, "deposit", func(ctx context.Context) error {
+		_, err := account.Deposit(ctx, &bankv1.DepositRequest{Order: 1, Cents: 5})
+		return err
 	})
 	got, reading := account.Statement(t.Context(), new(bankv1.StatementRequest))
-	if !errors.Is(err, cajun.ErrNoPreview) || reading != nil || got.GetAccount().GetCents() != 0 {
-		t.Errorf("the preview returns %v, and then the account has %v, %v", err, got, reading)
+	if err != nil || !strings.Contains(fmt.Sprint(effect), "cents") || reading != nil || got.GetAccount().GetCents() != 0 {
+		t.Errorf("the preview returns %v, %v, and then the account has %v, %v", effect, err, got, reading)
 	}
 }

@@ -5,11 +5,8 @@ package update
 import (
 	"context"
 	"log/slog"
-	"strings"
 	"testing"
 	"time"
-
-	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
@@ -20,8 +17,8 @@ import (
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
-// TestCalendarTimers sets timers with calendars while a node of the newest release runs, which must be refused. Then it sets
-// them with new nodes only, and undoes the update. The released node must go on with the timers, except for a paused one.
+// TestCalendarTimers sets timers with calendars before and after an update from the newest release. Then it undoes the
+// update. The released node must go on with the timers, except for a paused one.
 func TestCalendarTimers(t *testing.T) {
 	thorough.Only(t, "it compiles the newest release, and waits for a full minute")
 	t.Parallel()
@@ -46,17 +43,13 @@ func TestCalendarTimers(t *testing.T) {
 	set := func(account bankv1cajun.AccountPid) error {
 		return cajun.Schedule(ctx, account.AccrueInterest, &bankv1.AccrueInterestRequest{}, cajun.Timer{Name: "t", Cron: "* * * * *"})
 	}
-	if err := set(minutely); connect.CodeOf(err) != connect.CodeUnavailable || !strings.Contains(err.Error(), "the node old runs an older version") {
-		t.Fatalf("beside a released node, the timer is set with the result: %v", err)
+	if err := set(minutely); err != nil { // the released node stores this timer, and the recent one the other
+		t.Fatal(err)
 	}
 	recent := start(current, "recent")
 	old.terminate()
-	for _, account := range []bankv1cajun.AccountPid{minutely, paused} {
-		for err := set(account); err != nil; err = set(account) { // until the client knows that the old node has left
-			if !pause(ctx, 10*time.Millisecond) {
-				t.Fatal(err)
-			}
-		}
+	if err := set(paused); err != nil {
+		t.Fatal(err)
 	}
 	change := &adminv1.ChangeTimerRequest{Kind: bankv1cajun.AccountKind, Key: "paused", Name: "t",
 		Change: adminv1.TimerChange_TIMER_CHANGE_PAUSE}
@@ -65,22 +58,25 @@ func TestCalendarTimers(t *testing.T) {
 	}
 	old = start(released, "old again")
 	recent.terminate()
-	for calls := uint64(0); calls == 0; {
-		if !pause(ctx, time.Second) {
-			t.Fatal("the released node has not made the call of the timer")
-		}
-		r, err := minutely.Statement(ctx, &bankv1.StatementRequest{})
+	calls := func(account bankv1cajun.AccountPid) int64 {
+		r, err := account.Statement(ctx, &bankv1.StatementRequest{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		calls = uint64(r.GetAccount().GetInterestReceived())
+		return r.GetAccount().GetInterestReceived()
+	}
+	beforePause := calls(paused) // a minute may have begun before the pause
+	for before := calls(minutely); calls(minutely) == before; {
+		if !pause(ctx, time.Second) {
+			t.Fatal("the released node has not made the call of the timer")
+		}
 	}
 	shown, err := client.Runtime().Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: bankv1cajun.AccountKind, Key: "minutely"})
 	if err != nil || len(shown.GetTimers()) != 1 || shown.GetTimers()[0].GetDue().AsTime().Second() != 0 {
 		t.Errorf("the released node has lost the due times of the timer: %v, %v", shown, err)
 	}
-	if r, err := paused.Statement(ctx, &bankv1.StatementRequest{}); err != nil || r.GetAccount().GetInterestReceived() != 0 {
-		t.Errorf("the released node has run a paused timer: %v, %v", r, err)
+	if n := calls(paused) - beforePause; n != 0 {
+		t.Errorf("the released node has run a paused timer %d times", n)
 	}
 	old.terminate()
 }

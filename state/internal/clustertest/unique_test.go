@@ -11,23 +11,18 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/thorough"
-	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
@@ -318,64 +313,4 @@ func TestUniqueForExistingActors(t *testing.T) {
 			t.Errorf("another %s: %v", name, err)
 		}
 	}
-}
-
-// TestUniqueBesideOlderRoot lets a node of release a5b0225 begin a transaction that gives a name to a user, directly or through
-// another actor. That node would store the name without a claim.
-func TestUniqueBesideOlderRoot(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		u, meta := newUsers(true), memmeta.New()
-		t.Cleanup(func() { meta.Close() })
-		relay := func(name string, to *users) (*users, cajun.Option) {
-			r := &users{kind: &cajun.Kind{Name: name, Delivery: guarantee.ExactlyOnce}}
-			r.rename = cajun.NewMethod[*greeterv1.GreetRequest, *greeterv1.GreetResponse](r.kind, "Rename", cajun.MethodOptions{})
-			return r, cajun.Host(r.kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil }, cajun.Handle(r.rename,
-				func(self *cajun.Self, ctx context.Context, req *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error) {
-					return to.rename.Call(ctx, cajun.NewPid(self, to.kind, self.Key()), req)
-				}))
-		}
-		between, hostBetween := relay("test.v1.Between", u)
-		direct, hostDirect := relay("test.v1.Direct", u)
-		indirect, hostIndirect := relay("test.v1.Indirect", between)
-		c := cajuntest.Start(t, 0, cajun.WithMetadata(meta))
-		c.Add(u.host(), hostBetween)
-		old := c.Node(c.Add(hostDirect, hostIndirect))
-		register := func(root *users, key string) error {
-			_, err := root.rename.Call(t.Context(), cajun.NewPid(c.Node(0), root.kind, key), &greeterv1.GreetRequest{Name: key})
-			return err
-		}
-		if err := register(indirect, "ann"); err != nil {
-			t.Fatal(err)
-		}
-		makeOlder(t, meta, old)
-		for _, root := range []*users{direct, indirect} {
-			if err := register(root, "bob"); err == nil || !strings.Contains(err.Error(), "older release") {
-				t.Errorf("%s: %v", root.kind.Name, err)
-			}
-		}
-	})
-}
-
-// makeOlder changes the member record of a node to one of release a5b0225.
-func makeOlder(t *testing.T, meta metadata.Store, node *cajun.Node) {
-	t.Helper()
-	space, err := metadata.NewSpace(cajun.DefaultCluster)
-	if err != nil {
-		t.Fatal(err)
-	}
-	record := new(statev1.Member)
-	e, _, err := meta.Get(t.Context(), space.Member(node.ID()))
-	if err = errors.Join(err, proto.Unmarshal(e.Value, record)); err != nil {
-		t.Fatal(err)
-	}
-	record.Protocol = 0
-	value, err := proto.Marshal(record)
-	if err == nil {
-		_, err = meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(e.Key, value, e.Lease)}})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	synctest.Wait()
 }
