@@ -1,89 +1,20 @@
 package model
 
 import (
-	"hash/maphash"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/thorough"
 )
 
-// search contains the states that were found, in the order of their distance from the first one.
-type search struct {
-	keys    [][2]uint64
-	parents []int32
-	// from and to are the ends of all events, and complete marks states from which all transactions can end.
-	from, to []int32
-	complete []bool
-}
-
-// explore visits all states of a scene, and at most max states. It returns the first error, a shortest way to it, and the
-// number of states.
+// explore searches all states of the scene. This model lets each event help to end the transactions.
 func (m model) explore(max int) (problem string, trace []string, states int) {
 	first := m.start()
-	seeds := [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
-	key := func(s *state) [2]uint64 {
-		return [2]uint64{maphash.String(seeds[0], raw(s)), maphash.String(seeds[1], raw(s))}
-	}
-	f := search{keys: [][2]uint64{key(&first)}, parents: []int32{-1}}
-	known := map[[2]uint64]int32{f.keys[0]: 0}
-	for queue := []state{first}; len(queue) > 0 && len(f.keys) <= max; queue = queue[1:] {
-		i := int32(len(f.complete))
-		if problem = m.wrong(&queue[0]); problem != "" {
-			return problem, m.trace(first, f.way(i), key), len(f.keys)
-		}
-		f.complete = append(f.complete, m.isComplete(&queue[0]))
-		m.next(&queue[0], func(_ string, u *state) {
-			k := key(u)
-			j, ok := known[k]
-			if !ok {
-				j = int32(len(f.keys))
-				known[k], f.keys, f.parents, queue = j, append(f.keys, k), append(f.parents, i), append(queue, *u)
-			}
-			f.from, f.to = append(f.from, i), append(f.to, j)
-		})
-	}
-	if len(f.keys) > max {
-		return "too many states", nil, len(f.keys)
-	}
-	if i := f.blocked(); i >= 0 {
-		return neverEnds, m.trace(first, f.way(i), key), len(f.keys)
-	}
-	return "", nil, len(f.keys)
-}
-
-// blocked returns a state from which no order of events ends all transactions, or -1.
-func (f *search) blocked() int32 {
-	for e, idle := len(f.to)-1, 0; idle < len(f.to); e, idle = (e+len(f.to)-1)%len(f.to), idle+1 {
-		if f.complete[f.to[e]] && !f.complete[f.from[e]] {
-			f.complete[f.from[e]], idle = true, 0
-		}
-	}
-	return int32(slices.Index(f.complete, false))
-}
-
-// way returns the keys of the states on a shortest way to a state.
-func (f *search) way(i int32) (keys [][2]uint64) {
-	for ; i > 0; i = f.parents[i] {
-		keys = append(keys, f.keys[i])
-	}
-	slices.Reverse(keys)
-	return keys
-}
-
-// trace returns the events on a way.
-func (m model) trace(s state, way [][2]uint64, key func(s *state) [2]uint64) (events []string) {
-	m.tracing = true
-	for _, k := range way {
-		from, found := s, false
-		m.next(&from, func(event string, u *state) {
-			if !found && key(u) == k {
-				events, s, found = append(events, event), *u, true
-			}
-		})
-	}
-	return events
+	return space[state]{first: first, wrong: m.wrong, isComplete: m.isComplete,
+		next: func(s *state, tracing bool, out func(string, *state, bool)) {
+			m.tracing = tracing
+			m.next(s, func(event string, u *state) { out(event, u, false) })
+		}}.explore(max)
 }
 
 // TestHandOverModel checks that no order of events stores a transaction partly or twice, shows what is not stored, or

@@ -3,12 +3,11 @@ package model
 import (
 	"slices"
 	"strings"
-	"unsafe"
 )
 
 // This file contains a bounded model of transactions whose actors are free again before the commit: up to three
 // transactions over three actors on two nodes. events_test.go and store_test.go contain what nodes and
-// the store may do, and explore_test.go searches all orders of these events. See docs/model/handover.md.
+// the store may do, and search_test.go searches all orders of these events. See docs/model/handover.md.
 //
 // The model has no numbers for versions and epochs. Instead, each reference to one has a bit that is set while it is the
 // current one. So the number of states is finite, and only crashes and changes of ownership are limited.
@@ -366,6 +365,3 @@ func (m *model) isSerializable(s *state) bool {
 	}
 	return !before[0][0] && !before[1][1] && !before[2][2]
 }
-
-// raw returns the bytes of a state. All its fields have the size of one byte, so it has no padding.
-func raw(s *state) string { return unsafe.String((*byte)(unsafe.Pointer(s)), unsafe.Sizeof(*s)) }

@@ -1,0 +1,318 @@
+package model
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// This file contains the events of calls in the second model.
+
+// stepper finds the events that are possible in the state w.
+type stepper struct {
+	*lateModel
+	w       *world
+	u       world
+	tracing bool
+	out     func(event string, u *world, isFault bool)
+}
+
+// label describes an event. In text, {T} is the transaction of a run, {call} is its call, and {n} is an actor or a node.
+type label struct {
+	text         string
+	run, call, n int
+}
+
+// step adds an event of the protocol.
+func (g *stepper) step(l label, do func(u *world)) { g.add(l, false, do) }
+
+// fault adds an event that may happen, and that no transaction may need to end.
+func (g *stepper) fault(l label, do func(u *world)) { g.add(l, true, do) }
+
+func (g *stepper) add(l label, isFault bool, do func(u *world)) {
+	g.u = *g.w
+	do(&g.u)
+	g.sweep(&g.u)
+	if g.tracing {
+		name, c := fmt.Sprint("T", l.run/2, strings.Repeat("'", l.run%2)), g.site(l.run, l.call)
+		call := fmt.Sprintf("call %s of %s at actor %d", c.path, name, c.actor)
+		if l.call == 0 {
+			call = "the root of " + name
+		} else if g.isLate(g.w, l.run, l.call) {
+			call = "the late " + call
+		}
+		l.text = strings.NewReplacer("{T}", name, "{call}", call, "{n}", fmt.Sprint(l.n)).Replace(l.text)
+	}
+	g.out(l.text, &g.u, isFault)
+}
+
+// next calls out for each event that is possible in a state.
+func (g *stepper) next(w *world, tracing bool, out func(string, *world, bool)) {
+	g.w, g.tracing, g.out = w, tracing, out
+	for t, tree := range g.trees {
+		g.begins(t)
+		for r := 2 * t; r < 2*t+2; r++ {
+			if w.runs[r].phase == idle {
+				continue
+			}
+			for c := range tree {
+				switch f := &w.runs[r].frames[c]; {
+				case f.phase == onItsWay:
+					g.arrives(r, c)
+					g.wounds(r, c, tree[c].actor)
+				case f.phase == handled && f.awaits == 0 && c == 0:
+					g.rootReturns(r)
+				case f.phase == handled && f.awaits == 0:
+					g.returns(r, c)
+				}
+				g.disturbs(r, c)
+			}
+			g.ends(r)
+		}
+	}
+	for a := range actors {
+		g.inquires(a)
+	}
+}
+
+// begins adds the event in which an attempt begins. The pause before it outlasts the decision about the attempt before it.
+func (g *stepper) begins(t int) {
+	w, r, other, a := g.w, 2*t, 2*t+1, g.trees[t][0].actor
+	if w.runs[r].phase != idle {
+		r, other = other, r
+	}
+	o := &w.runs[other]
+	if w.answered.has(t) || w.runs[r].phase != idle || o.phase != idle && (o.phase != decided || o.called != 0) ||
+		a >= 0 && w.cells[a].run+w.cells[a].lock.run > 0 {
+		return
+	}
+	g.step(label{"{T} begins", r, 0, 0}, func(u *world) {
+		x := &u.runs[r]
+		*x = run{phase: running, lockReads: u.repeated.has(t), isLater: o.phase != idle, before: u.answered}
+		u.runs[other].isLater = false
+		x.frames[0] = frame{phase: handled, local: a >= 0}
+		if a >= 0 {
+			u.cells[a].run = uint8(r + 1)
+		}
+		g.send(u, r, 0, g.trees[t][0].first)
+	})
+}
+
+// lists returns the first actor whose part has this form, or -1.
+func (f *frame) lists(form uint8) int {
+	return slices.IndexFunc(f.view[:], func(p part) bool { return p.form == form })
+}
+
+// send lets the handler of a call make its next call c, unless c is 0. It follows Scope.Next.
+func (m *lateModel) send(u *world, r, caller, c int) {
+	x := &u.runs[r]
+	from := &x.frames[caller]
+	if from.awaits = uint8(c); c == 0 {
+		return
+	}
+	n, isLeft := m.node(m.site(r, c).actor), caller == 0 && from.lists(keptPart) >= 0
+	x.frames[c] = frame{phase: onItsWay, view: from.view, local: from.local && !isLeft && n == m.home(r),
+		mayKeep: caller == 0 && !isLeft && from.lists(localPart) < 0}
+	if x.phase != decided {
+		x.called.add(n)
+	}
+}
+
+// admits reports whether an actor can begin a call of a run, or its request to store.
+func (e *cell) admits(r int) bool { return e.run == 0 && (e.lock.run == 0 || int(e.lock.run) == r+1) }
+
+// arrives adds the events in which an actor takes a call from its mailbox. It follows call.join.
+func (g *stepper) arrives(r, c int) {
+	x, a := &g.w.runs[r], g.site(r, c).actor
+	f, e := &x.frames[c], &g.w.cells[a]
+	if !e.admits(r) {
+		return
+	}
+	if x.heard.has(g.node(a)) || int(e.lock.place) > c && g.has(earlierIsRefused) {
+		g.step(label{"{call} is refused", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
+		return
+	}
+	switch p := f.view[a]; {
+	case e.lock.run > 0 && !g.has(keepingIsDecided):
+		g.joins(r, c, e.lock.isKept)
+	case p.chain != 0:
+		g.joins(r, c, p.form == keptPart)
+	default:
+		if g.joins(r, c, false); f.mayKeep && !f.local { // calls from outside the model can make each actor busy
+			g.joins(r, c, true)
+		}
+	}
+}
+
+// joins adds the event in which the handler of a call begins. With keeps, the actor's node keeps its change.
+func (g *stepper) joins(r, c int, keeps bool) {
+	at, f := g.site(r, c), &g.w.runs[r].frames[c]
+	if g.w.cells[at.actor].staged != 0 && !f.local && (!keeps || at.first > 0) {
+		return // the earlier turns are stored first
+	}
+	text := "{call} arrives"
+	if keeps {
+		text = "{call} arrives, and its node will keep the change"
+	}
+	g.step(label{text, r, c, 0}, func(u *world) {
+		e, f := &u.cells[at.actor], &u.runs[r].frames[c]
+		if e.lock.run > 0 {
+			e.lock.place = max(e.lock.place, uint8(c))
+		}
+		if !g.restore(e, f.view[at.actor], f.local) {
+			g.interrupt(u, r, c)
+			return
+		}
+		e.run, e.call = uint8(r+1), uint8(c)
+		f.phase, f.keeps, f.mayKeep = handled, keeps, false
+		g.send(u, r, c, at.first)
+	})
+}
+
+// restore sets an actor to the state that a call lists. It returns false if this state is gone. It follows
+// call.restoreVersion and hasStill.
+func (m *lateModel) restore(e *cell, p part, local bool) bool {
+	ok := true
+	switch {
+	case p.chain != 0:
+		ok = p.chain&^e.lock.chain == 0
+	case p.form == unused:
+	case p.form == localPart && local:
+		ok = p.base == e.value
+	case e.lock.run > 0 && !m.has(readsAreCompared):
+		ok = !e.lock.isLost
+	default:
+		ok = p.version == e.version && e.staged == 0
+	}
+	if ok && m.has(actorGoesBack) {
+		e.lock.chain = p.chain
+	}
+	return ok
+}
+
+// returns adds the events in which the handler of a called actor returns. It follows call.prepare and storeRead.
+func (g *stepper) returns(r, c int) {
+	at, f := g.site(r, c), &g.w.runs[r].frames[c]
+	e := &g.w.cells[at.actor]
+	if f.spoiled {
+		g.step(label{"{call} has seen a change that is undone", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
+		return
+	}
+	isKept := at.change != 0 || f.view[at.actor].form == keptPart || e.lock.isKept && !g.has(readsAreStored)
+	locksRead := f.local && at.change == 0 && f.view[at.actor].form == unused && g.w.runs[r].lockReads
+	if e.staged != 0 && (f.keeps && !isKept || locksRead && g.has(lockedReadsAreStored)) {
+		return // the earlier turns are stored first
+	}
+	g.step(label{"{call} returns", r, c, 0}, func(u *world) {
+		g.prepare(u, r, c, at.change)
+		g.reply(u, r, c)
+	})
+	if g.w.faults > 0 && at.first > 0 && !f.late {
+		g.fault(label{"{call} RETURNS AN ERROR, and its caller goes on", r, c, 0}, func(u *world) {
+			u.faults--
+			g.prepare(u, r, c, 0)
+			for a, known := range u.runs[r].frames[at.caller].view { // see View.Reads
+				p := &u.runs[r].frames[c].view[a]
+				if p.chain, p.own = known.chain, known.own; known.form != unused {
+					p.form, p.version, p.base = known.form, known.version, known.base
+				}
+			}
+			g.reply(u, r, c)
+		})
+	}
+}
+
+// prepare adds the actor of a call to the view of its handler. It locks an actor that the handler has changed.
+func (m *lateModel) prepare(u *world, r, c int, change value) {
+	x, a := &u.runs[r], m.site(r, c).actor
+	f, e := &x.frames[c], &u.cells[a]
+	p, l := &f.view[a], &e.lock
+	m.observe(p, r, a, e.value, change)
+	if change == 0 && p.form != unused {
+		return
+	}
+	if change != 0 || x.lockReads {
+		l.run, l.place = uint8(r+1), max(l.place, uint8(c))
+	}
+	if p.form, p.version, p.base = sentPart, e.version, e.value; f.local {
+		p.form = localPart
+	}
+	if change == 0 {
+		if e.staged != 0 {
+			p.version = unstored
+		}
+		return
+	}
+	l.chain |= change
+	l.isKept, l.isSent = f.keeps, l.isSent || !f.keeps && !f.local
+	if p.chain = l.chain; f.keeps {
+		p.form, p.version, p.base = keptPart, unstored, 0
+	}
+}
+
+// observe notes for the checks that a handler has found the value v, and has made a change.
+func (m *lateModel) observe(p *part, r, a int, v, change value) {
+	others, found := m.authors(^value(0), a)&^only(r/2), m.authors(v, a)
+	p.own, p.seen, p.missed = p.own|change, p.seen|others&found, p.missed|others&^found
+}
+
+// reply ends a call. A caller that still waits takes over its view, and goes on.
+func (m *lateModel) reply(u *world, r, c int) {
+	x, at := &u.runs[r], m.site(r, c)
+	f := x.frames[c]
+	if m.drop(u, r, c); !f.late {
+		x.frames[at.caller].view = f.view
+		m.send(u, r, at.caller, at.next)
+	}
+}
+
+// drop removes a call, and cancels the calls that it waits for.
+func (m *lateModel) drop(u *world, r, c int) {
+	f := &u.runs[r].frames[c]
+	if f.awaits > 0 {
+		m.drop(u, r, int(f.awaits))
+	}
+	if a := m.site(r, c).actor; f.phase == handled && a >= 0 {
+		u.cells[a].run, u.cells[a].call = 0, 0
+	}
+	*f = frame{}
+}
+
+// top returns the outermost handler that waits for a call: the root, or that of a call which was given up.
+func (m *lateModel) top(w *world, r, c int) int {
+	for c > 0 && !w.runs[r].frames[c].late {
+		c = m.site(r, c).caller
+	}
+	return c
+}
+
+// isLate reports whether the root does not wait for a call any more.
+func (m *lateModel) isLate(w *world, r, c int) bool { return m.top(w, r, c) > 0 }
+
+// interrupt ends a call with the answer that its transaction has to run again. The callers that wait for it end, too.
+func (m *lateModel) interrupt(u *world, r, c int) {
+	c = m.top(u, r, c)
+	if m.drop(u, r, c); c == 0 {
+		m.decide(u, r, m.home(r), false)
+	}
+}
+
+// disturbs adds the faults of a call. To its caller, a reply that comes too late is a handler that returns too late.
+func (g *stepper) disturbs(r, c int) {
+	f, at := &g.w.runs[r].frames[c], g.site(r, c)
+	switch {
+	case f.phase == idle:
+	case c == 0:
+		if g.w.faults > 0 && at.first > 0 {
+			g.fault(label{"{T} FAILS, and runs again", r, 0, 0}, func(u *world) { u.faults--; g.interrupt(u, r, 0) })
+		}
+	case f.late:
+		g.fault(label{"{call} is lost or cancelled", r, c, 0}, func(u *world) { g.drop(u, r, c) })
+	case g.w.timeouts > 0:
+		g.fault(label{"{call} IS GIVEN UP, and its caller goes on", r, c, 0}, func(u *world) {
+			u.timeouts--
+			u.runs[r].frames[c].late = true
+			g.send(u, r, at.caller, at.next)
+		})
+	}
+}

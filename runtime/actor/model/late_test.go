@@ -1,0 +1,146 @@
+package model
+
+import (
+	"math/bits"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/thorough"
+)
+
+// These scenes show what has gone wrong before an actor followed the latest call, and before circles of waits were broken.
+var (
+	localCallAfterTimeout = lateScene{calls: "0(2,1,2)/1", nodes: "001", timeouts: 1}
+	lateCallAfterRead     = lateScene{calls: "*(1(2),r2,2)/2", timeouts: 1}
+	readAfterTimeout      = lateScene{calls: "*(2,r2)/2", timeouts: 1}
+	partitionAfterReturn  = lateScene{calls: "*(0(1))/*(0,1)", faults: 1}
+)
+
+// These scenes need one of the other rules.
+var (
+	callsOfOneActor  = lateScene{calls: "*(1,1,1)", timeouts: 1, attempts: 1}
+	ownLateHandler   = lateScene{calls: "*(0(1),1(0))", timeouts: 1}
+	earlierAttempt   = lateScene{calls: "*(1,0(1))", timeouts: 1, faults: 1}
+	afterDecision    = lateScene{calls: "*(1(2))/2", timeouts: 1}
+	readTwoWays      = lateScene{calls: "0(r1,2(r1))/1/1", nodes: "001", attempts: 2}
+	busyReader       = lateScene{calls: "*(r0,r1)/1/1", attempts: 2}
+	oppositeTransfer = lateScene{calls: "0(1)/1(0)"}
+)
+
+// TestLateCallsModel checks that calls which are given up do no harm, and that the protocol alone ends all transactions after
+// the last fault. CAJUN_TESTS=all adds a fault to each scene that has no limit of attempts.
+func TestLateCallsModel(t *testing.T) {
+	for name, c := range map[string]lateScene{
+		"a local call after a timeout":                 localCallAfterTimeout,
+		"a late call between a read and a write":       lateCallAfterRead,
+		"a read after a timeout":                       readAfterTimeout,
+		"a partition after the function has returned":  partitionAfterReturn,
+		"late calls do not undo later ones":            callsOfOneActor,
+		"a late handler calls a later one":             ownLateHandler,
+		"a late handler meets the next attempt":        earlierAttempt,
+		"a late call locks after the decision":         afterDecision,
+		"a local read, and one through another node":   readTwoWays,
+		"a reader of busy actors":                      busyReader,
+		"opposite transfers":                           oppositeTransfer,
+		"opposite transfers with faults":               {calls: "0(1)/1(0)", timeouts: 1, faults: 1},
+		"a late call between a root's read and write":  {calls: "0(1(2),r2,2)/2", timeouts: 1, faults: 1},
+		"a late call and the hand-over on one node":    {calls: "0(1(2),r2,2)/2(1)", nodes: "000", timeouts: 1},
+		"a late call comes back to the root's node":    {calls: "0(1,2(1),r1)/1", nodes: "001", timeouts: 1, faults: 1},
+		"a late call after a read, and the request":    {calls: "*(r0,1(0),r2)/0(2)", timeouts: 1},
+		"several timeouts at one actor":                {calls: "0(2,2,r2,2)/2", timeouts: 3},
+		"two late handlers":                            {calls: "*(0(2),1(2),r2)/2", timeouts: 2},
+		"a late handler makes two calls":               {calls: "*(2,1(2,r2),2)/2", timeouts: 1, faults: 1},
+		"a late call closes a circle with a reader":    {calls: "*(0,1)/*(r0,2(1),r2)", timeouts: 1},
+		"two requests to store wait for each other":    {calls: "*(0,1)/*(1,0)", faults: 2},
+		"a circle through the root that waits":         {calls: "1(0)/0(1,2)", faults: 1},
+		"a circle of three after a partition":          {calls: "0(1)/1(2)/*(0,2)", faults: 1},
+		"a reader with locks, a writer and partitions": {calls: "0(1)/*(r0,r1)", faults: 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if thorough.On() && c.attempts == 0 {
+				c.faults++
+			}
+			problem, trace, states := lateModel{lateScene: c}.explore(5e6)
+			if t.Logf("%d states", states); problem != "" {
+				t.Errorf("%s:\n\t%s", problem, strings.Join(trace, "\n\t"))
+			}
+		})
+	}
+}
+
+// find fails the test unless the model finds this error without the rules. It returns the way to the error.
+func (c lateScene) find(t *testing.T, without lateRules, want string) []string {
+	t.Helper()
+	problem, trace, states := lateModel{lateScene: c, without: without}.explore(1e6)
+	if problem != want {
+		t.Errorf("the model finds %q, and not %q", problem, want)
+	}
+	t.Logf("%d states, %s:\n\t%s", states, problem, strings.Join(trace, "\n\t"))
+	return trace
+}
+
+// TestLateCallsModelFindsKnownAnomalies checks that the model finds the anomalies that real clusters have shown, under the
+// rules that they had, and through the same events.
+func TestLateCallsModelFindsKnownAnomalies(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		scene  lateScene
+		want   string
+		events []string
+	}{
+		{"the call of another caller is stored twice", localCallAfterTimeout, storedTwice, []string{
+			"call 1 of T0 at actor 2 IS GIVEN UP", "T1 returns", "call 2 of T0 at actor 1 returns",
+			"call 3 of T0 at actor 2 arrives, and its node will keep", "the group of T0 is stored",
+			"the store refuses the group of T1", "the group of T1 is stored"}},
+		{"an acknowledged update is lost", lateCallAfterRead, updateIsLost, []string{
+			"call 1 of T0 at actor 1 IS GIVEN UP", "call 2 of T0 at actor 2 returns", "the group of T1 is stored",
+			"the late call 1.1 of T0 at actor 2 returns", "call 3 of T0 at actor 2 returns", "the group of T0 is stored"}},
+		{"a single read returns a change that is not stored", readAfterTimeout, seesUnstored, []string{
+			"T1 returns", "the late call 1 of T0 at actor 2 returns", "call 2 of T0 at actor 2 returns",
+			"T0 returns, and is answered without a commit"}},
+		{"a short partition leaves a deadlock", partitionAfterReturn, neverEnds, []string{
+			"T1 returns, and asks actor 0", "A PARTITION: actor 0", "call 1 of T0 at actor 0 arrives"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			trace := c.scene.find(t, followsLatestCall|circlesAreBroken|readersKeepLocks, c.want)
+			for _, want := range c.events {
+				i := slices.IndexFunc(trace, func(event string) bool { return strings.HasPrefix(event, want) })
+				if i < 0 {
+					t.Fatalf("the way to the error lacks the event %q, or has it too early", want)
+				}
+				trace = trace[i+1:]
+			}
+		})
+	}
+}
+
+// TestLateCallsNeedEachRule checks that the model finds an error without any one of its rules.
+func TestLateCallsNeedEachRule(t *testing.T) {
+	var tested lateRules
+	for _, c := range []struct {
+		name    string
+		without lateRules
+		scene   lateScene
+		want    string
+	}{
+		{"a lock refuses a call with an earlier place", earlierIsRefused, callsOfOneActor, starves},
+		{"the actor goes back to the change that the call lists", actorGoesBack, callsOfOneActor, storedGivenUp},
+		{"a version that was read is compared under a lock", readsAreCompared, lateCallAfterRead, updateIsLost},
+		{"the call decides whether its change is kept", keepingIsDecided, localCallAfterTimeout, storedTwice},
+		{"a read from another node waits for earlier turns under a lock", readsAreStored, readAfterTimeout, seesUnstored},
+		{"a call interrupts a handler with an earlier place", laterCallInterrupts, ownLateHandler, neverEnds},
+		{"a call interrupts a handler of an earlier attempt", laterRunInterrupts, earlierAttempt, neverEnds},
+		{"a local read that locks waits for earlier turns", lockedReadsAreStored, readTwoWays, starves},
+		{"a request to store breaks a circle of waits", circlesAreBroken, partitionAfterReturn, neverEnds},
+		{"an older transaction undoes a younger one", olderWounds, oppositeTransfer, neverEnds},
+		{"a lock without a decision asks for it", locksInquire, afterDecision, neverEnds},
+		{"a reader keeps its locks until its request is answered", readersKeepLocks, busyReader, starves},
+	} {
+		tested |= c.without
+		t.Run(c.name, func(t *testing.T) { c.scene.find(t, c.without, c.want) })
+	}
+	if missing := endOfLateRules - 1 - tested; missing != 0 {
+		t.Errorf("%d rules are not tested", bits.OnesCount16(uint16(missing)))
+	}
+}

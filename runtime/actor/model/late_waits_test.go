@@ -1,0 +1,89 @@
+package model
+
+// This file contains the events of the second model that end a wait for an actor.
+
+// wounds adds the events in which the call c of a run removes what is in its way at an actor. The request to store is the
+// call maxCalls. It follows woundYounger.
+func (g *stepper) wounds(r, c, a int) {
+	e := &g.w.cells[a]
+	if holder := int(e.lock.run) - 1; holder >= 0 && r/2 < holder/2 && g.w.runs[holder].phase == running && g.has(olderWounds) {
+		g.step(label{"{T} has locked actor {n}, which an older one needs, and runs again", holder, 0, a},
+			func(u *world) { g.interrupt(u, holder, 0) })
+	}
+	holder, call := int(e.run)-1, int(e.call)
+	if holder < 0 || g.site(holder, call).first == 0 { // a handler without calls ends by itself
+		return
+	}
+	switch {
+	case holder == r && call < c && g.has(laterCallInterrupts),
+		holder == r^1 && g.w.runs[r].isLater && g.has(laterRunInterrupts),
+		r/2 < holder/2 && g.has(olderWounds):
+		g.step(label{"{call} is in the way, and is interrupted", holder, call, 0}, func(u *world) { g.interrupt(u, holder, call) })
+	}
+}
+
+// inquires adds the events in which a locked actor asks for the decision. It follows actorLock.inquire. The answer about a run
+// that is not decided changes nothing.
+func (g *stepper) inquires(a int) {
+	r, n := int(g.w.cells[a].lock.run)-1, g.node(a)
+	if r < 0 || g.w.runs[r].heard.has(n) {
+		return
+	}
+	doubt := func(u *world) { u.runs[r].heard.add(n); u.runs[r].doubts.add(n) }
+	switch x := &g.w.runs[r]; {
+	case x.phase == decided && !x.called.has(n) && g.has(locksInquire):
+		g.step(label{"actor {n} asks about {T}, which has ended, and finds out the result", r, 0, a}, doubt)
+	case g.w.faults > 0 && n != g.home(r):
+		g.fault(label{"A PARTITION: actor {n} cannot ask about {T}, and gives up its lock", r, 0, a},
+			func(u *world) { u.faults--; doubt(u) })
+	case g.w.faults > 0 && (x.phase == requested || x.phase == staged): // real nodes do not see all waits at one moment
+		g.fault(label{"A MISTAKE: actor {n} seems to be in a circle, and finds out the result of {T}", r, 0, a},
+			func(u *world) { u.faults--; doubt(u) })
+	}
+}
+
+// awaited returns the actor in whose mailbox a handler waits, directly or through other handlers, or -1.
+func (m *lateModel) awaited(w *world, r, c int) int {
+	x := &w.runs[r]
+	if c == 0 && x.phase == requested {
+		return int(x.storer)
+	}
+	for x.frames[c].awaits > 0 {
+		c = int(x.frames[c].awaits)
+	}
+	if x.frames[c].phase != onItsWay {
+		return -1
+	}
+	return m.site(r, c).actor
+}
+
+// breaksCircle adds the event in which the request to store a run follows the waits back to a lock of this run. The first
+// holder that still runs is undone. Without one, the locked actor finds out the result in the store.
+func (g *stepper) breaksCircle(r int) {
+	if !g.has(circlesAreBroken) {
+		return
+	}
+	w, a, victim, victimCall := g.w, int(g.w.runs[r].storer), -1, 0
+	for waiter, hops := r, 0; a >= 0 && !w.cells[a].admits(waiter) && hops < actors; hops++ {
+		e := &w.cells[a]
+		holder, call := int(e.run)-1, int(e.call)
+		if holder < 0 {
+			holder = int(e.lock.run) - 1
+		}
+		switch {
+		case holder != r || e.run > 0:
+		case victim >= 0:
+			g.step(label{"{call} is in a circle of waits, and is undone", victim, victimCall, 0},
+				func(u *world) { g.interrupt(u, victim, victimCall) })
+			return
+		default:
+			g.step(label{"actor {n} is in a circle of waits, and finds out the result of {T}", r, 0, a},
+				func(u *world) { u.cells[a].lock.mustAsk = true })
+			return
+		}
+		if victim < 0 && w.runs[holder].frames[call].phase == handled {
+			victim, victimCall = holder, call
+		}
+		waiter, a = holder, g.awaited(w, holder, call)
+	}
+}
