@@ -25,6 +25,8 @@ var (
 	afterDecision    = lateScene{calls: "*(1(2))/2", timeouts: 1}
 	readTwoWays      = lateScene{calls: "0(r1,2(r1))/1/1", nodes: "001", attempts: 2}
 	busyReader       = lateScene{calls: "*(r0,r1)/1/1", attempts: 2}
+	circleOfThree    = lateScene{calls: "1(2)/0(1)/*(0,2)", faults: 1}
+	circleByLateCall = lateScene{calls: "*(0,1)/*(r0,2(1),r2)", timeouts: 1}
 	oppositeTransfer = lateScene{calls: "0(1)/1(0)"}
 )
 
@@ -51,10 +53,10 @@ func TestLateCallsModel(t *testing.T) {
 		"several timeouts at one actor":                {calls: "0(2,2,r2,2)/2", timeouts: 3},
 		"two late handlers":                            {calls: "*(0(2),1(2),r2)/2", timeouts: 2},
 		"a late handler makes two calls":               {calls: "*(2,1(2,r2),2)/2", timeouts: 1, faults: 1},
-		"a late call closes a circle with a reader":    {calls: "*(0,1)/*(r0,2(1),r2)", timeouts: 1},
+		"a late call closes a circle with a reader":    circleByLateCall,
 		"two requests to store wait for each other":    {calls: "*(0,1)/*(1,0)", faults: 2},
 		"a circle through the root that waits":         {calls: "1(0)/0(1,2)", faults: 1},
-		"a circle of three after a partition":          {calls: "0(1)/1(2)/*(0,2)", faults: 1},
+		"a circle of three after a partition":          circleOfThree,
 		"a reader with locks, a writer and partitions": {calls: "0(1)/*(r0,r1)", faults: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -133,6 +135,8 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"a call interrupts a handler of an earlier attempt", laterRunInterrupts, earlierAttempt, neverEnds},
 		{"a local read that locks waits for earlier turns", lockedReadsAreStored, readTwoWays, starves},
 		{"a request to store breaks a circle of waits", circlesAreBroken, partitionAfterReturn, neverEnds},
+		{"it breaks a circle of three", circlesAreBroken, circleOfThree, neverEnds},
+		{"it breaks a circle that a late call closes", circlesAreBroken, circleByLateCall, neverEnds},
 		{"an older transaction undoes a younger one", olderWounds, oppositeTransfer, neverEnds},
 		{"a lock without a decision asks for it", locksInquire, afterDecision, neverEnds},
 		{"a reader keeps its locks until its request is answered", readersKeepLocks, busyReader, starves},
