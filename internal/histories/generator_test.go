@@ -125,6 +125,9 @@ func (g *generator) accesses(w way) (all []access) {
 
 func (g *generator) operation() operation {
 	w := pick(g.r, g.Ways...)
+	if w == wayAgain {
+		return g.again()
+	}
 	accesses := g.accesses(w)
 	root := g.step(doRun, g.rootKey(w, accesses))
 	if w == wayLook || w == waySingle && onlyReads(accesses) {
@@ -141,6 +144,9 @@ func (g *generator) operation() operation {
 		g.fill(root, place{aims: keysOf(accesses), nests: nests, alone: w == waySingle, troubled: true}, accesses)
 	}
 	op := operation{Way: w, Root: root}
+	if !w.isOneWay() && g.oneIn(10) {
+		op.then = g.query(keysOf(accesses)...)
+	}
 	if w.isOneWay() { // This append shows that the message was handled.
 		root.Steps = slices.Insert(root.Steps, 0, g.step(doAppend, root.Key))
 	} else {
@@ -152,6 +158,39 @@ func (g *generator) operation() operation {
 	takesKey := root.Key != "" && root.Do == doRun && root.End != endPanic && w != wayTimer
 	if g.Errors && takesKey && (g.oneIn(10) || root.Time > 0 && g.oneIn(2)) {
 		op.IdempotencyKey, op.Repeat = fmt.Sprint("key", root.ID), g.oneIn(2)
+	}
+	return op
+}
+
+// query returns an operation that reads lists from the store.
+func (g *generator) query(keys ...string) *operation {
+	root := g.step(doRun, "")
+	for _, key := range keys {
+		g.fill(root, place{}, []access{{key: key}})
+	}
+	return &operation{Way: wayStates, Root: root}
+}
+
+// again returns a short transaction that gives up a call of a list, may change another list, and then uses the first one.
+// Other ways have this pattern too, but rarely without further calls that hide its result.
+func (g *generator) again() operation {
+	key, other := g.access(true).key, g.access(true)
+	root := g.step(doRun, pick(g.r, "", "", g.rootKey(wayBystander, nil), g.rootKey(wayBystander, nil), g.rootKey(wayBoss, nil)))
+	root.Steps = []*step{g.givenUp(doRun, place{waiting: []string{root.Key}}, key)}
+	op, read, write := operation{Way: wayAgain, Root: root}, access{key: key}, access{key, true}
+	if g.oneIn(2) {
+		root.Steps = append(root.Steps, g.sleep(g.upTo(2)))
+	}
+	switch g.r.IntN(4) {
+	case 0:
+		g.fill(root, place{}, []access{read})
+		op.then = g.query(key)
+	case 1:
+		g.fill(root, place{}, []access{read})
+		root.Steps = append(root.Steps, g.sleep(g.upTo(4)))
+		g.fill(root, place{}, []access{write})
+	default:
+		g.fill(root, place{}, []access{other, write})
 	}
 	return op
 }

@@ -117,6 +117,7 @@ const (
 	waySingle     way = "single" // The root calls nobody.
 	wayLook       way = "look"   // The root has NO_SIDE_EFFECTS.
 	wayLoose      way = "loose"  // The root is AT_MOST_ONCE.
+	wayAgain      way = "again"  // The root gives up a call of a busy list, and then needs this list.
 	wayMessage    way = "message"
 	wayTimer      way = "timer"
 	wayStates     way = "states" // A query reads the store.
@@ -126,7 +127,7 @@ const (
 // allWays returns the ways of the load. The more important ones occur twice.
 func allWays() []way {
 	return []way{wayAtomically, wayAtomically, wayView, wayRoot, wayRoot, wayBystander, wayBoss, wayNested, wayNested, wayParallel,
-		waySingle, waySingle, wayLook, wayLoose, wayMessage, wayTimer, wayStates}
+		waySingle, waySingle, wayLook, wayLoose, wayAgain, wayMessage, wayTimer, wayStates}
 }
 
 // isOneWay reports whether the transaction runs after its caller has got the result.
@@ -139,6 +140,8 @@ type operation struct {
 	// IdempotencyKey makes the client repeat the call after an error. With Repeat, it does so after a success, too.
 	IdempotencyKey string `json:",omitempty"`
 	Repeat         bool   `json:",omitempty"`
+	// then is a query that the client makes at once afterwards. It shows whether the results were stored before the reply.
+	then *operation
 }
 
 // A view is what one run of a handler and its calls have seen, by the IDs of their steps.

@@ -45,7 +45,11 @@ func drawSettings(seed uint64) settings {
 		Delay:  pick(r, 0, 100*time.Microsecond, time.Millisecond),
 		GiveUp: pick(r, 0, 15, 30, 30, 60, 60), Errors: r.IntN(4) > 0, Panics: r.IntN(3) == 0,
 	}
-	if r.IntN(2) == 0 { // Few ways meet each other more often.
+	switch r.IntN(3) {
+	case 0: // Single calls keep the actors busy with changes that are not stored yet.
+		s.Ways = []way{wayAgain, waySingle, waySingle, waySingle, waySingle, waySingle}
+		s.Clients, s.Operations, s.Hot, s.Panics = 8+r.IntN(9), 600, 3+r.IntN(3), false
+	case 1: // Few ways meet each other more often.
 		s.Ways = []way{pick(r, wayAtomically, wayRoot), pick(r, waySingle, wayLoose)}
 		for range 3 {
 			s.Ways = append(s.Ways, pick(r, allWays()...))

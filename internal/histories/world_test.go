@@ -90,8 +90,12 @@ func (w *world) runLoad(ctx context.Context, load []operation) {
 		clients.Go(func() {
 			r := rand.New(rand.NewPCG(w.Seed, uint64(3+client)))
 			for i := next.Add(1); i <= int64(len(load)) && ctx.Err() == nil; i = next.Add(1) {
+				e := w.perform(load[i-1], r)
+				if e.then != nil {
+					w.perform(*e.then, r)
+				}
 				// The pause keeps calls that end at once from using up the load.
-				if e := w.perform(load[i-1], r); e.Way.isOneWay() || !e.decisive().isFinal() {
+				if e.Way.isOneWay() || !e.decisive().isFinal() {
 					time.Sleep(5 * w.Commit)
 				}
 			}
