@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strconv"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -17,13 +16,8 @@ import (
 	"github.com/cajun-go/cajun/internal/histories/gen/v1/historiesv1cajun"
 )
 
-const (
-	// maxAttempts is how often a client makes a call with an idempotency key.
-	maxAttempts = 3
-	// looseDeadline is the deadline of calls at AT_MOST_ONCE if the link loses single messages. Nobody repeats such a call, so its
-	// caller can only wait for the deadline.
-	looseDeadline = 2 * time.Second
-)
+// maxAttempts is how often a client makes a call with an idempotency key.
+const maxAttempts = 3
 
 // perform runs an operation on random nodes, and records it.
 func (w *world) perform(op operation, r *rand.Rand) *entry {
@@ -39,20 +33,17 @@ func (w *world) perform(op operation, r *rand.Rand) *entry {
 
 // attempt makes one call. Only the first attempt of an operation can have a short deadline.
 func (w *world) attempt(e *entry, node int, first bool) *attempt {
-	deadline := longDeadline
-	if e.Way == wayLoose && slices.Contains(w.Faults, faultLink) {
-		deadline = looseDeadline
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
-	defer cancel()
+	ctx, giveUp := context.WithTimeout(context.Background(), longDeadline)
+	defer giveUp()
 	if first {
+		var cancel context.CancelFunc
 		ctx, cancel = limit(ctx, e.Root)
 		defer cancel()
 	}
 	if e.IdempotencyKey != "" {
 		ctx = cajun.WithIdempotencyKey(ctx, e.IdempotencyKey)
 	}
-	a := w.recorder.begin(e, node)
+	a := w.recorder.begin(e, node, giveUp)
 	w.recorder.end(a, w.execute(ctx, node, e.operation))
 	return a
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/histories/gen/v1/historiesv1cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/link/memlink"
 )
 
 type faultKind string
@@ -36,6 +37,15 @@ type fault struct {
 	Kind         faultKind
 	Detail       string `json:",omitempty"`
 	Began, Ended time.Duration
+}
+
+// losesSilently reports whether the fault can lose messages while the nodes keep their connection.
+func (f *fault) losesSilently() bool {
+	return f.Kind == faultLink || f.Kind.isCut() && f.Ended-f.Began <= memlink.DetectionDelay
+}
+
+func (k faultKind) isCut() bool {
+	return k == faultPartition || k == faultCutAtReturn || k == faultLose
 }
 
 // longestCalm returns the longest time without a fault between two moments. The faults are in the order of their begins.
@@ -103,7 +113,8 @@ func (w *world) round(ctx context.Context, r *rand.Rand) {
 	w.strike(kind, a, b, lasts, r)
 }
 
-// awaitReturn waits until a root returns that has called an actor of another node. It returns both nodes.
+// awaitReturn waits until a root returns that has called an actor of another node. It returns both nodes. It prefers roots
+// that hold several locks.
 func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int, ok bool) {
 	for timeout := time.After(time.Second); ; {
 		select {
@@ -122,7 +133,7 @@ func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int
 					others = append(others, owner)
 				}
 			}
-			if len(others) > 0 {
+			if len(others) > 0 && (ret.root.changesSeveral() || r.IntN(8) == 0) {
 				return ret.node, pick(r, others...), true
 			}
 		}
@@ -132,7 +143,7 @@ func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int
 // strike causes a fault of node a, or of its link to node b, and ends it.
 func (w *world) strike(kind faultKind, a, b int, lasts time.Duration, r *rand.Rand) {
 	detail := fmt.Sprint("node ", a)
-	if kind == faultPartition || kind == faultCutAtReturn || kind == faultLose {
+	if kind.isCut() {
 		detail += fmt.Sprint(" to node ", b)
 	}
 	end := w.recorder.beginFault(kind, detail)

@@ -34,6 +34,7 @@ type attempt struct {
 	Call, Return int64
 	Began, Ended time.Duration
 	result
+	giveUp func()
 }
 
 // A status says what a client knows about its call.
@@ -103,11 +104,11 @@ func (r *recorder) add(op operation) *entry {
 	return e
 }
 
-func (r *recorder) begin(e *entry, node int) *attempt {
+func (r *recorder) begin(e *entry, node int, giveUp func()) *attempt {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.counter++
-	a := &attempt{Node: node, Call: r.counter, Began: time.Since(r.start)}
+	a := &attempt{Node: node, Call: r.counter, Began: time.Since(r.start), giveUp: giveUp}
 	e.Attempts, r.open[a] = append(e.Attempts, a), e
 	return a
 }
@@ -143,6 +144,20 @@ func (r *recorder) hasOpen(before time.Time) bool {
 		}
 	}
 	return false
+}
+
+// giveUpLost cancels the calls at AT_MOST_ONCE whose request or reply may have been lost without notice. Nobody repeats such a call,
+// so it could only wait for its deadline.
+func (r *recorder) giveUpLost() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for a, e := range r.open {
+		if e.Way == wayLoose && e.IdempotencyKey == "" && slices.ContainsFunc(r.history.Faults, func(f *fault) bool {
+			return f.losesSilently() && a.Began <= f.Ended && f.Ended < time.Since(r.start)-lostAfter
+		}) {
+			a.giveUp()
+		}
+	}
 }
 
 // hanging returns all open operations if one of them hangs, and otherwise nil.

@@ -67,6 +67,17 @@ func (s *step) visit(yield func(*step) bool) bool {
 	return true
 }
 
+// changesSeveral reports whether the plan appends to more than one list.
+func (s *step) changesSeveral() bool {
+	keys := map[string]bool{}
+	for inner := range s.all() {
+		if inner.Do == doAppend {
+			keys[inner.Key] = true
+		}
+	}
+	return len(keys) > 1
+}
+
 // text returns the step in one line, with what its handlers have seen.
 func (s *step) text(v view) string {
 	switch s.Do {

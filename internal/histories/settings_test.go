@@ -11,6 +11,8 @@ const (
 	// hangBound is how long a call may be open while there is no fault. A node that is gone keeps its actors for the 5 s of its
 	// lease. After that, the longest pause before another attempt to recover them is 5 s.
 	hangBound = 10 * time.Second
+	// lostAfter is how long a call at AT_MOST_ONCE waits after a fault that may have lost its messages without notice.
+	lostAfter = 2 * time.Second
 )
 
 // settings describe the cluster, the load and the faults of a history.
@@ -62,6 +64,9 @@ func drawSettings(seed uint64) settings {
 		s.Nodes = pick(r, 1, 2, 2, 3, 3)
 	case 1:
 		s.Faults = []faultKind{faultCutAtReturn}
+		if r.IntN(3) > 0 { // The older transaction of a deadlock needs several locks, too.
+			s.Ways, s.Operations = []way{wayAtomically, wayAtomically, wayAtomically, wayNested}, 300
+		}
 	case 2:
 		s.Faults = []faultKind{faultLink}
 	case 3:

@@ -111,6 +111,7 @@ func (w *world) runLoad(ctx context.Context, load []operation) {
 // observe tells the watchdog that the fake time passes, until ctx ends. It returns a description of the first hang.
 func (w *world) observe(ctx context.Context, dog *watchdog) (hang string) {
 	for sleep.For(ctx, 20*time.Millisecond) {
+		w.recorder.giveUpLost()
 		if dog.beats.Add(1); hang != "" {
 			continue
 		}
