@@ -128,6 +128,9 @@ func (g *generator) operation() operation {
 	if w == wayAgain {
 		return g.again()
 	}
+	if w == wayOld {
+		return g.old()
+	}
 	accesses := g.accesses(w)
 	root := g.step(doRun, g.rootKey(w, accesses))
 	if w == wayLook || w == waySingle && onlyReads(accesses) {
@@ -193,6 +196,15 @@ func (g *generator) again() operation {
 		g.fill(root, place{}, []access{other, write})
 	}
 	return op
+}
+
+// old returns a transaction that waits, and then changes one list in the handler of another one.
+func (g *generator) old() operation {
+	root, outer, inner := g.step(doRun, ""), g.access(true), g.access(true)
+	call := g.step(doRun, outer.key)
+	g.fill(call, place{}, []access{outer, inner})
+	root.Steps = []*step{g.sleep(g.upTo(50)), call}
+	return operation{Way: wayOld, Root: root}
 }
 
 func (g *generator) rootKey(w way, accesses []access) string {

@@ -129,6 +129,7 @@ const (
 	wayLook       way = "look"   // The root has NO_SIDE_EFFECTS.
 	wayLoose      way = "loose"  // The root is AT_MOST_ONCE.
 	wayAgain      way = "again"  // The root gives up a call of a busy list, and then needs this list.
+	wayOld        way = "old"    // Atomically sleeps first, so it is older than the transactions that it meets.
 	wayMessage    way = "message"
 	wayTimer      way = "timer"
 	wayStates     way = "states" // A query reads the store.
@@ -138,7 +139,7 @@ const (
 // allWays returns the ways of the load. The more important ones occur twice.
 func allWays() []way {
 	return []way{wayAtomically, wayAtomically, wayView, wayRoot, wayRoot, wayBystander, wayBoss, wayNested, wayNested, wayParallel,
-		waySingle, waySingle, wayLook, wayLoose, wayAgain, wayMessage, wayTimer, wayStates}
+		waySingle, waySingle, wayLook, wayLoose, wayAgain, wayOld, wayMessage, wayTimer, wayStates}
 }
 
 // isOneWay reports whether the transaction runs after its caller has got the result.

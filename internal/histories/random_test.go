@@ -28,11 +28,11 @@ func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
 func TestRandomHistories(t *testing.T) {
 	count, began := cmp.Or(*seeds, thorough.Rounds(24, 160)), time.Now()
 	sum := &summary{first: *firstSeed, flaws: map[flaw]int{}}
+	defer func() { t.Log(sum) }()
 	for seed := *firstSeed; *duration == 0 && sum.seeds < count || time.Since(began) < *duration; seed++ {
 		sum.seeds++
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { runSeed(t, drawSettings(seed), sum) })
+		runSeed(t, drawSettings(seed), sum) // The lines of subtests would follow the summary.
 	}
-	t.Log(sum)
 }
 
 func runSeed(t *testing.T, s settings, sum *summary) {

@@ -64,8 +64,8 @@ func drawSettings(seed uint64) settings {
 		s.Nodes = pick(r, 1, 2, 2, 3, 3)
 	case 1:
 		s.Faults = []faultKind{faultCutAtReturn}
-		if r.IntN(3) > 0 { // The older transaction of a deadlock needs several locks, too.
-			s.Ways, s.Operations = []way{wayAtomically, wayAtomically, wayAtomically, wayNested}, 300
+		if r.IntN(3) > 0 { // An older transaction gets an actor that a cut has freed, and needs one that is still locked.
+			s.Ways, s.Operations, s.Hot = []way{wayAtomically, wayAtomically, wayOld}, 300, 2+r.IntN(2)
 		}
 	case 2:
 		s.Faults = []faultKind{faultLink}
