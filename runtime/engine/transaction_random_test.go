@@ -23,11 +23,22 @@ func TestRandomHandlers(t *testing.T) {
 		for i := range 6 {
 			keys[fmt.Sprint("account", i)] = true
 		}
+		w.on("slow", func(context.Context, *cajun.Self) error {
+			time.Sleep(2 * time.Millisecond)
+			return nil
+		})
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
 			paid, left := int64(0), rand.IntN(3)
 			for to := range keys {
 				if to == self.Key() {
 					continue
+				}
+				if rand.IntN(3) == 0 { // This call mostly times out, and then it must not count.
+					short, cancel := context.WithTimeout(ctx, time.Millisecond)
+					if _, err := counterFrom(self, to).AddOnce(short, &probev1.AddRequest{Amount: 100, Script: "slow"}); err == nil {
+						paid += 100
+					}
+					cancel()
 				}
 				amount := time.Now().UnixNano()%7 + rand.Int64N(5)
 				if _, err := counterFrom(self, to).AddOnce(ctx, &probev1.AddRequest{Amount: amount}); err != nil {
