@@ -170,14 +170,14 @@ func (g *stepper) joins(r, c int, keeps bool) {
 }
 
 // restore sets an actor to the state that a call lists. It returns false if this state is gone. It follows
-// call.restoreVersion and hasStill.
+// activation.follow and durable.hasStill.
 func (m *lateModel) restore(e *cell, p part, local bool) bool {
 	ok := true
 	switch {
 	case p.chain != 0:
 		ok = p.chain&^e.lock.chain == 0
 	case p.form == unused:
-	case p.form == localPart && local:
+	case p.form == localPart && (local || m.has(readsHaveMarks)):
 		ok = p.base == e.value
 	case e.lock.run > 0 && !m.has(readsAreCompared):
 		ok = !e.lock.isLost
@@ -199,8 +199,7 @@ func (g *stepper) returns(r, c int) {
 		return
 	}
 	isKept := at.change != 0 || f.view[at.actor].form == keptPart || e.lock.isKept && !g.has(readsAreStored)
-	locksRead := f.local && at.change == 0 && f.view[at.actor].form == unused && g.w.runs[r].lockReads
-	if e.staged != 0 && (f.keeps && !isKept || locksRead && g.has(lockedReadsAreStored)) {
+	if e.staged != 0 && f.keeps && !isKept {
 		return // the earlier turns are stored first
 	}
 	g.step(label{"{call} returns", r, c, 0}, func(u *world) {

@@ -20,23 +20,23 @@ const programs = actors
 type lateRules uint16
 
 const (
-	earlierIsRefused     lateRules = 1 << iota // a lock refuses a call if it has seen a later place
-	actorGoesBack                              // the actor goes back to the change that the call lists
-	readsAreCompared                           // a version that was read is compared, although the actor is locked
-	keepingIsDecided                           // the call decides whether the node keeps the change, and not the lock
-	readsAreStored                             // a read from another node waits for earlier turns, also under a lock
-	laterCallInterrupts                        // a call interrupts a handler of its attempt that has an earlier place
-	laterRunInterrupts                         // a call interrupts a handler of an earlier attempt
-	lockedReadsAreStored                       // a local read that locks the actor waits for earlier turns
-	circlesAreBroken                           // a request to store follows the waits, and breaks a circle
-	olderWounds                                // a call undoes a younger transaction that is in its way
-	locksInquire                               // a lock that gets no decision asks for it
-	readersKeepLocks                           // a function that only reads keeps its locks until its request is answered
+	earlierIsRefused    lateRules = 1 << iota // a lock refuses a call if it has seen a later place
+	actorGoesBack                             // the actor goes back to the change that the call lists
+	readsAreCompared                          // a version that was read is compared, although the actor is locked
+	keepingIsDecided                          // the call decides whether the node keeps the change, and not the lock
+	readsAreStored                            // a read from another node waits for earlier turns, also under a lock
+	laterCallInterrupts                       // a call interrupts a handler of its attempt that has an earlier place
+	laterRunInterrupts                        // a call interrupts a handler of an earlier attempt
+	readsHaveMarks                            // a call through another node recognizes the state that a local read has seen
+	circlesAreBroken                          // a request to store follows the waits, and breaks a circle
+	olderWounds                               // a call undoes a younger transaction that is in its way
+	locksInquire                              // a lock that gets no decision asks for it
+	readersKeepLocks                          // a function that only reads keeps its locks until its request is answered
 	endOfLateRules
 
 	// followsLatestCall is all that a lock must not take for granted when a call of its transaction arrives.
 	followsLatestCall = earlierIsRefused | readsAreCompared | keepingIsDecided | readsAreStored |
-		laterCallInterrupts | laterRunInterrupts | lockedReadsAreStored
+		laterCallInterrupts | laterRunInterrupts | readsHaveMarks
 )
 
 // lateScene contains the parameters of one search.

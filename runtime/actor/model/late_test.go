@@ -133,7 +133,7 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"a read from another node waits for earlier turns under a lock", readsAreStored, readAfterTimeout, seesUnstored},
 		{"a call interrupts a handler with an earlier place", laterCallInterrupts, ownLateHandler, neverEnds},
 		{"a call interrupts a handler of an earlier attempt", laterRunInterrupts, earlierAttempt, neverEnds},
-		{"a local read that locks waits for earlier turns", lockedReadsAreStored, readTwoWays, starves},
+		{"a local read has a mark that passes through other nodes", readsHaveMarks, readTwoWays, starves},
 		{"a request to store breaks a circle of waits", circlesAreBroken, partitionAfterReturn, neverEnds},
 		{"it breaks a circle of three", circlesAreBroken, circleOfThree, neverEnds},
 		{"it breaks a circle that a late call closes", circlesAreBroken, circleByLateCall, neverEnds},
