@@ -173,7 +173,8 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 	if r.Key == "" || len(r.Key) > rpc.MaxKey { // the link has checked that it is UTF-8
 		return nil, rpc.CheckKey(r.Kind, r.Key)
 	}
-	c := &call{method: m, Envelope: r.Envelope, nested: len(r.Chain) > 0, repeat: r.Repeat, began: now,
+	isNested := len(r.Chain) > 0 || joined != nil || task.Kind == link.TaskStore // Atomically is in no chain
+	c := &call{method: m, Envelope: r.Envelope, nested: isNested, repeat: r.Repeat, began: now,
 		callExtras: noExtras}
 	if r.Watermark > 0 || r.Task != nil {
 		c.callExtras = &callExtras{watermark: r.Watermark, transaction: joined}

@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"hash/maphash"
 	"math"
 	"slices"
 
@@ -35,15 +36,28 @@ func newCalledActor(d *durable) *calledActor {
 	return c
 }
 
-// hasStill reports whether an actor has the state that a transaction has read.
-func hasStill(d *durable, read transaction.Version) bool {
+// describeLocally adds to the actor's part what a transaction of this node needs to know about its present state.
+func (d *durable) describeLocally(p *transaction.Part) {
+	c := newCalledActor(d)
+	p.Local, p.Mark = c, d.mark(c.position)
+}
+
+// mark returns a number for the state at a position of the actor's journal. It differs from those of other positions, of other
+// loads and of other nodes, and is not 0.
+func (d *durable) mark(position uint64) uint64 {
+	return maphash.Comparable(d.activation.shard.node.marks, [2]uint64{d.journal.Number(), position}) | 1
+}
+
+// hasStill reports whether the actor has the state that a transaction has read. A lock proves nothing, because a late call of
+// the transaction may have taken it after the read. d may be nil.
+func (d *durable) hasStill(read transaction.Version) bool {
+	if d == nil {
+		return true // the actor has no state, and no turn of it is unstored
+	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if c, ok := read.Local.(*calledActor); ok {
-		return c.durable == d && c.position == d.journal.Position()
-	}
-	if l := d.activation.lock; l != nil {
-		return !l.isLost // the transaction has locked the actor
+	if read.Mark != 0 {
+		return read.Mark == d.mark(d.journal.Position())
 	}
 	return read.Number == d.journal.Check().Version && d.journal.Waiting() == 0
 }
@@ -80,7 +94,8 @@ func calledParts(parts []transaction.Part) (called []group.Called) {
 func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write }
 
 // readParts returns the version of an actor that the call has read and not changed. It returns nil
-// if the caller knows the version already, or if the actor has no stored state.
+// if the caller knows the version already, or if the actor has no stored state. It locks the actor if the transaction locks what
+// it reads, also after an error of the handler.
 func readParts(c *call) []transaction.Part {
 	a := c.activation
 	if _, known := c.transaction.Version(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
@@ -94,7 +109,10 @@ func readParts(c *call) []transaction.Part {
 	}
 	d.participant.Unlock()
 	if c.isLocal() {
-		p.Local = newCalledActor(d)
+		d.describeLocally(&p)
+	}
+	if c.transaction.LockReads {
+		lockFor(a, c.transaction.Info, c.transaction.Place)
 	}
 	return []transaction.Part{p}
 }

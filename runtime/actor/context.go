@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -32,6 +33,8 @@ type Turn struct {
 	inner atomic.Pointer[innerContext]
 	mu    sync.Mutex // guards the creation of inner, and the fields below
 	cause error      // the reason if the context has ended before the turn
+	// retryBecause is the reason why the turn must run again, or nil.
+	retryBecause *rpc.Failure
 	// effect collects the messages, timers and calls of the turn. It is created on first use, and not
 	// after the handler has returned.
 	effect *effects
@@ -205,6 +208,7 @@ func (t *Turn) retry(why *rpc.Failure) {
 		t.mu.Unlock()
 		return
 	}
+	t.retryBecause = cmp.Or(t.retryBecause, why) // also if the context has ended already
 	t.cancelLocked(retryCause{why})
 }
 
@@ -212,10 +216,24 @@ func (t *Turn) retry(why *rpc.Failure) {
 func (t *Turn) retried() *rpc.Failure {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if cause, ok := t.cause.(retryCause); ok {
-		return cause.why
+	return t.retryBecause
+}
+
+// hasEnded reports whether the handler has returned.
+func (t *Turn) hasEnded() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.ended
+}
+
+// leftBecause returns the reason if the turn was cancelled before it had to run again, and otherwise nil.
+func (t *Turn) leftBecause() error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if _, isRetry := t.cause.(retryCause); isRetry {
+		return nil
 	}
-	return nil
+	return t.cause
 }
 
 // retryCause is the cause that cancels a turn whose transaction is retried.
@@ -284,6 +302,8 @@ type effects struct {
 	statements []state.Statement
 	// scope is the transaction of the handler's calls, or nil without such calls.
 	scope atomic.Pointer[Scope]
+	// hasQueried is true if the handler of a called actor has run a query. See Turn.BeforeQuery.
+	hasQueried bool
 	// deletion is set if the turn deletes the actor.
 	deletion deletion
 	// shown describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.
@@ -320,15 +340,17 @@ func (t *Turn) withEffects(f func(*effects) *rpc.Failure) *rpc.Failure {
 // are none, and the reason if the turn must run again.
 func (t *Turn) end() (e *effects, retry *rpc.Failure) {
 	t.mu.Lock()
-	e, t.ended = t.effect, true
-	cause, _ := t.cause.(retryCause)
+	e, retry, t.ended = t.effect, t.retryBecause, true
 	t.mu.Unlock()
 	if e != nil {
 		e.mu.Lock()
 		defer e.mu.Unlock()
 		e.closed = true
+		if s := e.scope.Load(); s != nil {
+			s.refuseCalls()
+		}
 	}
-	return e, cause.why
+	return e, retry
 }
 
 // cancel drops the effects of a turn that is not stored, and releases the numbers of its messages.

@@ -87,7 +87,8 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
 	if s.closed {
 		return nil, turnHasEnded()
 	}
-	c := &transaction.CallData{Info: s.Info, Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
+	s.attempts++
+	c := &transaction.CallData{Info: s.Info, Place: s.place.Below(s.attempts), Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
 	if !s.isKept { // otherwise the called actor is locked until the decision, also on this node
 		if s.callers != nil {
 			c.Local = s.callers
@@ -95,6 +96,16 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
 		c.MayKeep = s.mayBeKept && !slices.ContainsFunc(c.Relies, func(v transaction.Version) bool { return v.Local != nil })
 	}
 	return c, nil
+}
+
+// Again returns the description for another attempt of a call. The earlier attempt may still arrive, so this one has a later place.
+func (s *Scope) Again(earlier *transaction.CallData) *transaction.CallData {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := *earlier
+	s.attempts++
+	c.Place = s.place.Below(s.attempts)
+	return &c
 }
 
 // nextCallID returns the ID of a call with this request. It is the same in all attempts and in all releases. The caller holds
@@ -123,22 +134,29 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 	return s.turn.call.unfinished.earlierResult(ctx, s.turn.call.activation, o)
 }
 
-// Calls registers that a call of the transaction goes to the node with this session.
-func (s *Scope) Calls(session string) { s.node.transactions.calls(s.ID, session) }
+// Calls registers that a call of the transaction goes to the node with this session. It returns a failure if the transaction has
+// ended, because nobody would tell that node the decision.
+func (s *Scope) Calls(session string) *rpc.Failure {
+	if !s.node.transactions.calls(s.ID, session) {
+		return retryTransaction("it has ended before the call")
+	}
+	return nil
+}
 
 // Returned adds the parts and statements that a call has returned to the transaction, and lets the next call begin. It returns
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	defer s.slot.release()
-	changes := cmp.Or(r.Changes, new(transaction.Changes))
-	parts, fail := changes.Parts, r.Fail
-	if fail == nil {
-		fail = addReturned(s, o, changes.Statements)
-	} else if s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
+	changes, fail := cmp.Or(r.Changes, new(transaction.Changes)), r.Fail
+	if fail != nil && s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
 		fail = notShown("%s: update all nodes", fail.Message)
 	}
 	switch {
 	case fail == nil:
+		if fail = s.accept(changes.Parts, changes.Statements); fail != nil {
+			return undoneCall(o, fail)
+		}
+		return nil
 	case fail.RetryTransaction:
 		if s.isLeft() {
 			fail = s.storeItself(fail.Message)
@@ -149,33 +167,62 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 		// A timeout of another actor does not count as a failed run of a message's handler.
 		s.abort(retryTransaction("the call of %s had no answer in time", o.Method.Path()))
 	}
-	if fail != nil && fail.Outcome == guarantee.MaybeExecuted {
+	if len(changes.Parts) > 0 { // the error may depend on what the call has read
+		if refused := s.accept(changes.Parts, nil); refused != nil {
+			return undoneCall(o, refused)
+		}
+	}
+	if fail.Outcome == guarantee.MaybeExecuted {
 		undone := *fail // the transaction does not contain the changes of a call without an answer
 		undone.Outcome, fail = guarantee.NotCommitted, &undone
 	}
+	return fail
+}
+
+// undoneCall returns the failure of a call that has run, and whose changes its transaction has not accepted.
+func undoneCall(o *rpc.Call, why *rpc.Failure) *rpc.Failure {
+	why.Outcome, why.Message = guarantee.NotCommitted, "the call of "+o.Method.Path()+" is undone: "+why.Message
+	return why
+}
+
+// accept adds the parts and the statements of a call to the transaction: all of them, or none.
+func (s *Scope) accept(parts []transaction.Part, statements []state.Statement) *rpc.Failure {
+	if s.turn == nil || len(statements) == 0 {
+		return s.acceptInto(&s.statements, parts, statements)
+	}
+	return s.turn.changeStatements(func(own *[]state.Statement) *rpc.Failure { return s.acceptInto(own, parts, statements) })
+}
+
+// acceptInto is accept for a handler that has its statements in own.
+func (s *Scope) acceptInto(own *[]state.Statement, parts []transaction.Part, statements []state.Statement) *rpc.Failure {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed || len(parts) == 0 {
+	if s.closed {
+		return rpc.FailedPrecondition("its caller has returned without waiting for it")
+	}
+	if fail := roomForStatements(*own, statements); fail != nil {
 		return fail
 	}
-	if n := s.node; n.journal == nil && s.turn != nil {
-		return rpc.FailedPrecondition("%s stores its state, and node %s, which makes the call, has no state store: "+
-			"start it with WithState", o.Method.Kind.Name, n.Node)
+	if n := s.node; len(parts) > 0 && n.journal == nil && s.turn != nil {
+		return rpc.FailedPrecondition("it stores a state, and node %s, which makes the call, has no state store: "+
+			"start it with WithState", n.Node)
 	}
-	if err := s.add(parts); err != nil {
-		f := rpc.Refuse(connect.CodeResourceExhausted,
-			"the call of %s is undone: %v: change fewer actors at once, or send messages", o.Method.Path(), err)
-		if errors.As(err, new(*state.PartitionError)) {
-			f = rpc.FailedPrecondition("the call of %s is undone: %v", o.Method.Path(), err)
-		}
-		return f.WithOutcome(guarantee.NotCommitted)
+	switch err := s.add(parts); {
+	case errors.As(err, new(*state.PartitionError)):
+		return rpc.FailedPrecondition("%v", err)
+	case err != nil:
+		return rpc.Refuse(connect.CodeResourceExhausted, "%v: change fewer actors at once, or send messages", err)
 	}
-	return fail
+	*own = append(*own, statements...)
+	return nil
 }
 
 // add adds the parts of a call to the transaction. It returns an error if the state store could not store them
 // together. The caller holds s.mu.
 func (s *Scope) add(parts []transaction.Part) error {
+	if len(parts) == 0 {
+		return nil
+	}
 	limits := s.node.transactionLimits()
 	if s.turn != nil {
 		a := s.turn.call.activation

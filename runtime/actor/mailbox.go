@@ -219,7 +219,12 @@ func rejectQueued(a *activation, why *rpc.Failure) {
 	gone := a.shard.phase.Load() == shardGone
 	away := removeQueued(a, math.MaxInt, func(c *call) bool { return gone || !mayPassDrain(c) })
 	a.mu.Unlock()
-	for _, c := range away {
+	rejectAll(away, why)
+}
+
+// rejectAll fails calls that were removed from their mailbox.
+func rejectAll(calls []*call, why *rpc.Failure) {
+	for _, c := range calls {
 		if c.start() {
 			c.send(c.detach(), rpc.Failed(why))
 		} else {
@@ -277,7 +282,7 @@ func unlink(a *activation, c, before *call) {
 
 // woundYounger lets a new call of an older transaction run first. A younger transaction that has
 // locked the actor, or whose turn runs, is undone and retried. This rule is called wound-wait, and
-// prevents deadlocks between transactions.
+// prevents deadlocks between transactions. The handler of a call that the same transaction has given up is interrupted, too.
 func woundYounger(a *activation, c *call) {
 	older := c.transactionInfo()
 	a.mu.Lock()
@@ -291,7 +296,22 @@ func woundYounger(a *activation, c *call) {
 	}
 	if s := running.turn.scope(); s != nil && s.ID != older.ID && older.Age.Before(s.Age) {
 		running.turn.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
+	} else if c.overtakes(running) {
+		running.turn.retry(retryTransaction("a later call of the transaction needs %s", a.self.Kind()))
 	}
+}
+
+// overtakes reports whether c shows that nobody waits for another call of its actor: both belong to one transaction, and c is
+// later, or belongs to a later attempt.
+func (c *call) overtakes(other *call) bool {
+	mine, theirs := c.transactionInfo(), other.transaction
+	switch {
+	case mine == nil || theirs == nil || mine.Age != theirs.Age:
+		return false
+	case mine.ID != theirs.ID:
+		return mine.ID.Number > theirs.ID.Number
+	}
+	return c.stores != nil || theirs.Place.Before(c.transaction.Place) && !isRepeat(c, other)
 }
 
 // takeBackground reports whether background work is next. It alternates with the calls in the mailbox. a.mu is held.

@@ -84,13 +84,15 @@ func (ts *transactions) open(id transaction.ID, s root) {
 	ts.get(id).root = s
 }
 
-// calls registers that a call of the transaction goes to a node.
-func (ts *transactions) calls(id transaction.ID, session string) {
+// calls registers that a call of the transaction goes to a node. It returns false if the transaction has ended.
+func (ts *transactions) calls(id transaction.ID, session string) bool {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	if m := ts.get(id); !slices.Contains(m.called, session) {
+	m := ts.get(id)
+	if m.decision == nil && !slices.Contains(m.called, session) {
 		m.called = append(m.called, session)
 	}
+	return m.decision == nil
 }
 
 // knows registers that a node needs no decision, because it has stored the transaction.
@@ -133,15 +135,20 @@ func (ts *transactions) decide(id transaction.ID, d transaction.Decision) (locks
 	return locks, called
 }
 
+// rootOf returns the root of a transaction that this node has not decided about yet, or nil.
+func (ts *transactions) rootOf(id transaction.ID) root {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	if m := ts.known[id]; m != nil {
+		return m.root
+	}
+	return nil
+}
+
 // isOpen reports whether this node has not decided about a transaction yet. With contended, an
 // older transaction waits for it, so the running turn is undone and retried later.
 func (ts *transactions) isOpen(id transaction.ID, contended bool) bool {
-	ts.mu.Lock()
-	var r root
-	if m := ts.known[id]; m != nil {
-		r = m.root
-	}
-	ts.mu.Unlock()
+	r := ts.rootOf(id)
 	if r != nil && contended {
 		r.abort(retryTransaction("an older transaction needs an actor that is locked"))
 	}

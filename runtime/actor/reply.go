@@ -132,7 +132,7 @@ func mustRetry(c *call, r rpc.Result) bool {
 }
 
 // turnBackoff is the backoff of a turn that was undone because its transaction was in the way of
-// others. The first retry of a turn follows at once. Atomically pauses before each one.
+// others. The first retry follows at once.
 var turnBackoff = guarantee.RetryPolicy{InitialBackoff: time.Millisecond, MaxBackoff: 200 * time.Millisecond}
 
 // retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.
@@ -157,7 +157,7 @@ func retryTurn(c *call) {
 	if s := c.turn.scope(); s != nil {
 		next.age, next.storesItself = s.Age, next.storesItself || s.mustStoreItself()
 	}
-	next.turn.deadline, next.turn.caller = c.turn.deadline, c.turn.caller
+	next.turn.deadline, next.turn.caller, next.turn.cause = c.turn.deadline, c.turn.caller, c.turn.leftBecause()
 	c.original.Store(next) // so that the caller can still cancel it
 	if next.turn.interruption() != nil {
 		next.answer(rpc.Failed(turnIsRetried()))

@@ -1,6 +1,8 @@
 package actor
 
 import (
+	"cmp"
+
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/transaction"
 )
@@ -17,6 +19,9 @@ func stage(c *call, r rpc.Result) rpc.Result {
 		if s = e.scope.Load(); s != nil {
 			defer s.leave()
 		}
+	}
+	if r.Fail != nil && r.Fail.IsAnswer() && c.durableOneWay() {
+		retry = cmp.Or(retry, c.checkReads()) // otherwise the run would count as failed
 	}
 	if r.Fail != nil || retry != nil {
 		if r = rpc.Failed(turnFailure(c, r.Fail, retry, s)); !r.Fail.IsAnswer() {

@@ -31,7 +31,14 @@ func Execute(ctx context.Context, s state.Statement) error {
 		return rpc.FailedPrecondition("the statement was not run, because it belongs to the commit of a handler: use the context " +
 			"that a handler gets, or a connection of your own").Err()
 	}
-	if fail := addToTurn(t, s); fail != nil {
+	fail := t.changeStatements(func(own *[]state.Statement) *rpc.Failure {
+		fail := roomForStatements(*own, []state.Statement{s})
+		if fail == nil {
+			*own = append(*own, s)
+		}
+		return fail
+	})
+	if fail != nil {
 		return fail.Err()
 	}
 	if e := t.effects(); e != nil && isShown(t.call) {
@@ -42,50 +49,30 @@ func Execute(ctx context.Context, s state.Statement) error {
 	return nil
 }
 
-func addToTurn(t *Turn, statements ...state.Statement) *rpc.Failure {
+// changeStatements calls f with the statements of the turn, while the turn cannot end.
+func (t *Turn) changeStatements(f func(*[]state.Statement) *rpc.Failure) *rpc.Failure {
 	n := t.call.activation.shard.node
 	if n.journal == nil || n.State.Limits().Statements == 0 {
 		return rpc.FailedPrecondition("the statement was not run, because the state of the actors is not in one PostgreSQL " +
 			"database: start the nodes with cajunpg.With or cajunpg.State")
 	}
-	return t.change("a statement on a table", func(e *effects) *rpc.Failure { return addStatements(&e.statements, statements) })
+	return t.change("a statement on a table", func(e *effects) *rpc.Failure { return f(&e.statements) })
 }
 
-// addStatements adds statements to those of a transaction.
-func addStatements(to *[]state.Statement, more []state.Statement) *rpc.Failure {
+// roomForStatements returns a failure if a transaction that has some statements cannot take more.
+func roomForStatements(have, more []state.Statement) *rpc.Failure {
 	size := 0
-	for _, list := range [][]state.Statement{*to, more} {
+	for _, list := range [][]state.Statement{have, more} {
 		for _, s := range list {
 			size += s.Size()
 		}
 	}
-	if n := len(*to) + len(more); n > MaxStatements || size > MaxStatementBytes {
+	if n := len(have) + len(more); n > MaxStatements || size > MaxStatementBytes {
 		return rpc.Refuse(connect.CodeResourceExhausted, "the transaction has %d statements with %d bytes, and at most %d with %d "+
 			"bytes are taken: write several rows with one statement, or send messages to actors that write the rest", n, size,
 			MaxStatements, MaxStatementBytes)
 	}
-	*to = append(*to, more...)
 	return nil
-}
-
-// addReturned adds the statements of a call that has succeeded to those of its caller.
-func addReturned(s *Scope, o *rpc.Call, statements []state.Statement) *rpc.Failure {
-	if len(statements) == 0 {
-		return nil
-	}
-	var fail *rpc.Failure
-	if s.turn != nil {
-		fail = addToTurn(s.turn, statements...)
-	} else {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		fail = addStatements(&s.statements, statements)
-	}
-	if fail != nil {
-		fail.Outcome = guarantee.NotCommitted
-		fail.Message = "the call of " + o.Method.Path() + " is undone: " + fail.Message
-	}
-	return fail
 }
 
 // takeStatements returns the statements that a function of Atomically has to store with these parts.
@@ -97,7 +84,8 @@ func takeStatements(s *Scope, err error, parts []transaction.Part) ([]state.Stat
 	case err != nil || len(s.statements) == 0:
 		return nil, nil
 	case len(parts) == 0:
-		refused = rpc.FailedPrecondition("the statements were not run, because no called actor has a state: call one that has")
+		refused = rpc.FailedPrecondition("the statements were not run, because no called actor has a state, and their nodes run " +
+			"an older release of Cajun: update all nodes")
 	case s.node.View.Snapshot().Protocol() < protocol.V3:
 		refused = rpc.Unavailable("the statements were not run, because a node of the cluster runs an older release of Cajun: " +
 			"update all nodes, and try again")

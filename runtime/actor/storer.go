@@ -65,7 +65,7 @@ func leaveToStorer(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 	if unstorable != nil {
 		return undo(s.storeItself(unstorable.Message))
 	}
-	l, own, err := lockWith(d, s.Info, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
+	l, own, err := lockWith(d, s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
 	if err != nil {
 		return undo(s.storeItself(err.Error()))
 	}
@@ -91,7 +91,7 @@ func (st *storing) run() {
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
 	end := transaction.Decision{}
-	switch fail := n.storeParts(ctx, s.Info, guarantee.AtMostOnce, parts); {
+	switch fail := s.storeParts(ctx, guarantee.AtMostOnce, parts); {
 	case fail == nil:
 		end = decisionOf(parts)
 		n.transactions.knows(s.ID, parts[0].Commit.Fence.Session)
@@ -110,7 +110,7 @@ const storeTimeout = 5 * time.Second
 // storeParts asks an actor to store the whole transaction: the kept one, or the first changed one. It moves the part of this
 // actor to the front. At EXACTLY_ONCE, retries return the result of the first successful attempt.
 // At AT_MOST_ONCE, the result may be unknown.
-func (n *node) storeParts(ctx context.Context, info transaction.Info, level guarantee.Level,
+func (s *Scope) storeParts(ctx context.Context, level guarantee.Level,
 	parts []transaction.Part, statements ...state.Statement) *rpc.Failure {
 	first := slices.IndexFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
 	if first < 0 {
@@ -119,10 +119,10 @@ func (n *node) storeParts(ctx context.Context, info transaction.Info, level guar
 	parts[0], parts[first] = parts[first], parts[0]
 	payload, err := transaction.EncodeReply(transaction.Changes{Parts: parts, Statements: statements}, nil)
 	if err == nil {
-		payload, err = transaction.EncodeCall(&transaction.CallData{Info: info}, payload)
+		payload, err = transaction.EncodeCall(&transaction.CallData{Info: s.Info}, payload)
 	}
 	if err != nil {
 		return rpc.Unreadable(err)
 	}
-	return n.Network.StoreTransaction(ctx, parts[0].Commit.Actor, level, payload)
+	return s.node.Network.StoreTransaction(ctx, s, parts[0].Commit.Actor, level, payload)
 }

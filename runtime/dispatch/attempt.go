@@ -32,6 +32,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 		return rpc.Failed(o.visit(ctx, s.View.Find(s.session)))
 	case r.local != nil:
 		o.prepareAttempt()
+		s.noteWait(o, s.session)
 		if result = r.local.Call(ctx, &o.Call, o.events); result.Fail != nil && result.Fail.MethodMissing {
 			result.Fail = s.methodMissing(o, s.Node)
 		}
@@ -47,12 +48,24 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	case o.visit != nil:
 		result.Fail = o.visit(ctx, r.to)
 	default:
+		s.noteWait(o, r.to.Session)
 		result = callRemote(ctx, o, r)
 	}
 	if result.Fail != nil && result.Fail.Redirect != nil {
 		s.followRedirect(o, r, result.Fail.Redirect)
 	}
 	return result
+}
+
+// noteWait registers that a handler or a transaction waits for an attempt at the node with this session, because such waits can
+// form a circle.
+func (s *sender) noteWait(o *outgoing, session string) {
+	switch {
+	case o.wait != nil:
+		o.wait.GoesTo(session)
+	case (o.turn != nil || o.scope != nil) && !o.IsOneWay():
+		o.wait = s.Actors.BeginWait(o.turn, o.scope, &o.Call, session)
+	}
 }
 
 // callRemote makes an attempt at an actor of another node.
@@ -63,7 +76,9 @@ func callRemote(ctx context.Context, o *outgoing, r route) rpc.Result {
 		o.Resend = o.resendPause() // the last attempt waits until the deadline of the call
 	}
 	if o.Transaction != nil {
-		o.joined.Calls(r.to.Session)
+		if fail := o.joined.Calls(r.to.Session); fail != nil {
+			return rpc.Failed(fail)
+		}
 	}
 	return peer.Call(ctx, r.peer, &o.Call, o.events)
 }
@@ -105,6 +120,10 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 	defer func() {
 		if waiting {
 			s.waitingCalls.Add(-1)
+		}
+		if o.wait != nil {
+			o.wait.End()
+			o.wait = nil
 		}
 	}()
 	// The first attempt does not watch the shard records, because a second one is rare. A change

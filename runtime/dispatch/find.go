@@ -14,6 +14,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/peer"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
@@ -55,7 +56,8 @@ type search struct {
 type searchFunc func(context.Context, *search) *rpc.Failure
 
 // runSearch answers a question with the node's state store, or else with the help of another node. It sets r.Kind and r.Index.
-// The answer contains every change that was acknowledged before the call. Without a timeout, that of calls applies.
+// The answer contains every change that was acknowledged before the call, and in a handler all earlier turns of its actor.
+// Without a timeout, that of calls applies.
 func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range, timeout time.Duration,
 	here, elsewhere searchFunc) error {
 	p := NewPid(from, kind, "")
@@ -66,6 +68,11 @@ func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r 
 	info, ok := d.kindInfo(kind)
 	if !ok {
 		return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind.Name).Err()
+	}
+	if turn := actor.TurnFrom(ctx); turn != nil {
+		if fail := turn.BeforeQuery(); fail != nil {
+			return fail.Err()
+		}
 	}
 	r.Kind, r.Index = info.Identity, x.Name
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))

@@ -42,6 +42,9 @@ type outgoing struct {
 	// turn is the handler that makes the call, and joined the transaction that the call belongs to. Both may be nil.
 	turn   *actor.Turn
 	joined *actor.Scope
+	// scope is the transaction that waits for the call if no handler does. wait is set while one of them waits for an attempt.
+	scope *actor.Scope
+	wait  *actor.Wait
 	// openCtx is the context of the caller that opens a stream. events reads the stream.
 	openCtx context.Context
 	events  *stream.Reader
@@ -94,6 +97,9 @@ type interception struct {
 // will not be repeated, unless the actor stores no reply for the call. That is also true for a call in a transaction.
 func (o *outgoing) prepareAttempt() {
 	o.Repeat = (o.tries > 0 || o.maybeSent) && o.Level > guarantee.AtMostOnce
+	if o.Transaction != nil && o.tries > 0 {
+		o.Transaction = o.joined.Again(o.Transaction)
+	}
 	if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
 		o.Watermark, o.Open = o.sequencer.Watermark(o.ActorID)
 	}

@@ -1,0 +1,186 @@
+package actor
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/circle"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/transaction"
+)
+
+// This file keeps the calls that handlers and transactions wait for. One that takes long searches for a circle.
+
+const (
+	// searchOutside is how long a call outside of a transaction waits before its first search. The calls of transactions wait
+	// for searchInside, because wound-wait breaks nearly all of their circles. The pause doubles up to maxSearchPause.
+	searchOutside  = 10 * time.Millisecond
+	searchInside   = 200 * time.Millisecond
+	maxSearchPause = time.Second
+	// failAfter is how long a circle has to last before a call fails because of it. A circle ends by itself if a handler returns
+	// without waiting for its goroutine's call.
+	failAfter = 400 * time.Millisecond
+	// questionTimeout bounds the wait for the answer of one node.
+	questionTimeout = 500 * time.Millisecond
+	// maxSearches bounds the searches that a node makes at the same time, and maxToldWaits the waits in one answer.
+	maxSearches  = 32
+	maxToldWaits = 32
+)
+
+// waits has the calls that the handlers and the transactions of a node wait for.
+type waits struct {
+	mu       sync.Mutex
+	of       map[waiter][]*Wait
+	searches slots
+}
+
+// waiter is an actor whose handler or hook waits. Otherwise it is a transaction: a function of Atomically waits, or the request
+// to store.
+type waiter struct {
+	actor       *activation
+	transaction transaction.ID
+}
+
+// Wait is a call that a handler or a transaction waits for.
+type Wait struct {
+	node *node
+	id   uint64
+	// turn is the handler that waits. If it is nil, scope waits.
+	turn  *Turn
+	scope *Scope
+	to    state.Actor
+	call  guarantee.CallID
+	// isJoined is true if the call belongs to the transaction of its caller, and stores if it is the request to store it.
+	isJoined, stores, onlyReads bool
+
+	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
+	session string
+	timer   *time.Timer
+	// pause is the time before the next search. found is the circle of the last one. Only searches use them.
+	pause time.Duration
+	found circle.Circle
+}
+
+// BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
+// must call Wait.End.
+func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wait {
+	w := &Wait{node: sys.node, id: rand.Uint64(), turn: t, scope: s, to: o.StateActor(), call: o.CallID, session: session,
+		isJoined: o.Transaction != nil, stores: o.Task.Kind == link.TaskStore, onlyReads: o.Method.Options.NoSideEffects,
+		pause: searchOutside}
+	if w.isJoined || w.stores {
+		w.pause = searchInside
+	}
+	ws, key := &sys.waits, w.waiter()
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	ws.of[key] = append(ws.of[key], w)
+	w.timer = time.AfterFunc(w.pause, func() { w.node.Tasks.Go(w.search) })
+	return w
+}
+
+func (w *Wait) waiter() waiter {
+	if w.turn != nil {
+		return waiter{actor: w.turn.call.activation}
+	}
+	return waiter{transaction: w.scope.ID}
+}
+
+// GoesTo registers that another attempt of the call goes to the node with this session.
+func (w *Wait) GoesTo(session string) {
+	w.node.waits.mu.Lock()
+	defer w.node.waits.mu.Unlock()
+	w.session = session
+}
+
+// End removes the wait, because the call has returned.
+func (w *Wait) End() {
+	ws, key := &w.node.waits, w.waiter()
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.timer.Stop()
+	w.timer = nil
+	if ws.of[key] = slices.DeleteFunc(ws.of[key], func(other *Wait) bool { return other == w }); len(ws.of[key]) == 0 {
+		delete(ws.of, key)
+	}
+}
+
+// search looks for a circle with this call, breaks it, and plans the next search.
+func (w *Wait) search() {
+	n, ws := w.node, &w.node.waits
+	w.pause = min(2*w.pause, maxSearchPause)
+	if own := w.describe(); own != nil && ws.searches.try() {
+		found := circle.Find(n.Context, n.askAboutWait, own)
+		if found != nil && !found.Break(n.Context, n.askAboutWait, found.Equal(w.found)) {
+			w.pause = failAfter
+		}
+		w.found = found
+		ws.searches.release()
+	}
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w.timer != nil {
+		w.timer.Reset(w.pause)
+	}
+}
+
+// askAboutWait implements circle.Ask.
+func (n *node) askAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
+	if session == n.id {
+		return n.AnswerAboutWait(q)
+	}
+	ctx, cancel := context.WithTimeout(ctx, questionTimeout)
+	defer cancel()
+	return n.Network.AskAboutWait(ctx, session, q)
+}
+
+// describe returns the wait for a search. It returns nil if the call has returned, or its caller has without waiting for it.
+func (w *Wait) describe() *linkv1.Wait {
+	w.node.waits.mu.Lock()
+	session, hasReturned := w.session, w.timer == nil
+	w.node.waits.mu.Unlock()
+	if hasReturned || w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded()) {
+		return nil
+	}
+	m := &linkv1.Wait{Id: w.id, Actor: &linkv1.ActorVersion{Kind: w.to.Shard.Kind, Shard: w.to.Shard.Number, Key: w.to.Key},
+		Session: session, CallSession: w.call.Session, CallSequence: w.call.Sequence, CallKey: w.call.Key,
+		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads}
+	s := w.scope
+	if w.turn != nil {
+		s = w.turn.scope()
+	}
+	if s == nil {
+		return m
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed && !w.stores {
+		return nil
+	}
+	m.Transaction = s.ID.Message()
+	for _, v := range s.view.Versions() {
+		m.Called = append(m.Called, v.Actor.Shard.Kind+"/"+v.Actor.Key)
+	}
+	return m
+}
+
+// describe returns the oldest waits of a waiter.
+func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
+	ws.mu.Lock()
+	all := slices.Clone(ws.of[of])
+	ws.mu.Unlock()
+	for _, w := range all {
+		if m := w.describe(); m != nil {
+			if described = append(described, m); len(described) == maxToldWaits {
+				break
+			}
+		}
+	}
+	return described
+}

@@ -1,0 +1,104 @@
+// Package circle is a part of the engine, and programs use package cajun instead.
+//
+// It finds calls that wait for each other in a circle, and breaks the circle.
+//
+// Transactions avoid most circles by their age, because the younger one is undone (wound-wait). That rule does not see calls
+// outside of transactions, and cannot undo a transaction whose handlers have returned. So each call that has waited for a while
+// follows the waits: it asks who holds its actor, what that one waits for, and so on. If that leads back to the call, the
+// circle is broken in the mildest way that helps:
+//
+//  1. An actor gives up a lock that its transaction does not need, or whose result only the state store can tell.
+//  2. A transaction is undone, and runs again.
+//  3. A call fails with an error that names the circle.
+//
+// The answers are from different moments, so a circle may be gone already. The first two ways are safe at any time. The third one
+// is only taken for a circle that was found twice.
+package circle
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+)
+
+// maxWaits bounds how many waits one search follows.
+const maxWaits = 128
+
+// Ask sends a question to the node with this session. It returns nil if there is no answer.
+type Ask func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
+
+// Circle is a list of calls. The holder of each one's actor waits for the next call, and that of the last one for the first.
+type Circle []step
+
+// step is a call with the holder of its actor.
+type step struct {
+	wait *linkv1.Wait
+	// isQueued is true if the call is in the mailbox. Otherwise holder is its own handler.
+	isQueued bool
+	holder   *linkv1.Holder
+}
+
+// Find returns a circle that contains the call, or nil.
+func Find(ctx context.Context, ask Ask, call *linkv1.Wait) Circle {
+	s := search{ask: ask, seen: make(map[uint64]bool)}
+	if !s.leadsBack(ctx, call) || !slices.ContainsFunc(s.way, func(x step) bool { return x.isQueued }) {
+		return nil
+	}
+	return s.way
+}
+
+// search follows the waits, depth first.
+type search struct {
+	ask  Ask
+	way  Circle
+	seen map[uint64]bool
+}
+
+// leadsBack reports whether a call waits for the first one of the search. If so, s.way is the circle.
+func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
+	if s.seen[w.GetId()] || len(s.seen) == maxWaits {
+		return w.GetId() == s.way[0].wait.GetId()
+	}
+	s.seen[w.GetId()] = true
+	answer := s.ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Wait: w})
+	for _, h := range answer.GetHolders() {
+		if h.GetIsLock() { // only the node that decides about the transaction knows what it waits for
+			id := h.GetTransaction()
+			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
+				h.Waits, h.IsShared = root.GetWaits(), root.GetIsShared()
+			}
+		}
+		s.way = append(s.way, step{w, answer.GetIsQueued(), h})
+		if slices.ContainsFunc(h.GetWaits(), func(next *linkv1.Wait) bool { return s.leadsBack(ctx, next) }) {
+			return true
+		}
+		s.way = s.way[:len(s.way)-1]
+	}
+	return false
+}
+
+// Equal reports whether two circles have the same calls.
+func (c Circle) Equal(other Circle) bool {
+	return slices.EqualFunc(c, other, func(a, b step) bool { return a.wait.GetId() == b.wait.GetId() && a.isQueued == b.isQueued })
+}
+
+// describe returns the actors of the circle, from the one of step i back to it.
+func (c Circle) describe(i int) string {
+	var names []string
+	for _, x := range slices.Concat(c[i:], c[:i]) {
+		if names = append(names, pathOf(x.wait)); !x.holder.GetIsLock() {
+			continue
+		}
+		root := x.holder.GetRoot()
+		if root == "" {
+			root = "Atomically"
+		}
+		names = append(names, "the transaction of "+root+", which has locked it")
+	}
+	return strings.Join(append(names, pathOf(c[i].wait)), " → ")
+}
+
+// pathOf returns the name of the called actor.
+func pathOf(w *linkv1.Wait) string { return w.GetActor().GetKind() + "/" + w.GetActor().GetKey() }
