@@ -11,6 +11,7 @@ inputs:
   - directory: examples/proto
   - directory: bench/proto
   - directory: runtime/internal/proto
+    exclude_paths: [runtime/internal/proto/probe/v1/auction.proto] # see buf.gen.signatures.yaml
   - directory: crashtest/proto
   - directory: gateway/internal/proto
 

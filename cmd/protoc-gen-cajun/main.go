@@ -5,10 +5,12 @@
 // The code goes into a package below the package of the messages. For example, the actors of
 // bank/v1/bank.proto, whose messages are in package bankv1, are in bankv1cajun/bank.cajun.go. So
 // programs that use only the messages do not link the framework. The plugin accepts the options of
-// all Go plugins (paths, module, M) and one of its own:
+// all Go plugins (paths, module, M) and two of its own:
 //
 //   - package_suffix is appended to the name of the messages' package. The default is
 //     "cajun". If it is empty, the code goes into the package of the messages.
+//   - signatures=v0.2 gives the declarations of release v0.2, for programs that name the type
+//     cajun.Query. Functions of indexes then return this type, and not a cajun.StateQuery.
 //
 // The command `protoc-gen-cajun -options folder` writes cajun/v1/options.proto into a folder, in
 // the version that fits the plugin. The proto files of actors import this file.

@@ -234,7 +234,7 @@ func TestQueries(t *testing.T) {
 }
 
 // checkPages checks the pages of a query.
-func checkPages(t *testing.T, q cajun.StateQuery[probev1cajun.AuctionPid, int64, *probev1.AuctionState], want []string) {
+func checkPages(t *testing.T, q cajun.Query[probev1cajun.AuctionPid, int64], want []string) {
 	t.Helper()
 	var got []string
 	for token := ""; ; {

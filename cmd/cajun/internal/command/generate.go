@@ -46,6 +46,8 @@ writes nothing, and names the feature that needs buf.`,
 	cmd.Flags().StringSliceVar(&flags.ExcludePaths, "exclude-path", nil,
 		"generate no code for this proto file or folder (repeatable)")
 	cmd.Flags().StringVarP(&flags.Output, "output", "o", ".", "folder for the output folders of buf.gen.yaml")
+	cmd.Flags().StringVar(&flags.Signatures, "signatures", "",
+		"generate the signatures of an earlier `release`: v0.2, for programs that name cajun.Query")
 	cmd.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
 		unknown := new(pflag.NotExistError)
 		switch {

@@ -46,7 +46,7 @@ func actors(req *pluginpb.CodeGeneratorRequest, suffix string) (map[string]strin
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errIllegal, err)
 	}
-	if err := plugin.Generate(gen, suffix); err != nil {
+	if err := plugin.Generate(gen, plugin.Parameters{PackageSuffix: suffix}); err != nil {
 		return nil, err
 	}
 	return contents(gen)

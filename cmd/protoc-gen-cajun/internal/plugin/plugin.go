@@ -35,7 +35,7 @@ func Run(in io.Reader, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := Generate(gen, parameters.PackageSuffix); err != nil {
+	if err := Generate(gen, parameters); err != nil {
 		// buf and protoc print a prefix before the error, but editors look for positions at the
 		// beginning of lines.
 		gen.Error(fmt.Errorf("\n%w", err))
@@ -49,28 +49,32 @@ func Run(in io.Reader, out io.Writer) error {
 }
 
 // Parameters are the plugin's own options.
-type Parameters struct{ PackageSuffix string }
+type Parameters schema.Settings
 
-// Set sets one of the plugin's own options.
-func (p *Parameters) Set(name, value string) error {
-	if name != "package_suffix" {
-		return fmt.Errorf("unknown option %q: use package_suffix, or an option of all Go plugins: paths, module, M, "+
+// Set sets one of the plugin's own options. It returns an error for an unknown name or value.
+func (p *Parameters) Set(name, value string) (err error) {
+	switch name {
+	case "package_suffix":
+		p.PackageSuffix = value
+	case "signatures":
+		p.Signatures, err = schema.ParseSignatures(value)
+	default:
+		err = fmt.Errorf("unknown option %q: use package_suffix, signatures, or an option of all Go plugins: paths, module, M, "+
 			"default_api_level", name)
 	}
-	p.PackageSuffix = value
-	return nil
+	return err
 }
 
-// Generate adds one Go file to gen for each proto file that declares actors. An empty packageSuffix
+// Generate adds one Go file to gen for each proto file that declares actors. An empty PackageSuffix
 // puts the actors into the package of the messages. If proto files are invalid, Generate returns
 // all problems, one per line with file, line and column, and generates nothing.
-func Generate(gen *protogen.Plugin, packageSuffix string) error {
+func Generate(gen *protogen.Plugin, parameters Parameters) error {
 	gen.SupportedFeatures = uint64(pluginpb.CodeGeneratorResponse_FEATURE_PROTO3_OPTIONAL |
 		pluginpb.CodeGeneratorResponse_FEATURE_SUPPORTS_EDITIONS)
 	gen.SupportedEditionsMinimum = descriptorpb.Edition_EDITION_PROTO2
 	gen.SupportedEditionsMaximum = descriptorpb.Edition_EDITION_2024
 
-	files, err := schema.Read(gen, packageSuffix)
+	files, err := schema.Read(gen, schema.Settings(parameters))
 	if err != nil {
 		return err
 	}

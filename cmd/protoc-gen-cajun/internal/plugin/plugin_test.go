@@ -59,7 +59,7 @@ func runWith(t *testing.T, set *descriptorpb.FileDescriptorSet, suffix, paramete
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := Generate(gen, suffix); err != nil {
+	if err := Generate(gen, Parameters{PackageSuffix: suffix}); err != nil {
 		gen.Error(err)
 	}
 	return gen.Response()
@@ -228,7 +228,7 @@ func TestParameters(t *testing.T) {
 	if err := parameters.Set("package_suffix", ""); err != nil || parameters.PackageSuffix != "" {
 		t.Errorf("got %+v, %v; want an empty suffix", parameters, err)
 	}
-	const want = `unknown option "pakcage_suffix": use package_suffix, or an option of all Go plugins: paths, module, M, default_api_level`
+	const want = `unknown option "pakcage_suffix": use package_suffix, signatures, or an option of all Go plugins: paths, module, M, default_api_level`
 	if err := parameters.Set("pakcage_suffix", "x"); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %q", err, want)
 	}

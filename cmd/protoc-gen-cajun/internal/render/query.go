@@ -31,7 +31,9 @@ func (w writer) queries() {
 			w.query(i, x)
 		}
 	}
-	w.keyQuery(w.names.KeyQuery(indexes))
+	if w.file.Signatures != schema.V02 {
+		w.keyQuery(w.names.KeyQuery(indexes))
+	}
 }
 
 // keyQuery writes the function that returns a query of all stored actors.
@@ -69,9 +71,13 @@ func (w writer) query(number int, x *schema.Index) {
 		params = append(params, jen.Id(param).Add(valueType(x.Columns[i].Type)))
 		passed = append(passed, jen.Id(param))
 	}
+	result, types := "StateQuery", []jen.Code{valueType(last.Type), w.stateType()}
+	if w.file.Signatures == schema.V02 {
+		result, types = "Query", types[:1]
+	}
 	w.Func().Id(name).Params(params...).
-		Qual(cajunPath, "StateQuery").Types(jen.Id(w.names.Pid()), valueType(last.Type), w.stateType()).
-		Block(jen.Return(jen.Qual(cajunPath, "NewStateQuery").Types(valueType(last.Type), w.stateType()).Call(passed...)))
+		Qual(cajunPath, result).Types(append([]jen.Code{jen.Id(w.names.Pid())}, types...)...).
+		Block(jen.Return(jen.Qual(cajunPath, "New"+result).Types(types...).Call(passed...)))
 }
 
 // parameters returns the names of the parameters for all fields of an index except for the last one.

@@ -97,7 +97,11 @@ func declareActor(
 	path := name(service.Location.Path)
 	self := declaration{"actor " + string(service.Desc.Name()), file, path}
 	clash := ""
-	for _, id := range names.Actor(service.GoName).All(goNames, actorOptions(service).GetState() != "", hasProcesses, indexes) {
+	actor, hasState := names.Actor(service.GoName), actorOptions(service).GetState() != ""
+	for _, id := range actor.All(goNames, hasState, hasProcesses, indexes) {
+		if protos.signatures == V02 && id == actor.KeyQuery(indexes) {
+			continue
+		}
 		other, ok := taken[id]
 		if !ok {
 			taken[id] = self

@@ -14,12 +14,12 @@ var validSuffix = regexp.MustCompile(`^[a-z0-9_]*$`)
 
 // Read returns a model of every file that declares an actor and for which code is generated, in the
 // order of gen. The error has the type Problems if a proto file is invalid.
-func Read(gen *protogen.Plugin, packageSuffix string) ([]*File, error) {
-	if !validSuffix.MatchString(packageSuffix) {
+func Read(gen *protogen.Plugin, settings Settings) ([]*File, error) {
+	if !validSuffix.MatchString(settings.PackageSuffix) {
 		return nil, fmt.Errorf("package_suffix %q cannot be part of a Go package name: use lower-case letters and digits",
-			packageSuffix)
+			settings.PackageSuffix)
 	}
-	protos := newProtoFiles(gen, packageSuffix)
+	protos := newProtoFiles(gen, settings)
 	var files []*File
 	var found Problems
 	for _, file := range gen.Files {
@@ -49,6 +49,7 @@ func readFile(protos *protoFiles, file *protogen.File, found *Problems) *File {
 		Messages:   protos.packages[file.GoImportPath],
 		Descriptor: file.GoDescriptorIdent.GoName,
 		Own:        protos.suffix != "",
+		Signatures: protos.signatures,
 		Header:     header(file),
 	}
 	for _, service := range file.Services {

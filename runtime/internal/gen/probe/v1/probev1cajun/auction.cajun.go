@@ -88,40 +88,40 @@ func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListO
 // and returns them in its order.
 //
 //	for auction, err := range probev1cajun.AuctionsBySeller(node).Is(seller).All(ctx) {
-func AuctionsBySeller(from cajun.Caller) cajun.StateQuery[AuctionPid, string, *probev1.AuctionState] {
-	return cajun.NewStateQuery[string, *probev1.AuctionState](from, auctionKind, 0, NewAuctionPid)
+func AuctionsBySeller(from cajun.Caller) cajun.Query[AuctionPid, string] {
+	return cajun.NewQuery[string](from, auctionKind, 0, NewAuctionPid)
 }
 
 // AuctionsByPrice finds Auction actors by the field price of their state, and
 // returns them in its order.
 //
 //	for auction, err := range probev1cajun.AuctionsByPrice(node).Is(price).All(ctx) {
-func AuctionsByPrice(from cajun.Caller) cajun.StateQuery[AuctionPid, int64, *probev1.AuctionState] {
-	return cajun.NewStateQuery[int64, *probev1.AuctionState](from, auctionKind, 1, NewAuctionPid)
+func AuctionsByPrice(from cajun.Caller) cajun.Query[AuctionPid, int64] {
+	return cajun.NewQuery[int64](from, auctionKind, 1, NewAuctionPid)
 }
 
 // AuctionsByRating finds Auction actors by the field rating of their state,
 // and returns them in its order.
 //
 //	for auction, err := range probev1cajun.AuctionsByRating(node).Is(rating).All(ctx) {
-func AuctionsByRating(from cajun.Caller) cajun.StateQuery[AuctionPid, float64, *probev1.AuctionState] {
-	return cajun.NewStateQuery[float64, *probev1.AuctionState](from, auctionKind, 2, NewAuctionPid)
+func AuctionsByRating(from cajun.Caller) cajun.Query[AuctionPid, float64] {
+	return cajun.NewQuery[float64](from, auctionKind, 2, NewAuctionPid)
 }
 
 // AuctionsByItemCode finds Auction actors by the field item.code of their
 // state, and returns them in its order.
 //
 //	for auction, err := range probev1cajun.AuctionsByItemCode(node).Is(code).All(ctx) {
-func AuctionsByItemCode(from cajun.Caller) cajun.StateQuery[AuctionPid, []byte, *probev1.AuctionState] {
-	return cajun.NewStateQuery[[]byte, *probev1.AuctionState](from, auctionKind, 3, NewAuctionPid)
+func AuctionsByItemCode(from cajun.Caller) cajun.Query[AuctionPid, []byte] {
+	return cajun.NewQuery[[]byte](from, auctionKind, 3, NewAuctionPid)
 }
 
 // AuctionsByPhaseAndEnds finds the Auction actors with these values of phase
 // by the field ends, and returns them in its order.
 //
 //	for auction, err := range probev1cajun.AuctionsByPhaseAndEnds(node, phase).Is(ends).All(ctx) {
-func AuctionsByPhaseAndEnds(from cajun.Caller, phase probev1.Phase) cajun.StateQuery[AuctionPid, time.Time, *probev1.AuctionState] {
-	return cajun.NewStateQuery[time.Time, *probev1.AuctionState](from, auctionKind, 4, NewAuctionPid, phase)
+func AuctionsByPhaseAndEnds(from cajun.Caller, phase probev1.Phase) cajun.Query[AuctionPid, time.Time] {
+	return cajun.NewQuery[time.Time](from, auctionKind, 4, NewAuctionPid, phase)
 }
 
 // AuctionsBySellerAndItemColorAndPrice finds the Auction actors with these
@@ -129,16 +129,8 @@ func AuctionsByPhaseAndEnds(from cajun.Caller, phase probev1.Phase) cajun.StateQ
 // order.
 //
 //	for auction, err := range probev1cajun.AuctionsBySellerAndItemColorAndPrice(node, seller, itemColor).Is(price).All(ctx) {
-func AuctionsBySellerAndItemColorAndPrice(from cajun.Caller, seller string, itemColor probev1.Color) cajun.StateQuery[AuctionPid, int64, *probev1.AuctionState] {
-	return cajun.NewStateQuery[int64, *probev1.AuctionState](from, auctionKind, 5, NewAuctionPid, seller, itemColor)
-}
-
-// AuctionsByKey finds the Auction actors with a stored state by their keys,
-// and returns them in this order.
-//
-//	for auction, err := range probev1cajun.AuctionsByKey(node).States(ctx) {
-func AuctionsByKey(from cajun.Caller) cajun.StateQuery[AuctionPid, string, *probev1.AuctionState] {
-	return cajun.NewKeyQuery[*probev1.AuctionState](from, auctionKind, NewAuctionPid)
+func AuctionsBySellerAndItemColorAndPrice(from cajun.Caller, seller string, itemColor probev1.Color) cajun.Query[AuctionPid, int64] {
+	return cajun.NewQuery[int64](from, auctionKind, 5, NewAuctionPid, seller, itemColor)
 }
 
 // UnimplementedAuction returns an error with the code unimplemented from every
