@@ -12,6 +12,8 @@
 //	postgres.sql   the state of the same actors in PostgreSQL
 //	postgres.want  the stored data of every actor in postgres.sql
 //
+// Since 58024d6, four more files with the prefix "clerks-" have processes, unique fields and timers with calendars.
+//
 // The folder of dd38a1a also has unfinished.txt, the keys after a node was killed inside a handler.
 package data
 
@@ -22,6 +24,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"log/slog"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,6 +35,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	keepv1 "github.com/cajun-go/cajun/crashtest/gen/keep/v1"
+	"github.com/cajun-go/cajun/crashtest/gen/keep/v1/keepv1cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/state"
@@ -119,8 +123,12 @@ func Describe(ctx context.Context, store state.Store) (string, error) {
 
 func describeActor(b *strings.Builder, kind string, a *journal.Actor, stored state.Stored) {
 	var s proto.Message = new(keepv1.KeeperState)
-	if strings.HasSuffix(kind, ".Guest") {
+	switch kind {
+	case keepv1cajun.GuestKind:
 		s = new(keepv1.GuestState)
+	case keepv1cajun.ClerkKind:
+		s = new(keepv1.ClerkState)
+		defer describeWork(b, a)
 	}
 	fmt.Fprintf(b, "  state: %s\n", text(a.State(), s))
 	record := new(statev1.ActorRecord)
@@ -155,6 +163,30 @@ func describeActor(b *strings.Builder, kind string, a *journal.Actor, stored sta
 	}
 }
 
+// describeWork describes what only clerks have: calendars, and processes with their steps and their history.
+func describeWork(b *strings.Builder, a *journal.Actor) {
+	for name, t := range a.Timers {
+		fmt.Fprintf(b, "  calendar of %s: %q\n", name, t.GetMessage().GetCalendar())
+	}
+	process := func(what string, n uint64, t *statev1.StoredTask) {
+		fmt.Fprintf(b, "  %s %x: started %s, waits until %s, failed step %q, %s\n", what, n, moment(t.GetStartedNanos()),
+			moment(t.GetWaitsNanos()), t.GetFailedStep(), task(t))
+		steps := maps.Collect(a.Steps(n))
+		for _, name := range slices.Sorted(maps.Keys(steps)) {
+			fmt.Fprintf(b, "    step %s: %s\n", name, compact(steps[name]))
+		}
+	}
+	for n, t := range a.Processes {
+		process("process", n, t)
+	}
+	for n, t := range a.DeadLetters {
+		process("failed process", n, t)
+	}
+	for n, t := range a.Past(0) {
+		fmt.Fprintf(b, "  ended process %x: %s\n", n, compact(t))
+	}
+}
+
 // task describes the call and the failed attempts of a stored task.
 func task(t *statev1.StoredTask) string {
 	m, r := t.GetMessage(), t.GetRetry()
@@ -179,6 +211,11 @@ func text(encoded []byte, m proto.Message) string {
 	if err := proto.Unmarshal(encoded, m); err != nil {
 		return "damaged"
 	}
+	return compact(m)
+}
+
+// compact returns a message as JSON without spaces.
+func compact(m proto.Message) string {
 	spaced, err := protojson.Marshal(m)
 	var b bytes.Buffer
 	if err != nil || json.Compact(&b, spaced) != nil {

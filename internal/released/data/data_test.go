@@ -102,10 +102,12 @@ func upgrade(t *testing.T, store interface {
 		t.Fatal(err)
 	}
 	found := 0
-	err := state.Agendas(t.Context(), store, "keep.v1.Keeper", state.Actor{}, func(state.Actor, state.Agenda) bool {
+	count := func(state.Actor, state.Agenda) bool {
 		found++
 		return true
-	})
+	}
+	err := errors.Join(state.Agendas(t.Context(), store, keepv1cajun.KeeperKind, state.Actor{}, count),
+		state.Agendas(t.Context(), store, keepv1cajun.ClerkKind, state.Actor{}, count))
 	if err != nil || found == 0 {
 		t.Errorf("%d agendas, %v", found, err)
 	}
@@ -134,26 +136,35 @@ func TestEtcd(t *testing.T) {
 	}
 }
 
-// TestPostgres opens the databases of all releases.
-func TestPostgres(t *testing.T) {
+// postgres restores a dump until the end of the test, and returns the connection string of the server.
+func postgres(t *testing.T, dump string) string {
+	t.Helper()
 	pgtest.Private(t) // the dumps have the default schema
 	server := pgtest.Server(t)
 	psql, err := exec.LookPath("psql")
 	if err != nil {
 		t.Skip("psql is not installed, which restores the databases: run apt-get install postgresql-client")
 	}
+	run := func(args ...string) {
+		args = append([]string{"--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", "--dbname", server}, args...)
+		if out, err := exec.Command(psql, args...).CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
+	}
+	t.Cleanup(func() { run("--command", "drop schema if exists cajun, actors cascade") })
+	run("--file", dump)
+	return server
+}
+
+// TestPostgres opens the databases of all releases.
+func TestPostgres(t *testing.T) {
 	dumps, err := filepath.Glob("*/*.sql")
 	if err != nil || len(dumps) == 0 {
 		t.Fatal("no databases:", err)
 	}
 	for _, dump := range dumps {
 		t.Run(filepath.ToSlash(dump), func(t *testing.T) {
-			restore := exec.CommandContext(t.Context(), psql, "--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", "--file",
-				dump, server)
-			if out, err := restore.CombinedOutput(); err != nil {
-				t.Fatalf("%v: %s", err, out)
-			}
-			defer pgtest.Connect(t, server).Do("drop schema cajun cascade")
+			server := postgres(t, dump)
 			store, err := pgstate.Open(t.Context(), server)
 			if err != nil {
 				t.Fatal(err)
@@ -173,7 +184,13 @@ func TestPostgres(t *testing.T) {
 // test does not depend on the clock of the machine.
 func start(t *testing.T, cfg clientv3.Config, client *clientv3.Client) *cajun.Node {
 	t.Helper()
-	now, record := time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC).UnixNano(), new(statev1.ClusterTime)
+	return startAt(t, cfg, client, time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC), Hosts())
+}
+
+// startAt starts a node at a time of the cluster.
+func startAt(t *testing.T, cfg clientv3.Config, client *clientv3.Client, at time.Time, hosts cajun.Option) *cajun.Node {
+	t.Helper()
+	now, record := at.UnixNano(), new(statev1.ClusterTime)
 	stored, err := client.Get(t.Context(), prefix+"time")
 	if err == nil && len(stored.Kvs) > 0 {
 		err = proto.Unmarshal(stored.Kvs[0].Value, record)
@@ -187,7 +204,7 @@ func start(t *testing.T, cfg clientv3.Config, client *clientv3.Client) *cajun.No
 	if err != nil {
 		t.Fatal(err)
 	}
-	node, err := cajun.Start(t.Context(), cajunetcd.With(cfg), Hosts(), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	node, err := cajun.Start(t.Context(), cajunetcd.With(cfg), hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -228,10 +245,16 @@ func TestOldWorkRuns(t *testing.T) {
 	}
 }
 
-// TestLatestWorkRuns starts a node with the data of a5b0225. Its idempotency keys and indexes must work.
-func TestLatestWorkRuns(t *testing.T) {
-	cfg, client := etcd(t, "a5b0225/etcd.txt")
-	node := start(t, cfg, client)
+// TestLaterWorkRuns starts nodes with the data of later releases, soon after it was written. Its timers, idempotency keys and
+// indexes must work.
+func TestLaterWorkRuns(t *testing.T) {
+	t.Run("a5b0225", func(t *testing.T) { checkWork(t, "a5b0225/etcd.txt", time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC)) })
+	t.Run("58024d6", func(t *testing.T) { checkWork(t, "58024d6/etcd.txt", time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC)) })
+}
+
+func checkWork(t *testing.T, dump string, at time.Time) {
+	cfg, client := etcd(t, dump)
+	node := startAt(t, cfg, client, at, Hosts())
 	store := etcdStore(t, client)
 	waitFor(t, func() error {
 		now, err := Describe(t.Context(), store)

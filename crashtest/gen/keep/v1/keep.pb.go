@@ -298,6 +298,74 @@ func (x *GuestState) GetStay() *durationpb.Duration {
 	return nil
 }
 
+type ClerkState struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Sum           int64                  `protobuf:"varint,2,opt,name=sum,proto3" json:"sum,omitempty"`
+	Approved      bool                   `protobuf:"varint,3,opt,name=approved,proto3" json:"approved,omitempty"`
+	Log           []string               `protobuf:"bytes,4,rep,name=log,proto3" json:"log,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClerkState) Reset() {
+	*x = ClerkState{}
+	mi := &file_keep_v1_keep_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClerkState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClerkState) ProtoMessage() {}
+
+func (x *ClerkState) ProtoReflect() protoreflect.Message {
+	mi := &file_keep_v1_keep_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClerkState.ProtoReflect.Descriptor instead.
+func (*ClerkState) Descriptor() ([]byte, []int) {
+	return file_keep_v1_keep_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ClerkState) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ClerkState) GetSum() int64 {
+	if x != nil {
+		return x.Sum
+	}
+	return 0
+}
+
+func (x *ClerkState) GetApproved() bool {
+	if x != nil {
+		return x.Approved
+	}
+	return false
+}
+
+func (x *ClerkState) GetLog() []string {
+	if x != nil {
+		return x.Log
+	}
+	return nil
+}
+
 var File_keep_v1_keep_proto protoreflect.FileDescriptor
 
 const file_keep_v1_keep_proto_rawDesc = "" +
@@ -318,7 +386,13 @@ const file_keep_v1_keep_proto_rawDesc = "" +
 	"\n" +
 	"GuestState\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12-\n" +
-	"\x04stay\x18\x02 \x01(\v2\x19.google.protobuf.DurationR\x04stay2\xd4\x03\n" +
+	"\x04stay\x18\x02 \x01(\v2\x19.google.protobuf.DurationR\x04stay\"f\n" +
+	"\n" +
+	"ClerkState\x12\x18\n" +
+	"\x04name\x18\x01 \x01(\tB\x04\xc8\xfd\x1b\x01R\x04name\x12\x10\n" +
+	"\x03sum\x18\x02 \x01(\x03R\x03sum\x12\x1a\n" +
+	"\bapproved\x18\x03 \x01(\bR\bapproved\x12\x10\n" +
+	"\x03log\x18\x04 \x03(\tR\x03log2\xd4\x03\n" +
 	"\x06Keeper\x128\n" +
 	"\x03Add\x12\x13.keep.v1.AddRequest\x1a\x14.keep.v1.AddResponse\"\x06\xb2\xfd\x1b\x02\b\x03\x129\n" +
 	"\x04Tell\x12\x13.keep.v1.AddRequest\x1a\x14.keep.v1.AddResponse\"\x06\xb2\xfd\x1b\x02\b\x03\x129\n" +
@@ -330,7 +404,14 @@ const file_keep_v1_keep_proto_rawDesc = "" +
 	"\x13keep.v1.KeeperState(\b2f\n" +
 	"\x05Guest\x12;\n" +
 	"\x05Greet\x12\x15.keep.v1.GreetRequest\x1a\x13.keep.v1.GuestState\"\x06\xb2\xfd\x1b\x02\b\x03\x1a \xaa\xfd\x1b\x1c\n" +
-	"\x12keep.v1.GuestState(\x02J\x04\b\x80\xa3\x05B8Z6github.com/cajun-go/cajun/crashtest/gen/keep/v1;keepv1b\x06proto3"
+	"\x12keep.v1.GuestState(\x02J\x04\b\x80\xa3\x052\xc1\x02\n" +
+	"\x05Clerk\x124\n" +
+	"\x06Rename\x12\x15.keep.v1.GreetRequest\x1a\x13.keep.v1.ClerkState\x12<\n" +
+	"\x05Order\x12\x13.keep.v1.AddRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x123\n" +
+	"\aApprove\x12\x13.keep.v1.GetRequest\x1a\x13.keep.v1.ClerkState\x12;\n" +
+	"\x04Ring\x12\x13.keep.v1.AddRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x124\n" +
+	"\x03Get\x12\x13.keep.v1.GetRequest\x1a\x13.keep.v1.ClerkState\"\x03\x90\x02\x01\x1a\x1c\xaa\xfd\x1b\x18\n" +
+	"\x12keep.v1.ClerkState\x10\x03(\x02B8Z6github.com/cajun-go/cajun/crashtest/gen/keep/v1;keepv1b\x06proto3"
 
 var (
 	file_keep_v1_keep_proto_rawDescOnce sync.Once
@@ -344,7 +425,7 @@ func file_keep_v1_keep_proto_rawDescGZIP() []byte {
 	return file_keep_v1_keep_proto_rawDescData
 }
 
-var file_keep_v1_keep_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_keep_v1_keep_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_keep_v1_keep_proto_goTypes = []any{
 	(*KeeperState)(nil),         // 0: keep.v1.KeeperState
 	(*AddRequest)(nil),          // 1: keep.v1.AddRequest
@@ -352,32 +433,43 @@ var file_keep_v1_keep_proto_goTypes = []any{
 	(*GetRequest)(nil),          // 3: keep.v1.GetRequest
 	(*GreetRequest)(nil),        // 4: keep.v1.GreetRequest
 	(*GuestState)(nil),          // 5: keep.v1.GuestState
-	(*durationpb.Duration)(nil), // 6: google.protobuf.Duration
-	(*emptypb.Empty)(nil),       // 7: google.protobuf.Empty
+	(*ClerkState)(nil),          // 6: keep.v1.ClerkState
+	(*durationpb.Duration)(nil), // 7: google.protobuf.Duration
+	(*emptypb.Empty)(nil),       // 8: google.protobuf.Empty
 }
 var file_keep_v1_keep_proto_depIdxs = []int32{
-	6, // 0: keep.v1.GuestState.stay:type_name -> google.protobuf.Duration
-	1, // 1: keep.v1.Keeper.Add:input_type -> keep.v1.AddRequest
-	1, // 2: keep.v1.Keeper.Tell:input_type -> keep.v1.AddRequest
-	1, // 3: keep.v1.Keeper.Move:input_type -> keep.v1.AddRequest
-	3, // 4: keep.v1.Keeper.Get:input_type -> keep.v1.GetRequest
-	1, // 5: keep.v1.Keeper.Later:input_type -> keep.v1.AddRequest
-	1, // 6: keep.v1.Keeper.Broken:input_type -> keep.v1.AddRequest
-	1, // 7: keep.v1.Keeper.Hopeless:input_type -> keep.v1.AddRequest
-	4, // 8: keep.v1.Guest.Greet:input_type -> keep.v1.GreetRequest
-	2, // 9: keep.v1.Keeper.Add:output_type -> keep.v1.AddResponse
-	2, // 10: keep.v1.Keeper.Tell:output_type -> keep.v1.AddResponse
-	2, // 11: keep.v1.Keeper.Move:output_type -> keep.v1.AddResponse
-	0, // 12: keep.v1.Keeper.Get:output_type -> keep.v1.KeeperState
-	7, // 13: keep.v1.Keeper.Later:output_type -> google.protobuf.Empty
-	7, // 14: keep.v1.Keeper.Broken:output_type -> google.protobuf.Empty
-	7, // 15: keep.v1.Keeper.Hopeless:output_type -> google.protobuf.Empty
-	5, // 16: keep.v1.Guest.Greet:output_type -> keep.v1.GuestState
-	9, // [9:17] is the sub-list for method output_type
-	1, // [1:9] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	7,  // 0: keep.v1.GuestState.stay:type_name -> google.protobuf.Duration
+	1,  // 1: keep.v1.Keeper.Add:input_type -> keep.v1.AddRequest
+	1,  // 2: keep.v1.Keeper.Tell:input_type -> keep.v1.AddRequest
+	1,  // 3: keep.v1.Keeper.Move:input_type -> keep.v1.AddRequest
+	3,  // 4: keep.v1.Keeper.Get:input_type -> keep.v1.GetRequest
+	1,  // 5: keep.v1.Keeper.Later:input_type -> keep.v1.AddRequest
+	1,  // 6: keep.v1.Keeper.Broken:input_type -> keep.v1.AddRequest
+	1,  // 7: keep.v1.Keeper.Hopeless:input_type -> keep.v1.AddRequest
+	4,  // 8: keep.v1.Guest.Greet:input_type -> keep.v1.GreetRequest
+	4,  // 9: keep.v1.Clerk.Rename:input_type -> keep.v1.GreetRequest
+	1,  // 10: keep.v1.Clerk.Order:input_type -> keep.v1.AddRequest
+	3,  // 11: keep.v1.Clerk.Approve:input_type -> keep.v1.GetRequest
+	1,  // 12: keep.v1.Clerk.Ring:input_type -> keep.v1.AddRequest
+	3,  // 13: keep.v1.Clerk.Get:input_type -> keep.v1.GetRequest
+	2,  // 14: keep.v1.Keeper.Add:output_type -> keep.v1.AddResponse
+	2,  // 15: keep.v1.Keeper.Tell:output_type -> keep.v1.AddResponse
+	2,  // 16: keep.v1.Keeper.Move:output_type -> keep.v1.AddResponse
+	0,  // 17: keep.v1.Keeper.Get:output_type -> keep.v1.KeeperState
+	8,  // 18: keep.v1.Keeper.Later:output_type -> google.protobuf.Empty
+	8,  // 19: keep.v1.Keeper.Broken:output_type -> google.protobuf.Empty
+	8,  // 20: keep.v1.Keeper.Hopeless:output_type -> google.protobuf.Empty
+	5,  // 21: keep.v1.Guest.Greet:output_type -> keep.v1.GuestState
+	6,  // 22: keep.v1.Clerk.Rename:output_type -> keep.v1.ClerkState
+	8,  // 23: keep.v1.Clerk.Order:output_type -> google.protobuf.Empty
+	6,  // 24: keep.v1.Clerk.Approve:output_type -> keep.v1.ClerkState
+	8,  // 25: keep.v1.Clerk.Ring:output_type -> google.protobuf.Empty
+	6,  // 26: keep.v1.Clerk.Get:output_type -> keep.v1.ClerkState
+	14, // [14:27] is the sub-list for method output_type
+	1,  // [1:14] is the sub-list for method input_type
+	1,  // [1:1] is the sub-list for extension type_name
+	1,  // [1:1] is the sub-list for extension extendee
+	0,  // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_keep_v1_keep_proto_init() }
@@ -391,9 +483,9 @@ func file_keep_v1_keep_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keep_v1_keep_proto_rawDesc), len(file_keep_v1_keep_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_keep_v1_keep_proto_goTypes,
 		DependencyIndexes: file_keep_v1_keep_proto_depIdxs,

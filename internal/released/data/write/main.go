@@ -37,17 +37,34 @@ func main() {
 	}
 }
 
-// write writes the four files of a release.
+// database is a set of actors with files of their own.
+type database struct {
+	// prefix begins the paths of the files.
+	prefix string
+	hosts  cajun.Option
+	fill   func(context.Context, *cajun.Node) error
+}
+
+// write writes the files of a release.
 func write(ctx context.Context, folder string) error {
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return err
 	}
+	prefix := folder + string(filepath.Separator)
+	if err := (database{prefix, data.Hosts(), data.Fill}).write(ctx); err != nil {
+		return err
+	}
+	return database{prefix + "clerks-", data.HostClerks("the release"), data.FillClerks}.write(ctx)
+}
+
+// write writes the four files of the database, with new servers.
+func (d database) write(ctx context.Context) error {
 	etcd, closeEtcd, err := startEtcd(ctx)
 	if err != nil {
 		return err
 	}
 	defer closeEtcd()
-	if err := writeEtcd(ctx, etcd, folder); err != nil {
+	if err := d.writeEtcd(ctx, etcd); err != nil {
 		return err
 	}
 	conn, stopPostgres, err := pgserver.Start("fsync = off\n")
@@ -55,7 +72,7 @@ func write(ctx context.Context, folder string) error {
 		return err
 	}
 	defer stopPostgres()
-	return writePostgres(ctx, etcd, conn, folder)
+	return d.writePostgres(ctx, etcd, conn)
 }
 
 // startEtcd starts an etcd in a temporary folder.
@@ -71,18 +88,18 @@ func startEtcd(ctx context.Context) (cfg clientv3.Config, stop func(), err error
 	return server.Config(), func() { _ = server.Close(); _ = os.RemoveAll(dir) }, nil
 }
 
-// fill starts a node with these stores, and lets it store everything.
-func fill(ctx context.Context, stores ...cajun.Option) error {
-	node, err := cajun.Start(ctx, append(stores, data.Hosts(), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+// store starts a node with these stores, and lets it store everything.
+func (d database) store(ctx context.Context, stores ...cajun.Option) error {
+	node, err := cajun.Start(ctx, append(stores, d.hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
 	if err != nil {
 		return err
 	}
 	defer node.Close()
-	return data.Fill(ctx, node)
+	return d.fill(ctx, node)
 }
 
-func writeEtcd(ctx context.Context, etcd clientv3.Config, folder string) error {
-	if err := fill(ctx, cajunetcd.With(etcd)); err != nil {
+func (d database) writeEtcd(ctx context.Context, etcd clientv3.Config) error {
+	if err := d.store(ctx, cajunetcd.With(etcd)); err != nil {
 		return err
 	}
 	client, err := clientv3.New(etcd)
@@ -98,13 +115,13 @@ func writeEtcd(ctx context.Context, etcd clientv3.Config, folder string) error {
 	if err != nil {
 		return err
 	}
-	return writeFiles(ctx, store, filepath.Join(folder, "etcd"), "txt", dump)
+	return writeFiles(ctx, store, d.prefix+"etcd", "txt", dump)
 }
 
 // writePostgres writes the state in PostgreSQL. It removes the commands \restrict and \unrestrict, which an older psql does
 // not know.
-func writePostgres(ctx context.Context, etcd clientv3.Config, conn, folder string) error {
-	if err := fill(ctx, cajun.WithCluster("postgres"), cajunetcd.Metadata(etcd),
+func (d database) writePostgres(ctx context.Context, etcd clientv3.Config, conn string) error {
+	if err := d.store(ctx, cajun.WithCluster("postgres"), cajunetcd.Metadata(etcd),
 		cajunpg.State(conn, cajunpg.WithSchema(pgstate.DefaultSchema))); err != nil {
 		return err
 	}
@@ -119,7 +136,7 @@ func writePostgres(ctx context.Context, etcd clientv3.Config, conn, folder strin
 		return err
 	}
 	defer store.Close()
-	return writeFiles(ctx, store, filepath.Join(folder, "postgres"), "sql", dump)
+	return writeFiles(ctx, store, d.prefix+"postgres", "sql", dump)
 }
 
 // writeFiles writes a dump, and the description of its store.
