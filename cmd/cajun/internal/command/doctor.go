@@ -34,6 +34,9 @@ is registered twice, and generated code that does not match its proto file.
 In the code of processes, the command finds steps with the same name, and variables
 that a step sets for later code. It gives a hint if a step ignores its key.
 
+If the program names the type cajun.Query, the command compiles it, to find out
+whether it needs the option signatures=v0.2 of the generator.
+
 With --cluster or --against, the command also finds changes of state messages
 because of which the program could not read the stored states of its actors.
 

@@ -29,9 +29,10 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	ofProtos := slices.Concat(checkOptions(p), checkUnmarked(compiled), checkGoPackages(p, compiled))
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, compiled))
 	ofProcesses, hints := checkProcesses(p)
+	ofSignatures, later := checkSignatures(ctx, p)
 	report := Report{
-		Findings:  slices.Concat(checkSettings(p), findings, ofProtos, ofCode, ofProcesses),
-		Hints:     hints,
+		Findings:  slices.Concat(checkSettings(p), findings, ofProtos, ofCode, ofSignatures, ofProcesses),
+		Hints:     slices.Concat(later, hints),
 		Protos:    len(p.Protos),
 		Generated: len(p.generated),
 	}

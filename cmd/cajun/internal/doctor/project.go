@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,11 +25,12 @@ const (
 // project contains all checked files and settings.
 type project struct {
 	*generate.Project
-	module    gocmd.Module
-	source    string // folder of the Cajun version from go.mod; "" if it is not in the module cache
-	generated []generatedFile
-	protos    []string // all proto files of the Go module, including files outside of buf's modules
-	code      []goFile // other Go files that import Cajun, without tests
+	module     gocmd.Module
+	source     string // folder of the Cajun version from go.mod; "" if it is not in the module cache
+	generated  []generatedFile
+	protos     []string // all proto files of the Go module, including files outside of buf's modules
+	code       []goFile // other Go files that import Cajun, without tests
+	queryUsers []string // patterns for the packages that may depend on the type cajun.Query
 }
 
 type goFile struct{ path, text string }
@@ -94,7 +97,7 @@ func (p *project) walk() error {
 		if strings.HasSuffix(name, ".proto") {
 			p.protos = append(p.protos, relative)
 		}
-		if !entry.Type().IsRegular() || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+		if !entry.Type().IsRegular() || !strings.HasSuffix(name, ".go") {
 			return nil
 		}
 		content, err := os.ReadFile(name)
@@ -104,14 +107,26 @@ func (p *project) walk() error {
 			return err
 		}
 		if !strings.HasSuffix(name, ".pb.go") && !strings.HasSuffix(name, ".cajun.go") {
-			if strings.Contains(string(content), strconv.Quote(gocmd.Cajun)) {
-				p.code = append(p.code, goFile{relative, string(content)})
-			}
+			p.addCode(goFile{relative, string(content)})
 		} else if g, ok := readGenerated(relative, string(content)); ok {
 			p.generated = append(p.generated, g)
 		}
 		return nil
 	})
+}
+
+// addCode adds a Go file that is not generated, if it imports Cajun.
+func (p *project) addCode(f goFile) {
+	if !strings.Contains(f.text, strconv.Quote(gocmd.Cajun)) {
+		return
+	}
+	users := "./" + path.Dir(f.path) // no package can import a test
+	if !strings.HasSuffix(f.path, "_test.go") {
+		p.code, users = append(p.code, f), allPackages
+	}
+	if queryType.MatchString(f.text) && !slices.Contains(p.queryUsers, users) {
+		p.queryUsers = append(p.queryUsers, users)
+	}
 }
 
 // isSkipped reports whether a folder is not part of the checked module.
