@@ -31,8 +31,6 @@ type indexed struct {
 	// unclaimed contains the entries of unique indexes that the store lacks although the state has these values. They are
 	// older than the index, or another actor has the same value. Only ClaimAll adds them.
 	unclaimed []state.IndexEntry
-	// mayClaim is nil if new entries of unique indexes can always be stored.
-	mayClaim func() bool
 }
 
 // entries returns the index entries for an encoded state.
@@ -85,17 +83,7 @@ func (x *indexed) claimed(entries []state.IndexEntry) []state.IndexEntry {
 		return entries
 	}
 	return slices.DeleteFunc(slices.Clone(entries), func(e state.IndexEntry) bool {
-		if !e.IsUnique() || slices.Contains(x.stored, e) {
-			return false
-		}
-		isNew := !slices.Contains(x.unclaimed, e)
-		if isNew && (x.mayClaim == nil || x.mayClaim()) {
-			return false
-		}
-		if isNew {
-			x.unclaimed = append(x.unclaimed, e)
-		}
-		return true
+		return e.IsUnique() && !slices.Contains(x.stored, e) && slices.Contains(x.unclaimed, e)
 	})
 }
 

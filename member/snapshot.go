@@ -68,18 +68,6 @@ func (s *Snapshot) Protocol() protocol.Version {
 	return lowest
 }
 
-// OlderHosts yields the members that host a kind and run an older protocol. They cannot load actors whose rows only later
-// protocols know. kind is an identity, or empty for all kinds.
-func (s *Snapshot) OlderHosts(kind string, than protocol.Version) iter.Seq[*Member] {
-	return func(yield func(*Member) bool) {
-		for m := range s.members.all() {
-			if m.Protocol < than && !m.ClientOnly && (kind == "" || m.Hosts(kind)) && !yield(m) {
-				return
-			}
-		}
-	}
-}
-
 // Revision returns the revision of the store up to which the snapshot is complete.
 func (s *Snapshot) Revision() int64 { return s.revision }
 

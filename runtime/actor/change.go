@@ -166,11 +166,6 @@ func requestedChanges(d *durable, c *call, j *journal.Actor) (
 	}
 	switch c.task.Kind {
 	case link.TaskAccept:
-		if c.method.process != nil {
-			if fail := a.shard.node.refuseBesideOlderHost(a.shard.id.Kind, aProcess); fail != nil {
-				return nil, nil, fail
-			}
-		}
 		if fail := roomInInbox(a.self.Kind(), have.Inbox+have.Dead); fail != nil {
 			return nil, nil, fail
 		}

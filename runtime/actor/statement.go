@@ -7,7 +7,6 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/transaction"
@@ -86,9 +85,6 @@ func takeStatements(s *Scope, err error, parts []transaction.Part) ([]state.Stat
 	case len(parts) == 0:
 		refused = rpc.FailedPrecondition("the statements were not run, because no called actor has a state, and their nodes run " +
 			"an older release of Cajun: update all nodes")
-	case s.node.View.Snapshot().Protocol() < protocol.V3:
-		refused = rpc.Unavailable("the statements were not run, because a node of the cluster runs an older release of Cajun: " +
-			"update all nodes, and try again")
 	default:
 		return s.statements, nil
 	}

@@ -34,14 +34,14 @@ const maxKept = 8
 
 // mayLeave reports whether an attempt may leave its transaction to the node of a called actor. storesItself is true if an
 // earlier attempt has found a reason against that.
-func mayLeave(n *node, attempt int, storesItself bool) bool {
-	return !storesItself && attempt < maxKept && allMayKeep(n.View)
+func mayLeave(attempt int, storesItself bool) bool {
+	return !storesItself && attempt < maxKept
 }
 
 // mayBeKept reports whether the node of a called actor may store the transaction that the call begins.
 func mayBeKept(c *call) bool {
 	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
-		c.durable != nil && mayLeave(c.activation.shard.node, c.attempt, c.storesItself)
+		c.durable != nil && mayLeave(c.attempt, c.storesItself)
 }
 
 // leaveToStorer is stageTurn for a turn whose transaction another node stores. The actor is locked until the decision.

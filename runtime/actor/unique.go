@@ -4,25 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync/atomic"
 
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/state"
 )
 
 // uniqueFields tells a journal what it has to know about the unique fields of all kinds.
 func uniqueFields(n *node) journal.Unique {
-	var may atomic.Bool
 	return journal.Unique{
 		Admit: func(ctx context.Context, kind string) error {
 			return n.excludeOlderHosts(ctx, kind, aUniqueValue).Err()
-		},
-		MayClaim: func() bool {
-			if !may.Load() && n.View.Snapshot().Protocol() >= protocol.V3 {
-				may.Store(true)
-			}
-			return may.Load()
 		},
 		Field: func(kind, index string) string {
 			if k := n.Kinds[kind]; k != nil {
@@ -37,9 +28,6 @@ func uniqueFields(n *node) journal.Unique {
 	}
 }
 
-// errOlderNode is the reason why an actor is not refreshed yet.
-var errOlderNode = errors.New("a node of the cluster runs an older release of Cajun, which does not know unique fields")
-
 // claimAll stores a turn of the upkeep, which also claims the values of all unique fields. The earlier turns are
 // stored first. The error names the other actor if two have the same value.
 func claimAll(d *durable, t journal.Delta) (err error) {
@@ -47,11 +35,8 @@ func claimAll(d *durable, t journal.Delta) (err error) {
 	n.workers.yield(d.activation)
 	_ = d.participant.Settle() // the hand-over returns the error
 	d.participant.Lock()
-	may := d.journal.ClaimAll()
+	d.journal.ClaimAll()
 	d.participant.Unlock()
-	if !may {
-		return errOlderNode
-	}
 	t.Alone = true
 	d.stageDelta(t, func(result error) { err = result })
 	_ = d.participant.Settle()

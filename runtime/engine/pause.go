@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/pause"
@@ -94,16 +93,7 @@ func findUnpaused(ctx context.Context, n *Node) (name string, err error) {
 // awaitResume waits until an operator has ended the pause. Then the node runs its timers and stored messages.
 func awaitResume(n *Node) {
 	n.logger.Warn(`timers and stored messages are paused; "cajun resume" continues them`)
-	warned := make(map[string]bool)
 	for sleep.For(n.ctx, resumeInterval) {
-		// A node of an earlier release does not start in a paused cluster, unless it began to start before the pause.
-		for m := range n.view.Snapshot().OlderHosts("", protocol.V3) {
-			if !warned[m.Session] {
-				warned[m.Session] = true
-				n.logger.Error("a node ignores the pause of timers and stored messages, because it runs an older release: stop it",
-					"other", m.Name)
-			}
-		}
 		ctx, cancel := context.WithTimeout(n.ctx, startStepTimeout)
 		status, err := pause.Read(ctx, n.config.State)
 		if err == nil && status != pause.Paused {
