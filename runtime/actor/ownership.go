@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"time"
 
@@ -75,6 +76,7 @@ func drain(s *Shard, ctx context.Context) {
 		rejectQueued(a, s.notOwner())
 		a.endStreams(rpc.ErrMoved)
 	}
+	time.AfterFunc(admitTime, s.stopTransactions)
 	if waitForTurns(s, ctx) {
 		for _, a := range s.all() {
 			a.requestPassivation()
@@ -82,6 +84,24 @@ func drain(s *Shard, ctx context.Context) {
 		waitForTurns(s, ctx)
 	}
 	drop(s, rpc.ErrMoved)
+}
+
+// admitTime is how long a draining shard takes the calls of all transactions at least.
+const admitTime = 250 * time.Millisecond
+
+// stopTransactions ends the time in which a draining shard takes the calls of further transactions, once its own turns are over.
+// It has to take them before, because its turns may wait for these transactions. But it would never be idle under their load.
+func (s *Shard) stopTransactions() {
+	runsOwnTurn := func(a *activation) bool {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		return a.current != nil && !mayPassDrain(a.current)
+	}
+	if s.ctx.Err() == nil && slices.ContainsFunc(s.all(), runsOwnTurn) {
+		time.AfterFunc(admitTime, s.stopTransactions)
+		return
+	}
+	s.refusesTransactions.Store(true)
 }
 
 // drop ends the ownership at once. It refuses queued calls and cancels the contexts of running
