@@ -1,0 +1,261 @@
+package engine_test
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+)
+
+// readingOutside returns a body that reads a counter at AT_MOST_ONCE.
+func readingOutside(key string) body {
+	return func(ctx context.Context, from cajun.Caller) error {
+		_, err := counterFrom(from, key).Get(ctx, &probev1.GetRequest{})
+		return err
+	}
+}
+
+// wantCircle checks that an error names the actors of a circle.
+func wantCircle(t *testing.T, err error, keys ...string) {
+	t.Helper()
+	if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+		t.Fatalf("got %v, want the error of a circle", err)
+	}
+	wantOutcome(t, err, cajun.OutcomeOf(err), append(keys, "waits in a circle")...)
+}
+
+// TestCircleOfTransactions lets two transactions change one actor each, and read the other one outside of the transaction.
+func TestCircleOfTransactions(t *testing.T) {
+	for name, detach := range map[string]func(context.Context) context.Context{
+		"own context": func(ctx context.Context) context.Context { return ctx }, "context without end": context.WithoutCancel,
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+				a, b := s.at(1, "a"), s.at(2, "b")
+				crosswise := func(write, read string) func() error {
+					return func() error {
+						return transact(func(ctx context.Context, from cajun.Caller) error {
+							if err := s.add(ctx, from, write, 1, nil); err != nil {
+								return err
+							}
+							during(5 * time.Millisecond)
+							return readingOutside(read)(detach(ctx), from)
+						})
+					}
+				}
+				s.allSucceed(200*time.Millisecond, crosswise(a, b), crosswise(b, a))
+				s.wantSum(a, 1)
+				s.wantSum(b, 1)
+			})
+		})
+	}
+}
+
+// TestCircleWithoutTransactions lets three handlers call each other at AT_MOST_ONCE. None may run again, so one call fails.
+func TestCircleWithoutTransactions(t *testing.T) {
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		keys := []string{s.at(0, "a"), s.at(1, "b"), s.at(2, "c")}
+		var calls []func() error
+		for i, key := range keys {
+			calls = append(calls, func() error {
+				return s.addOutside(testContext(t), s.Node(0), key, 1, detached(5*time.Millisecond, readingOutside(keys[(i+1)%3])))
+			})
+		}
+		errs, took := together(calls...)
+		failed := 0
+		for _, err := range errs {
+			if err != nil {
+				failed++
+				wantCircle(t, err, keys...)
+			}
+		}
+		if failed != 1 || took > time.Second {
+			t.Errorf("%d calls have failed after %v, want one within a second", failed, took)
+		}
+	})
+}
+
+// TestCircleOfOneTransaction changes x, and then waits for something outside of the transaction that needs x.
+func TestCircleOfOneTransaction(t *testing.T) {
+	for name, needs := range map[string]func(s *scene, x, y string) body{
+		"call": func(s *scene, x, y string) body {
+			return func(ctx context.Context, from cajun.Caller) error {
+				return s.addOutside(ctx, from, y, 1, s.adding(x, 1))
+			}
+		},
+		"stream": func(_ *scene, x, _ string) body {
+			return func(ctx context.Context, from cajun.Caller) error {
+				_, err := counterFrom(from, x).Watch(ctx, &probev1.GetRequest{})
+				return err
+			}
+		},
+		"OnActivate": func(s *scene, x, _ string) body {
+			s.hook = func(ctx context.Context, self *cajun.Self) error {
+				if self.Key() != "new" {
+					return nil
+				}
+				return readingOutside(x)(ctx, self)
+			}
+			return s.adding("new", 1)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+				x, y := s.at(1, "x"), s.at(2, "y")
+				next := needs(s, x, y)
+				errs, took := together(func() error {
+					return transact(func(ctx context.Context, from cajun.Caller) error {
+						return errors.Join(s.add(ctx, from, x, 1, takes(time.Millisecond)), next(ctx, from))
+					})
+				})
+				if wantCircle(t, errs[0], x, "which has locked it"); took > time.Second {
+					t.Errorf("the error has come after %v", took)
+				}
+				s.wantSum(x, 0)
+			})
+		})
+	}
+}
+
+// TestCircleEndsByItself lets a goroutine's call wait for the lock of its own transaction, which does not wait for the goroutine.
+func TestCircleEndsByItself(t *testing.T) {
+	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+		x, y, result := s.at(1, "x"), s.at(2, "y"), make(chan error, 1)
+		s.allSucceed(time.Second, func() error {
+			return transact(func(ctx context.Context, from cajun.Caller) error {
+				err := s.add(ctx, from, x, 1, takes(time.Millisecond))
+				go func() { result <- s.addOutside(context.WithoutCancel(ctx), from, y, 1, s.adding(x, 1)) }()
+				during(300 * time.Millisecond)
+				return err
+			})
+		}, func() error { return receive(t, "the result of the goroutine", result) })
+		s.wantSum(x, 2)
+	})
+}
+
+// TestUnneededLockEnds reads x outside of a transaction that has locked it without a change: for a call that it has given up,
+// or for a read in its second run.
+func TestUnneededLockEnds(t *testing.T) {
+	t.Run("given up", func(t *testing.T) {
+		inBothWays(t, 2, func(t *testing.T, s *scene, transact func(body) error) {
+			x := s.at(1, "x")
+			s.allSucceed(100*time.Millisecond, func() error {
+				return transact(func(ctx context.Context, from cajun.Caller) error {
+					s.giveUp(ctx, from, 2*time.Millisecond, x, 1000, takes(3*time.Millisecond))
+					return s.addOutside(ctx, from, x, 1, nil)
+				})
+			})
+			s.wantSum(x, 1)
+		})
+	})
+	t.Run("read", func(t *testing.T) {
+		inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+			x, y, z := s.at(1, "x"), s.at(2, "y"), s.at(2, "z")
+			runs := 0
+			s.allSucceed(300*time.Millisecond, func() error {
+				return transact(func(ctx context.Context, from cajun.Caller) error {
+					runs++
+					sum, err := s.read(ctx, from, x, nil)
+					during(30 * time.Millisecond)
+					return errors.Join(err, s.addOutside(ctx, from, y, 0, readingOutside(x)), s.add(ctx, from, z, sum, nil))
+				})
+			}, s.addAfter(5*time.Millisecond, x, 3))
+			if s.wantSum(z, 3); runs != 2 {
+				t.Errorf("the transaction has run %d times, want 2", runs)
+			}
+		})
+	})
+}
+
+// TestCircleThroughEarlierTurn calls outside of a transaction whose lock is from the turn before. The handler has done nothing
+// wrong, so it runs again in a transaction of its own.
+func TestCircleThroughEarlierTurn(t *testing.T) {
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		root, x, y, z := s.at(0, "root"), s.at(1, "x"), s.at(2, "y"), s.at(2, "z")
+		call := func(b body) func() error { return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) } }
+		s.allSucceed(300*time.Millisecond, call(detached(time.Millisecond, s.adding(x, 1))), call(func(ctx context.Context, from cajun.Caller) error {
+			return errors.Join(s.add(ctx, from, z, 1, nil), s.addOutside(ctx, from, y, 0, readingOutside(x)))
+		}))
+		s.wantSum(root, 2)
+	})
+}
+
+// TestCircleAfterPartition cuts Atomically off from its first actor a, after its function has returned. So a gives up its lock,
+// and runs an older transaction that needs the second actor.
+func TestCircleAfterPartition(t *testing.T) {
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		a, b := s.at(1, "a"), s.at(2, "b")
+		s.allSucceed(6*time.Second, func() error {
+			return s.atomically(2, func(ctx context.Context, from cajun.Caller) error {
+				during(50 * time.Millisecond)
+				return s.add(ctx, from, a, 10, s.adding(b, 10))
+			})
+		}, func() error {
+			return s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
+				defer during(30 * time.Millisecond)
+				return errors.Join(s.add(ctx, from, a, 1, nil), s.add(ctx, from, b, 1, nil))
+			})
+		}, func() error {
+			during(20 * time.Millisecond)
+			s.Partition(0, 1)
+			during(3 * time.Second)
+			s.Heal()
+			return nil
+		})
+		s.wantSum(a, 11)
+		s.wantSum(b, 11)
+	})
+}
+
+// TestDrainAdmitsAtomically drains a node whose running handler waits for a lock of Atomically, which needs that node next.
+func TestDrainAdmitsAtomically(t *testing.T) {
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		leaving, locked := s.at(1, "leaving"), s.at(2, "locked")
+		s.allSucceed(3*time.Second, func() error {
+			return s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
+				err := s.add(ctx, from, locked, 1, nil)
+				during(time.Second)
+				return errors.Join(err, s.add(ctx, from, leaving, 1, nil))
+			})
+		}, func() error {
+			return s.add(testContext(t), s.Node(0), leaving, 10, s.adding(locked, 10))
+		}, func() error {
+			during(20 * time.Millisecond)
+			return s.Node(1).Drain(testContext(t))
+		})
+		s.wantSum(leaving, 11)
+		s.wantSum(locked, 11)
+	})
+}
+
+// TestDrainEndsUnderLoad drains a node while transactions of other nodes keep one of its actors busy.
+func TestDrainEndsUnderLoad(t *testing.T) {
+	inBothWays(t, 2, func(t *testing.T, s *scene, transact func(body) error) {
+		shop := s.at(1, "shop")
+		var isDrained atomic.Bool
+		var sum atomic.Int64
+		buy := func() error {
+			for began := time.Now(); !isDrained.Load() && time.Since(began) < 5*time.Second; sum.Add(1) {
+				err := transact(func(ctx context.Context, from cajun.Caller) error {
+					return s.add(ctx, from, shop, 1, takes(30*time.Millisecond))
+				})
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		}
+		s.allSucceed(3*time.Second, buy, buy, func() error {
+			during(100 * time.Millisecond)
+			defer isDrained.Store(true)
+			return s.Node(1).Drain(testContext(t))
+		})
+		s.wantSum(shop, sum.Load())
+	})
+}
