@@ -14,6 +14,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
 	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestReaderOfBusyActors reads three actors that others change all the time. The second run locks them, and succeeds.
@@ -269,5 +270,39 @@ func TestUndoneCallLeavesNoStatement(t *testing.T) {
 		if n := store.statements.Load(); n != 0 {
 			t.Errorf("%d statements of an undone call are stored", n)
 		}
+	}, cajun.WithState(store))
+}
+
+// conflictStore refuses each commit that contains the actor "x" while isRefusing is set, as if x had changed.
+type conflictStore struct {
+	state.Store
+	isRefusing atomic.Bool
+}
+
+func (s *conflictStore) Commit(ctx context.Context, commits []state.Commit) error {
+	for _, c := range commits {
+		if c.Actor.Key == "x" && s.isRefusing.Load() {
+			during(time.Millisecond)
+			return &state.ConflictError{Actor: c.Actor}
+		}
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+// TestRefusedTaskPauses refuses the commits of a message's handler for a second. Its runs must have pauses between them.
+func TestRefusedTaskPauses(t *testing.T) {
+	store := &conflictStore{Store: memstate.New()}
+	inScene(t, 1, func(t *testing.T, s *scene) {
+		store.isRefusing.Store(true)
+		s.allSucceed(time.Second, func() error {
+			return counterFrom(s.Node(0), "root").NoteOnce(testContext(t), &probev1.AddRequest{Script: s.script(s.adding("x", 1))})
+		})
+		during(time.Second)
+		store.isRefusing.Store(false)
+		if runs := s.runsOf("root"); runs > 30 {
+			t.Errorf("the handler has run %d times in a second", runs)
+		}
+		during(10 * time.Second)
+		s.wantSum("x", 1)
 	}, cajun.WithState(store))
 }
