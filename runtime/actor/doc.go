@@ -16,10 +16,13 @@
 // # A transaction
 //
 //  1. Turn.Join begins it with the first call of a handler (nested.go). The actor of this handler is the root.
-//  2. call.prepare locks each called actor with its changes (participant.go, lock.go).
+//  2. activation.follow sets each called actor to the state that the call lists. call.prepare locks it with its changes
+//     (participant.go, lock.go).
 //  3. The root's turn ends. The called actors of its node are handed over with it (root.go). If a busy actor is on another
 //     node, that node stores the transaction instead (storer.go).
 //  4. node.Decide tells the result to the actors that are still locked (unlock.go).
+//
+// A call that takes long searches for a circle of waits with package circle (wait.go, circle.go).
 //
 // A preview is a transaction that describes its changes before the decision (shown.go).
 //
