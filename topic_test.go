@@ -11,22 +11,26 @@ import (
 // TestSubscriberReleasesEvents: an event that was read does not stay in memory because of a
 // subscription.
 func TestSubscriberReleasesEvents(t *testing.T) {
-	topic, s := new(Topic[*wrapperspb.BytesValue]), new(subscriber[*wrapperspb.BytesValue])
-	var events []weak.Pointer[wrapperspb.BytesValue]
+	var topic Topic[*wrapperspb.BytesValue]
+	subscription := topic.Subscribe(t.Context())
 	for range 10 {
-		e := wrapperspb.Bytes(make([]byte, 100))
-		events, s.queue = append(events, weak.Make(e)), append(s.queue, e)
+		if err := topic.Publish(t.Context(), wrapperspb.Bytes(make([]byte, 100))); err != nil {
+			t.Fatal(err)
+		}
 	}
-	for read := 1; read <= len(events); read++ {
-		if _, ok, err := topic.next(s); !ok || err != nil {
-			t.Fatalf("event %d: %v, %v", read, ok, err)
+	var events []weak.Pointer[wrapperspb.BytesValue]
+	for event, err := range subscription {
+		if err != nil {
+			t.Fatalf("event %d: %v", len(events), err)
 		}
 		runtime.GC()
-		for i, e := range events[:read] {
+		for i, e := range events {
 			if e.Value() != nil {
-				t.Errorf("event %d is still in memory after %d were read", i, read)
+				t.Errorf("event %d is still in memory after %d were read", i, len(events))
 			}
 		}
+		if events = append(events, weak.Make(event)); len(events) == 10 {
+			break
+		}
 	}
-	runtime.KeepAlive(s)
 }

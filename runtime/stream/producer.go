@@ -65,6 +65,8 @@ type Producer struct {
 	lifetime
 	// isOpen is true after the reply of the turn was sent.
 	isOpen atomic.Bool
+	// readsTopic is true if the handler or its events have subscribed to a Topic.
+	readsTopic atomic.Bool
 	// ended is true when the reader is being told the end. endSent is closed after that.
 	ended   atomic.Bool
 	endSent chan struct{}
@@ -114,6 +116,9 @@ func (p *Producer) Cancel(cause error) { p.cancel(cause) }
 
 // IsOpen reports whether the reply of the turn was sent.
 func (p *Producer) IsOpen() bool { return p.isOpen.Load() }
+
+// ReadsTopic reports whether the stream has subscribed to a Topic.
+func (p *Producer) ReadsTopic() bool { return p.readsTopic.Load() }
 
 // Start starts the stream after a successful turn, and otherwise ends it. It returns true if the stream is open then.
 func (p *Producer) Start(fail *rpc.Failure) bool {
