@@ -1,0 +1,14 @@
+// Package alias is a part of the engine, and programs use package cajun instead.
+//
+// It finds out whether the instance of an actor refers to its state by more than the root pointer. An undo decodes the state
+// into new memory, so writes through such an alias would be lost.
+//
+//   - layout.go describes the Go types of a state, and searches its memory for addresses.
+//   - shape.go describes the Go types of an instance, so that a walk skips what cannot lead to the state.
+//   - walk.go collects the addresses that an instance holds. It says what is safe to read in shared dependencies.
+//   - closure.go judges functions, whose variables no walk can read.
+//   - watch.go decides when to walk, and remembers the result for one instance.
+//   - maps.go makes the empty maps again that decoding turns into nil.
+//   - revert.go takes back what a constructor has changed in its second run.
+//   - carry.go passes the readers of topics from one instance to the next.
+package alias
