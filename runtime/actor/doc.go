@@ -26,6 +26,8 @@
 //
 // A preview is a transaction that describes its changes before the decision (shown.go).
 //
+// An undo restores the state, and the next turn makes the instance fit it again (undo.go).
+//
 // # A message
 //
 //  1. Turn.Store adds it to the commit of its sender (nested.go).

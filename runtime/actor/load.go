@@ -160,7 +160,7 @@ func reload(a *activation) {
 		return
 	}
 	d := a.durable
-	d.state, d.activated = old.state, old.activated
+	d.state, d.activated, d.fitting = old.state, old.activated, old.fitting
 	if d.base = d.storedState(); d.rollback() != nil {
 		forget(a)
 	}

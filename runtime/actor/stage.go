@@ -86,9 +86,8 @@ func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 		}
 	}
 	if fail != nil {
-		if e.cancel(a.shard.outbox); d.isChanged() {
-			undoTurn(a, nil)
-		}
+		e.cancel(a.shard.outbox)
+		d.undoAnswer()
 		if a.durable != d || c.durableOneWay() { // the handler runs again
 			return r
 		}

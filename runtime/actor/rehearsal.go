@@ -1,0 +1,98 @@
+package actor
+
+import (
+	"context"
+	"sync"
+
+	"google.golang.org/protobuf/proto"
+)
+
+// This file runs handlers twice in tests, with an undo between.
+
+// Rehearsal makes handlers run twice. The nodes of a test share one, because a handler must not run again after an actor
+// that it has called, on any node, has done something that no undo takes back. The zero value is ready to use.
+type Rehearsal struct {
+	mu sync.Mutex
+	// isFinal has an entry for the path of each actor whose handler is in its first run. It is true if this run has to count.
+	isFinal map[string]bool
+}
+
+func (r *Rehearsal) begin(path string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.isFinal == nil {
+		r.isFinal = make(map[string]bool)
+	}
+	r.isFinal[path] = false
+}
+
+// end ends the first run of an actor's handler, and reports whether it can be undone.
+func (r *Rehearsal) end(path string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isFinal, found := r.isFinal[path]
+	delete(r.isFinal, path)
+	return found && !isFinal
+}
+
+// keep makes the present run of a call count, and the runs of the handlers that wait for it. r may be nil.
+func (r *Rehearsal) keep(c *call) {
+	if r == nil {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, path := range append([]string{c.activation.path()}, c.Chain...) {
+		if _, found := r.isFinal[path]; found {
+			r.isFinal[path] = true
+		}
+	}
+}
+
+// runHandler runs the handler of a call.
+func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message, error) {
+	a := c.activation
+	switch r := a.shard.kind.rehearsal; {
+	case r == nil:
+	case a.shard.kind.newState == nil:
+		if !c.method.spec.Options.NoSideEffects {
+			r.keep(c) // nothing of an actor without a state is undone
+		}
+	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !isShown(c):
+		if reply, counts, err := r.rehearse(ctx, c, req); counts {
+			return reply, err
+		}
+	}
+	return c.method.run(ctx, a.actor, req)
+}
+
+// rehearse runs a handler and undoes it. The run counts instead if it fails, which undoes it anyway, or if it cannot be undone.
+func (r *Rehearsal) rehearse(ctx context.Context, c *call, req proto.Message) (reply proto.Message, counts bool, err error) {
+	a, t := c.activation, &c.turn
+	r.begin(a.path())
+	defer r.end(a.path())                                     // after a panic
+	reply, err = c.method.run(ctx, a.actor, proto.Clone(req)) // the handler may change its request, or keep it
+	if !r.end(a.path()) || err != nil || t.interruption() != nil {
+		return reply, true, err
+	}
+	e, _ := t.end()
+	first := t.scope()
+	if first != nil {
+		first.leave()
+	}
+	undoTurn(a, e)
+	t.mu.Lock()
+	t.effect, t.ended, t.afterCommit = nil, false, nil
+	t.mu.Unlock()
+	if c.transaction != nil {
+		second := c.joinedScope()
+		first.mu.Lock()
+		second.attempts = first.attempts // actors refuse a call whose place is before one that they have seen
+		first.mu.Unlock()
+		t.effects().scope.Store(second)
+	}
+	if fail := a.ready(c); fail != nil {
+		return nil, true, fail.Err()
+	}
+	return nil, false, nil
+}

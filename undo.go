@@ -1,0 +1,24 @@
+package cajun
+
+import (
+	"context"
+
+	"github.com/cajun-go/cajun/runtime/actor"
+)
+
+// Undoer is implemented by actors that derive fields from their state, such as a sum or a set of names. An undo restores only the
+// state: after an error, a collision of transactions, a refused commit or a preview. OnUndo then runs before the next handler, once
+// for one or more undos, and computes these fields again. It must not change the state. Its messages and timers are dropped.
+//
+// If OnUndo returns an error or panics, the node logs that, and calls the constructor again. If it fails for the new
+// instance, too, the waiting call fails as after an error of OnActivate. An actor without a state has no undo.
+type Undoer interface {
+	OnUndo(context.Context) error
+}
+
+// WithHandlerReplay makes each handler of an actor with a state run twice, with an undo between. It is for tests: see
+// cajuntest.WithUndo. Give all nodes the same Option value, because it tells them which runs cannot be undone.
+func WithHandlerReplay() Option {
+	shared := new(actor.Rehearsal)
+	return optionFunc(func(c *config) { c.Rehearsal = shared })
+}
