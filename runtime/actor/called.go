@@ -101,6 +101,9 @@ func readParts(c *call) []transaction.Part {
 	if _, known := c.transaction.Version(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
 		return nil
 	}
+	if c.transaction.LockReads {
+		lockFor(a, c.transaction.Info, c.transaction.Place)
+	}
 	d := a.durable
 	d.participant.Lock()
 	p := transaction.Part{Commit: d.journal.Check()}
@@ -110,9 +113,6 @@ func readParts(c *call) []transaction.Part {
 	d.participant.Unlock()
 	if c.isLocal() {
 		d.describeLocally(&p)
-	}
-	if c.transaction.LockReads {
-		lockFor(a, c.transaction.Info, c.transaction.Place)
 	}
 	return []transaction.Part{p}
 }

@@ -252,6 +252,58 @@ func TestActorsGoOn(t *testing.T) {
 	})
 }
 
+// TestSettleStoresReaders settles an actor that a waiting transaction has only read. Another node may change the actor afterwards,
+// so the reader has to be stored first.
+func TestSettleStoresReaders(t *testing.T) {
+	inWorld(t, func(w *world) {
+		root, read := w.actor("a"), w.actor("b")
+		root.hand("1")
+		root.Close()
+		earlier := w.next("a")
+		locked := read.sees()
+		locked.IsLocked = true
+		result := root.hand("2", locked)
+		settled := make(chan error, 1)
+		go func() { settled <- read.Settle() }()
+		if synctest.Wait(); len(settled) > 0 {
+			t.Error("the actor is settled, although its reader is not stored")
+		}
+		earlier.deliver()
+		w.next("ab?").deliver()
+		w.wantResult(result, "stored")
+	})
+}
+
+// TestLockedReadIsCompared changes an actor through another node after a transaction has read it under a lock. That happens if
+// the actor has given the lock up.
+func TestLockedReadIsCompared(t *testing.T) {
+	inWorld(t, func(w *world) {
+		root, read, other := w.actor("a"), w.actor("b"), w.actor("c")
+		root.hand("1")
+		root.Close()
+		earlier := w.next("a")
+		locked := read.sees()
+		locked.IsLocked = true
+		sent, err := read.Journal.Prepare(journal.Delta{State: []byte("1")})
+		result := root.hand("2", locked)
+		err = errors.Join(err, other.HandOver(journal.Delta{With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
+		other.Close()
+		w.next("bc").deliver()
+		if err = errors.Join(err, other.Settle()); err != nil {
+			t.Fatal(err)
+		}
+		read.Lock()
+		read.Journal.End(sent.ID)
+		read.Unlock()
+		earlier.deliver()
+		root.Close()
+		if synctest.Wait(); len(w.store.arrived) > 0 {
+			w.next("ab?").deliver()
+		}
+		w.wantResult(result, "outdated")
+	})
+}
+
 // TestSlowHandlerDelaysNoFlight checks that a group is launched soon although an actor is not closed.
 func TestSlowHandlerDelaysNoFlight(t *testing.T) {
 	inWorld(t, func(w *world) {

@@ -77,10 +77,13 @@ func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) 
 		case p.failed != nil || p.Journal.Position() != p.Position,
 			p.Commit != nil && !p.keep():
 			return nil, ErrOutdated
-		case p.Commit != nil || p.IsLocked || p.IsUnstored():
+		case p.Commit != nil || p.IsUnstored():
 			joined = append(joined, p.Participant)
 		default:
-			t.Reads = append(t.Reads, p.Journal.Check())
+			// The version is compared also under a lock, which the actor may have given up for a change that another node stores.
+			if t.Reads = append(t.Reads, p.Journal.Check()); p.IsLocked {
+				joined = append(joined, p.Participant) // so that the next turns of the actor do not outdate the read
+			}
 		}
 	}
 	size := m.Journal.Size(t)

@@ -182,13 +182,14 @@ func (m *Participant) Close() {
 	g.launchIfClosed()
 }
 
-// Settle stores all turns of the actor, and waits until no commit has it on board. It returns the reason if the actor
+// Settle stores all turns of the actor's group, and waits until no commit has the actor on board. That includes turns that have
+// only read the actor, because a change of it that another node stores must not pass them. Settle returns the reason if the actor
 // must be loaded again. Then everything that has waited for the lost turns knows it, so the actor can be loaded now.
 func (m *Participant) Settle() error {
 	for {
 		g := m.lock()
 		ahead, failed, crashed := m.flight, m.failed, m.crashed
-		if failed == nil && m.Journal.Waiting() > 0 {
+		if failed == nil && g.size.Turns > 0 {
 			ahead = g.launch()
 		}
 		g.mu.Unlock()
