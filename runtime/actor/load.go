@@ -63,7 +63,7 @@ func load(a *activation) *rpc.Failure {
 	d.updateFlags()
 	a.durable, a.needsLoad = d, false
 	if a.lock != nil {
-		a.lock.present, a.lock.base, a.lock.isLost = 0, d.base, true
+		a.lock.present, a.lock.base = 0, d.base
 	}
 	a.shard.outbox.Load(a.self.key, j)
 	a.notifyLoaded(true)

@@ -66,14 +66,18 @@ func (l *actorLock) settle() error {
 	}
 	d.updateFlags()
 	d.participant.Unlock()
+	shown := stored
+	if l.isStaged && l.writes[stored-1].of != d {
+		shown = 0 // the actor was loaded after the hand-over, so it has what has become of the write
+	}
 	switch {
 	case err != nil:
 		a.shard.noteFence(err)
 		forget(a)
 	case !known:
 		reload(a)
-	case l.present != stored && !(l.isStaged && l.isLost):
-		_ = l.show(stored)
+	case l.present != shown:
+		_ = l.show(shown)
 	}
 	l.tell(stored)
 	if err == nil && stored == 0 {

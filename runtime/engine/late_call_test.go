@@ -251,6 +251,30 @@ func TestLateHandlerIsInterrupted(t *testing.T) {
 	})
 }
 
+// TestLateChangeEndsAfterReload gives up a change of an actor that was loaded again under the transaction's lock. The change
+// must not stay in memory, where the next turn would store it.
+func TestLateChangeEndsAfterReload(t *testing.T) {
+	store := &conflictStore{Store: memstate.New()}
+	inScene(t, 1, func(t *testing.T, s *scene) {
+		store.isRefusing.Store(true)
+		s.allSucceed(time.Second, func() error {
+			_ = s.addOutside(testContext(t), s.Node(0), "x", 0, nil) // its commit is refused after 1 ms
+			return nil
+		}, func() error {
+			return s.add(testContext(t), s.Node(0), "root", 0, func(ctx context.Context, from cajun.Caller) error {
+				s.giveUp(ctx, from, 100*time.Microsecond, "x", 1000, takes(200*time.Microsecond))
+				during(5 * time.Millisecond)
+				store.isRefusing.Store(false)
+				err := s.add(ctx, from, "x", 1, nil)
+				s.giveUp(ctx, from, time.Millisecond, "x", 1000, takes(2*time.Millisecond))
+				during(5 * time.Millisecond)
+				return err
+			})
+		})
+		s.wantSum("x", 1)
+	}, cajun.WithState(store))
+}
+
 // TestReadIsKnownThroughAnotherNode reads a local actor whose changes are not stored, and reaches it again through another node.
 func TestReadIsKnownThroughAnotherNode(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
