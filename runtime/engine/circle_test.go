@@ -10,6 +10,8 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/link"
 	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
 )
 
@@ -258,4 +260,25 @@ func TestDrainEndsUnderLoad(t *testing.T) {
 		})
 		s.wantSum(shop, sum.Load())
 	})
+}
+
+// TestCallEndsWithItsNode closes a node while the link takes the request of its call. Nobody answers that call.
+func TestCallEndsWithItsNode(t *testing.T) {
+	wire := newTap()
+	inScene(t, 2, func(t *testing.T, s *scene) {
+		x, sender := s.at(1, "x"), s.Node(0)
+		wire.watch(func(_ string, f link.Frame) bool {
+			if f.Request == nil || f.Request.Key != x {
+				return true
+			}
+			wire.mu.Unlock()
+			defer wire.mu.Lock()
+			_ = sender.Close()
+			return false
+		})
+		errs, took := together(func() error { return s.addOutside(testContext(t), sender, x, 1, nil) })
+		if wantOutcome(t, errs[0], guarantee.MaybeExecuted, "closed"); took > 10*time.Second {
+			t.Errorf("the call has returned after %v", took)
+		}
+	}, cajun.WithTransport(wire))
 }

@@ -54,9 +54,12 @@ func Call(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader) rpc.
 	if fail := r.send(ctx); fail != nil || r.frame.OneWay {
 		return rpc.Failed(fail)
 	}
-	// If the peer's session has ended while the request was sent, Peer.fail may have missed the request.
+	// If one of the two sessions has ended while the request was sent, Peer.fail may have missed the request.
 	if p.gone.Load() && p.pending.take(r.frame.ID) != nil {
 		return rpc.Failed(rpc.Lost("node %s left the cluster before it answered", p.name()))
+	}
+	if p.Context.Err() != nil && p.pending.take(r.frame.ID) != nil {
+		return r.abandoned(rpc.CauseOf(p.Context))
 	}
 	if cause := r.Wait(ctx, timeout); cause != nil {
 		if p.pending.take(r.frame.ID) != nil {
