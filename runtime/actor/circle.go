@@ -16,7 +16,10 @@ import (
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
 	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO {
-		n.transactions.isOpen(id, true)
+		if s, _ := n.transactions.rootOf(id).(*Scope); s != nil {
+			s.isInCircle.Store(true)
+			s.abort(retryTransaction("it waits in a circle"))
+		}
 		return new(linkv1.WaitAnswer)
 	}
 	if w == nil {
@@ -40,13 +43,18 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 func (n *node) describeTransaction(id transaction.ID) *linkv1.Holder {
 	h := &linkv1.Holder{Waits: n.waits.describe(waiter{transaction: id})}
 	if s, _ := n.transactions.rootOf(id).(*Scope); s != nil && s.turn != nil && !s.turn.hasEnded() {
-		h.Waits, h.IsShared = n.waits.describe(waiter{actor: s.turn.call.activation}), s.place != transaction.RootPlace(1)
+		c := s.turn.call
+		h.Waits = n.waits.describe(waiter{actor: c.activation})
+		h.RootTurn = &linkv1.RootTurn{IsShared: s.place != transaction.RootPlace(1), IsNested: len(c.Chain) > 0, Undos: c.circles}
 	}
 	return h
 }
 
 // isCallOf reports whether c is the call that a caller waits for.
 func (c *call) isCallOf(w *linkv1.Wait) bool {
+	if w.GetFollowsMessages() {
+		return c.isMessage && c.CallID.Session == w.GetCallSession()
+	}
 	if c.CallID != (guarantee.CallID{Session: w.GetCallSession(), Sequence: w.GetCallSequence(), Key: w.GetCallKey()}) {
 		return false
 	}

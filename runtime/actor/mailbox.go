@@ -175,8 +175,8 @@ func pop(a *activation) (c *call, next int) {
 	if a.background.wanted && takeBackground(a) {
 		return nil, nextBackground
 	}
-	if c = a.head; c != nil {
-		unlink(a, c, nil)
+	if a.head != nil {
+		c = a.takeNext()
 		a.current = c
 		if a.departure == departIfUnused {
 			a.departure = departNever
@@ -191,6 +191,21 @@ func pop(a *activation) (c *call, next int) {
 	}
 	a.markIdle()
 	return nil, nextNothing
+}
+
+// takeNext removes the next call from the mailbox, which is not empty. If the first one belongs to a transaction, that of the
+// oldest transaction goes first, because it would otherwise undo the others one after the other. The caller holds a.mu.
+func (a *activation) takeNext() *call {
+	next, before := a.head, (*call)(nil)
+	if next.transaction != nil && !next.isWithdrawn() {
+		for previous := next; previous.next != nil; previous = previous.next {
+			if c := previous.next; c.transaction != nil && c.transaction.Age.Before(next.transaction.Age) {
+				next, before = c, previous
+			}
+		}
+	}
+	unlink(a, next, before)
+	return next
 }
 
 // popLocked is pop for a locked actor, which only runs calls of the transaction that has locked it.

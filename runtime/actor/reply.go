@@ -156,6 +156,9 @@ func retryTurn(c *call) {
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
 		next.age, next.storesItself = s.Age, next.storesItself || s.mustStoreItself()
+		if s.isInCircle.Load() {
+			next.circles++
+		}
 	}
 	next.turn.deadline, next.turn.caller, next.turn.cause = c.turn.deadline, c.turn.caller, c.turn.leftBecause()
 	c.original.Store(next) // so that the caller can still cancel it

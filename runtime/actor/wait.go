@@ -59,6 +59,8 @@ type Wait struct {
 	call  guarantee.CallID
 	// isJoined is true if the call belongs to the transaction of its caller, and stores if it is the request to store it.
 	isJoined, stores, onlyReads bool
+	// followsMessages is true if the call is not made yet, and waits for the earlier messages of its caller.
+	followsMessages bool
 
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
@@ -71,13 +73,22 @@ type Wait struct {
 // BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
 // must call Wait.End.
 func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wait {
-	w := &Wait{node: sys.node, id: rand.Uint64(), turn: t, scope: s, to: o.StateActor(), call: o.CallID, session: session,
-		isJoined: o.Transaction != nil, stores: o.Task.Kind == link.TaskStore, onlyReads: o.Method.Options.NoSideEffects,
-		pause: searchOutside}
-	if w.isJoined || w.stores {
+	return sys.beginWait(&Wait{turn: t, scope: s, to: o.StateActor(), call: o.CallID, session: session,
+		isJoined: o.Transaction != nil, stores: o.Task.Kind == link.TaskStore, onlyReads: o.Method.Options.NoSideEffects})
+}
+
+// beginWaitForMessages registers that a call of the handler waits for the earlier messages to its actor. The caller must call
+// Wait.End.
+func (t *Turn) beginWaitForMessages(o *rpc.Call) *Wait {
+	s := t.call.activation.shard
+	return s.node.beginWait(&Wait{turn: t, to: o.StateActor(), call: guarantee.CallID{Session: s.outbox.Caller}, followsMessages: true})
+}
+
+func (n *node) beginWait(w *Wait) *Wait {
+	if w.node, w.id, w.pause = n, rand.Uint64(), searchOutside; w.isJoined || w.stores {
 		w.pause = searchInside
 	}
-	ws, key := &sys.waits, w.waiter()
+	ws, key := &n.waits, w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	ws.of[key] = append(ws.of[key], w)
@@ -145,12 +156,16 @@ func (w *Wait) describe() *linkv1.Wait {
 	w.node.waits.mu.Lock()
 	session, hasReturned := w.session, w.timer == nil
 	w.node.waits.mu.Unlock()
+	if w.followsMessages { // the outbox sends them to the present owner
+		record, _ := w.node.Table.Lookup(w.to.Shard.Kind, w.to.Shard.Number)
+		session = record.Owner
+	}
 	if hasReturned || w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded()) {
 		return nil
 	}
 	m := &linkv1.Wait{Id: w.id, Actor: &linkv1.ActorVersion{Kind: w.to.Shard.Kind, Shard: w.to.Shard.Number, Key: w.to.Key},
 		Session: session, CallSession: w.call.Session, CallSequence: w.call.Sequence, CallKey: w.call.Key,
-		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads}
+		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads, FollowsMessages: w.followsMessages}
 	s := w.scope
 	if w.turn != nil {
 		s = w.turn.scope()

@@ -20,6 +20,8 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 )
 
@@ -64,10 +66,14 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 	s.seen[w.GetId()] = true
 	answer := s.ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Wait: w})
 	for _, h := range answer.GetHolders() {
-		if h.GetIsLock() { // only the node that decides about the transaction knows what it waits for
-			id := h.GetTransaction()
+		if s.isOnWay(w, h) {
+			continue // a holder with several calls would appear twice in one circle
+		}
+		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {
 			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
-				h.Waits, h.IsShared = root.GetWaits(), root.GetIsShared()
+				if h.RootTurn = root.GetRootTurn(); h.GetIsLock() {
+					h.Waits = root.GetWaits()
+				}
 			}
 		}
 		s.way = append(s.way, step{w, answer.GetIsQueued(), h})
@@ -77,6 +83,16 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 		s.way = s.way[:len(s.way)-1]
 	}
 	return false
+}
+
+// isOnWay reports whether the search has come to w through this holder of its actor.
+func (s *search) isOnWay(w *linkv1.Wait, h *linkv1.Holder) bool {
+	return slices.ContainsFunc(s.way, func(x step) bool {
+		if h.GetIsLock() {
+			return x.holder.GetIsLock() && proto.Equal(x.holder.GetTransaction(), h.GetTransaction())
+		}
+		return !x.holder.GetIsLock() && pathOf(x.wait) == pathOf(w)
+	})
 }
 
 // Equal reports whether two circles have the same calls.

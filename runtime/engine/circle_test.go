@@ -11,6 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/lab"
+	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/lab/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/link"
 	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
 )
@@ -281,4 +284,97 @@ func TestCallEndsWithItsNode(t *testing.T) {
 			t.Errorf("the call has returned after %v", took)
 		}
 	}, cajun.WithTransport(wire))
+}
+
+// TestCircleWithSeveralCalls lets a transaction wait for itself through two calls at once. Another run would not help.
+func TestCircleWithSeveralCalls(t *testing.T) {
+	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+		x, y, z := s.at(1, "x"), s.at(2, "y"), s.at(0, "z")
+		runs := 0
+		errs, took := together(func() error {
+			return transact(func(ctx context.Context, from cajun.Caller) error {
+				runs++
+				audit := func(key string) func() error {
+					return func() error { return s.addOutside(ctx, from, key, 0, readingOutside(x)) }
+				}
+				err := s.add(ctx, from, x, 1, nil)
+				errs, _ := together(audit(y), audit(z))
+				return errors.Join(err, errs[0], errs[1])
+			})
+		})
+		if wantCircle(t, errs[0], x); took > time.Second || runs != 1 {
+			t.Errorf("the error has come after %v and %d runs", took, runs)
+		}
+	})
+}
+
+// TestCircleThroughBroker lets two handlers ask a broker at AT_MOST_ONCE to call the other one. Each run of the broker is in a
+// circle, so only an error helps, unless the handlers can run again.
+func TestCircleThroughBroker(t *testing.T) {
+	for name, mayRunAgain := range map[string]bool{"handlers": false, "transactions": true} {
+		t.Run(name, func(t *testing.T) {
+			inScene(t, 3, func(t *testing.T, s *scene) {
+				alice, bob, broker := s.at(0, "alice"), s.at(1, "bob"), s.at(2, "broker")
+				ask := func(own, other string) func() error {
+					return func() error {
+						return s.add(testContext(t), s.Node(0), own, 1, func(ctx context.Context, from cajun.Caller) (err error) {
+							if mayRunAgain {
+								err = s.add(ctx, from, "wallet of "+own, 1, nil)
+							}
+							during(50 * time.Millisecond)
+							return errors.Join(err, s.addOutside(ctx, from, broker, 0, s.adding(other, 1)))
+						})
+					}
+				}
+				errs, took := together(ask(alice, bob), ask(bob, alice))
+				if err := errors.Join(errs...); took > time.Second || mayRunAgain && err != nil {
+					t.Errorf("the calls have returned %v after %v", errs, took)
+				} else if !mayRunAgain {
+					wantCircle(t, err, broker)
+				}
+			})
+		})
+	}
+}
+
+// TestCircleThroughMessage locks the stock, for which a message of the shop then waits. The transaction calls the stock again
+// through the shop, and that call waits for the message.
+func TestCircleThroughMessage(t *testing.T) {
+	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+		stock, shop := s.at(1, "stock"), s.at(2, "shop")
+		s.allSucceed(time.Second, func() error {
+			return transact(func(ctx context.Context, from cajun.Caller) error {
+				err := s.add(ctx, from, stock, 1, nil)
+				during(50 * time.Millisecond)
+				return errors.Join(err, s.add(ctx, from, shop, 0, s.adding(stock, 1)))
+			})
+		}, func() error {
+			return s.add(testContext(t), s.Node(0), shop, 0, func(ctx context.Context, from cajun.Caller) error {
+				return counterFrom(from, stock).NoteOnce(ctx, &probev1.AddRequest{Amount: 10})
+			})
+		})
+		s.wantSum(stock, 12)
+	})
+}
+
+// TestOppositeTransfersAtOnce begins many transfers in both directions. Their time must grow with their number, and not with its
+// square.
+func TestOppositeTransfersAtOnce(t *testing.T) {
+	l := &lab.Lab{}
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		accounts := []labv1cajun.AccountPid{labv1cajun.NewAccountPid(s.Node(0), "a"), labv1cajun.NewAccountPid(s.Node(0), "b")}
+		var transfers []func() error
+		for i := range 100 {
+			transfers = append(transfers, func() error {
+				return s.atomically(0, func(ctx context.Context, _ cajun.Caller) error {
+					ctx = cajun.WithLevel(ctx, guarantee.ExactlyOnce)
+					_, first := accounts[i%2].Deposit(ctx, &labv1.PayRequest{Cents: -1})
+					during(5 * time.Millisecond)
+					_, second := accounts[1-i%2].Deposit(ctx, &labv1.PayRequest{Cents: 1})
+					return errors.Join(first, second)
+				})
+			})
+		}
+		s.allSucceed(5*time.Second, transfers...)
+	}, l.Host())
 }
