@@ -306,3 +306,27 @@ func TestRefusedTaskPauses(t *testing.T) {
 		s.wantSum("x", 1)
 	}, cajun.WithState(store))
 }
+
+// TestOneWayCallRunsAgain outdates what the handlers of one-way calls at AT_MOST_ONCE have read. Nobody repeats such a call, so
+// its next run must not be refused. The order of that run and of the actor's recovery varies.
+func TestOneWayCallRunsAgain(t *testing.T) {
+	inScene(t, 2, func(t *testing.T, s *scene) {
+		root, price := s.at(0, "root"), s.at(1, "price")
+		const calls = 30
+		for range calls {
+			runs := 0
+			script := s.script(func(ctx context.Context, from cajun.Caller) error {
+				_, err := s.read(ctx, from, price, nil)
+				if runs++; runs == 1 {
+					err = errors.Join(err, s.addAfter(0, price, 1)())
+				}
+				return errors.Join(err, counterFrom(from, "sink").NoteOnce(ctx, &probev1.AddRequest{}))
+			})
+			if err := counterFrom(s.Node(0), root).Note(testContext(t), &probev1.AddRequest{Amount: 1, Script: script}); err != nil {
+				t.Fatal(err)
+			}
+			during(time.Second)
+		}
+		s.wantSum(root, calls)
+	})
+}
