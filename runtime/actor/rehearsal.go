@@ -13,26 +13,39 @@ import (
 // that it has called, on any node, has done something that no undo takes back. The zero value is ready to use.
 type Rehearsal struct {
 	mu sync.Mutex
-	// isFinal has an entry for the path of each actor whose handler is in its first run. It is true if this run has to count.
+	// isFinal has an entry for the path of each actor whose handler is rehearsed. It is true if the present run counts.
 	isFinal map[string]bool
 }
 
-func (r *Rehearsal) begin(path string) {
+// begin begins the first run of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
+// That one undoes it and runs it again, and the runs would double at each level.
+func (r *Rehearsal) begin(c *call) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	for _, path := range c.Chain {
+		if _, found := r.isFinal[path]; found && c.transaction != nil {
+			return false
+		}
+	}
 	if r.isFinal == nil {
 		r.isFinal = make(map[string]bool)
 	}
-	r.isFinal[path] = false
+	r.isFinal[c.activation.path()] = false
+	return true
 }
 
-// end ends the first run of an actor's handler, and reports whether it can be undone.
-func (r *Rehearsal) end(path string) bool {
+// canUndo reports whether the first run of an actor's handler can be undone.
+func (r *Rehearsal) canUndo(path string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	isFinal, found := r.isFinal[path]
-	delete(r.isFinal, path)
 	return found && !isFinal
+}
+
+func (r *Rehearsal) end(path string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.isFinal, path)
 }
 
 // keep makes the present run of a call count, and the runs of the handlers that wait for it. r may be nil.
@@ -58,7 +71,8 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 		if !c.method.spec.Options.NoSideEffects {
 			r.keep(c) // nothing of an actor without a state is undone
 		}
-	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !isShown(c):
+	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !isShown(c) && r.begin(c):
+		defer r.end(a.path())
 		if reply, counts, err := r.rehearse(ctx, c, req); counts {
 			return reply, err
 		}
@@ -69,10 +83,8 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 // rehearse runs a handler and undoes it. The run counts instead if it fails, which undoes it anyway, or if it cannot be undone.
 func (r *Rehearsal) rehearse(ctx context.Context, c *call, req proto.Message) (reply proto.Message, counts bool, err error) {
 	a, t := c.activation, &c.turn
-	r.begin(a.path())
-	defer r.end(a.path())                                     // after a panic
 	reply, err = c.method.run(ctx, a.actor, proto.Clone(req)) // the handler may change its request, or keep it
-	if !r.end(a.path()) || err != nil || t.interruption() != nil {
+	if !r.canUndo(a.path()) || err != nil || t.interruption() != nil {
 		return reply, true, err
 	}
 	e, _ := t.end()

@@ -2,6 +2,7 @@ package actor_test
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -64,7 +65,7 @@ func TestRehearsalRunsHandlersTwice(t *testing.T) {
 		s.expect("a", "x sum", "2") // the sum lacks OnUndo
 		s.expect("a", "call:b:x tell:c:x", "map[x:1]")
 		s.Advance(time.Second)
-		s.expect("b", "sum", "4")
+		s.expect("b", "sum", "2")
 		s.expect("c", "sum", "2")
 	})
 }
@@ -78,4 +79,13 @@ func TestRehearsalSparesActorsWithoutState(t *testing.T) {
 	if s.expect("a", "call:b:block", "map[]"); rings != 1 {
 		t.Errorf("the actor without a state was called %d times", rings)
 	}
+}
+
+func TestRehearsalDoesNotMultiplyNestedCalls(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := open(t, 2, plain, cajuntest.WithUndo())
+		s.expect("a", "call:b:"+strings.Repeat("call:c:x,", 60), "map[]")
+		s.expect("c", "", "map[x:60]")
+		s.expect("c", "sum", "120")
+	})
 }
