@@ -309,6 +309,8 @@ type effects struct {
 	// shown describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.
 	shown        []*linkv1.ShownTask
 	hasActivated bool
+	// hasReplaced is true if they contain those of both hooks, because the instance was replaced under a lock.
+	hasReplaced bool
 }
 
 // effects returns the effects of the turn, or nil after its end.

@@ -186,7 +186,9 @@ func forget(a *activation) {
 // undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
 func undoTurn(a *activation, e *effects) {
 	e.cancel(a.shard.outbox)
-	if a.durable != nil && a.durable.rollback() != nil {
+	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
+		_ = a.lock.show(a.lock.present) // the activation's change of the state goes with its messages
+	} else if a.durable != nil && a.durable.rollback() != nil {
 		forget(a)
 	} else if e != nil && e.hasActivated {
 		discardInstance(a) // OnActivate has to set its timers again

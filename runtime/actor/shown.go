@@ -84,11 +84,15 @@ func noteTask(c *call, e *effects, m *statev1.Message, task link.Task) {
 	e.shown = append(e.shown, shown)
 }
 
-// adoptHook makes the messages and timers of OnActivate a part of the turn for which the actor is activated.
-func adoptHook(c *call, hook *effects) {
+// adoptHook makes the messages and timers of a hook a part of the turn for which the actor is activated, or its instance is
+// replaced. A person does not see those of a replacement, because they depend on earlier undos and not on the call.
+func adoptHook(c *call, hook *effects, replaces bool) {
 	e := c.turn.effects()
-	e.durable, e.hasActivated = hook.durable, true
-	e.reserved, e.outbox, e.changes, e.shown = hook.reserved, hook.outbox, hook.changes, hook.shown
+	e.durable, e.hasActivated, e.hasReplaced = hook.durable, !replaces, replaces
+	e.reserved, e.outbox = append(e.reserved, hook.reserved...), append(e.outbox, hook.outbox...)
+	if e.changes = append(e.changes, hook.changes...); !replaces {
+		e.shown = hook.shown
+	}
 }
 
 // describeWrite returns what the transaction changes of a locked actor, after the write of a call.

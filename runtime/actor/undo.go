@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -24,6 +25,8 @@ type fitting struct {
 	watch alias.Watch
 	// isUndone is true between an undo and renew. isStale is true if the instance then refers to memory that has left the state.
 	isUndone, isStale bool
+	// isTentative is true if an undo may take back what the activation has done. Then each undo needs another activation.
+	isTentative bool
 }
 
 // rollback restores the state before the turn.
@@ -47,7 +50,7 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 		return decode()
 	}
 	finder := a.shard.kind.aliases()
-	d.isUndone, d.isStale = true, finder.Refers(&d.watch, a.actor, d.state)
+	d.isUndone, d.isStale = true, d.isTentative || finder.Refers(&d.watch, a.actor, d.state)
 	return finder.KeepMaps(&d.watch, d.state, decode)
 }
 
@@ -65,15 +68,15 @@ func (a *activation) ready(c *call) *rpc.Failure {
 		return a.activate(c)
 	case d == nil || d.state == nil:
 	case d.isUndone:
-		return a.renew()
+		return a.renew(c)
 	default:
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
 	}
 	return nil
 }
 
-// renew makes the instance fit the state after an undo. After a failure, the actor has left memory.
-func (a *activation) renew() (fail *rpc.Failure) {
+// renew makes the instance fit the state after an undo, for the call c. After a failure, the actor has left memory.
+func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	d := a.durable
 	if _, hasHook := a.actor.(undoer); !hasHook && !d.isStale {
 		d.isUndone = false
@@ -87,84 +90,97 @@ func (a *activation) renew() (fail *rpc.Failure) {
 		} else if !returned { // a hook has called runtime.Goexit
 			forget(a)
 		}
+		if fail != nil && a.lock != nil {
+			c.turn.effects().cancel(a.shard.outbox) // those of the hooks
+		}
 	}()
-	if d.isStale || !a.keepInstance() {
-		fail = a.replace()
+	if !d.isStale && a.tryOnUndo() {
+		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
+	} else {
+		fail = a.replace(c)
 	}
 	returned = true
 	return fail
 }
 
-// keepInstance runs OnUndo. It returns false if the hook has failed or changed the state, so that the fields are not reliable.
-func (a *activation) keepInstance() (kept bool) {
+// tryOnUndo runs OnUndo, if the actor has it. It returns false if the hook has failed, so that the fields are not reliable.
+func (a *activation) tryOnUndo() (ok bool) {
 	defer func() {
 		if p := recover(); p != nil {
 			a.shard.notify(NoticePanic, a.self.key, "OnUndo panicked", fmt.Sprint(p))
 			a.shard.node.Logger.Error("OnUndo panicked; the actor is created again", about(a, "panic", p, "stack", string(debug.Stack()))...)
 		}
 	}()
-	d := a.durable
-	err := a.runHook(a.actor.(undoer).OnUndo, dropEffects, nil)
-	if err == nil && d.isChanged() {
-		err = errors.New("it has changed the state: change only other fields")
-	}
+	err := a.runOnUndo()
 	if err != nil {
 		a.shard.node.Logger.Warn("OnUndo failed; the actor is created again", about(a, "error", err)...)
-		return false
 	}
-	d.isUndone = false
-	a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
-	return true
+	return err == nil
 }
 
-// replace gives the actor another instance, with the same state and the same streams. The hooks run, so that the old instance
-// frees its resources and the new one has its own. For everybody else the actor has stayed in memory. So the messages and timers of
-// the hooks are dropped, and their changes of the state and those of the constructor are taken back.
-func (a *activation) replace() *rpc.Failure {
-	d, kind, old := a.durable, a.shard.kind, a.actor
-	a.runPassivator(dropEffects)
+func (a *activation) runOnUndo() error {
+	a.durable.isUndone = false
+	hook, ok := a.actor.(undoer)
+	if !ok {
+		return nil
+	}
+	err := a.runHook(hook.OnUndo, dropEffects, nil)
+	if err == nil && a.durable.isChanged() {
+		return errors.New("it has changed the state: change only other fields")
+	}
+	return err
+}
+
+// replace gives the actor another instance for the call c. That is a passivation and an activation, except that the streams stay.
+//
+// While a transaction has locked the actor, nothing else can be stored, and the hooks see changes that may still be undone. So what
+// they do belongs to the turn of c. If that is undone, the next replacement does it again.
+func (a *activation) replace(c *call) *rpc.Failure {
+	d, kind, old, before := a.durable, a.shard.kind, a.actor, a.durable.base
+	keep, joined := storeEffects, (*call)(nil)
+	if a.lock != nil && c.transaction != nil {
+		keep, joined = joinTurn, c
+	}
+	a.runPassivator(keep, joined)
 	d.state = kind.newState() // goroutines of the old instance may still use the old message
 	if err := proto.Unmarshal(d.base, d.state); err != nil {
 		forget(a)
 		return notActivated(a.self.Kind(), err)
 	}
-	owned := kind.aliases().Owned(d.state)
-	if fail := a.construct(d.state, dropEffects, nil); fail != nil {
+	if fail := a.construct(d.state, keep, joined); fail != nil {
 		return fail
 	}
 	kind.aliases().Learn(old, a.actor, d.state)
-	d.revert(owned)
-	if hook, ok := a.actor.(undoer); ok {
-		if err := a.runHook(hook.OnUndo, dropEffects, nil); err != nil {
-			a.runPassivator(dropEffects)
-			forget(a)
-			return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
-		}
-		d.revert(owned)
+	if fail := d.adopt(); fail != nil {
+		return fail
 	}
+	// The earlier turns may not be stored yet, so a refused commit can take back a change of the activation, too.
+	d.isTentative = !bytes.Equal(before, d.base) || joined != nil && joined.hasReplaced()
+	if err := a.runOnUndo(); err != nil {
+		a.runPassivator(keep, joined)
+		forget(a)
+		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
+	}
+	kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
 	a.carryStreams(old)
-	return d.adopt()
+	return nil
 }
 
-// revert takes back what the constructor or a hook has changed in the state.
-func (d *durable) revert(owned alias.Owned) {
-	if !d.isChanged() {
-		return
-	}
-	kind := d.activation.shard.kind
-	if want := kind.newState(); proto.Unmarshal(d.base, want) == nil {
-		kind.aliases().Revert(d.activation.actor, d.state, want, owned)
-	}
+// hasReplaced reports whether the turn contains messages or timers of the hooks of a replacement.
+func (c *call) hasReplaced() bool {
+	c.turn.mu.Lock()
+	defer c.turn.mu.Unlock()
+	return c.turn.effect != nil && c.turn.effect.hasReplaced
 }
 
 // adopt begins the turns of a new instance. After a failure, the actor has left memory.
 func (d *durable) adopt() *rpc.Failure {
-	a := d.activation
+	a, before := d.activation, d.base
 	if fail := d.rebase(d.state); fail != nil {
 		forget(a)
 		return fail
 	}
-	d.fitting = fitting{watch: a.shard.kind.aliases().Watch(a.actor, d.state)}
+	d.fitting = fitting{watch: a.shard.kind.aliases().Watch(a.actor, d.state), isTentative: a.lock != nil && !bytes.Equal(before, d.base)}
 	return nil
 }
 

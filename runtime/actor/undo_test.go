@@ -33,13 +33,13 @@ type (
 // shop is a cluster with a kind of tallies. A request is a list of words, see tally.do.
 type shop struct {
 	*cajuntest.Cluster
-	t            testing.TB
-	kind         *cajun.Kind
-	do, once     *cajun.Method[*text, *text]
-	sneak        *cajun.Method[*text, *text]
-	tell         *cajun.OneWay[*text]
-	watch        *cajun.Stream[*text, *text]
-	made, closed atomic.Int32
+	t        testing.TB
+	kind     *cajun.Kind
+	do, once *cajun.Method[*text, *text]
+	sneak    *cajun.Method[*text, *text]
+	tell     *cajun.OneWay[*text]
+	watch    *cajun.Stream[*text, *text]
+	made     atomic.Int32
 	// block is called for the word "block".
 	block func(context.Context)
 }
@@ -269,11 +269,11 @@ func TestFailedOnUndoCreatesTheActorAgain(t *testing.T) {
 	s.expect("a", "after", "map[after:1]")
 }
 
-// hooked makes its alias in OnActivate. Both hooks send a message to the actor "log".
+// hooked makes its alias in OnActivate. Both hooks of the actor "a" send a message to the actor "log".
 type hooked struct{ tally }
 
 func (a *hooked) OnActivate(ctx context.Context) error {
-	if a.self.Key() == "log" {
+	if a.self.Key() != "a" {
 		return nil
 	}
 	_, err := a.do(ctx, wrapperspb.String("alias activated tell:log:activated"))
@@ -281,30 +281,78 @@ func (a *hooked) OnActivate(ctx context.Context) error {
 }
 
 func (a *hooked) OnPassivate(ctx context.Context) error {
-	if a.self.Key() == "log" {
+	if a.self.Key() != "a" {
 		return nil
 	}
-	a.shop.closed.Add(1)
 	_, err := a.do(ctx, wrapperspb.String("tell:log:passivated"))
 	return err
 }
 
-func TestReplacementDoublesNoEffect(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		s := open(t, 1, func(a *hooked) { a.add("made") })
-		s.expect("a", "undone fail", "refused")
-		s.expect("a", "x", "map[activated:1 made:1 x:1]")
-		s.expect("a", "undone fail", "refused")
-		s.expect("a", "x", "map[activated:1 made:1 x:2]")
-		// The actor gets its third successor while the transaction has locked it.
-		s.Advance(time.Second)
-		s.expect("log", "call:a:x try:a:undone,fail call:a:x", "map[activated:1 made:1]")
-		s.Advance(time.Second)
-		s.expect("a", "", "map[activated:1 made:1 x:4]")
-		s.expect("log", "", "map[activated:1 made:1]")
-		if closed := s.closed.Load(); closed != 3 {
-			t.Errorf("OnPassivate has run for %d of 3 replaced instances", closed)
+// balanced checks that the state counts as many activations as the log has messages of them, and one passivation less.
+func (s *shop) balanced(activations int, rest string) {
+	s.t.Helper()
+	s.expect("a", "x", fmt.Sprintf("map[activated:%d %s]", activations, rest))
+	s.Advance(time.Second)
+	s.expect("log", "", fmt.Sprintf("map[activated:%d passivated:%d]", activations, activations-1))
+}
+
+func TestReplacementIsAPassivationAndAnActivation(t *testing.T) {
+	for name, c := range map[string]struct {
+		words, reply string
+		activations  int
+		rest         string
+	}{
+		"without a lock":     {"try:a:undone,fail", "map[]", 2, "x:2"},
+		"after a read":       {"try:a:undone,fail call:a: try:a:undone,fail call:a:x", "map[]", 4, "x:3"}, // the messages make the transaction run again
+		"under a lock":       {"call:a:x try:a:undone,fail call:a:x", "map[]", 2, "x:4"},
+		"between reads":      {"call:a: try:a:undone,fail call:a: try:a:undone,fail call:a: x", "map[x:1]", 4, "x:2"},
+		"for a read":         {"call:a:x try:a:undone,fail call:a:", "map[]", 2, "x:3"},
+		"for a failing turn": {"call:a:x try:a:undone,fail try:a:undone,fail call:a:x", "map[]", 2, "x:4"},
+		"for a last failure": {"call:a:x try:a:undone,fail try:a:undone,fail", "map[]", 2, "x:3"},
+		"in a failed caller": {"call:a:x try:a:undone,fail call:a:x fail", "refused", 2, "x:2"},
+	} {
+		for _, nodes := range []int{1, 3} {
+			t.Run(fmt.Sprint(name, "/", nodes), func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
+					s := open(t, nodes, func(*hooked) {})
+					s.expect("a", "x", "map[activated:1 x:1]")
+					s.Advance(time.Second)
+					s.expect("b", c.words, c.reply)
+					s.balanced(c.activations, c.rest)
+				})
+			})
 		}
+	}
+}
+
+// TestUndoneActivationIsDoneAgain has a successor without aliases, whose change of the state goes with the transaction.
+func TestUndoneActivationIsDoneAgain(t *testing.T) {
+	for _, undo := range []string{"alias,fail", "panic"} {
+		bubble.Test(t, func(t *testing.T) {
+			s := open(t, 1, func(a *tally) { a.add("made") })
+			s.expect("a", "x", "map[made:1 x:1]")
+			s.expect("b", "call:a:x try:a:"+undo+" call:a:x fail", "refused")
+			s.expect("a", "x", "map[made:2 x:2]")
+		})
+	}
+}
+
+// reporting tells the actor "log" its sum when it leaves.
+type reporting struct{ summing }
+
+func (a *reporting) OnPassivate(ctx context.Context) error {
+	_, err := a.do(ctx, wrapperspb.String(fmt.Sprint("tell:log:", a.sum)))
+	return err
+}
+
+func TestOnPassivateSeesNoUndoneSum(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := open(t, 1, func(*reporting) {})
+		s.expect("a", "alias x", "map[x:1]")
+		s.expect("a", "undone fail", "refused")
+		s.expect("a", "sum", "1")
+		s.Advance(time.Second)
+		s.expect("log", "", "map[1:1]")
 	})
 }
 

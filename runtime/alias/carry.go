@@ -204,3 +204,15 @@ func (c *carrying) syncMap(old, next *sync.Map) {
 		return c.IsComplete
 	})
 }
+
+// unlocked returns a value with an address in a form that can be set, also if it is an unexported field.
+func unlocked(v reflect.Value) reflect.Value {
+	return reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem()
+}
+
+// addressable returns a copy of v that has an address.
+func addressable(v reflect.Value) reflect.Value {
+	c := reflect.New(v.Type()).Elem()
+	c.Set(v)
+	return c
+}

@@ -9,6 +9,5 @@
 //   - closure.go judges functions, whose variables no walk can read.
 //   - watch.go decides when to walk, and remembers the result for one instance.
 //   - maps.go makes the empty maps again that decoding turns into nil.
-//   - revert.go takes back what a constructor has changed in its second run.
 //   - carry.go passes the readers of topics from one instance to the next.
 package alias

@@ -39,8 +39,6 @@ type walk struct {
 	// isFull is true if the walk also looks at zoneShared, at functions, and into messages of the state's types.
 	isFull bool
 	actor  reflect.Type
-	// inState has messages and maps of the state, which the walk notes but does not enter. It may be nil.
-	inState Owned
 
 	addresses
 	// doubts has the classes that the instance may hold where the walk cannot look.
@@ -204,7 +202,7 @@ func (w *walk) pointer(target unsafe.Pointer, s *shape, z zone) {
 	if w.note(target, s.class); s.isMessage && z != zoneShared {
 		w.messages += uintptr(target)
 	}
-	if w.inState.has(uintptr(target)) || w.isTooFar(z) && !s.names {
+	if w.isTooFar(z) && !s.names {
 		return
 	}
 	if s.elem.kind != reflect.Struct {
@@ -238,7 +236,7 @@ func (w *walk) dynamic(x any, z zone) {
 // table walks a map. An empty lookup table is in doubt, too, because the undone turn may have removed its last entry.
 func (w *walk) table(p unsafe.Pointer, s *shape, z zone) {
 	switch m := word(p); {
-	case !s.key.opens && !s.elem.opens, w.inState.has(uintptr(m)):
+	case !s.key.opens && !s.elem.opens:
 	case z != zoneOwn:
 		if s.names || z == zoneNear && (s.key.fits || s.elem.fits) && mapLength(m) > 0 {
 			w.doubt(cmp.Or(m, p), s.doubts())

@@ -252,36 +252,6 @@ func TestSharedTableIsLearned(t *testing.T) {
 	}
 }
 
-func TestRevertKeepsAliases(t *testing.T) {
-	shared := &descriptorpb.FileOptions{GoPackage: new("shared")}
-	for name, c := range map[string]struct {
-		construct func(*file) any
-		stays     bool
-	}{
-		"scalar":            {func(s *file) any { s.Name = new("g"); return hold(s, s.Options) }, false},
-		"in a message":      {func(s *file) any { s.Options.GoPackage = new("p"); return hold(s, s.Options) }, false},
-		"appended":          {func(s *file) any { s.MessageType = append(s.MessageType, &item{}); return hold(s, s.MessageType[0]) }, false},
-		"beside a table":    {func(s *file) any { s.Dependency = append(s.Dependency, "d"); return hold(s, &index{}) }, false},
-		"shared default":    {func(s *file) any { s.Options = shared; return hold(s, s.MessageType) }, false},
-		"appended and held": {func(s *file) any { s.MessageType = append(s.MessageType, &item{}); return hold(s, s.MessageType[2]) }, true},
-		"maybe in a table":  {func(s *file) any { s.MessageType = append(s.MessageType, &item{}); return hold(s, &index{}) }, true},
-	} {
-		s, want := newFile(), newFile()
-		f := alias.NewFinder(s, nil)
-		owned := f.Owned(s)
-		a := c.construct(s)
-		if c.stays {
-			want = proto.CloneOf(s)
-		}
-		if f.Revert(a, s, newFile(), owned); !proto.Equal(s, want) || shared.GetGoPackage() != "shared" {
-			t.Errorf("%s: the state is %v, and the default is %v", name, s, shared)
-		}
-		if w := f.Watch(a, s); !f.Refers(&w, a, s) {
-			t.Errorf("%s: the alias has left the state", name)
-		}
-	}
-}
-
 func TestOnlyMapsOfTheActivationAreMadeAgain(t *testing.T) {
 	for _, made := range []map[string]*structpb.Value{nil, {}} {
 		s := &structpb.Struct{Fields: made}
