@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"math/rand/v2"
 	"slices"
@@ -24,9 +25,6 @@ const (
 	searchOutside  = 10 * time.Millisecond
 	searchInside   = 200 * time.Millisecond
 	maxSearchPause = time.Second
-	// failAfter is how long a circle has to last before a call fails because of it. A circle ends by itself if a handler returns
-	// without waiting for its goroutine's call.
-	failAfter = 400 * time.Millisecond
 	// questionTimeout bounds the wait for the answer of one node.
 	questionTimeout = 500 * time.Millisecond
 	// maxSearches bounds the searches that a node makes at the same time, and maxToldWaits the waits in one answer.
@@ -65,9 +63,9 @@ type Wait struct {
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
 	timer   *time.Timer
-	// pause is the time before the next search. found is the circle of the last one. Only searches use them.
-	pause time.Duration
-	found circle.Circle
+	// pause is the time before the next search. Only searches use these two fields.
+	pause   time.Duration
+	breaker circle.Breaker
 }
 
 // BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
@@ -127,11 +125,7 @@ func (w *Wait) search() {
 	n, ws := w.node, &w.node.waits
 	w.pause = min(2*w.pause, maxSearchPause)
 	if own := w.describe(); own != nil && ws.searches.try() {
-		found := circle.Find(n.Context, n.askAboutWait, own)
-		if found != nil && !found.Break(n.Context, n.askAboutWait, found.Equal(w.found)) {
-			w.pause = failAfter
-		}
-		w.found = found
+		w.pause = cmp.Or(w.breaker.Break(n.Context, n.askAboutWait, own), w.pause)
 		ws.searches.release()
 	}
 	ws.mu.Lock()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -21,7 +22,7 @@ type party struct {
 }
 
 // parties divides the circle at the calls that wait in mailboxes.
-func (c Circle) parties() (all []party) {
+func (c circle) parties() (all []party) {
 	for i, x := range c {
 		if !x.isQueued {
 			continue
@@ -36,9 +37,30 @@ func (c Circle) parties() (all []party) {
 	return all
 }
 
-// Break breaks the circle. All calls of a circle may find it at once, and choose the same way. If only the error of a call helps,
-// and mayFail is false, Break does nothing and returns false.
-func (c Circle) Break(ctx context.Context, ask Ask, mayFail bool) bool {
+const (
+	// failAfter is how long a circle has to last before a call fails because of it. A circle ends by itself if a handler returns
+	// without waiting for its goroutine's call.
+	failAfter = 400 * time.Millisecond
+	// confirmAfter is the pause before the search that confirms a circle. The calls of an undone handler usually end in this time.
+	confirmAfter = 20 * time.Millisecond
+)
+
+// Breaker breaks the circles of one call. The zero value is ready for use.
+type Breaker struct {
+	// last is the circle of the last search. hopeless is when a search has first found a circle that only an error can break. Other
+	// transactions may interrupt that circle again and again, so it need not have the same calls each time.
+	last     circle
+	hopeless time.Time
+}
+
+// Break searches for a circle with the call, and breaks it. All calls of a circle may find it at once, and choose the same way.
+// Break returns the time after which it has to be called again, or 0 if that is not urgent.
+func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (again time.Duration) {
+	c := find(ctx, ask, call)
+	isConfirmed := c.equal(b.last)
+	if b.last = c; c == nil {
+		return 0
+	}
 	parties := c.parties()
 	slices.SortFunc(parties, undoFirst)
 	isAlone := c.isOneTransaction(parties)
@@ -46,28 +68,54 @@ func (c Circle) Break(ctx context.Context, ask Ask, mayFail bool) bool {
 		held := parties[i].held
 		ask(ctx, held.wait.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNLOCK, Wait: held.wait,
 			Transaction: held.holder.GetTransaction()})
-		return true
+		return 0
 	}
-	if i := slices.IndexFunc(parties, func(p party) bool { return p.held.holder.GetIsLate() }); i >= 0 {
-		c.refuse(ctx, ask, parties[i]) // nobody waits for the result of this party
-		return true
-	}
-	if i := slices.IndexFunc(parties, func(p party) bool { return p.isWorthUndoing(isAlone, parties) }); i >= 0 {
-		id := parties[i].held.holder.GetTransaction()
-		if ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id}) != nil {
-			c.refuse(ctx, ask, parties[i]) // a handler may have made the call with a context that does not end with its own
+	if p, found := undo(ctx, ask, parties, isAlone); found {
+		// Nobody needs the result of the party, but it may have made its call with a context that does not end with its own.
+		if !isConfirmed || p.followsMessages() {
+			return confirmAfter
 		}
-		return true
+		c.refuse(ctx, ask, p)
+		return 0
 	}
-	if i := slices.IndexFunc(parties, func(p party) bool { return !c[p.last].wait.GetFollowsMessages() }); i >= 0 && mayFail {
+	if slices.ContainsFunc(parties, func(p party) bool { return p.calls[0].GetFollowsMessages() }) {
+		return 0 // a handler that waits for its own messages lets the calls in its mailbox pass by itself
+	}
+	if b.hopeless.IsZero() {
+		b.hopeless = time.Now()
+	}
+	if left := failAfter - time.Since(b.hopeless); left > 0 || !isConfirmed {
+		return max(left, confirmAfter)
+	}
+	if i := slices.IndexFunc(parties, func(p party) bool { return !c[p.last].wait.GetFollowsMessages() }); i >= 0 {
 		c.refuse(ctx, ask, parties[i])
 	}
-	return mayFail
+	return 0
+}
+
+// undo returns a party that is undone already, or undoes the first one for which that helps.
+func undo(ctx context.Context, ask Ask, parties []party, isAlone bool) (_ party, found bool) {
+	if i := slices.IndexFunc(parties, func(p party) bool { return p.held.holder.GetIsLate() }); i >= 0 {
+		return parties[i], true
+	}
+	for _, p := range parties {
+		id := p.held.holder.GetTransaction()
+		if p.isWorthUndoing(isAlone, parties) &&
+			ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id}) != nil {
+			return p, true
+		}
+	}
+	return party{}, false
+}
+
+// followsMessages reports whether one of the party's calls waits for a message. The handler of that is not part of the party.
+func (p party) followsMessages() bool {
+	return slices.ContainsFunc(p.calls, (*linkv1.Wait).GetFollowsMessages)
 }
 
 // isOneTransaction reports whether a transaction waits only for itself, so that another run would do the same. A message is not
 // part of it.
-func (c Circle) isOneTransaction(parties []party) bool {
+func (c circle) isOneTransaction(parties []party) bool {
 	first := parties[0].held.holder.GetTransaction()
 	return !slices.ContainsFunc(c, func(x step) bool { return x.wait.GetFollowsMessages() }) &&
 		!slices.ContainsFunc(parties, func(p party) bool { return !proto.Equal(p.held.holder.GetTransaction(), first) })
@@ -129,11 +177,8 @@ func (p party) needsNoLock() bool {
 	return false
 }
 
-// refuse makes the call of a party fail that waits in a mailbox, unless it is a message.
-func (c Circle) refuse(ctx context.Context, ask Ask, p party) {
+// refuse makes the call of a party fail that waits in a mailbox.
+func (c circle) refuse(ctx context.Context, ask Ask, p party) {
 	w := c[p.last].wait
-	if w.GetFollowsMessages() {
-		return
-	}
 	ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_REFUSE, Wait: w, Circle: c.describe(p.last)})
 }

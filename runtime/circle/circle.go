@@ -11,8 +11,8 @@
 //  2. A transaction is undone, and runs again.
 //  3. A call fails with an error that names the circle.
 //
-// The answers are from different moments, so a circle may be gone already. The first two ways are safe at any time. The third one
-// is only taken for a circle that was found twice.
+// The answers are from different moments, so a circle may be gone already. The first two ways are safe at any time. A call is only
+// refused if its circle was found twice.
 package circle
 
 import (
@@ -31,8 +31,8 @@ const maxWaits = 128
 // Ask sends a question to the node with this session. It returns nil if there is no answer.
 type Ask func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
 
-// Circle is a list of calls. The holder of each one's actor waits for the next call, and that of the last one for the first.
-type Circle []step
+// circle is a list of calls. The holder of each one's actor waits for the next call, and that of the last one for the first.
+type circle []step
 
 // step is a call with the holder of its actor.
 type step struct {
@@ -42,8 +42,8 @@ type step struct {
 	holder   *linkv1.Holder
 }
 
-// Find returns a circle that contains the call, or nil.
-func Find(ctx context.Context, ask Ask, call *linkv1.Wait) Circle {
+// find returns a circle that contains the call, or nil.
+func find(ctx context.Context, ask Ask, call *linkv1.Wait) circle {
 	s := search{ask: ask, seen: make(map[uint64]bool)}
 	if !s.leadsBack(ctx, call) || !slices.ContainsFunc(s.way, func(x step) bool { return x.isQueued }) {
 		return nil
@@ -54,7 +54,7 @@ func Find(ctx context.Context, ask Ask, call *linkv1.Wait) Circle {
 // search follows the waits, depth first.
 type search struct {
 	ask  Ask
-	way  Circle
+	way  circle
 	seen map[uint64]bool
 }
 
@@ -95,13 +95,13 @@ func (s *search) isOnWay(w *linkv1.Wait, h *linkv1.Holder) bool {
 	})
 }
 
-// Equal reports whether two circles have the same calls.
-func (c Circle) Equal(other Circle) bool {
+// equal reports whether two circles have the same calls.
+func (c circle) equal(other circle) bool {
 	return slices.EqualFunc(c, other, func(a, b step) bool { return a.wait.GetId() == b.wait.GetId() && a.isQueued == b.isQueued })
 }
 
 // describe returns the actors of the circle, from the one of step i back to it.
-func (c Circle) describe(i int) string {
+func (c circle) describe(i int) string {
 	var names []string
 	for _, x := range slices.Concat(c[i:], c[:i]) {
 		if names = append(names, pathOf(x.wait)); !x.holder.GetIsLock() {
