@@ -45,7 +45,7 @@ func (n *node) describeTransaction(id transaction.ID) *linkv1.Holder {
 	if s, _ := n.transactions.rootOf(id).(*Scope); s != nil && s.turn != nil && !s.turn.hasEnded() {
 		c := s.turn.call
 		h.Waits = n.waits.describe(waiter{actor: c.activation})
-		h.RootTurn = &linkv1.RootTurn{IsShared: s.place != transaction.RootPlace(1), IsNested: len(c.Chain) > 0, Undos: c.circles}
+		h.RootTurn = &linkv1.RootTurn{IsShared: s.followsTurns(), IsNested: len(c.Chain) > 0, Undos: c.circles}
 	}
 	return h
 }
@@ -74,7 +74,8 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 	a.mu.Unlock()
 	answer := &linkv1.WaitAnswer{IsQueued: isQueued}
 	if !isQueued && (running == nil || !running.isCallOf(w)) {
-		return answer // the call is on its way, or waits for its commit
+		// The call is on its way, or waits for its commit. That commit may wait for a handler that shares it.
+		return &linkv1.WaitAnswer{IsQueued: true, Holders: a.shard.node.waits.describeSharing()}
 	}
 	h := new(linkv1.Holder)
 	if running != nil { // otherwise OnPassivate may run

@@ -3,6 +3,7 @@ package actor
 import (
 	"cmp"
 	"context"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -34,8 +35,10 @@ const (
 
 // waits has the calls that the handlers and the transactions of a node wait for.
 type waits struct {
-	mu       sync.Mutex
-	of       map[waiter][]*Wait
+	mu sync.Mutex
+	of map[waiter][]*Wait
+	// sharing has the long waits of handlers that share their transaction with earlier turns.
+	sharing  map[*Wait]*Scope
 	searches slots
 }
 
@@ -115,6 +118,7 @@ func (w *Wait) End() {
 	defer ws.mu.Unlock()
 	w.timer.Stop()
 	w.timer = nil
+	delete(ws.sharing, w)
 	if ws.of[key] = slices.DeleteFunc(ws.of[key], func(other *Wait) bool { return other == w }); len(ws.of[key]) == 0 {
 		delete(ws.of, key)
 	}
@@ -123,7 +127,9 @@ func (w *Wait) End() {
 // search looks for a circle with this call, breaks it, and plans the next search.
 func (w *Wait) search() {
 	n, ws := w.node, &w.node.waits
-	w.pause = min(2*w.pause, maxSearchPause)
+	if w.pause = min(2*w.pause, maxSearchPause); w.pause > searchInside && w.turn != nil {
+		ws.noteSharing(w, w.turn.scope())
+	}
 	if own := w.describe(); own != nil && ws.searches.try() {
 		w.pause = cmp.Or(w.breaker.Break(n.Context, n.askAboutWait, own), w.pause)
 		ws.searches.release()
@@ -133,6 +139,30 @@ func (w *Wait) search() {
 	if w.timer != nil {
 		w.timer.Reset(w.pause)
 	}
+}
+
+// noteSharing adds a long wait to ws.sharing if it belongs there. s is its transaction, or nil.
+func (ws *waits) noteSharing(w *Wait, s *Scope) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if s != nil && s.followsTurns() && w.timer != nil && len(ws.sharing) < maxToldWaits {
+		ws.sharing[w] = s
+	}
+}
+
+// describeSharing returns the handlers for which commits of this node may wait.
+func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
+	ws.mu.Lock()
+	sharing := maps.Clone(ws.sharing)
+	ws.mu.Unlock()
+	for w, s := range sharing {
+		if m := w.describe(); m != nil {
+			h := holderOf(s.Info)
+			h.Waits = []*linkv1.Wait{m}
+			holders = append(holders, h)
+		}
+	}
+	return holders
 }
 
 // askAboutWait implements circle.Ask.

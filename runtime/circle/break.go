@@ -121,12 +121,16 @@ func (c circle) isOneTransaction(parties []party) bool {
 		!slices.ContainsFunc(parties, func(p party) bool { return !proto.Equal(p.held.holder.GetTransaction(), first) })
 }
 
-// undoFirst orders parties by how well they can be undone. A nested transaction comes later, because its caller keeps its actors,
+// undoFirst orders parties by how well they can be undone. A turn that shares its transaction is first, because it runs
+// alone next time. A nested transaction comes later, because its caller keeps its actors,
 // and may close the next circle. Otherwise the youngest one is first, as in wound-wait.
 func undoFirst(p, q party) int {
 	a, b := p.held.holder, q.held.holder
 	rank := func(h *linkv1.Holder) int {
-		if h.GetRootTurn().GetIsNested() {
+		switch root := h.GetRootTurn(); {
+		case root.GetIsShared():
+			return -1
+		case root.GetIsNested():
 			return 1
 		}
 		return 0

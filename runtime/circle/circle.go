@@ -37,7 +37,7 @@ type circle []step
 // step is a call with the holder of its actor.
 type step struct {
 	wait *linkv1.Wait
-	// isQueued is true if the call is in the mailbox. Otherwise holder is its own handler.
+	// isQueued is true if the holder keeps the call waiting, usually in the mailbox. Otherwise holder is its own handler.
 	isQueued bool
 	holder   *linkv1.Holder
 }

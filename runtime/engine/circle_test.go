@@ -191,6 +191,20 @@ func TestCircleThroughEarlierTurn(t *testing.T) {
 	})
 }
 
+// TestCircleThroughSharedCommit makes the reply to y wait for a commit that waits for the root's next turn, which needs y.
+func TestCircleThroughSharedCommit(t *testing.T) {
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		root, x, y := s.at(0, "root"), s.at(1, "x"), s.at(2, "y")
+		s.allSucceed(time.Second, func() error {
+			return s.add(testContext(t), s.Node(0), y, 1, func(ctx context.Context, from cajun.Caller) error {
+				return s.addOutside(ctx, from, root, 1, detached(time.Millisecond, s.adding(x, 1)))
+			})
+		}, func() error { return s.add(testContext(t), s.Node(0), root, 1, s.adding(y, 1)) })
+		s.wantSum(root, 2)
+		s.wantSum(y, 2)
+	})
+}
+
 // TestCircleAfterPartition cuts Atomically off from its first actor a, after its function has returned. So a gives up its lock,
 // and runs an older transaction that needs the second actor.
 func TestCircleAfterPartition(t *testing.T) {
