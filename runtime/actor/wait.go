@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"math/rand/v2"
@@ -130,14 +129,17 @@ func (w *Wait) search() {
 	if w.pause = min(2*w.pause, maxSearchPause); w.pause > searchInside && w.turn != nil {
 		ws.noteSharing(w, w.turn.scope())
 	}
+	pause := w.pause
 	if own := w.describe(); own != nil && ws.searches.try() {
-		w.pause = cmp.Or(w.breaker.Break(n.Context, n.askAboutWait, own), w.pause)
+		if w.breaker.Break(n.Context, n.askAboutWait, own) {
+			pause = circle.AlertPause
+		}
 		ws.searches.release()
 	}
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w.timer != nil {
-		w.timer.Reset(w.pause)
+		w.timer.Reset(pause)
 	}
 }
 

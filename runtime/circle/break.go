@@ -41,26 +41,36 @@ const (
 	// failAfter is how long a circle has to last before a call fails because of it. A circle ends by itself if a handler returns
 	// without waiting for its goroutine's call.
 	failAfter = 400 * time.Millisecond
-	// confirmAfter is the pause before the search that confirms a circle. The calls of an undone handler usually end in this time.
-	confirmAfter = 20 * time.Millisecond
+	// AlertPause is the pause between the searches of a call for alertTime after it was in a circle, because it is often in the
+	// next one then. The calls of an undone handler usually end within this pause.
+	AlertPause = 25 * time.Millisecond
+	alertTime  = time.Second
 )
 
 // Breaker breaks the circles of one call. The zero value is ready for use.
 type Breaker struct {
-	// last is the circle of the last search. hopeless is when a search has first found a circle that only an error can break. Other
-	// transactions may interrupt that circle again and again, so it need not have the same calls each time.
-	last     circle
+	// last is the circle of the last search, or nil. found is when a search has last found one.
+	last  circle
+	found time.Time
+	// hopeless is when a search has first found a circle that only an error can break. Other transactions may interrupt that circle
+	// again and again, so it need not have the same calls each time.
 	hopeless time.Time
 }
 
 // Break searches for a circle with the call, and breaks it. All calls of a circle may find it at once, and choose the same way.
-// Break returns the time after which it has to be called again, or 0 if that is not urgent.
-func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (again time.Duration) {
+// Break returns true if the next search has to follow after AlertPause, because the call has been in a circle lately.
+func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAlert bool) {
 	c := find(ctx, ask, call)
 	isConfirmed := c.equal(b.last)
-	if b.last = c; c == nil {
-		return 0
+	if b.last = c; c != nil {
+		b.found = time.Now()
+		b.breakCircle(ctx, ask, c, isConfirmed)
 	}
+	return time.Since(b.found) < alertTime
+}
+
+// breakCircle takes the mildest way that helps. isConfirmed is true if the search before has found the same circle.
+func (b *Breaker) breakCircle(ctx context.Context, ask Ask, c circle, isConfirmed bool) {
 	parties := c.parties()
 	slices.SortFunc(parties, undoFirst)
 	isAlone := c.isOneTransaction(parties)
@@ -68,29 +78,27 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (again 
 		held := parties[i].held
 		ask(ctx, held.wait.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNLOCK, Wait: held.wait,
 			Transaction: held.holder.GetTransaction()})
-		return 0
+		return
 	}
 	if p, found := undo(ctx, ask, parties, isAlone); found {
 		// Nobody needs the result of the party, but it may have made its call with a context that does not end with its own.
-		if !isConfirmed || p.followsMessages() {
-			return confirmAfter
+		if isConfirmed && !p.followsMessages() {
+			c.refuse(ctx, ask, p)
 		}
-		c.refuse(ctx, ask, p)
-		return 0
+		return
 	}
 	if slices.ContainsFunc(parties, func(p party) bool { return p.calls[0].GetFollowsMessages() }) {
-		return 0 // a handler that waits for its own messages lets the calls in its mailbox pass by itself
+		return // a handler that waits for its own messages lets the calls in its mailbox pass by itself
 	}
 	if b.hopeless.IsZero() {
 		b.hopeless = time.Now()
 	}
-	if left := failAfter - time.Since(b.hopeless); left > 0 || !isConfirmed {
-		return max(left, confirmAfter)
+	if !isConfirmed || time.Since(b.hopeless) < failAfter {
+		return
 	}
 	if i := slices.IndexFunc(parties, func(p party) bool { return !c[p.last].wait.GetFollowsMessages() }); i >= 0 {
 		c.refuse(ctx, ask, parties[i])
 	}
-	return 0
 }
 
 // undo returns a party that is undone already, or undoes the first one for which that helps.
