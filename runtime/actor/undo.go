@@ -141,6 +141,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	if a.lock != nil && c.transaction != nil {
 		keep, joined = joinTurn, c
 	}
+	kind.aliases().Retire(a.self.key, old, d.state)
 	a.runPassivator(keep, joined)
 	d.state = kind.newState() // goroutines of the old instance may still use the old message
 	if err := proto.Unmarshal(d.base, d.state); err != nil {
@@ -150,7 +151,6 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	if fail := a.construct(d.state, keep, joined); fail != nil {
 		return fail
 	}
-	kind.aliases().Learn(old, a.actor, d.state)
 	if fail := d.adopt(); fail != nil {
 		return fail
 	}
@@ -180,7 +180,9 @@ func (d *durable) adopt() *rpc.Failure {
 		forget(a)
 		return fail
 	}
-	d.fitting = fitting{watch: a.shard.kind.aliases().Watch(a.actor, d.state), isTentative: a.lock != nil && !bytes.Equal(before, d.base)}
+	finder := a.shard.kind.aliases()
+	d.fitting = fitting{watch: finder.Watch(a.self.key, a.actor, d.state), isTentative: a.lock != nil && !bytes.Equal(before, d.base)}
+	finder.BeforeTurn(&d.watch, a.actor, d.state) // with what this instance has taught
 	return nil
 }
 

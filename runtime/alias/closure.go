@@ -19,39 +19,49 @@ func (w *walk) function(closure unsafe.Pointer, z zone) {
 	switch name := runtime.FuncForPC(code).Name(); {
 	case !strings.HasSuffix(name, "-fm"):
 		if mayCapture(name, w.constructor, w.actor.PkgPath()) {
-			w.doubt(closure, allClasses)
+			w.suspect(closure)
 		}
 	case strings.Contains(name, ".(*"): // a method value, whose second word is its receiver
-		w.note(word(unsafe.Add(closure, unsafe.Sizeof(code))), allClasses)
-	case isIn(name, w.actor.PkgPath()): // its receiver is a copy, such as of a map
-		w.doubt(closure, allClasses)
+		w.receiver(word(unsafe.Add(closure, unsafe.Sizeof(code))), packageOf(name), z)
+	case packageOf(name) == w.actor.PkgPath(): // its receiver is a copy, such as of a map
+		w.suspect(closure)
+	}
+}
+
+// receiver judges the receiver of a method value, whose type is in the package with this path. Most are dependencies, such as a
+// clock. So one that is not beside a lock is in doubt only after instances were compared.
+func (w *walk) receiver(p unsafe.Pointer, path string, z zone) {
+	switch w.note(p, allClasses); {
+	case p == nil || w.isRoot(uintptr(p)) || uintptr(p)-w.self < w.actor.Size() || w.isLibrary(path):
+	case z == zoneLocked || w.knowledge != nil:
+		w.suspect(p)
+	default:
+		w.collect(anchor{address: p})
 	}
 }
 
 // mayCapture reports whether a closure with this name may have been made with the state at hand. That holds for closures of the
-// constructor, and for those of the actor's package, unless their function puts the program or a test together.
+// constructor and of the actor's package, unless the function just around them puts the program or a test together.
 func mayCapture(closure, constructor, actorPackage string) bool {
-	if constructor != "" && strings.HasPrefix(closure, constructor+".") {
+	if constructor != "" && strings.HasPrefix(closure, constructor+".") || strings.HasPrefix(closure, "sync.Once") {
 		return true
 	}
-	if !isIn(closure, actorPackage) {
+	around := closure[:max(0, strings.LastIndex(closure, "."))]
+	if packageOf(closure) != actorPackage || strings.HasPrefix(constructor, around+".") {
 		return false
 	}
-	outer, _, _ := strings.Cut(localName(closure), ".")
-	if around, _, isLiteral := strings.Cut(localName(constructor), ".func"); isLiteral && strings.HasPrefix(localName(closure), around+".") {
-		return false
-	}
+	outer := localName(around)
 	for _, prefix := range [...]string{"Test", "Benchmark", "Example", "Fuzz"} {
 		if strings.HasPrefix(outer, prefix) {
-			return false
+			return strings.Contains(outer, ".")
 		}
 	}
 	return outer != "main" && outer != "init"
 }
 
-// isIn reports whether a function belongs to the package with this path. Names of functions escape the dots in its last element.
-func isIn(function, path string) bool {
-	return strings.ReplaceAll(strings.TrimSuffix(function, "."+localName(function)), "%2e", ".") == path
+// packageOf returns the path of a function's package. Names of functions escape the dots in its last element.
+func packageOf(function string) string {
+	return strings.ReplaceAll(strings.TrimSuffix(function, "."+localName(function)), "%2e", ".")
 }
 
 // localName returns the name of a function without its package.

@@ -3,11 +3,11 @@ package alias
 import (
 	"reflect"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"unsafe"
 
 	"google.golang.org/protobuf/proto"
 
@@ -22,8 +22,13 @@ type Finder struct {
 	// shapes has a *shape for each reflect.Type that was met, so the types of the program bound it. mu guards additions.
 	shapes sync.Map
 	mu     sync.Mutex
-	// dependencies has the containers and closures that Learn has found in two instances. mu guards additions.
-	dependencies atomic.Pointer[[]unsafe.Pointer]
+	// owners has the beginnings of the paths of the program's packages, see ownerOf.
+	owners [2]string
+	// known is nil until two instances were compared. last is the latest instance, and mu guards it.
+	known atomic.Pointer[knowledge]
+	last  sample
+	// makesLinks is true if an activation has left one part in two places of its state.
+	makesLinks atomic.Bool
 }
 
 // NewFinder returns a Finder for a kind whose states have the type of this generated message. constructor is the program's
@@ -32,8 +37,31 @@ func NewFinder(state proto.Message, constructor any) *Finder {
 	f := &Finder{layout: newLayout(state)}
 	if constructor != nil {
 		f.constructor = strings.TrimSuffix(runtime.FuncForPC(reflect.ValueOf(constructor).Pointer()).Name(), "-fm")
+		f.owners[0] = ownerOf(packageOf(f.constructor))
+	}
+	if build, ok := debug.ReadBuildInfo(); ok {
+		f.owners[1] = ownerOf(build.Main.Path)
 	}
 	return f
+}
+
+const module = "github.com/cajun-go/cajun"
+
+// isLibrary reports whether a package was not written for the program. Types without a name have no package.
+func (f *Finder) isLibrary(path string) bool {
+	if path == module || strings.HasPrefix(path, module+"/") {
+		return !strings.HasSuffix(path, "_test")
+	}
+	return path != "" && path != "main" && !slices.Contains(f.owners[:], ownerOf(path))
+}
+
+// ownerOf returns the host and the next element of a package's path, or the first element if that is no host.
+func ownerOf(path string) string {
+	host, rest, _ := strings.Cut(strings.TrimSuffix(path, "_test"), "/")
+	if next, _, _ := strings.Cut(rest, "/"); strings.Contains(host, ".") {
+		return host + "/" + next
+	}
+	return host
 }
 
 // form is how a walk reads a type.
@@ -58,8 +86,10 @@ type shape struct {
 	isMessage bool
 	// hasLock and hasChannel are true for a struct with such a field. Other goroutines probably use it.
 	hasLock, hasChannel bool
-	key, elem           *shape
-	fields              []shapeField
+	// isForeign is true for a type of a library that is no container. The program does not put its state there.
+	isForeign bool
+	key, elem *shape
+	fields    []shapeField
 	reach
 }
 
@@ -71,6 +101,8 @@ type reach struct {
 	names bool
 	// fits is true if the type has room for memory of the state, outside of structs with locks.
 	fits bool
+	// hasRoom is true if the program's types and containers have room for it, also beside locks and in functions.
+	hasRoom bool
 	// hasTopics is true if the type leads to a topic by its declaration, and hasChannels if it leads to a channel.
 	hasTopics, hasChannels bool
 }
@@ -110,9 +142,11 @@ func (f *Finder) build(t reflect.Type, added map[reflect.Type]*shape) *shape {
 		return s
 	}
 	s := &shape{Type: t, kind: t.Kind(), form: formOf(t)}
+	s.isForeign = f.isLibrary(t.PkgPath()) && !strings.HasPrefix(t.PkgPath(), "container/") && !strings.Contains(t.Name(), "[")
 	added[t] = s
 	if s.form != formPlain {
 		s.opens, s.hasTopics = s.form == formSyncMap || s.form == formAtomic, s.form == formTopic
+		s.hasRoom = s.opens
 		return s
 	}
 	switch s.kind {
@@ -129,15 +163,16 @@ func (f *Finder) build(t reflect.Type, added map[reflect.Type]*shape) *shape {
 	case reflect.UnsafePointer:
 		s.class = allClasses
 	case reflect.Func:
-		s.opens = true
+		s.opens, s.hasRoom = true, !s.isForeign
 	case reflect.Interface:
 		s.opens = true
 		s.fits = t.NumMethod() == 0 || slices.ContainsFunc(f.messages, func(m reflect.Type) bool { return reflect.PointerTo(m).Implements(t) })
+		s.hasRoom = s.fits || !s.isForeign && t != reflect.TypeFor[error]()
 	case reflect.Struct:
 		f.buildFields(s, added)
 	}
 	if s.class != 0 {
-		s.opens, s.fits, s.names = true, true, s.isMessage
+		s.opens, s.fits, s.hasRoom, s.names = true, true, true, s.isMessage
 	}
 	return s
 }
@@ -161,6 +196,10 @@ func (s *shape) inherit() bool {
 	add := func(p *shape) {
 		if p != nil {
 			s.opens, s.hasTopics, s.hasChannels = s.opens || p.opens, s.hasTopics || p.hasTopics, s.hasChannels || p.hasChannels
+			if s.kind == reflect.Chan {
+				return // its values leave it, so a table of channels is no lookup table
+			}
+			s.hasRoom = s.hasRoom || p.hasRoom && !(s.isForeign && s.kind == reflect.Struct)
 			s.names = s.names || p.names && !isMessage(s.Type) // a request with the same parts as the state is no lookup table
 			s.fits = s.fits || p.fits && !s.hasLock && !s.hasChannel
 		}
@@ -173,16 +212,7 @@ func (s *shape) inherit() bool {
 	return s.reach != before
 }
 
-// doubts returns the classes of the state's memory that a container of this shape may hold.
-func (s *shape) doubts() classes {
-	if s.elem.isMessage && (s.key == nil || !s.key.opens) {
-		return s.elem.class
-	}
-	return allClasses
-}
-
 func formOf(t reflect.Type) form {
-	const module = "github.com/cajun-go/cajun"
 	switch path := t.PkgPath(); {
 	case t == reflect.TypeFor[stream.Topic]():
 		return formTopic

@@ -1,7 +1,6 @@
 package alias
 
 import (
-	"cmp"
 	"io"
 	"reflect"
 	"slices"
@@ -16,18 +15,21 @@ import (
 type zone uint8
 
 const (
-	// zoneOwn is the struct of an actor without a lock. The walk reads everything.
+	// zoneOwn is the struct of an actor without a lock. The walk reads everything but maps, which it judges by their types.
 	zoneOwn zone = iota
-	// zoneNear is behind a pointer, without a lock or a channel on the way. The walk judges maps by their types.
+	// zoneNear is behind a pointer, without a lock or a channel on the way.
 	zoneNear
-	// zoneShared is a struct with a lock or a channel, and all behind it. The walk reads only single words.
+	// zoneLocked is a struct of the program with a lock or a channel, and all behind it. The walk reads only single words, and
+	// judges the rest by its types.
+	zoneLocked
+	// zoneShared is such a struct of a library. Only types that name messages of the state are in doubt there.
 	zoneShared
 )
 
 const (
 	// maxSteps bounds a walk. An instance with more values counts as one with aliases.
 	maxSteps = 1 << 17
-	// maxSharedSteps is how far a walk goes into each part of zoneShared. After that, it follows only pointers whose types lead
+	// maxSharedSteps is how far a walk goes into each dependency and each part of zoneShared. After that, it follows only pointers whose types lead
 	// to messages of the state.
 	maxSharedSteps = 128
 )
@@ -36,16 +38,21 @@ const (
 type walk struct {
 	*Finder
 	root, rootSize uintptr
-	// isFull is true if the walk also looks at zoneShared, at functions, and into messages of the state's types.
+	// isFull is true if the walk also looks beside locks, at dependencies and functions, and into messages of the state's types.
 	isFull bool
-	actor  reflect.Type
+	actor  *shape
+	self   uintptr
+
+	// knowledge may be nil. If collects is true, the walk fills anchors. depth counts the pointers to the present value.
+	knowledge              *knowledge
+	collects, inDependency bool
+	anchors                []anchor
+	depth                  int
 
 	addresses
-	// doubts has the classes that the instance may hold where the walk cannot look.
-	doubts classes
-	// doubted has the addresses of these containers and closures.
-	doubted []unsafe.Pointer
-	// messages is a checksum of the pointers to messages outside of zoneShared.
+	// doubts counts the places where the instance may hold memory of the state, and where the walk cannot look.
+	doubts int
+	// messages is a checksum of the pointers to messages that each walk reads.
 	messages           uintptr
 	steps, sharedSteps int
 	// The first visits need no map, so that the walk of a usual actor allocates nothing.
@@ -57,17 +64,17 @@ type walk struct {
 type visit struct {
 	address  uintptr
 	shape    *shape
-	isShared bool
+	isLocked bool
 }
 
 // run walks an instance.
 func (w *walk) run(instance any) {
 	v := reflect.ValueOf(instance)
-	if w.actor = v.Type(); v.Kind() != reflect.Pointer {
+	if w.actor = w.shapeOf(v.Type()); v.Kind() != reflect.Pointer {
 		w.dynamic(instance, zoneNear)
-	} else if s := w.shapeOf(w.actor).elem; !w.isRoot(v.Pointer()) && w.isNew(v.Pointer(), s, zoneOwn) {
+	} else if s := w.actor.elem; !w.isRoot(v.Pointer()) && w.isNew(v.Pointer(), s, zoneOwn) {
 		z := zoneOwn
-		if w.actor = s.Type; s.hasLock {
+		if w.actor, w.self = s, v.Pointer(); s.hasLock {
 			z = zoneNear
 		}
 		if s.kind == reflect.Struct {
@@ -83,7 +90,7 @@ func (w *walk) isRoot(address uintptr) bool { return address-w.root < w.rootSize
 
 // isNew reports whether the walk comes to a value for the first time.
 func (w *walk) isNew(address uintptr, s *shape, z zone) bool {
-	v := visit{address, s, z == zoneShared}
+	v := visit{address, s, z >= zoneLocked}
 	if _, seen := w.later[v]; seen || slices.Contains(w.first[:w.visits], v) {
 		return false
 	}
@@ -102,20 +109,25 @@ func (w *walk) isNew(address uintptr, s *shape, z zone) bool {
 // step counts a value, and reports whether the walk may read it.
 func (w *walk) step(z zone) bool {
 	switch {
-	case z != zoneShared:
-		w.sharedSteps = 0
-	case !w.isFull:
+	case w.isRemote(z) && !w.isFull:
 		return false
-	default:
+	case z == zoneShared || w.inDependency:
 		w.sharedSteps++
+	default:
+		w.sharedSteps = 0
 	}
 	if w.steps++; w.steps > maxSteps {
-		w.doubts = allClasses
+		w.doubts++
 	}
 	return w.steps <= maxSteps
 }
 
-func (w *walk) isTooFar(z zone) bool { return z == zoneShared && w.sharedSteps > maxSharedSteps }
+// isRemote reports whether only full walks read the present value.
+func (w *walk) isRemote(z zone) bool { return z >= zoneLocked || w.inDependency }
+
+func (w *walk) isTooFar(z zone) bool {
+	return (z == zoneShared || w.inDependency) && w.sharedSteps > maxSharedSteps
+}
 
 // note records an address that may point to memory of these classes.
 func (w *walk) note(p unsafe.Pointer, c classes) {
@@ -137,14 +149,19 @@ func (w *walk) value(p unsafe.Pointer, s *shape, z zone) bool {
 		w.dynamic((*atomic.Value)(p).Load(), max(z, zoneNear))
 	case s.form == formSyncMap:
 		w.syncMap((*sync.Map)(p), z)
-	case s.kind == reflect.Struct && (s.hasLock || s.hasChannel):
+	case s.kind == reflect.Struct && (s.hasLock || s.hasChannel) && s.isForeign:
 		w.fields(p, s, zoneShared)
+	case s.kind == reflect.Struct && (s.hasLock || s.hasChannel):
+		w.fields(p, s, max(z, zoneLocked))
 	case s.kind == reflect.Struct:
 		w.fields(p, s, z)
 	case s.kind == reflect.Array:
 		w.elements(p, s.Len(), s.elem, z)
-	case s.kind == reflect.Interface && z == zoneShared:
+	case s.kind == reflect.Interface && z >= zoneLocked:
 		w.note(word(unsafe.Add(p, unsafe.Sizeof(p))), allClasses)
+		if t := reflect.TypeOf(readInterface(p, s.NumMethod() == 0)); z == zoneLocked && t != nil && w.shapeOf(t).hasRoom {
+			w.suspect(p) // the type is one word, but the value may belong to another type
+		}
 	case s.kind == reflect.Interface:
 		w.dynamic(readInterface(p, s.NumMethod() == 0), z)
 	default:
@@ -163,22 +180,33 @@ func (w *walk) reference(p unsafe.Pointer, s *shape, z zone) {
 	case reflect.Func:
 		w.function(target, z)
 	case reflect.Chan:
-		if s.names && reflect.NewAt(s.Type, copyOf(target)).Elem().Len() > 0 {
-			w.doubt(target, s.doubts())
+		if s.elem.names && reflect.NewAt(s.Type, copyOf(target)).Elem().Len() > 0 {
+			w.doubts++
 		}
 	case reflect.Map:
 		w.note(target, s.class)
-		w.table(p, s, z)
+		w.table(target, s, z)
 	case reflect.Slice:
-		length, capacity := sizes(p)
-		if capacity > 0 {
-			w.note(target, s.class)
-		}
-		if z != zoneShared {
-			w.elements(target, length, s.elem, z)
-		} else if s.names {
-			w.doubt(p, s.doubts())
-		}
+		w.slice(p, s, z)
+	}
+}
+
+func (w *walk) slice(p unsafe.Pointer, s *shape, z zone) {
+	target := word(p)
+	length, capacity := sizes(p)
+	if capacity > 0 {
+		w.note(target, s.class)
+	}
+	switch {
+	case z >= zoneLocked && s.names:
+		w.doubts++
+	case capacity == 0 || !s.elem.opens:
+	case z < zoneLocked:
+		m := w.enter(target)
+		w.elements(target, length, s.elem, z)
+		w.leave(target, m)
+	case z == zoneLocked && s.elem.hasRoom:
+		w.suspect(p)
 	}
 }
 
@@ -191,26 +219,31 @@ func (w *walk) fields(p unsafe.Pointer, s *shape, z zone) {
 }
 
 func (w *walk) elements(p unsafe.Pointer, n int, s *shape, z zone) {
-	for i := 0; s.opens && p != nil && i < n && !w.isTooFar(z) && w.value(unsafe.Add(p, uintptr(i)*s.Size()), s, z); i++ {
+	for i := 0; s.opens && p != nil && i < n && (s.names || !w.isTooFar(z)) && w.value(unsafe.Add(p, uintptr(i)*s.Size()), s, z); i++ {
 	}
 }
 
 func (w *walk) pointer(target unsafe.Pointer, s *shape, z zone) {
+	if target == nil && z == zoneLocked && (s.isMessage || s.elem.hasRoom) && !w.inDependency {
+		w.doubts++ // the undone turn may have emptied a list or a tree
+	}
 	if target == nil || w.isRoot(uintptr(target)) {
 		return
 	}
-	if w.note(target, s.class); s.isMessage && z != zoneShared {
+	if w.note(target, s.class); s.isMessage && !w.isRemote(z) {
 		w.messages += uintptr(target)
 	}
 	if w.isTooFar(z) && !s.names {
 		return
 	}
 	if s.elem.kind != reflect.Struct {
-		z = zoneShared // a lock for it can only be elsewhere
+		z = max(z, zoneLocked) // a lock for it can only be elsewhere
 	}
 	messages := w.messages
-	if s.elem.opens && (w.isFull || z != zoneShared && !s.elem.hasLock && !s.isMessage) && w.isNew(uintptr(target), s.elem, z) {
+	if s.elem.opens && (w.isFull || z < zoneLocked && !s.elem.hasLock && !s.isMessage) && w.isNew(uintptr(target), s.elem, z) {
+		m := w.enter(target)
 		w.value(target, s.elem, max(z, zoneNear))
+		w.leave(target, m)
 	}
 	if s.isMessage {
 		w.messages = messages // so that the checksum is the same in both sorts of walks
@@ -233,41 +266,36 @@ func (w *walk) dynamic(x any, z zone) {
 	}
 }
 
-// table walks a map. An empty lookup table is in doubt, too, because the undone turn may have removed its last entry.
-func (w *walk) table(p unsafe.Pointer, s *shape, z zone) {
-	switch m := word(p); {
-	case !s.key.opens && !s.elem.opens:
-	case z != zoneOwn:
-		if s.names || z == zoneNear && (s.key.fits || s.elem.fits) && mapLength(m) > 0 {
-			w.doubt(cmp.Or(m, p), s.doubts())
+// table judges a map by its type. It never ranges over it, because another goroutine may write it under a lock that is elsewhere.
+// An empty lookup table is in doubt, too, because the undone turn may have removed its last entry.
+func (w *walk) table(m unsafe.Pointer, s *shape, z zone) {
+	switch {
+	case m == nil && z < zoneLocked:
+	case s.names && (z >= zoneLocked || w.actor.hasLock):
+		w.doubts++ // also in a dependency, because each actor may register a part of its state there
+	case s.names:
+		if !w.knowledge.isCatalog(m) {
+			w.doubts++
+			w.collect(anchor{m, mapLength(m)})
 		}
-	case mapLength(m) > 0:
-		key, elem := reflect.New(s.key.Type), reflect.New(s.elem.Type)
-		for entry := reflect.NewAt(s.Type, copyOf(m)).Elem().MapRange(); entry.Next(); {
-			key.Elem().SetIterKey(entry)
-			elem.Elem().SetIterValue(entry)
-			if !w.value(key.UnsafePointer(), s.key, z) || !w.value(elem.UnsafePointer(), s.elem, z) {
-				return
-			}
-		}
+	case m == nil || z == zoneShared:
+	case s.key.hasRoom || s.elem.hasRoom || z < zoneLocked && (s.key.fits || s.elem.fits) && mapLength(m) > 0:
+		w.suspect(m)
 	}
 }
 
-// doubt notes a container or a closure that the walk cannot read, unless it is known as a dependency.
-func (w *walk) doubt(p unsafe.Pointer, c classes) {
-	if known := w.dependencies.Load(); known == nil || !slices.Contains(*known, p) {
-		w.doubts, w.doubted = w.doubts|c, append(w.doubted, p)
-	}
-}
-
-// syncMap walks a sync.Map. Behind a pointer it counts as shared, so that a large one costs little.
+// syncMap walks a sync.Map. Behind a pointer, it reads only some entries, so that a large one costs little.
 func (w *walk) syncMap(m *sync.Map, z zone) {
-	if z != zoneOwn {
+	if z != zoneOwn && z != zoneShared {
+		w.suspect(unsafe.Pointer(m))
 		z = zoneShared
 	}
 	m.Range(func(key, value any) bool {
 		if !w.step(z) || w.isTooFar(z) {
 			return false
+		}
+		if z != zoneOwn && value != nil && w.shapeOf(reflect.TypeOf(value)).names {
+			w.doubts++
 		}
 		w.dynamic(key, z)
 		w.dynamic(value, z)

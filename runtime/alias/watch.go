@@ -2,8 +2,6 @@ package alias
 
 import (
 	"reflect"
-	"slices"
-	"unsafe"
 
 	"google.golang.org/protobuf/proto"
 )
@@ -18,6 +16,9 @@ type Watch struct {
 	pause uint16
 	// refers is true if the instance has had an alias. It stays true, because a turn can remove the alias and then be undone.
 	refers bool
+	// inDoubt is true if a walk could not rule out an alias. It stays true until the Finder has another generation of knowledge.
+	inDoubt    bool
+	generation uint16
 }
 
 // A large instance is not walked before each turn, so that it keeps its speed. The walks read about stepsPerTurn values for each
@@ -27,26 +28,40 @@ const (
 	likelyStepsPerTurn = 512
 )
 
-// Watch begins to watch an instance that has just been activated.
-func (f *Finder) Watch(instance any, state proto.Message) Watch {
+// Watch begins to watch an instance that has just been activated for the actor with this key.
+func (f *Finder) Watch(key string, instance any, state proto.Message) Watch {
 	w := f.newWalk(state, true)
+	w.collects = true
 	w.run(instance)
-	return Watch{maps: f.mapUses(state), messages: w.messages, refers: w.found(state)}
+	f.learn(sample{key, w.anchors})
+	watch := Watch{maps: f.mapUses(state)}
+	if watch.update(&w, state); f.hasLinks(state) {
+		watch.refers = true
+		f.makesLinks.Store(true)
+	}
+	return watch
+}
+
+func (watch *Watch) update(w *walk, state proto.Message) {
+	watch.refers, watch.inDoubt, watch.messages, watch.generation = w.found(state), w.doubts > 0, w.messages, w.knowledge.generation()
 }
 
 // BeforeTurn looks for aliases that earlier turns have made. The next turn may detach their memory from the state, and then
 // nothing would show that it has belonged to it.
 func (f *Finder) BeforeTurn(watch *Watch, instance any, state proto.Message) {
-	if watch.refers {
+	hasLearned := watch.generation != f.known.Load().generation()
+	if watch.refers || watch.inDoubt && !hasLearned {
 		return
 	}
-	if watch.pause > 0 {
+	if watch.pause > 0 && !hasLearned {
 		watch.pause--
 		return
 	}
-	w := f.newWalk(state, false)
+	w := f.newWalk(state, hasLearned)
 	w.run(instance)
-	if watch.refers, watch.messages = w.found(state), w.messages; len(w.list) == 0 {
+	if watch.update(&w, state); hasLearned {
+		watch.pause = 0
+	} else if len(w.list) == 0 {
 		watch.pause = uint16(w.steps / stepsPerTurn)
 	} else {
 		watch.pause = uint16(w.steps / likelyStepsPerTurn)
@@ -57,45 +72,30 @@ func (f *Finder) BeforeTurn(watch *Watch, instance any, state proto.Message) {
 // decoded again. A message that the turn has put into the instance counts, too, because the turn may have failed
 // just after it has taken the message from the state, or just before it would have added it.
 func (f *Finder) Refers(watch *Watch, instance any, state proto.Message) bool {
-	if !watch.refers {
+	if !watch.refers && !watch.inDoubt {
 		w := f.newWalk(state, true)
 		w.run(instance)
-		watch.refers = w.messages != watch.messages || w.found(state)
+		watch.refers = w.doubts > 0 || w.messages != watch.messages || w.found(state) || f.makesLinks.Load() && f.hasLinks(state)
 	}
-	return watch.refers
+	return watch.refers || watch.inDoubt
 }
 
-// maxDependencies bounds what Learn keeps for a kind.
-const maxDependencies = 64
-
-// Learn compares an instance with its successor. What is in doubt in both belongs to neither, so it is a dependency, and causes no
-// further replacement.
-func (f *Finder) Learn(old, next any, state proto.Message) {
-	before, after := f.newWalk(state, true), f.newWalk(state, true)
-	if after.run(next); len(after.doubted) == 0 {
-		return
-	}
-	before.run(old)
+// Retire notes an instance that is replaced, so that Watch compares its successor with it. They may share what other actors lack.
+func (f *Finder) Retire(key string, instance any, state proto.Message) {
+	w := f.newWalk(state, true)
+	w.collects = true
+	w.run(instance)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	var known []unsafe.Pointer
-	if earlier := f.dependencies.Load(); earlier != nil {
-		known = slices.Clip(*earlier)
-	}
-	for _, p := range after.doubted[:min(len(after.doubted), maxDependencies)] {
-		if len(known) < maxDependencies && slices.Contains(before.doubted, p) && !slices.Contains(known, p) {
-			known = append(known, p)
-		}
-	}
-	f.dependencies.Store(&known)
+	f.last = sample{key, w.anchors}
 }
 
 func (f *Finder) newWalk(state proto.Message, isFull bool) walk {
 	root := reflect.ValueOf(state)
-	return walk{Finder: f, root: root.Pointer(), rootSize: root.Type().Elem().Size(), isFull: isFull}
+	return walk{Finder: f, root: root.Pointer(), rootSize: root.Type().Elem().Size(), isFull: isFull, knowledge: f.known.Load()}
 }
 
-// found reports whether the walk has found an alias of the state, or cannot rule one out.
+// found reports whether the walk has found an alias of the state.
 func (w *walk) found(state proto.Message) bool {
-	return w.doubts != 0 || len(w.list) > 0 && w.layout.root.contains(reflect.ValueOf(state).Elem(), &w.addresses, 0)
+	return len(w.list) > 0 && w.layout.root.contains(reflect.ValueOf(state).Elem(), &w.addresses, 0)
 }

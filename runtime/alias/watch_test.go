@@ -7,7 +7,6 @@ import (
 	"database/sql"
 	"fmt"
 	"log/slog"
-	"maps"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -65,8 +64,11 @@ func newChain(n int) (c *chain) {
 }
 
 func refers(instance any, state proto.Message) bool {
-	f := alias.NewFinder(state, nil)
-	w := f.Watch(instance, state)
+	return refersIn(alias.NewFinder(state, nil), "a", instance, state)
+}
+
+func refersIn(f *alias.Finder, key string, instance any, state proto.Message) bool {
+	w := f.Watch(key, instance, state)
 	f.BeforeTurn(&w, instance, state)
 	return f.Refers(&w, instance, state)
 }
@@ -118,6 +120,8 @@ func TestAliasesAreFound(t *testing.T) {
 		"view of a list":      hold(s, s.Options.ProtoReflect().Mutable(s.Options.ProtoReflect().Descriptor().Fields().ByNumber(999)).List()),
 		"method value":        hold(s, first.Reset),
 		"closure":             hold(s, renamer(first)),
+		"closure in a test":   hold(s, func() func() { return func() { first.Reset() } }()),
+		"sync.OnceValue":      hold(s, sync.OnceValue(func() *item { return first })),
 		"actor as a value":    holder[*item]{s, first},
 		"more than the bound": hold(s, make([]any, 1<<18)),
 	} {
@@ -138,21 +142,21 @@ func TestOtherFieldsAreNoAliases(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	for name, instance := range map[string]any{
-		"root":              hold(s, &struct{ root *file }{s}),
-		"field of the root": hold(s, &s.Dependency),
-		"view of the root":  hold(s, s.ProtoReflect()),
-		"counters":          hold(s, map[string]int{"a": 1}),
-		"own list":          hold(s, []string{"a"}),
-		"copies":            hold(s, map[string]*item{"x": {NestedType: []*item{{}}}}),
-		"copy of the state": hold(s, proto.CloneOf(s)),
+		"root":                 hold(s, &struct{ root *file }{s}),
+		"field of the root":    hold(s, &s.Dependency),
+		"view of the root":     hold(s, s.ProtoReflect()),
+		"counters":             hold(s, map[string]int{"a": 1}),
+		"own list":             hold(s, []string{"a"}),
+		"copies":               hold(s, []*item{{NestedType: []*item{{}}}}),
+		"recorder":             hold(s, &guarded[[]string]{value: []string{"a"}}),
+		"logger beside a lock": hold(s, &guarded[*slog.Logger]{value: slog.Default()}),
+		"readers":              hold(s, map[int]chan *item{1: make(chan *item, 1)}),
+		"own method":           hold(s, new(index).add),
+		"copy of the state":    hold(s, proto.CloneOf(s)),
 		"topics": hold(s, &struct {
 			m map[string]*cajun.Topic[*item]
 		}{map[string]*cajun.Topic[*item]{"a": {}}}),
-		"Self": hold(s, new(cajun.Self)),
-		"large dependency": hold(s, &struct {
-			sync.Mutex
-			large *chain
-		}{large: newChain(1 << 18)}),
+		"Self":         hold(s, new(cajun.Self)),
 		"database":     hold(s, sql.OpenDB(nil)),
 		"logger":       hold(s, slog.New(slog.NewTextHandler(t.Output(), nil)).With("a", 1)),
 		"client":       hold(s, &http.Client{Transport: http.DefaultTransport}),
@@ -175,7 +179,7 @@ func TestOtherFieldsAreNoAliases(t *testing.T) {
 // TestAliasesOfTurnsAreFound has aliases that the state no longer shows when the turn is undone.
 func TestAliasesOfTurnsAreFound(t *testing.T) {
 	type actor struct {
-		table map[string]*item
+		table []*item
 		names []string
 	}
 	for name, c := range map[string]struct{ earlier, undone func(*actor, *file) }{
@@ -183,18 +187,18 @@ func TestAliasesOfTurnsAreFound(t *testing.T) {
 			func(a *actor, s *file) { a.names = s.Dependency },
 			func(_ *actor, s *file) { s.Dependency = nil }},
 		"the turn removes the last entry": {
-			func(a *actor, s *file) { a.table["x"] = s.MessageType[0] },
+			func(a *actor, s *file) { a.table = []*item{s.MessageType[0]} },
 			func(a *actor, _ *file) { clear(a.table) }},
 		"the turn takes a message out": {
 			func(*actor, *file) {},
-			func(a *actor, s *file) { a.table["x"], s.MessageType = s.MessageType[0], nil }},
+			func(a *actor, s *file) { a.table, s.MessageType = []*item{s.MessageType[0]}, nil }},
 		"the turn makes the alias": {
 			func(*actor, *file) {},
 			func(a *actor, s *file) { a.names = s.Dependency }},
 	} {
-		a, s := &actor{table: make(map[string]*item)}, newFile()
+		a, s := new(actor), newFile()
 		f := alias.NewFinder(s, nil)
-		w := f.Watch(a, s)
+		w := f.Watch("a", a, s)
 		c.earlier(a, s)
 		f.BeforeTurn(&w, a, s)
 		if c.undone(a, s); !f.Refers(&w, a, s) {
@@ -227,28 +231,107 @@ func TestBusyDependenciesAreSafe(t *testing.T) {
 	defer writer.Wait()
 	defer done.Store(true)
 	s := newFile()
-	f := alias.NewFinder(s, nil)
-	for range 20_000 {
+	f, other := alias.NewFinder(s, nil), alias.NewFinder(s, nil)
+	f.Watch("b", hold(s, locked), s)
+	for range 5000 {
 		a := hold(s, locked)
-		if w := f.Watch(a, s); f.Refers(&w, a, s) {
+		if refersIn(f, "a", a, s) {
 			t.Fatal("a recorder counts as an alias")
 		}
-		f.Watch(hold(s, lockless), s)
+		other.Watch("a", hold(s, lockless), s)
+		other.Watch("a", hold(s, lockless.seen), s)
+		other.Watch("a", hold(s, locked), s)
 		f.Carry(hold(s, locked), a, nil)
 	}
 }
 
-func TestSharedTableIsLearned(t *testing.T) {
-	s, catalog := newFile(), &index{map[string]*item{"x": {}}}
-	f := alias.NewFinder(s, nil)
-	f.Learn(hold(s, catalog), hold(s, catalog), s)
-	own := &index{maps.Clone(catalog.byName)}
-	f.Learn(hold(s, &index{maps.Clone(catalog.byName)}), hold(s, own), s)
-	for helper, want := range map[*index]bool{catalog: false, own: true} {
-		a := hold(s, helper)
-		if w := f.Watch(a, s); f.Refers(&w, a, s) != want {
-			t.Errorf("Refers is %v for the table that is shared: %v", !want, helper == catalog)
+type guarded[T any] struct {
+	mu    sync.Mutex
+	value T
+}
+
+func guard[T any](value T) any { return &guarded[T]{value: value} }
+
+func (x *index) add(m *item) { x.byName[m.GetName()] = m }
+
+// TestHelpersAreToldFromDependencies has values that a walk cannot read. They are in doubt until a second instance has them.
+func TestHelpersAreToldFromDependencies(t *testing.T) {
+	s := newFile()
+	for name, create := range map[string]func() any{
+		"emptied sync.Map": func() any { return new(sync.Map) },
+		"emptied list":     func() any { return guard(list.New()) },
+		"emptied tree":     func() any { return guard[*chain](nil) },
+		"map of lists":     func() any { return guard(map[string][]string{}) },
+		"map of pointers":  func() any { return guard(map[string]*string{}) },
+		"map of anything":  func() any { return guard(map[string]any{}) },
+		"rows":             func() any { return guard([][]string{{"a"}}) },
+		"closure":          func() any { return guard(renamer(new(item))) },
+		"closures":         func() any { return guard([]func(){s.Reset}) },
+		"interface":        func() any { return guard[any](new(index)) },
+		"method value":     func() any { return guard(new(index).add) },
+		"bare map":         func() any { return map[string]*struct{ tags []string }{} },
+		"large":            func() any { return make([]any, 1<<18) },
+	} {
+		f, shared := alias.NewFinder(s, nil), create()
+		first := hold(s, shared)
+		w := f.Watch("a", first, s)
+		if refersIn(f, "b", hold(s, shared), s) {
+			t.Errorf("%s: the dependency is in doubt", name)
 		}
+		if f.BeforeTurn(&w, first, s); f.Refers(&w, first, s) {
+			t.Errorf("%s: the first instance is still in doubt", name)
+		}
+		own := hold(s, create())
+		if !refersIn(f, "c", own, s) {
+			t.Errorf("%s: the helper is not in doubt", name)
+		}
+		if f.Retire("c", own, s); !refersIn(f, "c", hold(s, create()), s) {
+			t.Errorf("%s: the successor's helper is not in doubt", name)
+		}
+	}
+}
+
+func TestReceiversAreComparedBetweenInstances(t *testing.T) {
+	s, shared := newFile(), new(index)
+	f := alias.NewFinder(s, nil)
+	for i, receiver := range []*index{shared, shared, new(index)} {
+		if got := refersIn(f, fmt.Sprint(i), hold(s, receiver.add), s); got != (receiver != shared) {
+			t.Errorf("Refers is %v for instance %d", got, i)
+		}
+	}
+}
+
+func TestRegistriesAreNoCatalogs(t *testing.T) {
+	bare, locked, synced, catalog := map[string]*item{}, &lockedIndex{byName: map[string]*item{"x": {}}}, new(sync.Map), map[string]*item{"x": {}}
+	for i := range 1000 {
+		synced.Store(i, new(descriptorpb.UninterpretedOption_NamePart))
+	}
+	for name, construct := range map[string]func(string, *file) any{
+		"bare":     func(key string, s *file) any { bare[key] = s.MessageType[0]; return bare },
+		"locked":   func(_ string, s *file) any { locked.byName["x"] = s.MessageType[0]; return locked },
+		"sync.Map": func(key string, s *file) any { synced.Store(key, s.MessageType[0]); return synced },
+		"catalog":  func(string, *file) any { return &index{catalog} },
+	} {
+		f := alias.NewFinder(newFile(), nil)
+		for i, key := range []string{"a", "a", "b", "a", "b"} {
+			s := newFile()
+			if got := refersIn(f, key, hold(s, construct(key, s)), s); got != (name != "catalog" || i < 2) {
+				t.Errorf("%s: Refers is %v for instance %d", name, got, i)
+			}
+		}
+	}
+}
+
+func TestLinksInTheStateAreAliases(t *testing.T) {
+	linked, later := newFile(), newFile()
+	linked.MessageType[1].NestedType = []*item{linked.MessageType[0]}
+	f, a := alias.NewFinder(later, nil), hold(later, 0)
+	w := f.Watch("b", a, later)
+	if later.MessageType[1] = later.MessageType[0]; f.Refers(&w, a, later) {
+		t.Error("a link that no constructor would make again counts")
+	}
+	if !refersIn(f, "a", hold(linked, 0), linked) || !f.Refers(&w, a, later) {
+		t.Error("a link is not found")
 	}
 }
 
@@ -256,7 +339,7 @@ func TestOnlyMapsOfTheActivationAreMadeAgain(t *testing.T) {
 	for _, made := range []map[string]*structpb.Value{nil, {}} {
 		s := &structpb.Struct{Fields: made}
 		f := alias.NewFinder(s, nil)
-		w := f.Watch(hold(s, 0), s)
+		w := f.Watch("a", hold(s, 0), s)
 		s.Fields = map[string]*structpb.Value{"undone": {}}
 		if err := f.KeepMaps(&w, s, func() error { return proto.Unmarshal(nil, s) }); err != nil || (s.Fields == nil) != (made == nil) {
 			t.Errorf("the map %#v of the activation is %#v after an undo: %v", made, s.Fields, err)
@@ -279,7 +362,7 @@ func BenchmarkBeforeTurn(b *testing.B) {
 	for name, a := range map[string]any{"state": &struct{ s *file }{s}, "copies": hold(s, copies),
 		"dependencies": hold(s, dependencies{slog.Default(), &http.Client{Transport: http.DefaultTransport}, time.Now, nil})} {
 		f := alias.NewFinder(s, nil)
-		w := f.Watch(a, s)
+		w := f.Watch("a", a, s)
 		b.Run(name, func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
