@@ -250,7 +250,7 @@ type guarded[T any] struct {
 	value T
 }
 
-func guard[T any](value T) any { return &guarded[T]{value: value} }
+func guard[T any](value T) any { return &guarded[T]{mu: sync.Mutex{}, value: value} }
 
 func (x *index) add(m *item) { x.byName[m.GetName()] = m }
 
