@@ -103,7 +103,9 @@ func (b *Breaker) breakCircle(ctx context.Context, ask Ask, c circle, isConfirme
 
 // undo returns a party that is undone already, or undoes the first one for which that helps.
 func undo(ctx context.Context, ask Ask, parties []party, isAlone bool) (_ party, found bool) {
-	if i := slices.IndexFunc(parties, func(p party) bool { return p.held.holder.GetIsLate() }); i >= 0 {
+	// A call that waits for a shared commit is in no mailbox, so only the undo of the sharing turn frees it.
+	isShared := parties[0].held.holder.GetRootTurn().GetIsShared()
+	if i := slices.IndexFunc(parties, func(p party) bool { return p.held.holder.GetIsLate() }); i >= 0 && !isShared {
 		return parties[i], true
 	}
 	for _, p := range parties {
