@@ -212,7 +212,8 @@ func TestExpiredCallsAreNotSent(t *testing.T) {
 	})
 }
 
-// TestDeadlineEndsDeadlock checks that the deadline ends two AT_MOST_ONCE calls whose handlers wait for each other.
+// TestDeadlineEndsDeadlock checks that the deadline ends two AT_MOST_ONCE calls whose handlers wait for each other. It comes
+// before the error of the circle, see TestCircleWithoutTransactions.
 func TestDeadlineEndsDeadlock(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		alice, bob := w.echoOn(0, 0, "alice"), w.echoOn(0, owner, "bob")
@@ -229,7 +230,8 @@ func TestDeadlineEndsDeadlock(t *testing.T) {
 		}
 		w.on("to bob", meet(bob))
 		w.on("to alice", meet(alice))
-		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
+		const timeout = 300 * time.Millisecond
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
 		defer cancel()
 		began := time.Now()
 		first := async(func() (*probev1.EchoReply, error) { return alice.Echo(ctx, &probev1.EchoRequest{Text: "to bob"}) })
@@ -240,10 +242,10 @@ func TestDeadlineEndsDeadlock(t *testing.T) {
 				t.Error(err)
 			}
 		}
-		if took := time.Since(began); took < 3*time.Second {
+		if took := time.Since(began); took < timeout {
 			t.Errorf("the calls ended after %v, so there was no deadlock", took)
 		}
-		if took := time.Since(began); took > 4*time.Second {
+		if took := time.Since(began); took > timeout*4/3 {
 			t.Errorf("the deadlock ended only after %v", took)
 		}
 		synctest.Wait()
