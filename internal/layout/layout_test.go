@@ -36,6 +36,7 @@ var rules = []struct {
 }{
 	{"proto", nil},
 	{"gen", nil},
+	{"internal/nanos", nil}, // all folders may import it
 	{"guarantee", nil},
 	{"internal/etcdonce", []string{"internal/sleep"}},
 	{"internal/etcdclient", []string{"internal/sleep"}},
@@ -181,7 +182,7 @@ func TestAllowedImports(t *testing.T) {
 		}
 		for _, imported := range p.Imports {
 			target, ours := folder(imported)
-			if !ours || within(target, rules[i].folder) {
+			if !ours || within(target, rules[i].folder) || target == "internal/nanos" {
 				continue
 			}
 			if !slices.ContainsFunc(rules[i].imports, func(allowed string) bool { return permits(allowed, target) }) {
