@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/clustertime"
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/group"
@@ -86,8 +87,11 @@ func (t *Turn) Deadline() (time.Time, bool) { return t.deadline, !t.deadline.IsZ
 
 // Value implements context.Context.
 func (t *Turn) Value(key any) any {
-	if _, ok := key.(insideKey); ok {
+	switch key.(type) {
+	case insideKey:
 		return t
+	case clustertime.Key:
+		return t.call.activation.shard.node.Time
 	}
 	return nil
 }
