@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
-// PrincipalHeader is the header with the principal of the call (cajun.Call.Header). The function of
+// PrincipalHeader is the header with the principal of the call (see cajun.Principal). The function of
 // WithAuthorize returns the principal. Clients of the gateway cannot set this header. Nodes of the
 // cluster can, and are trusted.
 const PrincipalHeader = rpc.PrincipalHeader

@@ -10,7 +10,6 @@ import (
 	"github.com/cajun-go/cajun"
 	travelv1 "github.com/cajun-go/cajun/examples/gen/travel/v1"
 	"github.com/cajun-go/cajun/examples/gen/travel/v1/travelv1cajun"
-	"github.com/cajun-go/cajun/gateway"
 )
 
 // These actors know nothing about agents, previews or repeated calls.
@@ -54,11 +53,11 @@ type hotel struct {
 
 func (h *hotel) Book(ctx context.Context, r *travelv1.BookRequest) (*travelv1.Booking, error) {
 	// The authorizer sees only the hotel. So the handler checks whose money this is.
-	call, _ := cajun.CallFrom(ctx)
-	if call.Header(gateway.PrincipalHeader) != r.GetGuest() {
+	if cajun.Principal(ctx) != r.GetGuest() {
 		return nil, connect.NewError(connect.CodePermissionDenied, "guests book for themselves")
 	}
 	// A random code would differ between the preview and the approved call.
+	call, _ := cajun.CallFrom(ctx)
 	booking := &travelv1.Booking{Code: fmt.Sprintf("%.3X", sha256.Sum256([]byte(call.ID))), Stay: r}
 	h.state.Bookings = append(h.state.Bookings, booking)
 	_, err := travelv1cajun.NewAccountPid(h.self, r.GetGuest()).Pay(ctx,

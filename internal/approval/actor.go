@@ -43,6 +43,7 @@ func (a *actor) Ask(ctx context.Context, r *approvalv1.Record) (*emptypb.Empty, 
 }
 
 func (a *actor) planReview(ctx context.Context, pause time.Duration) error {
+	ctx = cajun.WithPrincipal(ctx, "") // the timer stays after the personal data are erased
 	return cajun.Schedule(ctx, approvalv1cajun.NewApprovalPid(a.self, a.self.Key()).Review, new(emptypb.Empty),
 		cajun.Timer{Name: "review", After: pause, Every: pause})
 }

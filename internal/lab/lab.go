@@ -100,8 +100,11 @@ func (a *Account) Tell(ctx context.Context, s *labv1.Script) error {
 	return nil
 }
 
-// Watch implements the kind.
+// Watch implements the kind. A script with the name Watch runs in place of the events, after the turn.
 func (a *Account) Watch(ctx context.Context, _ *emptypb.Empty) (iter.Seq2[*labv1.State, error], error) {
+	if script := a.lab.Scripts["Watch"]; script != nil {
+		return func(yield func(*labv1.State, error) bool) { yield(new(labv1.State), script(ctx, a, "")) }, nil
+	}
 	return a.Changes.Subscribe(ctx), nil
 }
 

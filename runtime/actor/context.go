@@ -92,6 +92,10 @@ func (t *Turn) Value(key any) any {
 		return t
 	case clustertime.Key:
 		return t.call.activation.shard.node.Time
+	case rpc.PrincipalKey:
+		if principal := t.call.Headers[rpc.PrincipalHeader]; principal != "" {
+			return principal
+		}
 	}
 	return nil
 }

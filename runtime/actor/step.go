@@ -45,7 +45,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 	c := &call{nested: true, reached: true, began: time.Now(), callExtras: &callExtras{origin: originProcess,
 		storedTask: storedTask{callID: t.ID, step: t.Step}}}
 	if t.Step != "" {
-		c.Headers = of.GetHeaders() // for the span
+		c.Headers = of.GetHeaders() // for the span and the principal
 	}
 	c.Level = guarantee.AtLeastOnce
 	c.method = newHostedMethod(Handler{spec: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {

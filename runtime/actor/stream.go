@@ -41,8 +41,8 @@ func openStream(c *call) (*stream.Producer, *rpc.Failure) {
 		return nil, rpc.Refuse(connect.CodeResourceExhausted,
 			"node %s already sends %d streams, which is the maximum: use more nodes", n.Node, maxStreams)
 	}
-	config := stream.Config{Method: c.method.spec, Owner: streamOwner{a}, Turn: &c.turn, Context: a.shard.ctx,
-		MaxEvent: n.MaxMessage, Node: n.Node, Logger: n.Logger,
+	config := stream.Config{Method: c.method.spec, Owner: streamOwner{a}, Turn: &c.turn,
+		Context: rpc.WithPrincipalOf(a.shard.ctx, c.Headers), MaxEvent: n.MaxMessage, Node: n.Node, Logger: n.Logger,
 		About: func(others ...any) []any { return aboutCall(c, others...) }}
 	if c.stream != nil {
 		config.Deadline = c.stream.deadline

@@ -57,7 +57,7 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 	} else if d.Before(o.Deadline) {
 		o.Deadline = d
 	}
-	headers := callOptionsFrom(ctx).headers
+	headers := rpc.AddPrincipal(callOptionsFrom(ctx).headers, o.options.headers[rpc.PrincipalHeader])
 	o.Headers = rpc.ForwardTrace(o.Headers, headers)
 	return checkHeaders(headers)
 }

@@ -12,9 +12,6 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
 
-// PrincipalHeader is the header with who has made a call from outside of the cluster.
-const PrincipalHeader = "cajun-principal"
-
 // MaxKey is the maximum length of an actor's key in bytes.
 const MaxKey = 512
 
