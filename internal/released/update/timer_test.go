@@ -41,7 +41,8 @@ func TestCalendarTimers(t *testing.T) {
 	defer cancel()
 	minutely, paused := bankv1cajun.NewAccountPid(client, "minutely"), bankv1cajun.NewAccountPid(client, "paused")
 	set := func(account bankv1cajun.AccountPid) error {
-		return cajun.Schedule(ctx, account.AccrueInterest, &bankv1.AccrueInterestRequest{}, cajun.Timer{Name: "t", Cron: "* * * * *"})
+		const everyMinute = "CRON_TZ=UTC 30-29 12-11 ? July-June Friday-Thursday" // the release only reads its stored form
+		return cajun.Schedule(ctx, account.AccrueInterest, &bankv1.AccrueInterestRequest{}, cajun.Timer{Name: "t", Cron: everyMinute})
 	}
 	if err := set(minutely); err != nil { // the released node stores this timer, and the recent one the other
 		t.Fatal(err)
