@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/internal/onekey"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
@@ -122,7 +123,9 @@ func (c *Clock) Now() int64 {
 
 // Until returns the duration until the cluster's time reaches at, in Unix nanoseconds. Go timers with this duration
 // must be set again after Config.Jumped was called.
-func (c *Clock) Until(at int64) time.Duration { return time.Duration(at - c.Now()) }
+func (c *Clock) Until(at int64) time.Duration {
+	return time.Duration(nanos.Add(at, -time.Duration(c.Now())))
+}
 
 // Elapsed returns the time that has certainly passed since a fixed point, in nanoseconds. Wall clocks do not affect it.
 // Use Elapsed for data that must not be deleted too early, and compare the stored value with Since.

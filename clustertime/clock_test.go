@@ -2,6 +2,7 @@ package clustertime_test
 
 import (
 	"log/slog"
+	"math"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -282,6 +283,15 @@ func TestLostRecord(t *testing.T) {
 		wait(time.Minute)
 		if ran := n.Since(stored); ran > 2*time.Minute {
 			t.Errorf("the cluster ran for %v according to the node", ran)
+		}
+	})
+}
+
+func TestUntilFirstAndLastTime(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *cluster) {
+		n := c.join(0)
+		if first, last := n.Until(math.MinInt64), n.Until(math.MaxInt64); first >= 0 || last <= 0 {
+			t.Errorf("the first time is in %v, and the last one in %v", first, last)
 		}
 	})
 }

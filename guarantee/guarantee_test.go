@@ -58,6 +58,11 @@ func TestPauseIsBoundedAndGrows(t *testing.T) {
 	if got := p.Pause(math.MaxInt, 0.5); got != 25*time.Millisecond {
 		t.Errorf("pause after very many attempts = %v", got)
 	}
+	for _, random := range []float64{0.5, 1} {
+		if got := (RetryPolicy{InitialBackoff: time.Second, MaxBackoff: math.MaxInt64}).Pause(100, random); got < math.MaxInt64/2 {
+			t.Errorf("pause without a limit = %v", got)
+		}
+	}
 	if p.Allows(4) || !p.Allows(3) || !(RetryPolicy{}).Allows(1<<30) {
 		t.Error("MaxAttempts is not kept")
 	}

@@ -38,9 +38,13 @@ func (p RetryPolicy) Pause(n int, random float64) time.Duration {
 		limit = DefaultMaxBackoff
 	}
 	for i := 1; i < n && backoff < limit; i++ {
-		backoff *= 2
+		backoff += min(backoff, limit-backoff) // doubles it without an overflow
 	}
-	return time.Duration(random * float64(min(backoff, limit)))
+	backoff = min(backoff, limit)
+	if pause := random * float64(backoff); pause < float64(backoff) { // the largest durations are rounded up
+		return time.Duration(pause)
+	}
+	return backoff
 }
 
 // Allows reports whether the policy permits attempt n (from 1).

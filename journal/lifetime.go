@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -78,14 +79,19 @@ func (l *lifetime) left(encoded []byte, used int64) (left time.Duration, forever
 	return stays + step - l.clock.Since(used*int64(time.Second)), false
 }
 
-// due returns the due time in the agenda of an actor that has no other work, or 0. It is a full second plus 1 ms, and
-// so an odd number.
+// due returns the due time in the agenda of an actor that has no other work, or 0.
 func (l *lifetime) due(encoded []byte, used int64) int64 {
 	left, forever := l.left(encoded, used)
 	if forever {
 		return 0
 	}
-	return (l.clock.Now()+int64(left))/int64(time.Second)*1000 + 1001
+	return upkeepDue(l.clock.Now(), left)
+}
+
+// upkeepDue returns the due time in the agenda for upkeep at the time d after at. It is the next full second plus 1 ms, and so an
+// odd number. Like each due time, it can be written in nanoseconds.
+func upkeepDue(at int64, d time.Duration) int64 {
+	return nanos.Add(nanos.Add(at, d), time.Second)/int64(time.Second)*1000 + 1
 }
 
 // IsUpkeep reports whether an actor is due only because its lifetime ends. Its due time is an odd number. The due times

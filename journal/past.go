@@ -4,9 +4,9 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
 )
 
 // This file keeps a record of each ended process for some time, because operators want to know what has happened.
@@ -30,7 +30,7 @@ func (p *processes) Past(now int64) iter.Seq2[uint64, *statev1.StoredTask] {
 
 // isForgotten reports whether a process has ended too long ago.
 func (p *processes) isForgotten(row *statev1.StoredTask, now int64) bool {
-	return row.GetPast().GetEndedNanos()+int64(p.keepsPast) <= now
+	return nanos.Add(row.GetPast().GetEndedNanos(), p.keepsPast) <= now
 }
 
 // ForgetPast returns changes that remove old records of ended processes, at most so many, before another one is added.
@@ -46,11 +46,10 @@ func (p *processes) ForgetPast(now int64, most int) (changes []Change) {
 	return changes
 }
 
-// pastDue returns the due time in the agenda at which the last record of an ended process is old, or 0. It is odd, see
-// IsUpkeep.
+// pastDue returns the due time in the agenda at which the last record of an ended process is old, or 0.
 func (p *processes) pastDue() (due int64) {
 	for _, row := range p.past {
-		due = max(due, (row.GetPast().GetEndedNanos()+int64(p.keepsPast))/int64(time.Second)*1000+1001)
+		due = max(due, upkeepDue(row.GetPast().GetEndedNanos(), p.keepsPast))
 	}
 	return due
 }

@@ -87,7 +87,8 @@ func TestTimerSetDuringTakeover(t *testing.T) {
 func TestTimersThatAreNeverDue(t *testing.T) {
 	w := newWorld(t, 1)
 	a := w.counterOn(0, 0, "a")
-	for _, timer := range []cajun.Timer{{Name: "t", After: math.MaxInt64}, {Name: "t", Every: math.MaxInt64}} {
+	for _, timer := range []cajun.Timer{{Name: "t", After: math.MaxInt64}, {Name: "t", Every: math.MaxInt64},
+		{Name: "t", At: year9999}, {Name: "t", At: time.Unix(1<<62, 0)}} {
 		err := cajun.Schedule(testContext(t), a.Note, &probev1.AddRequest{}, timer)
 		wantRefusal(t, err, connect.CodeInvalidArgument, "can be at most")
 	}

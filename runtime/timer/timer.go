@@ -12,6 +12,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/calendar"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
 )
@@ -27,7 +28,7 @@ const (
 func Describe(m *statev1.Message, task link.Task, now int64) {
 	m.Timer, m.EveryNanos, m.Calendar = task.Name, int64(task.Every), task.Calendar
 	if m.DueNanos = task.Due; task.Due == 0 && task.Calendar == "" {
-		m.DueNanos = now + int64(task.After)
+		m.DueNanos = nanos.Add(now, task.After)
 	}
 }
 
@@ -62,7 +63,7 @@ func New(m *statev1.Message, old *statev1.StoredTask, now int64, sequence uint64
 
 // setDue sets the next due time of a timer with a calendar.
 func setDue(row *statev1.StoredTask, c *calendar.Calendar, at time.Time) {
-	row.DueNanos, row.EveryNanos = at.UnixNano(), int64(c.Next(at).Sub(at))
+	row.DueNanos, row.EveryNanos = nanos.Of(at), int64(c.Next(at).Sub(at))
 }
 
 // Ticks returns the number of due times of a timer up to now, for which it makes one call, and the next due time. That is 0
@@ -79,16 +80,16 @@ func Ticks(row *statev1.StoredTask, now int64) (n, next int64, err error) {
 		at := c.Next(time.Unix(0, due))
 		for n = 1; !at.After(end); n++ {
 			if n == MaxTicks {
-				return n, c.Next(end).UnixNano(), nil
+				return n, nanos.Of(c.Next(end)), nil
 			}
 			at = c.Next(at)
 		}
-		return n, at.UnixNano(), nil
+		return n, nanos.Of(at), nil
 	case every == 0:
 		return 1, 0, nil
 	}
 	n = 1 + max(0, now-due)/every
-	return n, due + n*every, nil
+	return n, nanos.Add(due+(n-1)*every, time.Duration(every)), nil
 }
 
 // After returns the row after a call, with the next due time. It returns nil if that is 0. The next call gets a sequence of

@@ -7,6 +7,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/calendar"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/timer"
@@ -119,5 +120,16 @@ func TestLongOutage(t *testing.T) {
 	n, next, err := timer.Ticks(row, now.UnixNano())
 	if want := now.Truncate(time.Minute).Add(time.Minute); n != timer.MaxTicks || !time.Unix(0, next).Equal(want) || err != nil {
 		t.Errorf("got %d due times, and %v, %v as the next one, want %v", n, time.Unix(0, next), err, want)
+	}
+}
+
+// TestLastDueTimes checks that due times after the last time do not wrap around into the past.
+func TestLastDueTimes(t *testing.T) {
+	const now = nanos.Never - int64(time.Hour)
+	for _, task := range []link.Task{{After: 2 * time.Hour}, {Every: 2 * time.Hour}, {Calendar: "0 0 1 1 * UTC"}} {
+		row := set(t, task, nil, now, 1)
+		if _, next, err := timer.Ticks(row, now); err != nil || row.GetDueNanos() < now || next != 0 && next != nanos.Never {
+			t.Errorf("%+v is due at %d, and then at %d, %v", task, row.GetDueNanos(), next, err)
+		}
 	}
 }
