@@ -154,10 +154,10 @@ func TestDeletedLog(t *testing.T) {
 	}
 }
 
-// TestRights checks that the metadata of a user is closed to others.
+// TestRights checks that the metadata of a user is closed to others, and that the user needs no rights on the parents.
 func TestRights(t *testing.T) {
 	server := servertest.Start(t, testserver.ZooKeeper)
-	open := func(password string) error {
+	open := func(cluster, password string) error {
 		conn, err := connect([]string{server.Address()})
 		if err != nil {
 			t.Fatal(err)
@@ -165,7 +165,7 @@ func TestRights(t *testing.T) {
 		if err := conn.AddAuth("digest", []byte("user:"+password)); err != nil {
 			t.Fatal(err)
 		}
-		s, err := OpenConn(t.Context(), conn, "c/1", zk.DigestACL(zk.PermAll, "user", password)...)
+		s, err := OpenConn(t.Context(), conn, cluster, zk.DigestACL(zk.PermAll, "user", password)...)
 		if err != nil {
 			return err
 		}
@@ -176,8 +176,30 @@ func TestRights(t *testing.T) {
 		password string
 		want     error
 	}{{"right", nil}, {"wrong", zk.ErrNoAuth}, {"right", nil}} {
-		if err := open(c.password); !errors.Is(err, c.want) {
+		if err := open("c/1", c.password); !errors.Is(err, c.want) {
 			t.Errorf("with the %s password: %v, want %v", c.password, err, c.want)
+		}
+	}
+	// An administrator takes away the rights on one parent after the other. In the end, only the administrator creates clusters.
+	admin, err := connect([]string{server.Address()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer admin.Close()
+	if _, err := admin.Create(root+"/prepared", nil, 0, zk.DigestACL(zk.PermAll&^zk.PermAdmin, "user", "right")); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		closed, cluster string
+		want            error
+	}{{"/", "a", nil}, {"/cajun", "b", nil}, {root, "b", nil}, {"", "prepared", nil}, {"", "prepared", nil}, {"", "new", zk.ErrNoAuth}} {
+		if c.closed != "" {
+			if _, err := admin.SetACL(c.closed, zk.DigestACL(zk.PermAll, "admin", "secret"), -1); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := open(c.cluster, "right"); !errors.Is(err, c.want) {
+			t.Errorf("the cluster %s: %v, want %v", c.cluster, err, c.want)
 		}
 	}
 }

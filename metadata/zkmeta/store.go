@@ -15,9 +15,13 @@
 //
 // Anyone who reaches the servers can change the metadata, unless the connection has credentials:
 //
-//	conn, _, err := zk.Connect(servers, 4*time.Second)
+//	conn, _, err := zk.Connect(servers, 4*time.Second, zk.WithHostProvider(zkmeta.HostProvider()))
 //	err = conn.AddAuth("digest", []byte("user:password"))
 //	store, err := zkmeta.OpenConn(ctx, conn, "orders", zk.DigestACL(zk.PermAll, "user", "password")...)
+//
+// The store keeps a cluster below /cajun/metadata/ and the name of the cluster, and creates the znodes that are missing. If the
+// user may not create them, an administrator creates the znode of the cluster, and gives the user the rights to create, read,
+// write and delete there.
 package zkmeta
 
 import (
@@ -26,7 +30,9 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"path"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-zookeeper/zk"
@@ -65,18 +71,40 @@ func With(servers ...string) cajun.Option {
 // Open connects to one of the servers, and returns the store of a cluster. Several clusters can share the servers. The
 // servers have the format host:port, and the default port is 2181.
 //
-// Open fails if ctx ends or if no server answers within 10 seconds.
+// Open fails if ctx ends or if no server answers within 10 seconds. One server is enough, and servers may change their addresses.
 func Open(ctx context.Context, servers []string, cluster string) (*logmeta.Store, error) {
-	conn, err := connect(servers)
+	d := &dialer{hosts: HostProvider()}
+	conn, err := d.connect(servers)
 	if err != nil {
 		return nil, fmt.Errorf("zkmeta: %w", err)
 	}
-	return OpenConn(ctx, conn, cluster)
+	store, err := OpenConn(ctx, conn, cluster)
+	if reason := d.failure.Load(); err != nil && reason != nil {
+		err = fmt.Errorf("%w: %w", err, *reason)
+	}
+	return store, err
 }
 
-func connect(servers []string) (*zk.Conn, error) {
-	conn, _, err := zk.Connect(servers, sessionTimeout, zk.WithLogger(silence{}), zk.WithDialer(dial))
+// dialer makes the network connections for one zk.Conn.
+type dialer struct {
+	hosts zk.HostProvider
+	// failure is the error of the latest attempt, or nil. The client does not return it.
+	failure atomic.Pointer[error]
+}
+
+func (d *dialer) connect(servers []string) (*zk.Conn, error) {
+	conn, _, err := zk.Connect(servers, sessionTimeout, zk.WithLogger(silence{}), zk.WithDialer(d.dial), zk.WithHostProvider(d.hosts))
 	return conn, err
+}
+
+func (d *dialer) dial(network, address string, timeout time.Duration) (net.Conn, error) {
+	conn, err := net.DialTimeout(network, address, timeout)
+	if err != nil {
+		d.failure.Store(&err)
+		return nil, err
+	}
+	d.failure.Store(nil)
+	return &connection{Conn: conn}, nil
 }
 
 // silence discards the messages of the client, because calls return the same errors.
@@ -89,11 +117,6 @@ func (silence) Printf(string, ...any) {}
 type connection struct {
 	net.Conn
 	first sync.Once
-}
-
-func dial(network, address string, timeout time.Duration) (net.Conn, error) {
-	conn, err := net.DialTimeout(network, address, timeout)
-	return &connection{Conn: conn}, err
 }
 
 func (c *connection) SetReadDeadline(t time.Time) error {
@@ -113,21 +136,47 @@ func OpenConn(ctx context.Context, conn *zk.Conn, cluster string, rights ...zk.A
 	defer cancel()
 	if _, err := ask(short, z, func() (any, error) { return nil, z.create() }); err != nil {
 		_ = z.Close()
+		if errors.Is(err, zk.ErrNoAuth) {
+			err = fmt.Errorf("%w: check the credentials, or let an administrator create this znode with all rights for the user", err)
+		}
 		return nil, fmt.Errorf("zkmeta: cannot create %s: %w", z.path, err)
 	}
 	return logmeta.Open(ctx, z)
 }
 
-// create creates the log of the cluster, unless it exists.
+// create creates the log of the cluster, unless it exists. It asks for nothing that exists, because the server checks the rights
+// on the parent first.
 func (z *znodes) create() error {
-	for _, parent := range []string{"/cajun", root} {
-		_, err := z.conn.Create(parent, nil, 0, zk.WorldACL(zk.PermAll))
-		if err != nil && !errors.Is(err, zk.ErrNodeExists) {
+	exists, stat, err := z.conn.Exists(z.path)
+	if err != nil || exists && stat.Cversion > 0 {
+		return err
+	}
+	var first any = &zk.CreateRequest{Path: z.path, Acl: z.rights}
+	if exists { // An administrator has created it. Its version lets only one node begin the log.
+		first = &zk.SetDataRequest{Path: z.path, Version: stat.Version}
+	}
+	err = z.withParents(z.path, func() error {
+		_, err := z.conn.Multi(first, &zk.CreateRequest{Path: z.record(0), Acl: z.rights})
+		return err
+	})
+	if errors.Is(err, zk.ErrBadVersion) {
+		return nil
+	}
+	return err
+}
+
+// withParents calls a function that creates a znode, and creates the parents if they are missing. The znode may exist already.
+func (z *znodes) withParents(name string, create func() error) error {
+	err := create()
+	if parent := path.Dir(name); errors.Is(err, zk.ErrNoNode) && parent != "/" {
+		err = z.withParents(parent, func() error {
+			_, err := z.conn.Create(parent, nil, 0, zk.WorldACL(zk.PermAll))
 			return err
+		})
+		if err == nil {
+			err = create()
 		}
 	}
-	_, err := z.conn.Multi(
-		&zk.CreateRequest{Path: z.path, Acl: z.rights}, &zk.CreateRequest{Path: z.record(0), Acl: z.rights})
 	if errors.Is(err, zk.ErrNodeExists) {
 		return nil
 	}

@@ -13,6 +13,10 @@ import (
 	"github.com/cajun-go/cajun/metadata/metatest"
 )
 
+func connect(servers []string) (*zk.Conn, error) {
+	return (&dialer{hosts: HostProvider()}).connect(servers)
+}
+
 // openLog returns a log with the name of the test.
 func openLog(t testing.TB, s *testserver.Server) *znodes {
 	t.Helper()
