@@ -66,6 +66,29 @@ func TestOtherClients(t *testing.T) {
 	}
 }
 
+// addUser adds the user u with the password p, and with the rights that the comment of the package lists.
+func addUser(t *testing.T, admin *redis.Client, more string) {
+	t.Helper()
+	do(t, admin, "acl", "setuser", "u", "on", ">p", "~cajun:metadata:c", "+evalsha", "+eval", "+xadd", "+xrange", "+xrevrange", "+xread",
+		"+xtrim", "+info", more)
+}
+
+func TestRightsForOtherDatabase(t *testing.T) {
+	each(t, func(t *testing.T, start func(...string) *testserver.Server) {
+		server := start()
+		admin := client(server)
+		defer admin.Close()
+		addUser(t, admin, "+select")
+		s, err := Open(t.Context(), "redis://u:p@"+server.Address()+"/3", "c")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := errors.Join(put(t, s, "k", "v"), s.Close()); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
 // TestCluster uses a Redis Cluster of two primaries. Clusters with different names are on different servers.
 func TestCluster(t *testing.T) {
 	each(t, func(t *testing.T, start func(...string) *testserver.Server) {
@@ -92,11 +115,17 @@ func TestCluster(t *testing.T) {
 				return strings.Contains(admin.ClusterInfo(t.Context()).Val(), "cluster_state:ok")
 			})
 		}
+		for i, address := range addresses {
+			if _, err := Open(t.Context(), "redis://"+address, "c"); err == nil || !strings.Contains(err.Error(), "use OpenClient") {
+				t.Errorf("with one server of the cluster: %v", err)
+			}
+			addUser(t, admins[i], "+cluster|slots")
+		}
 		connect := func() *redis.ClusterClient {
 			return redis.NewClusterClient(&redis.ClusterOptions{Addrs: addresses, ReadOnly: true})
 		}
 		logtest.Run(t, func(t testing.TB) logmeta.Log { return openLog(t, connect()) })
-		s, err := OpenClient(t.Context(), connect(), "c")
+		s, err := OpenClient(t.Context(), redis.NewClusterClient(&redis.ClusterOptions{Addrs: addresses, Username: "u", Password: "p"}), "c")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -32,10 +32,12 @@
 // # Rights
 //
 // The store needs one key, a stream with the name cajun:metadata: and the name of the cluster. Its user needs the
-// commands evalsha, eval, xadd, xrange, xrevrange, xread, xtrim and info, and if possible config|get.
+// commands evalsha, eval, xadd, xrange, xrevrange, xread, xtrim and info, and if possible config|get. A database other than 0 also
+// needs select, and Redis Cluster needs cluster|slots.
 package redismeta
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,7 +78,8 @@ func With(address string) cajun.Option {
 // Open connects to a server, and returns the store of a cluster. Several clusters can share a server. The URL has the
 // format of redis.ParseURL, for example redis://user:password@host:6379/0, or rediss:// for TLS.
 //
-// Open fails if ctx ends, if no server answers within 10 seconds, or if the server has settings that lose metadata.
+// Open fails if ctx ends, if no server answers within 10 seconds, or if the server has settings that lose metadata. Sentinel
+// and Redis Cluster need [OpenClient].
 func Open(ctx context.Context, address, cluster string) (*logmeta.Store, error) {
 	options, err := parse(address)
 	if err != nil {
@@ -131,6 +134,12 @@ func check(ctx context.Context, client redis.UniversalClient, key string) error 
 	info, err := server.InfoMap(ctx).Result()
 	if err != nil {
 		return fmt.Errorf("the server does not answer: %w", err)
+	}
+	if mode := cmp.Or(info["Server"]["redis_mode"], info["Server"]["server_mode"]); mode == "sentinel" {
+		return errors.New("the server is a Sentinel: use OpenClient with redis.NewFailoverClient")
+	} else if mode == "cluster" && server == client {
+		return errors.New("the server belongs to a Redis Cluster, which may move the metadata to another server: " +
+			"use OpenClient with redis.NewClusterClient")
 	}
 	config, err := server.ConfigGet(ctx, "append*").Result()
 	if err != nil && !errors.As(err, new(redis.Error)) { // managed services refuse the command
