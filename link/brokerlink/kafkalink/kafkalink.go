@@ -1,9 +1,23 @@
-// Package kafkalink connects the nodes of a cluster through Kafka 2.4 or later. Package brokerlink describes what this
+// Package kafkalink connects the nodes of a cluster through Kafka 2.7 or later. Package brokerlink describes what this
 // means for security and for failures.
 //
 // Each node creates a topic with one partition, and deletes it when it stops. The name of the topic is "cajun-link-"
 // and the name of the inbox. The topic of a killed node stays until another node starts after a day and deletes it. The
 // nodes need the permissions to create, describe, read, write and delete all topics with this prefix.
+//
+// # Stored calls
+//
+// Kafka writes all requests and replies to its disks. A topic begins a new segment after 10 minutes, and keeps an old one for 10
+// minutes. The brokers look for old segments every 5 minutes, so a call is deleted after about 25 minutes. Some managed services
+// refuse such short segments. Then their default applies, which is up to 7 days. With cajun.WithTLS, Kafka stores
+// only encrypted data.
+//
+// # Failure of a broker
+//
+// The topics have the default number of replicas. Kafka delivers a message only when all replicas in sync have it. So the crash of
+// one broker stops each topic with a replica there, until Kafka has noticed the crash after 9 to 30 s. After about 6 s the nodes
+// end their streams, and calls between them wait or fail until Kafka works again. A broker that stops in order causes no such
+// pause.
 package kafkalink
 
 import (
@@ -96,11 +110,17 @@ type conn struct {
 // open creates the topic, and starts to consume it after its own first message. If a node was killed, its topic still
 // exists and contains old messages.
 func (c *conn) open(ctx context.Context) error {
-	_, err := c.admin.CreateTopic(ctx, 1, -1, map[string]*string{
+	settings := map[string]*string{
 		"retention.ms":    kadm.StringPtr("600000"),
 		"retention.bytes": kadm.StringPtr("268435456"),
 		"segment.bytes":   kadm.StringPtr("67108864"),
-	}, c.topic)
+		"segment.ms":      kadm.StringPtr("600000"), // Kafka deletes only whole segments, and probes keep the last one young
+	}
+	_, err := c.admin.CreateTopic(ctx, 1, -1, settings, c.topic)
+	if errors.Is(err, kerr.PolicyViolation) || errors.Is(err, kerr.InvalidConfig) {
+		delete(settings, "segment.ms")
+		_, err = c.admin.CreateTopic(ctx, 1, -1, settings, c.topic)
+	}
 	if err != nil && !errors.Is(err, kerr.TopicAlreadyExists) {
 		return err
 	}

@@ -50,6 +50,10 @@ func TestBroker(t *testing.T) {
 	t.Run("MissingTopic", func(t *testing.T) { testMissingTopic(t, s, b) })
 	t.Run("DeletedTopic", func(t *testing.T) { testDeletedTopic(t, s, b) })
 	t.Run("DeadNodes", func(t *testing.T) { testDeadNodes(t, s, b) })
+	t.Run("Retention", func(t *testing.T) { testRetention(t, s, b) })
+	t.Run("BrokerWithoutAddress", func(t *testing.T) {
+		brokertest.Connect(t, broker{brokers: append([]string{"kafka..0:9092"}, b.brokers...)}, "second") // Go does not look up this name
+	})
 	t.Run("Link", func(t *testing.T) {
 		brokertest.RunLink(t, b, func(c brokerlink.Conn) { c.(*conn).end() })
 	})
@@ -78,6 +82,18 @@ func testMissingTopic(t *testing.T, s *server, b broker) {
 	defer cancel()
 	if asked.Wait(ctx, 2) == nil {
 		t.Error("the client still asks for the topic")
+	}
+}
+
+// testRetention checks that a topic has short segments, unless the brokers refuse them.
+func testRetention(t *testing.T, s *server, b broker) {
+	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.CreateTopics}, Topic: prefix + "managed", Err: kerr.PolicyViolation, Count: 1})
+	for inbox, want := range map[string]bool{"own": true, "managed": false} {
+		brokertest.Connect(t, b, inbox)
+		settings := s.TopicInfo(prefix + inbox).Configs
+		if ms := settings["segment.ms"]; (ms != nil && *ms == "600000") != want || settings["retention.ms"] == nil {
+			t.Errorf("%s has the settings %v", inbox, settings)
+		}
 	}
 }
 
