@@ -39,7 +39,8 @@ const (
 
 var errInvalid = errors.New("the URL is invalid: encode special characters of the password, for example / as %2F")
 
-// New returns a link over RabbitMQ. An example of the URL is "amqps://user:password@host/vhost".
+// New returns a link over RabbitMQ. An example of the URL is "amqps://user:password@host/vhost". For a cluster of servers,
+// the host is a load balancer, or a name with the addresses of all servers. Each attempt to connect looks it up again.
 func New(url string) link.Transport { return brokerlink.New(broker{url}) }
 
 type broker struct{ url string }
