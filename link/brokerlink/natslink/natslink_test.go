@@ -70,6 +70,11 @@ func (r *restartable) Start() error {
 	return nil
 }
 
+// TestServerWithoutAddress checks that one server of a list is enough. Go does not look up the first name.
+func TestServerWithoutAddress(t *testing.T) {
+	brokertest.Connect(t, broker{"nats://nats..0:4222," + startServer(t, -1).ClientURL(), []nats.Option{nats.DontRandomize()}}, "a")
+}
+
 func TestBroker(t *testing.T) {
 	s := startServer(t, -1)
 	brokertest.Run(t, broker{url: s.ClientURL()}, &restartable{t, s, s.Addr().(*net.TCPAddr).Port})

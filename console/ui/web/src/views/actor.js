@@ -131,6 +131,7 @@ function StepNow({ of: s, over }) {
   if (s.elapsed) return "its time was over"
   if (s.ended) return html`done <${Ago} time=${s.ended} />`
   if (over) return "did not end"
+  if (s.due?.startsWith("2262-04-11T23:47:16")) return "waits without a limit" // the last time that nodes can store
   return s.due ? html`waits, and ends at the latest <${Until} time=${s.due} />` : "running"
 }
 
