@@ -14,11 +14,13 @@ type Table struct {
 	State      protoreflect.MessageDescriptor
 	// HasCopy is true if the store keeps a copy of each state that queries read faster.
 	HasCopy bool
+	// IsWatched is true if the store must repair the view whenever somebody drops or breaks it.
+	IsWatched bool
 }
 
 // A Viewer is a Store whose actors SQL can read.
 type Viewer interface {
 	// View creates or updates a view for each table, and keeps their copies up to date. It logs what fails, and tries again. It
-	// returns when nothing is left to do, or ctx has ended. It delays no other method.
+	// returns when ctx has ended, or nothing is left to do for copies and watched tables. It delays no other method.
 	View(ctx context.Context, tables []Table, log *slog.Logger)
 }

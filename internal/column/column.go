@@ -14,7 +14,7 @@ import (
 
 // Fields returns the fields of a message that readers may see, ordered by number.
 func Fields(m protoreflect.MessageDescriptor) []protoreflect.FieldDescriptor {
-	return slices.DeleteFunc(AllFields(m), IsHidden)
+	return slices.DeleteFunc(AllFields(m), func(f protoreflect.FieldDescriptor) bool { return !IsShown(f) })
 }
 
 // AllFields is Fields with the hidden ones.
@@ -32,6 +32,9 @@ func IsHidden(f protoreflect.FieldDescriptor) bool {
 	return options.GetDebugRedact()
 }
 
+// IsShown reports whether a column may show a field. The bytes of an Any are a whole message, with its hidden fields.
+func IsShown(f protoreflect.FieldDescriptor) bool { return !IsHidden(f) && f.FullName() != Any+".value" }
+
 // Key returns the name of the column with the actor's key. No field has this name.
 func Key(state protoreflect.MessageDescriptor) string {
 	name := "key"
@@ -48,7 +51,7 @@ func Path(m protoreflect.MessageDescriptor, name string) (path []protoreflect.Fi
 			return nil
 		}
 		f := m.Fields().ByName(protoreflect.Name(part))
-		if f == nil || IsHidden(f) {
+		if f == nil || !IsShown(f) {
 			return nil
 		}
 		if path, m = append(path, f), f.Message(); f.Cardinality() == protoreflect.Repeated {
@@ -63,6 +66,9 @@ const (
 	Timestamp protoreflect.FullName = "google.protobuf.Timestamp"
 	Duration  protoreflect.FullName = "google.protobuf.Duration"
 )
+
+// Any is the message that contains another one as bytes.
+const Any protoreflect.FullName = "google.protobuf.Any"
 
 // MessageName returns the name of a field's message, or "" for other types.
 func MessageName(f protoreflect.FieldDescriptor) protoreflect.FullName {
@@ -88,10 +94,15 @@ func IsJSON(f protoreflect.FieldDescriptor) bool {
 
 // Hide clears the hidden fields of a message and of all messages in it, and their unknown fields, which may be hidden in
 // another version. types finds what an Any contains. An Any with another type loses its value.
-func Hide(m protoreflect.Message, types protoregistry.MessageTypeResolver) {
+func Hide(m protoreflect.Message, types protoregistry.MessageTypeResolver) { hide(m, types, maxAnys) }
+
+// maxAnys bounds the Anys in each other that Hide keeps. Each one is decoded anew, so protobuf's limit of the depth does not hold.
+const maxAnys = 20
+
+func hide(m protoreflect.Message, types protoregistry.MessageTypeResolver, anys int) {
 	m.SetUnknown(nil)
-	if m.Descriptor().FullName() == "google.protobuf.Any" {
-		hideInAny(m, types)
+	if m.Descriptor().FullName() == Any {
+		hideInAny(m, types, anys)
 		return
 	}
 	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
@@ -100,27 +111,27 @@ func Hide(m protoreflect.Message, types protoregistry.MessageTypeResolver) {
 			m.Clear(f)
 		case f.IsMap() && f.MapValue().Message() != nil:
 			v.Map().Range(func(_ protoreflect.MapKey, v protoreflect.Value) bool {
-				Hide(v.Message(), types)
+				hide(v.Message(), types, anys)
 				return true
 			})
 		case f.IsMap() || f.Message() == nil:
 		case f.IsList():
 			for i := range v.List().Len() {
-				Hide(v.List().Get(i).Message(), types)
+				hide(v.List().Get(i).Message(), types, anys)
 			}
 		default:
-			Hide(v.Message(), types)
+			hide(v.Message(), types, anys)
 		}
 		return true
 	})
 }
 
-func hideInAny(m protoreflect.Message, types protoregistry.MessageTypeResolver) {
+func hideInAny(m protoreflect.Message, types protoregistry.MessageTypeResolver, anys int) {
 	url, value := m.Descriptor().Fields().ByNumber(1), m.Descriptor().Fields().ByNumber(2)
 	encoded := m.Get(value).Bytes()
 	m.Clear(value)
 	t, err := types.FindMessageByURL(m.Get(url).String())
-	if err != nil {
+	if err != nil || anys == 0 {
 		m.Clear(url) // protobuf writes no JSON of an unknown type
 		return
 	}
@@ -128,7 +139,7 @@ func hideInAny(m protoreflect.Message, types protoregistry.MessageTypeResolver) 
 	if proto.Unmarshal(encoded, inner.Interface()) != nil {
 		return
 	}
-	Hide(inner, types)
+	hide(inner, types, anys-1)
 	if encoded, err = (proto.MarshalOptions{AllowPartial: true, Deterministic: true}).Marshal(inner.Interface()); err == nil {
 		m.Set(value, protoreflect.ValueOfBytes(encoded))
 	}

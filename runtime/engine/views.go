@@ -17,7 +17,7 @@ func keepViews(n *Node) {
 		if k.State() == nil || strings.HasPrefix(identity, "cajun.") {
 			continue
 		}
-		t := state.Table{Kind: identity, Name: k.Spec().Name, State: k.State(), HasCopy: k.Spec().HasSQLCopy()}
+		t := state.Table{Kind: identity, Name: k.Spec().Name, State: k.State(), HasCopy: k.Spec().HasSQLCopy(), IsWatched: true}
 		if tables = append(tables, t); t.HasCopy && !canView {
 			n.logger.Info("the option sql_copy has no effect, because the state store is not PostgreSQL", "kind", t.Name)
 		}

@@ -198,7 +198,7 @@ func asRow(m protoreflect.Message) map[string]any {
 				list[i] = asCell(f, v.List().Get(i))
 			}
 			row[name] = list
-		case f.HasPresence() && !m.Has(f):
+		case f.HasPresence() && !m.Has(f) && !f.HasDefault():
 			row[name] = nil
 		default:
 			row[name] = asCell(f, v)

@@ -12,6 +12,7 @@ const (
 	invalidTableDefinition = "42P16"
 	undefinedColumn        = "42703"
 	dependentObjects       = "2BP01"
+	insufficientPrivilege  = "42501"
 
 	// The following constants are classes of codes, which are the first two characters of a code.
 	dataException        = "22"

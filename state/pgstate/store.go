@@ -206,7 +206,7 @@ var _ state.Viewer = (*Store)(nil)
 
 // View implements state.Viewer. docs/queries.md describes the views.
 func (s *Store) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
-	(&views{store: s, log: log, warned: make(map[string]string)}).keep(ctx, tables)
+	newViews(s, log).keep(ctx, tables)
 }
 
 // Read implements state.Reader.

@@ -1,12 +1,11 @@
 package pgstate
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -18,34 +17,29 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
 
-// viewPause is the longest pause before a node tries again to change a view, and the time between two passes over a copy.
-const viewPause = time.Minute
+// viewPause is the time after which a node looks at its views again. It waits less after its first failures.
+const viewPause = 20 * time.Second
 
 // views keeps the views of a store's kinds up to date.
 type views struct {
 	store *Store
 	log   *slog.Logger
-	// place has no schema until that exists.
-	place view.Place
-	// warned has the latest warning about each kind, which is not repeated.
+	// found has the kinds whose views the node has once found right or made right.
+	found map[string]bool
+	// warned has the latest warning about each subject, which is not repeated.
 	warned map[string]string
+}
+
+func newViews(store *Store, log *slog.Logger) *views {
+	return &views{store: store, log: log, found: make(map[string]bool), warned: make(map[string]string)}
 }
 
 // keep implements Store.View.
 func (v *views) keep(ctx context.Context, tables []state.Table) {
-	pending, copies := slices.Clone(tables), map[string]string{}
+	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
 	for pause := time.Second; ; pause = min(2*pause, viewPause) {
-		pending = slices.DeleteFunc(pending, func(t state.Table) bool {
-			err := v.update(ctx, t)
-			v.warn(ctx, t.Kind, "SQL does not see the present fields of a kind; its actors work, and the node tries again", err)
-			return err == nil
-		})
-		err := v.findCopies(ctx, tables, copies)
-		for kind, id := range copies {
-			v.warn(ctx, kind+" (copy)", "the copy of a kind's states is not updated; SQL decodes them instead", v.fill(ctx, id))
-		}
-		if err == nil && len(pending) == 0 {
-			if pause = viewPause; len(copies) == 0 {
+		if hasCopies, err := v.check(ctx, tables); err == nil {
+			if pause = viewPause; !hasCopies && !isWatched {
 				return
 			}
 		}
@@ -55,19 +49,60 @@ func (v *views) keep(ctx context.Context, tables []state.Table) {
 	}
 }
 
-func (v *views) warn(ctx context.Context, kind, text string, err error) {
-	if err != nil && ctx.Err() == nil && !errors.Is(err, state.ErrClosed) && v.warned[kind] != err.Error() {
+// check changes the views that are not right, drops what they no longer need, and makes a pass over the copies. It logs and
+// returns what fails.
+func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool, err error) {
+	const outdated = "SQL does not see the present fields of a kind; its actors work, and the node tries again"
+	c, err := v.read(ctx)
+	if v.warn(ctx, "all", outdated, err) != nil {
+		return false, err
+	}
+	var failures []error
+	for _, t := range tables {
+		var err error
+		if c.plan(t, !v.found[t.Kind]) != nil {
+			err = v.update(ctx, t)
+			failures = append(failures, err)
+		}
+		v.found[t.Kind] = v.warn(ctx, t.Kind, outdated, err) == nil || v.found[t.Kind]
+	}
+	if len(failures) > 0 || len(c.leftovers()) > 0 {
+		failures = append(failures, v.warn(ctx, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
+		if c, err = v.read(ctx); err != nil {
+			return false, errors.Join(append(failures, err)...)
+		}
+	}
+	for _, t := range tables {
+		if id := c.copyOf(t.Kind); id != "" {
+			hasCopies = true
+			failures = append(failures, v.warn(ctx, t.Kind+" (copy)", "the copy of a kind's states is not updated; SQL decodes them instead", v.fill(ctx, c.Place, id)))
+		}
+	}
+	return hasCopies, errors.Join(failures...)
+}
+
+// warn logs an error unless it is the same as the one before, and returns it.
+func (v *views) warn(ctx context.Context, kind, text string, err error) error {
+	if err == nil {
+		delete(v.warned, kind)
+	} else if ctx.Err() == nil && !errors.Is(err, state.ErrClosed) && v.warned[kind] != err.Error() {
 		v.warned[kind] = err.Error()
 		v.log.Warn(text, "kind", kind, "error", err)
 	}
+	return err
 }
+
+// viewSettings replaces the settings of the role and the database. The rest of the search path stays, for event triggers.
+const viewSettings = `set local lock_timeout = '1s'; set local idle_in_transaction_session_timeout = '5s'; set local statement_timeout = 0;
+set local quote_all_identifiers = off; set local jit = off;
+select pg_catalog.set_config('search_path', pg_catalog.concat_ws(', ', 'pg_catalog', nullif(pg_catalog.current_setting('search_path'), '')), true)`
 
 // inTransaction runs do in a transaction that waits for no lock longer than a second. So a long query of a view delays other
 // readers of this view for a second at most.
 func (v *views) inTransaction(ctx context.Context, do func(context.Context, pgx.Tx) error) error {
 	return readSlowly(ctx, v.store, func(ctx context.Context, c *pgxpool.Conn) error {
-		return pgx.BeginFunc(ctx, c, func(tx pgx.Tx) error {
-			if _, err := tx.Exec(ctx, "set local lock_timeout = '1s'; set local idle_in_transaction_session_timeout = '5s'"); err != nil {
+		return pgx.BeginTxFunc(ctx, c, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
+			if _, err := tx.Exec(ctx, viewSettings); err != nil {
 				return err
 			}
 			return do(ctx, tx)
@@ -75,83 +110,67 @@ func (v *views) inTransaction(ctx context.Context, do func(context.Context, pgx.
 	})
 }
 
-// takeTurns lets one node at a time change the views of a store.
-const takeTurns = "select pg_advisory_xact_lock(hashtext('cajun views'), hashtext($1::text))"
+func (v *views) read(ctx context.Context) (c *catalog, err error) {
+	err = v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
+		c, err = readCatalog(ctx, tx, v.store.schema)
+		return err
+	})
+	return c, err
+}
 
-// update creates or replaces the views of a kind.
-func (v *views) update(ctx context.Context, t state.Table) error {
-	place, changed := v.place, []string(nil)
-	err := v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
-		if _, err := tx.Exec(ctx, takeTurns, v.store.schema); err != nil {
+// inTurn runs do in a transaction, while no other node changes the views of the store.
+func (v *views) inTurn(ctx context.Context, do func(context.Context, pgx.Tx, *catalog) error) error {
+	return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, "select pg_advisory_xact_lock(hashtext('cajun views'), hashtext($1::text))", v.store.schema); err != nil {
 			return err
 		}
-		if place = v.place; place.Schema == "" {
-			if place, err = preparePlace(ctx, tx, v.store.schema); err != nil {
-				return err
-			}
+		c, err := readCatalog(ctx, tx, v.store.schema)
+		if err != nil {
+			return err
 		}
-		changed, err = updateViews(ctx, tx, place, t)
-		return err
+		return do(ctx, tx, c)
+	})
+}
+
+// update creates or replaces the views of a kind, unless another node has just done that.
+func (v *views) update(ctx context.Context, t state.Table) error {
+	var r *replacement
+	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+		r = &replacement{catalog: c, tx: tx, table: t}
+		planned := c.plan(t, !v.found[t.Kind])
+		if planned == nil {
+			return nil
+		}
+		r.viewChange = *planned
+		return r.apply(ctx)
 	})
 	if err != nil {
 		return err
 	}
-	if best := view.Schemas(place.Store)[0]; v.place.Schema == "" && place.Schema != best {
-		v.log.Warn("the SQL tables of the actors are in another schema, because the database uses "+best+" for something else",
-			"schema", place.Schema)
+	if best := view.Schemas(r.Store)[0]; r.Schema != best && len(r.changed) > 0 {
+		v.log.Warn("the SQL tables of the actors are in another schema, because the node cannot use "+best, "schema", r.Schema)
 	}
-	v.place = place
-	for _, name := range changed {
-		v.log.Info("SQL reads the actors of a kind from a view", "kind", t.Name, "view", place.Schema+"."+name)
+	for _, changed := range r.changed {
+		v.log.Info("SQL reads the actors of a kind from a view", "kind", t.Name, "view", changed.Schema+"."+changed.Name)
+	}
+	for _, kept := range r.kept {
+		v.log.Warn("the columns of a view have changed, so the objects that depend on it now use another view, in which removed and hidden "+
+			"fields are null: create these objects again", "kind", t.Name, "view", kept.Schema+"."+kept.Name)
 	}
 	return nil
 }
 
-// preparePlace finds or creates the schema of the views, with the functions that all views share. Its comment tells that it
-// belongs to this store.
-func preparePlace(ctx context.Context, tx pgx.Tx, store string) (view.Place, error) {
-	p, comment := view.Place{Store: store}, "The actors that Cajun stores in the schema "+store+"."
-	var isOurs, hasHelpers bool
-	var role string
-	err := tx.QueryRow(ctx, `
-select c.name, n.oid is not null, exists (select from pg_proc where pronamespace = n.oid and proname = $3::text),
-  getdatabaseencoding() in ('UTF8', 'SQL_ASCII'), current_user::text
-from unnest($1::text[]) with ordinality c (name, rank) left join pg_namespace n on n.nspname = c.name
-where n.oid is null or obj_description(n.oid, 'pg_namespace') = $2::text order by n.oid is null, c.rank limit 1`,
-		view.Schemas(store), comment, view.LastHelper).Scan(&p.Schema, &isOurs, &hasHelpers, &p.IsUTF8, &role)
-	if errors.Is(err, pgx.ErrNoRows) {
-		err = fmt.Errorf("the schemas %s belong to others: rename one of them", strings.Join(view.Schemas(store), ", "))
-	}
-	if err != nil {
-		return p, err
-	}
-	if !isOurs {
-		create := fmt.Sprintf("create schema %s authorization %s; comment on schema %[1]s is '%[3]s'", view.Quote(p.Schema), view.Quote(role), comment)
-		if _, err := tx.Exec(ctx, create); err != nil {
-			return p, fmt.Errorf("%w: let an administrator run: %s", err, create)
+// tidy runs the statements of catalog.leftovers. One that fails, such as for a table that a backup holds, does not stop the others.
+func (v *views) tidy(ctx context.Context) error {
+	var failure error
+	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+		failure = nil
+		for _, sql := range c.leftovers() {
+			failure = cmp.Or(failure, attempt(ctx, tx, sql))
 		}
-	}
-	if !hasHelpers {
-		_, err = tx.Exec(ctx, p.Helpers())
-	}
-	return p, err
-}
-
-// findCopies sets the ID of the copy that the view of each kind uses. That view may be from another program.
-func (v *views) findCopies(ctx context.Context, tables []state.Table, copies map[string]string) error {
-	if v.place.Schema == "" {
 		return nil
-	}
-	return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		marks, err := readMarks(ctx, tx, v.place.Schema)
-		clear(copies)
-		for _, m := range marks {
-			if m.HasCopy && slices.ContainsFunc(tables, func(t state.Table) bool { return t.Kind == m.Kind }) {
-				copies[m.Kind] = m.present()
-			}
-		}
-		return err
 	})
+	return cmp.Or(err, failure)
 }
 
 // claimPass returns a row if this node may work on a copy: it has begun the pass, or no node has worked on it for some time.
@@ -162,23 +181,29 @@ where $2::boolean or convert_from(m.value, 'UTF8')::float8 not between extract(e
 returning 1`
 
 // fill makes a pass over a copy, unless another node has just done that. The pass rests as long as it works, because commits
-// come first.
-func (v *views) fill(ctx context.Context, id string) error {
+// come first. If the database refuses new copies, such as for an index of a user, the pass still deletes the outdated ones.
+func (v *views) fill(ctx context.Context, p view.Place, id string) (refusal error) {
 	shard, key := new(int64(-1)), []byte{}
 	for hasBegun := false; shard != nil; hasBegun = true {
 		began, afterShard, afterKey := time.Now(), *shard, key
-		err := v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-			if err := tx.QueryRow(ctx, inSchema(v.store.schema, claimPass), view.Prefix+id, hasBegun).Scan(nil); err != nil {
-				return err
-			}
-			return tx.QueryRow(ctx, "select * from "+v.place.Fill(id)+"($1::bigint, $2::bytea)", afterShard, afterKey).Scan(&shard, &key)
-		})
+		step := func(arguments string) error {
+			return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+				if err := tx.QueryRow(ctx, inSchema(p.Store, claimPass), view.Prefix+id, hasBegun).Scan(nil); err != nil {
+					return err
+				}
+				return tx.QueryRow(ctx, "select * from "+p.Fill(id)+arguments, afterShard, afterKey).Scan(&shard, &key)
+			})
+		}
+		err := step("($1::bigint, $2::bytea)")
 		if errors.Is(err, pgx.ErrNoRows) || !hasBegun && pgclient.Code(err) == lockNotAvailable {
 			return nil // another node works on it
 		}
+		if pgclient.Code(err) != "" {
+			refusal, err = cmp.Or(refusal, err), step("($1::bigint, $2::bytea, only_delete => true)")
+		}
 		if err != nil || shard != nil && !sleep.For(ctx, time.Since(began)) {
-			return err
+			return cmp.Or(refusal, err)
 		}
 	}
-	return nil
+	return refusal
 }

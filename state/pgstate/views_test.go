@@ -47,7 +47,7 @@ func newSite(t *testing.T) *site {
 // declare returns the table of a kind whose state is the message State in a proto file.
 func declare(t testing.TB, kind, source string) state.Table {
 	t.Helper()
-	if !strings.HasPrefix(source, "syntax") {
+	if !strings.HasPrefix(source, "syntax") && !strings.HasPrefix(source, "edition") {
 		source = `syntax = "proto3"; package t; message State {` + source + `}`
 	}
 	files := protocompile.SourceAccessorFromMap(map[string]string{"t.proto": source})
@@ -61,12 +61,22 @@ func declare(t testing.TB, kind, source string) state.Table {
 
 // keeper returns the views of a node that has just started.
 func (s *site) keeper() *views {
-	return &views{store: s.store, log: slog.New(slog.NewTextHandler(&s.log, nil)), warned: make(map[string]string)}
+	return newViews(s.store, slog.New(slog.NewTextHandler(&s.log, nil)))
 }
 
-func (s *site) show(t state.Table) {
+// show starts a node with a table, and returns it.
+func (s *site) show(t state.Table) *views {
 	s.Helper()
-	if err := s.keeper().update(deadline(s), t); err != nil {
+	v := s.keeper()
+	s.check(v, t)
+	return v
+}
+
+// check lets a node look at its views, a long time after the last pass over a copy.
+func (s *site) check(v *views, t state.Table) {
+	s.Helper()
+	s.db.exec("delete from " + s.store.schema + ".meta where starts_with(name, '" + view.Prefix + "')")
+	if _, err := v.check(deadline(s), []state.Table{t}); err != nil {
 		s.Fatal(err)
 	}
 }
@@ -196,21 +206,12 @@ func TestViewDuringUpdates(t *testing.T) {
 	s.show(old) // an old node restarts
 	s.want(analyst, all, `{"key": "a", "vip": false, "amount": 5}`)
 
-	// The user's view allows more columns, but not fewer.
-	s.db.exec("create view " + s.views + ".mine as select amount from " + s.views + ".account")
-	s.show(declare(t, "a.Account", "int64 amount = 1; bool vip = 3; string city = 4;"))
 	last := declare(t, "a.Account", "int64 amount = 1; string city = 4;")
-	if err := s.keeper().update(deadline(t), last); !strings.Contains(fmt.Sprint(err), s.views+".mine") {
-		t.Errorf("the error does not name the user's view: %v", err)
-	}
-	s.want(analyst, all, `{"key": "a", "vip": false, "city": "", "amount": 5}`)
-	s.db.exec("drop view " + s.views + ".mine")
-
 	last.Name = "a.Wallet" // with the alias a.Account
 	s.show(last)
 	s.want(analyst, all, `{"key": "a", "city": "", "amount": 5}`)
 	s.want(s.db, "select amount::text from {v}.wallet", "5")
-	s.want(s.db, `select count(distinct split_part(proname, '_', 3))::text from pg_proc where pronamespace = '{v}'::regnamespace`, "2")
+	s.want(s.db, `select count(distinct split_part(proname, '_', 3))::text from pg_proc where pronamespace = '{v}'::regnamespace`, "1")
 }
 
 // TestViewHidesAfterRollback checks that debug_redact counts also in a program whose view was replaced before.
@@ -285,12 +286,11 @@ func TestViewWithCopy(t *testing.T) {
 // fill shows a table, makes a pass over its copy, and returns the name of the copy.
 func (s *site) fill(t state.Table) string {
 	s.Helper()
-	v, ctx, copies := s.keeper(), deadline(s), make(map[string]string)
-	s.db.exec("delete from " + s.store.schema + ".meta where starts_with(name, '" + view.Prefix + "')") // the last pass is long ago
-	if err := errors.Join(v.update(ctx, t), v.findCopies(ctx, []state.Table{t}, copies), v.fill(ctx, copies[t.Kind])); err != nil {
+	c, err := s.show(t).read(deadline(s))
+	if err != nil {
 		s.Fatal(err)
 	}
-	return s.store.schema + "." + view.Prefix + copies[t.Kind] + "_copy"
+	return s.store.schema + "." + view.Copy(c.copyOf(t.Kind))
 }
 
 // TestViewPlans checks how often PostgreSQL decodes a state, and that it expects all rows.
@@ -306,7 +306,7 @@ create table {schema}.bills as select i::text as visit from generate_series(2, %
 	s.db.exec("set track_functions = pl; set max_parallel_workers_per_gather = 0")
 	check := func(sql, want string, decoded int) {
 		t.Helper()
-		const calls = "select coalesce(sum(calls), 0)::int from pg_stat_xact_user_functions where schemaname = $1 and funcname !~ '_v1_'"
+		const calls = "select coalesce(sum(calls), 0)::int from pg_stat_xact_user_functions where schemaname = $1 and funcname ~ '_[0-9]+$'"
 		s.db.exec("begin")
 		defer s.db.exec("commit")
 		before := s.db.number(calls, s.views)

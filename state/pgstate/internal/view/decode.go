@@ -11,10 +11,22 @@ import (
 	"github.com/cajun-go/cajun/internal/column"
 )
 
+const (
+	// padding is the number of zero bytes behind a message. They match no tag, and cover the longest step that is not checked: a
+	// tag, a length of 127, and a number.
+	padding = 160
+	// maxDepth is the number of nested messages that a column shows. PostgreSQL's stack ends after some hundred calls.
+	maxDepth = 100
+	// maxBytes bounds the JSON of the messages and enums in one message. A jsonb has at most 256 MiB.
+	maxBytes = 100 << 20
+)
+
 // generator writes the functions that decode the states of one kind.
 type generator struct {
-	Place
-	out strings.Builder
+	isUTF8 bool
+	// alsoHidden has fields that another program hides.
+	alsoHidden []string
+	out        strings.Builder
 	// count is the number of functions. nested has the one for each message in a field.
 	count  int
 	nested map[protoreflect.FullName]string
@@ -24,18 +36,20 @@ type generator struct {
 
 func (g *generator) newName() string {
 	g.count++
-	return fmt.Sprintf("%s.%s%s_%d", Quote(g.Schema), Prefix, ownID, g.count)
+	return function(fmt.Sprint(g.count))
 }
 
-// note adds the fields of a message to those that are shown and hidden.
-func (g *generator) note(m protoreflect.MessageDescriptor) {
+// fields returns the fields of a message that the view shows, and notes them and the others.
+func (g *generator) fields(m protoreflect.MessageDescriptor) (shown []protoreflect.FieldDescriptor) {
 	for _, f := range column.AllFields(m) {
-		if name := fmt.Sprintf("%s:%d", m.Name(), f.Number()); column.IsHidden(f) {
+		name := fmt.Sprintf("%s:%d", m.Name(), f.Number())
+		if !column.IsShown(f) || slices.Contains(g.alsoHidden, name) {
 			g.hidden = append(g.hidden, name)
 		} else {
-			g.shown = append(g.shown, name)
+			g.shown, shown = append(g.shown, name), append(shown, f)
 		}
 	}
+	return shown
 }
 
 // stateFunction writes a function that returns some fields of an actor's state, and returns its name.
@@ -47,26 +61,28 @@ func (g *generator) stateFunction(m protoreflect.MessageDescriptor, fields ...pr
 	for i, f := range fields {
 		results = append(results, fmt.Sprintf("out c%d %s", i+1, sqlType(f)))
 	}
-	name, body := g.newName(), g.body(m, fields)
+	name, body, settings := g.newName(), g.body(m, fields, "c1 := null; return;"), "set search_path = pg_catalog, pg_temp"
+	if column.IsJSON(fields[0]) {
+		settings += " set extra_float_digits = 3" // otherwise the reader's setting rounds numbers in JSON
+	}
 	fmt.Fprintf(&g.out, `create or replace function %s(stored bytea, apart bytea, %s) language plpgsql stable strict parallel safe cost 300
-set search_path = pg_catalog, pg_temp as $f$
-declare raw bytea := case when apart <> '' then apart when get_byte(stored, 19) < 128 then substr(stored, 21, get_byte(stored, 19))
+%s as $f$
+declare depth int := 0; raw bytea := case when apart <> '' then apart when get_byte(stored, 19) < 128 then substr(stored, 21, get_byte(stored, 19))
   else substr(stored, 20 + %s(substr(stored, 20, 5), 0), %s(substr(stored, 20, 5), 0)::int) end;
 %send $f$;
-`, name, strings.Join(results, ", "), g.helper("size"), g.helper("varint"), body)
+`, name, strings.Join(results, ", "), settings, function("size"), function("varint"), body)
 	return name
 }
 
 // messageFunction returns the name of a function that decodes the message in a field, which it writes if necessary. The result
-// is JSON, or the value in a wrapper.
+// is JSON, or the value in a wrapper. It is null if the bytes are no such message, or the message is too deep or too large.
 func (g *generator) messageFunction(of protoreflect.FieldDescriptor) string {
 	m := of.Message()
 	if name, known := g.nested[m.FullName()]; known {
 		return name
 	}
-	name, fields := g.newName(), column.Fields(m)
+	name, fields := g.newName(), g.fields(m)
 	g.nested[m.FullName()] = name
-	g.note(m)
 	var declared string
 	var pairs, values []string
 	for i, f := range fields {
@@ -77,6 +93,9 @@ func (g *generator) messageFunction(of protoreflect.FieldDescriptor) string {
 		}
 		pairs, values = append(pairs, Literal(string(f.Name())), value), append(values, value)
 	}
+	if hasTextKeys(of) {
+		pairs = append(pairs, "'escaped'", "coalesce(strpos(c1, chr(92)) > 0 and position(convert_to(c1, 'UTF8') in raw) = 0, false)")
+	}
 	returns, result := "jsonb", build("jsonb_build_object", pairs)
 	switch inner := column.Wrapped(of); {
 	case inner != nil:
@@ -86,63 +105,101 @@ func (g *generator) messageFunction(of protoreflect.FieldDescriptor) string {
 	case m.FullName() == "google.protobuf.Value":
 		result = "coalesce(" + strings.Join(values[1:], ", ") + ")" // without the field for null
 	}
-	body := g.body(m, fields)
-	fmt.Fprintf(&g.out, "create or replace function %s(raw bytea) returns %s language plpgsql stable parallel safe as $f$\ndeclare %s\n%s  return %s;\nend $f$;\n",
-		name, returns, declared, body, result)
+	body := g.body(m, fields, "return null;")
+	fmt.Fprintf(&g.out, "create or replace function %s(raw bytea, depth int) returns %s language plpgsql stable strict parallel safe as $f$\n"+
+		"declare %s\n%s  return %s;\nend $f$;\n", name, returns, declared, body, result)
 	return name
 }
 
-// body returns the declarations and statements that set c1, c2 and so on to some fields of the message in raw.
+func hasTextKeys(f protoreflect.FieldDescriptor) bool {
+	return f.IsMap() && f.MapKey().Kind() == protoreflect.StringKind
+}
+
+// body returns the declarations and statements that set c1, c2 and so on to some fields of the message in raw. They run giveUp
+// if they cannot.
 //
 // They compare the tag at the position with each field, in the order in which protobuf writes them. So most messages need one
 // round of the loop. PL/pgSQL needs a tenth of a microsecond per statement, so there are few of them.
-func (g *generator) body(m protoreflect.MessageDescriptor, fields []protoreflect.FieldDescriptor) string {
+func (g *generator) body(m protoreflect.MessageDescriptor, fields []protoreflect.FieldDescriptor, giveUp string) string {
 	var declared, loop, end strings.Builder
 	for _, f := range column.AllFields(m) {
 		n, wire, begin := slices.Index(fields, f)+1, wireOf(f), protowire.SizeTag(f.Number())
-		next := "at := " + g.behind(wire, begin) + ";"
-		for i, other := range fields {
-			if oneof := f.ContainingOneof(); oneof != nil && other != f && other.ContainingOneof() == oneof {
-				next += fmt.Sprintf(" c%d := null;", i+1) // the last field of a oneof counts
-			}
-		}
+		next := "at := " + g.behind(wire, begin) + ";" + clearOneof(f, fields)
 		switch {
 		case n == 0:
 			fmt.Fprintf(&loop, "    while %s loop %s end loop;\n", g.hasTag(f, wire), next)
-		case f.Cardinality() != protoreflect.Repeated:
-			fmt.Fprintf(&loop, "    if %s then c%d := %s; %s end if;\n", g.hasTag(f, wire), n, g.value(f, begin), next)
-		default:
+		case f.Cardinality() == protoreflect.Repeated:
 			fmt.Fprintf(&declared, "  l%d jsonb[] := '{}';\n", n)
 			loop.WriteString(g.repeated(f, n))
-			if f.IsMap() {
-				fmt.Fprintf(&end, "  c%d := (select jsonb_object_agg(e ->> 'key', e -> 'value') from unnest(l%[1]d) e);\n", n)
-			} else {
-				fmt.Fprintf(&end, "  c%d := to_jsonb(l%[1]d);\n", n)
+			end.WriteString(collect(f, n))
+		case f.Message() != nil: // protobuf merges the parts of a message, such as the elements of a former list
+			fmt.Fprintf(&declared, "  m%d bytea;\n", n)
+			fmt.Fprintf(&loop, "    if %s then m%d := coalesce(m%[2]d, '') || %s; %s end if;\n", g.hasTag(f, wire), n, g.content(f, begin), next)
+			if fmt.Fprintf(&end, "  c%d := %s;\n", n, g.message(f, fmt.Sprint("m", n))); column.IsJSON(f) {
+				fmt.Fprintf(&end, "  %s if used > %d then %s end if;\n", use(fmt.Sprint("c", n)), maxBytes, giveUp)
 			}
+		default:
+			fmt.Fprintf(&loop, "    if %s then c%d := %s; %s end if;\n", g.hasTag(f, wire), n, g.value(f, begin), next)
 		}
 	}
-	return fmt.Sprintf(`%s  at int := 0; before int; behind int; stop int := length(raw); zeros boolean := position(%s in raw) > 0;
+	return fmt.Sprintf(`%s  at int := 0; before int; behind int; stop int := length(raw); used int := 0; escaped boolean;
 begin
-  raw := raw || %s; -- matches no tag
+  raw := raw || decode(repeat('00', %d), 'hex');
   while at < stop loop
     before := at;
 %s    if at = before then at := %s(raw, at); end if;
   end loop;
-%s`, &declared, bytea("\x00"), bytea("\x00\x00"), &loop, g.helper("skip"), &end)
+  if at > stop then %s end if;
+%s`, &declared, padding, &loop, function("skip"), giveUp, &end)
 }
+
+// clearOneof returns the statements that clear the other fields in the oneof of f, because its last field counts.
+func clearOneof(f protoreflect.FieldDescriptor, fields []protoreflect.FieldDescriptor) (statements string) {
+	for i, other := range fields {
+		switch oneof := f.ContainingOneof(); {
+		case oneof == nil || other == f || other.ContainingOneof() != oneof:
+		case other.Message() != nil:
+			statements += fmt.Sprintf(" m%d := null;", i+1)
+		default:
+			statements += fmt.Sprintf(" c%d := null;", i+1)
+		}
+	}
+	return statements
+}
+
+// use returns the statement that counts the bytes of a value.
+func use(value string) string { return "used := used + coalesce(pg_column_size(" + value + "), 0);" }
 
 // repeated returns the statements that add the values of a repeated field at the position to the list with the number n.
 func (g *generator) repeated(f protoreflect.FieldDescriptor, n int) string {
 	wire, begin := wireOf(f), protowire.SizeTag(f.Number())
 	add := func(begin int) string {
-		return fmt.Sprintf("l%d := array_append(l%[1]d, %s); at := %s;", n, asJSON(f, g.value(f, begin)), g.behind(wire, begin))
+		statements := fmt.Sprintf("l%d := array_append(l%[1]d, %s); at := %s;", n, asJSON(f, g.value(f, begin)), g.behind(wire, begin))
+		if f.Message() != nil || f.Enum() != nil { // a few bytes can become many names
+			statements += fmt.Sprintf(" %s if used > %d then at := stop + 1; end if;", use(fmt.Sprintf("l%d[cardinality(l%[1]d)]", n)), maxBytes)
+		}
+		return statements
 	}
 	statements := fmt.Sprintf("    while %s loop %s end loop;\n", g.hasTag(f, wire), add(begin))
 	if wire == protowire.BytesType || wire == protowire.StartGroupType {
 		return statements
 	}
-	return statements + fmt.Sprintf("    if %s then behind := %s; at := behind - %s(raw, at + %d); while at < behind loop %s end loop; end if;\n",
-		g.hasTag(f, protowire.BytesType), g.behind(protowire.BytesType, begin), g.helper("varint"), begin, add(0)) // packed
+	return statements + fmt.Sprintf("    if %s then behind := %s; at := at + %d + %s(raw, at + %[3]d); while at < behind loop %[5]s end loop; "+
+		"if at <> behind then at := stop + 1; end if; end if;\n",
+		g.hasTag(f, protowire.BytesType), g.behind(protowire.BytesType, begin), begin, function("size"), add(0)) // packed
+}
+
+// collect returns the statements that turn the list with the number n into its column.
+func collect(f protoreflect.FieldDescriptor, n int) string {
+	if !f.IsMap() {
+		return fmt.Sprintf("  c%d := to_jsonb(l%[1]d);\n", n)
+	}
+	statements := fmt.Sprintf("  select coalesce(jsonb_object_agg(e ->> 'key', e -> 'value'), '{}'), bool_or(e -> 'escaped' = 'true') into c%d, escaped "+
+		"from unnest(l%[1]d) e where e is not null;\n", n)
+	if hasTextKeys(f) {
+		statements += fmt.Sprintf("  if escaped then c%d := %s(l%[1]d); end if;\n", n, function("map"))
+	}
+	return statements
 }
 
 // hasTag returns the condition that a field begins at the position.
@@ -151,22 +208,23 @@ func (g *generator) hasTag(f protoreflect.FieldDescriptor, wire protowire.Type) 
 	if tag < 128 {
 		return fmt.Sprintf("get_byte(raw, at) = %d", tag)
 	}
-	return fmt.Sprintf("get_byte(raw, at) = %d and %s(raw, at) = %d", tag&127|128, g.helper("varint"), tag)
+	return fmt.Sprintf("get_byte(raw, at) = %d and %s(raw, at) = %d", tag&127|128, function("varint"), tag)
 }
 
 // varint returns the number that starts begin bytes behind the position.
 func (g *generator) varint(begin int) string {
 	return fmt.Sprintf("(case when get_byte(raw, at + %[1]d) < 128 then get_byte(raw, at + %[1]d) when get_byte(raw, at + %[2]d) < 128 "+
-		"then (get_byte(raw, at + %[1]d) & 127) | (get_byte(raw, at + %[2]d) << 7) else %[3]s(raw, at + %[1]d) end)", begin, begin+1, g.helper("varint"))
+		"then (get_byte(raw, at + %[1]d) & 127) | (get_byte(raw, at + %[2]d) << 7) else %[3]s(raw, at + %[1]d) end)", begin, begin+1, function("varint"))
 }
 
 // content returns the bytes of the string or message whose tag has begin bytes.
 func (g *generator) content(f protoreflect.FieldDescriptor, begin int) string {
 	if f.Kind() == protoreflect.GroupKind {
-		return fmt.Sprintf("substr(raw, at + %d, %s(raw, at) - at - %d)", begin+1, g.helper("skip"), 2*begin)
+		return fmt.Sprintf("substr(raw, at + %d, greatest(%s(raw, at) - at - %d, 0))", begin+1, function("skip"), 2*begin)
 	}
 	return fmt.Sprintf("case when get_byte(raw, at + %[1]d) < 128 then substr(raw, at + %[2]d, get_byte(raw, at + %[1]d)) "+
-		"else substr(raw, at + %[3]d + %[4]s(raw, at + %[1]d), %[5]s(raw, at + %[1]d)::int) end", begin, begin+2, begin+1, g.helper("size"), g.helper("varint"))
+		"else substr(raw, at + %[3]d + %[4]s(raw, at + %[1]d), (%[5]s(raw, at + %[1]d) & 1073741823)::int) end",
+		begin, begin+2, begin+1, function("size"), function("varint"))
 }
 
 // behind returns the position behind a value whose tag has begin bytes.
@@ -174,138 +232,65 @@ func (g *generator) behind(wire protowire.Type, begin int) string {
 	switch wire {
 	case protowire.VarintType:
 		return fmt.Sprintf("at + %[1]d + case when get_byte(raw, at + %[1]d) < 128 then 1 when get_byte(raw, at + %[2]d) < 128 then 2 "+
-			"else %[3]s(raw, at + %[1]d) end", begin, begin+1, g.helper("size"))
+			"else %[3]s(raw, at + %[1]d) end", begin, begin+1, function("size"))
 	case protowire.BytesType:
 		return fmt.Sprintf("case when get_byte(raw, at + %[1]d) < 128 then at + %[2]d + get_byte(raw, at + %[1]d) else %[3]s(raw, at) end",
-			begin, begin+1, g.helper("skip"))
+			begin, begin+1, function("skip"))
 	case protowire.Fixed64Type:
 		return fmt.Sprintf("at + %d", begin+8)
 	case protowire.Fixed32Type:
 		return fmt.Sprintf("at + %d", begin+4)
 	}
-	return g.helper("skip") + "(raw, at)"
+	return function("skip") + "(raw, at)"
 }
 
-// value returns one value of a field, which starts begin bytes behind the position.
+// value returns one value of a field, which starts begin bytes behind the position. Like protobuf, it cuts numbers to the size of
+// the field, which can have been larger.
 func (g *generator) value(f protoreflect.FieldDescriptor, begin int) string {
-	call := func(function, argument string) string { return function + "(" + argument + ")" }
+	call := func(name, argument string) string { return function(name) + "(" + argument + ")" }
+	number := g.varint(begin)
+	signed32, unsigned32 := "("+number+"::bigint << 32 >> 32)", "("+number+" & 4294967295)"
 	switch f.Kind() {
-	case protoreflect.StringKind:
-		if raw := g.content(f, begin); g.IsUTF8 && f.Syntax() == protoreflect.Proto3 { // otherwise protobuf may accept other bytes
-			return fmt.Sprintf("case when zeros and position(%s in %s) > 0 then %s(%[2]s) else convert_from(%[2]s, 'UTF8') end",
-				bytea("\x00"), raw, g.helper("text"))
-		}
-		return call(g.helper("text"), g.content(f, begin))
+	case protoreflect.StringKind: // a text without escapes is ASCII, and needs no check
+		return fmt.Sprintf("case when strpos(encode(%s, 'escape'), chr(92)) = 0 then encode(%[1]s, 'escape') else %s(%[1]s) end",
+			g.content(f, begin), function("text"))
 	case protoreflect.BytesKind:
 		return g.content(f, begin)
 	case protoreflect.BoolKind:
 		return fmt.Sprintf("(get_byte(raw, at + %d) <> 0)", begin)
 	case protoreflect.EnumKind:
-		cases := "case " + g.varint(begin)
+		cases := "case " + signed32
 		for i := range f.Enum().Values().Len() {
 			v := f.Enum().Values().Get(i)
 			cases += fmt.Sprintf(" when %d then %s", v.Number(), Literal(string(v.Name())))
 		}
-		return cases + " else " + g.varint(begin) + "::text end"
+		return cases + " else " + signed32 + "::text end"
+	case protoreflect.Int32Kind:
+		return signed32
+	case protoreflect.Uint32Kind:
+		return unsigned32
+	case protoreflect.Sint32Kind:
+		return call("zigzag", unsigned32)
+	case protoreflect.Int64Kind:
+		return number
 	case protoreflect.Uint64Kind:
-		return call(g.helper("unsigned"), g.varint(begin))
-	case protoreflect.Sint32Kind, protoreflect.Sint64Kind:
-		return call(g.helper("zigzag"), g.varint(begin))
-	case protoreflect.Int32Kind, protoreflect.Int64Kind, protoreflect.Uint32Kind:
-		return g.varint(begin)
+		return call("unsigned", number)
+	case protoreflect.Sint64Kind:
+		return call("zigzag", number)
 	case protoreflect.MessageKind, protoreflect.GroupKind:
-		if name := column.MessageName(f); name == column.Timestamp || name == column.Duration {
-			return call(g.helper(strings.ToLower(string(name.Name()))), g.content(f, begin))
-		}
-		return call(g.messageFunction(f), g.content(f, begin))
+		return g.message(f, g.content(f, begin))
 	}
-	return call(g.helper(f.Kind().String()), fmt.Sprintf("raw, at + %d", begin)) // a number with a fixed size
+	return call(f.Kind().String(), fmt.Sprintf("raw, at + %d", begin)) // a number with a fixed size
 }
 
-// asJSON returns one value of a field as JSON, in a form that does not depend on the settings of the reader.
-func asJSON(f protoreflect.FieldDescriptor, value string) string {
-	switch valueType(f) {
-	case "jsonb":
-		return value
-	case "bytea":
-		value = "replace(encode(" + value + ", 'base64'), chr(10), '')"
-	case "timestamptz":
-		value = "to_char((" + value + `) at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`
-	case "interval":
-		value = "extract(epoch from " + value + ")::numeric"
-	}
-	return "to_jsonb(" + value + ")"
-}
-
-// orDefault replaces null with the value that a field has if it is not set.
-func orDefault(f protoreflect.FieldDescriptor, value string) string {
-	zero := "0"
+// message returns the value of a field's message, whose bytes are in raw.
+func (g *generator) message(f protoreflect.FieldDescriptor, raw string) string {
+	name := column.MessageName(f)
 	switch {
-	case f.IsMap():
-		zero = "'{}'"
-	case f.IsList():
-		zero = "'[]'"
-	case f.HasPresence():
-		return value
-	case f.Kind() == protoreflect.StringKind || f.Kind() == protoreflect.BytesKind:
-		zero = "''"
-	case f.Kind() == protoreflect.BoolKind:
-		zero = "false"
-	case f.Kind() == protoreflect.EnumKind:
-		zero = Literal(string(f.Enum().Values().Get(0).Name()))
+	case name == column.Timestamp || name == column.Duration:
+		return function(strings.ToLower(string(name.Name()))) + "(" + raw + ")"
+	case f.IsMap() || name == "google.protobuf.Value" || column.Wrapped(f) != nil: // these are no level in JSON
+		return g.messageFunction(f) + "(" + raw + ", depth)"
 	}
-	return "coalesce(" + value + ", " + zero + ")"
-}
-
-// sqlType returns the type of a field's column.
-func sqlType(f protoreflect.FieldDescriptor) string {
-	if f.Cardinality() == protoreflect.Repeated {
-		return "jsonb"
-	}
-	return valueType(f)
-}
-
-// valueType returns the type of one value of a field.
-func valueType(f protoreflect.FieldDescriptor) string {
-	if inner := column.Wrapped(f); inner != nil {
-		f = inner
-	}
-	switch column.MessageName(f) {
-	case "":
-	case column.Timestamp:
-		return "timestamptz"
-	case column.Duration:
-		return "interval"
-	default:
-		return "jsonb"
-	}
-	switch f.Kind() {
-	case protoreflect.StringKind, protoreflect.EnumKind:
-		return "text"
-	case protoreflect.BytesKind:
-		return "bytea"
-	case protoreflect.BoolKind:
-		return "boolean"
-	case protoreflect.DoubleKind:
-		return "float8"
-	case protoreflect.FloatKind:
-		return "float4"
-	case protoreflect.Uint64Kind, protoreflect.Fixed64Kind:
-		return "numeric"
-	}
-	return "bigint"
-}
-
-func wireOf(f protoreflect.FieldDescriptor) protowire.Type {
-	switch f.Kind() {
-	case protoreflect.StringKind, protoreflect.BytesKind, protoreflect.MessageKind:
-		return protowire.BytesType
-	case protoreflect.GroupKind:
-		return protowire.StartGroupType
-	case protoreflect.DoubleKind, protoreflect.Fixed64Kind, protoreflect.Sfixed64Kind:
-		return protowire.Fixed64Type
-	case protoreflect.FloatKind, protoreflect.Fixed32Kind, protoreflect.Sfixed32Kind:
-		return protowire.Fixed32Type
-	}
-	return protowire.VarintType
+	return fmt.Sprintf("%s(%s, nullif(depth, %d) + 1)", g.messageFunction(f), raw, maxDepth) // the function is strict
 }

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	_ "embed"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ import (
 //go:embed helpers.sql
 var helpers string
 
-// Prefix begins the names of all functions and copies. The ID of a Definition follows, or "v1" for the shared functions.
+// Prefix begins the names of all functions and copies. The ID of a Definition follows.
 const Prefix = "_cajun_"
 
 // Place is where views are.
@@ -28,58 +29,94 @@ type Place struct {
 	IsUTF8 bool
 }
 
-// Helpers returns the statements that create the shared functions. LastHelper exists after them.
-func (p Place) Helpers() string { return strings.ReplaceAll(helpers, "{f}", p.helper("")) }
-
-// LastHelper is the name of a shared function.
-const LastHelper = Prefix + "v1_float"
-
-func (p Place) helper(name string) string { return Quote(p.Schema) + "." + Prefix + "v1_" + name }
-
 // Fill returns the name of the function that updates the copy of a Definition. See fillFunction.
 func (p Place) Fill(id string) string { return Quote(p.Schema) + "." + Prefix + id + "_fill" }
 
+// Copy returns the name of the table with the copies of a Definition. It is in the schema of the store.
+func Copy(id string) string { return Prefix + id + "_copy" }
+
 // Definition describes the view of a kind.
 type Definition struct {
-	// ID is a hash of everything else.
+	// ID is a hash of everything else but the names of the schemas.
 	ID string
-	// Objects creates the functions and the copy that Query needs. Query is the query of the view.
-	Objects, Query string
+	// Objects creates the functions and the copy that the view needs, and Names has their names.
+	Objects string
+	Names   []string
 	// Shown and Hidden identify the fields that the view shows and hides, also those in other fields.
 	Shown, Hidden []string
+	// columns has the key and the fields. from is the subquery from which their values come, without its first column.
+	columns []Column
+	from    string
 }
 
-// ownID stands for the ID of a Definition until it is known.
-const ownID = "{id}"
+// Column is a column of a view.
+type Column struct {
+	Name, Type string
+	// Number is that of the field, or 0.
+	Number int
+	value  string
+}
 
-// Define returns the view of a kind. With hasCopy, the view reads a copy of each state as long as that is up to date.
-func (p Place) Define(kind string, state protoreflect.MessageDescriptor, hasCopy bool) Definition {
-	g := &generator{Place: p, nested: make(map[protoreflect.FullName]string)}
-	fields := column.Fields(state)
+// These stand for the ID of a Definition and for its schemas until the ID is known.
+const ownID, ownStore, ownSchema = "{id}", "{store}", "{schema}"
+
+// function returns the name of a function of the Definition.
+func function(name string) string { return ownSchema + "." + Prefix + ownID + "_" + name }
+
+// guard keeps nodes of release 58024d6 from replacing a view, because theirs shows the hidden fields in an Any. Such a node drops
+// the functions of the view that it has replaced. That fails for a procedure, which undoes its transaction.
+const guard = "create or replace procedure %s() language sql as 'select';\n"
+
+// Define returns the view of a kind. With hasCopy, the view reads a copy of each state as long as that is up to date. alsoHidden
+// has more fields to hide, from Definition.Hidden of another program.
+func (p Place) Define(kind string, state protoreflect.MessageDescriptor, hasCopy bool, alsoHidden []string) Definition {
+	g := &generator{isUTF8: p.IsUTF8, alsoHidden: alsoHidden, nested: make(map[protoreflect.FullName]string)}
+	fields := g.fields(state)
 	decoded, values := g.columns(state, fields)
-	source, query := p.source(kind), ""
+	from := fmt.Sprintf("a.key, a.record, a.apart, %s as s from %s a", decoded, source(kind))
 	if hasCopy {
-		table := Quote(p.Store) + "." + Prefix + ownID + "_copy"
+		table := ownStore + "." + Copy(ownID)
 		g.copy(table, kind, decoded, values)
 		for i, f := range fields {
 			values[i] = fmt.Sprintf("case when t.copy is null then %s else %s end", values[i], fromCopy(f, i))
 		}
 		const uncopied = "case when c.state is null then a.record end" // null is neither decoded nor passed between workers
-		query = fmt.Sprintf("select a.key, %s as record, a.apart, c.state as copy, %s as s from %s a left join %s c on c.commit = %s",
-			uncopied, strings.Replace(decoded, "a.record", uncopied, 1), source, table, commitOf)
-	} else {
-		query = fmt.Sprintf("select a.key, a.record, a.apart, %s as s from %s a", decoded, source)
+		from = fmt.Sprintf("a.key, %s as record, a.apart, c.state as copy, %s as s from %s a left join %s c on c.commit = %s",
+			uncopied, strings.Replace(decoded, "a.record", uncopied, 1), source(kind), table, commitOf)
 	}
-	list := g.keyText("t.key") + " as " + Quote(column.Key(state))
-	for i, f := range fields {
-		list += ",\n  " + values[i] + " as " + Quote(fit(string(f.Name())))
+	if _, hasAny := g.nested[column.Any]; hasAny {
+		fmt.Fprintf(&g.out, guard, function("this_view_needs_a_newer_cajun"))
 	}
 	// PostgreSQL does not merge a subquery that sorts, so it decodes each row once for all columns. It has nothing to sort.
 	// Queries that use no plain column decode nothing, and conditions on the key come first.
-	query = fmt.Sprintf("select %s\nfrom (%s where a.kind = %s order by a.kind) t", list, query, bytea(kind))
-	d := Definition{ID: hash(g.out.String() + query), Shown: g.shown, Hidden: g.hidden}
-	d.Objects, d.Query = strings.ReplaceAll(g.out.String(), ownID, d.ID), strings.ReplaceAll(query, ownID, d.ID)
+	d := Definition{Shown: g.shown, Hidden: g.hidden, from: from + " where a.kind = " + bytea(kind) + " order by a.kind"}
+	d.columns = []Column{{Name: column.Key(state), Type: "text", value: g.keyText("t.key")}}
+	for i, f := range fields {
+		d.columns = append(d.columns, Column{fit(string(f.Name())), sqlType(f), int(f.Number()), values[i]})
+	}
+	d.Objects = neededHelpers(g.out.String()+d.Query()) + g.out.String()
+	d.ID = hash(d.Objects + d.Query())
+	placed := strings.NewReplacer(ownID, d.ID, ownStore, Quote(p.Store), ownSchema, Quote(p.Schema)).Replace
+	for _, name := range regexp.MustCompile(`(?m)^create .*?\.(_cajun_\{id\}_\w+)`).FindAllStringSubmatch(d.Objects, -1) {
+		d.Names = append(d.Names, placed(name[1]))
+	}
+	d.Objects, d.from = placed(d.Objects), placed(d.from)
+	for i, c := range d.columns {
+		d.columns[i].value = placed(c.value)
+	}
 	return d
+}
+
+// neededHelpers returns the statements that create the functions of helpers.sql which some SQL calls.
+func neededHelpers(sql string) (statements string) {
+	all := strings.Split(strings.NewReplacer("{f}", function(""), "{padding}", fmt.Sprint(padding)).Replace(helpers), "\n\n")
+	for _, helper := range slices.Backward(all[1:]) {
+		_, signature, _ := strings.Cut(helper, "create or replace function ")
+		if name, _, _ := strings.Cut(signature, "("); strings.Contains(sql+statements, name+"(") {
+			statements = "create or replace function " + signature + "\n" + statements
+		}
+	}
+	return statements
 }
 
 // A record begins with the ID of its commit in 18 bytes. If the tag of the state follows, the state is in the record. An actor
@@ -93,11 +130,11 @@ const (
 
 // source returns a subquery of the actors that have a state. The column apart is empty if the state is in the record. Its first
 // part has no condition of its own, because PostgreSQL 13 and 14 would then expect nothing from parallel workers.
-func (p Place) source(kind string) string {
+func source(kind string) string {
 	return fmt.Sprintf(`(select * from (select a.kind, a.shard, a.key, a.record, ''::bytea as apart from %[1]s.actors a
   union all select a.kind, a.shard, a.key, a.record, r.value from %[1]s.actors a join %[1]s.actor_rows r
     on r.kind = %[3]s and r.shard = a.shard and r.key = a.key and r.name = %[4]s) a where (%[2]s <> 0) = (a.apart = ''))`,
-		Quote(p.Store), stateTagAt, bytea(kind), bytea(stateRowName))
+		ownStore, stateTagAt, bytea(kind), bytea(stateRowName))
 }
 
 // columns returns the call that decodes the plain fields of the row a, and the value of each field in the row t. A column with
@@ -117,7 +154,6 @@ func (g *generator) columns(state protoreflect.MessageDescriptor, fields []proto
 	if len(plain) == 1 {
 		values[slices.Index(fields, plain[0])] = orDefault(plain[0], "t.s") // a function with one result returns no record
 	}
-	g.note(state)
 	if len(plain) == 0 {
 		return "null::int", values
 	}
@@ -126,21 +162,30 @@ func (g *generator) columns(state protoreflect.MessageDescriptor, fields []proto
 
 // keyText returns an actor's key as text.
 func (g *generator) keyText(raw string) string {
-	if !g.IsUTF8 {
-		return g.helper("text") + "(" + raw + ")"
+	if !g.isUTF8 {
+		return function("text") + "(" + raw + ")"
 	}
 	return fmt.Sprintf(`(case when position(%s in %s) = 0 then convert_from(%[2]s, 'UTF8') else %s(%[2]s) end) collate "default"`,
-		bytea("\x00"), raw, g.helper("text"))
+		bytea("\x00"), raw, function("text"))
 }
 
 // fillFunction updates the copies of the next actors behind a position, and returns the position of the last one. That is null
-// at the end. It locks no row that a commit needs.
+// at the end. With only_delete, it only deletes the copies that are out of date. It locks no row that a commit needs. Nodes of
+// release 58024d6 call it with two arguments.
+//
+// A state whose columns are too large for one jsonb has null as its copy, so the view decodes it.
 const fillFunction = `
-create table if not exists %[1]s (shard bigint not null, key bytea not null, commit bytea not null, state jsonb not null,
+create table if not exists %[1]s (shard bigint not null, key bytea not null, commit bytea not null, state jsonb,
   primary key (shard, key));
-create or replace function %[2]s(after_shard bigint, after_key bytea, out last_shard bigint, out last_key bytea) language plpgsql
-set search_path = pg_catalog set timezone = 'UTC' set intervalstyle = 'iso_8601' set extra_float_digits = 3 set jit = off
-set enable_seqscan = off set enable_bitmapscan = off as $f$
+create or replace function %[9]s(stored bytea, apart bytea) returns jsonb language plpgsql stable as $f$
+begin
+  return (select %[7]s from (select a.*, %[8]s as s from (select stored as record, apart) a offset 0) t);
+exception when program_limit_exceeded or data_exception then
+  return null;
+end $f$;
+create or replace function %[2]s(after_shard bigint, after_key bytea, only_delete boolean default false, out last_shard bigint, out last_key bytea)
+language plpgsql set search_path = pg_catalog, pg_temp set timezone = 'UTC' set intervalstyle = 'iso_8601' set extra_float_digits = 3
+set jit = off set enable_seqscan = off set enable_bitmapscan = off as $f$
 declare end_shard bigint; end_key bytea;
 begin
   select a.shard, a.key into last_shard, last_key from %[3]s.actors a
@@ -150,18 +195,19 @@ begin
       and a.shard between after_shard and end_shard and (a.shard, a.key) > (after_shard, after_key) and (a.shard, a.key) <= (end_shard, end_key)),
     copied as materialized (select c.shard, c.key, c.commit from %[1]s c
       where (c.shard, c.key) > (after_shard, after_key) and (c.shard, c.key) <= (end_shard, end_key)),
-    removed as (delete from %[1]s c using (select shard, key from copied except select shard, key from present) gone
+    removed as (delete from %[1]s c using (select shard, key from copied
+        except select shard, key from present where not only_delete or commit in (select commit from copied)) gone
       where c.shard = gone.shard and c.key = gone.key)
-  insert into %[1]s select t.shard, t.key, t.commit, %[7]s
-    from (select a.*, %[8]s as s from present a where a.commit not in (select commit from copied) offset 0) t
+  insert into %[1]s (shard, key, commit, state) select a.shard, a.key, a.commit, %[9]s(a.record, a.apart)
+    from present a where not only_delete and a.commit not in (select commit from copied)
     on conflict (shard, key) do update set commit = excluded.commit, state = excluded.state;
 end $f$;
 `
 
 // copy writes the table with the copies of a kind's states, and the function that fills it. A copy is an array of the columns.
 func (g *generator) copy(table, kind, decoded string, values []string) {
-	fmt.Fprintf(&g.out, fillFunction, table, g.Fill(ownID), Quote(g.Store), bytea(kind), commitOf, g.source(kind),
-		build("jsonb_build_array", values), decoded)
+	fmt.Fprintf(&g.out, fillFunction, table, function("fill"), ownStore, bytea(kind), commitOf, source(kind),
+		build("jsonb_build_array", values), decoded, function("row"))
 }
 
 // fromCopy returns the value of the n-th column in the copy of the row t.

@@ -1,0 +1,79 @@
+package view
+
+import (
+	"cmp"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Query returns the query of the view.
+func (d Definition) Query() string { return d.query("fields", d.columns) }
+
+// KeptQuery returns a query with the columns of an earlier view, because other objects depend on them. Each column shows the field
+// with its number, or else the one with its name. It is null if the view has neither.
+func (d Definition) KeptQuery(earlier []Column) string {
+	columns := slices.Clone(earlier)
+	columns[0].value = d.columns[0].value
+	for i, c := range earlier[1:] {
+		fields, value := d.columns[1:], "null"
+		at := slices.IndexFunc(fields, func(f Column) bool { return f.Number == c.Number })
+		if at < 0 {
+			at = slices.IndexFunc(fields, func(f Column) bool { return f.Name == c.Name })
+		}
+		if at >= 0 {
+			if value = "(" + fields[at].value + ")"; fields[at].Type != c.Type {
+				value += "::text"
+			}
+		}
+		columns[i+1].value = value + "::" + c.Type
+	}
+	return d.query("kept", columns)
+}
+
+// query returns a query that Recognize reads. A column that nobody sees has the ID and the numbers of the fields. So the view
+// itself tells what it is, whatever happens to its name and its comment.
+func (d Definition) query(sort string, columns []Column) string {
+	var list, numbers []string
+	for _, c := range columns {
+		list, numbers = append(list, c.value+" as "+Quote(c.Name)), append(numbers, strconv.Itoa(c.Number))
+	}
+	return fmt.Sprintf("select %s\nfrom (select '%s'::text as %s%s_%s, %s) t", strings.Join(list, ",\n  "), strings.Join(numbers, " "),
+		Prefix, cmp.Or(d.ID, ownID), sort, d.from)
+}
+
+// Origin is what the query of a view tells about it.
+type Origin struct {
+	// Kind is the identity of the kind, and ID that of the Definition.
+	Kind, ID string
+	// Numbers has Column.Number for each column. It is nil for a view of release 58024d6.
+	Numbers []int
+	// IsKept is true for the result of KeptQuery.
+	IsKept bool
+}
+
+// Recognize reads a query as pg_get_viewdef returns it. The kind is empty if Cajun has not written the query.
+func Recognize(query string) (o Origin) {
+	end := regexp.MustCompile(`kind = decode\('([0-9a-f]+)'.*\s+ORDER BY [\w.]*kind\) t;$`).FindStringSubmatch(query)
+	if end == nil {
+		return o
+	}
+	kind, _ := hex.DecodeString(end[1])
+	o.Kind = string(kind)
+	if found := regexp.MustCompile(`'([0-9 ]+)'::text AS _cajun_([0-9a-f]{12})_(fields|kept)`).FindStringSubmatch(query); found != nil {
+		o.ID, o.IsKept = found[2], found[3] == "kept"
+		for text := range strings.FieldsSeq(found[1]) {
+			number, _ := strconv.Atoi(text)
+			o.Numbers = append(o.Numbers, number)
+		}
+	} else if found := regexp.MustCompile(`_cajun_([0-9a-f]{12})_`).FindStringSubmatch(query); found != nil {
+		o.ID = found[1]
+	}
+	return o
+}
+
+// KeptName returns the n-th name for a view that gets a KeptQuery.
+func KeptName(name string, n int) string { return fit(fmt.Sprintf("_%s_old_%d", name, n)) }

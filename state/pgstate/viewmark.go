@@ -1,0 +1,135 @@
+package pgstate
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
+)
+
+// mark is what the nodes remember about the views of a kind. It is in the table meta, as JSON. Nodes of release 58024d6 read and
+// write its first fields in the comment of a view.
+type mark struct {
+	// Kind is the identity of the kind.
+	Kind string `json:"kind"`
+	// Definitions has the IDs of the definitions of all programs so far, the newest one last. So a node of an older program does
+	// not bring old columns back.
+	Definitions []string `json:"definitions"`
+	// Shown has the fields that the views show.
+	Shown   []string `json:"shown"`
+	HasCopy bool     `json:"copy,omitempty"`
+
+	// Hidden has the fields that the newest program hides, and those of older programs that have started since then.
+	Hidden []string `json:"hidden,omitempty"`
+	// Used is the ID of the definition that the views have. Names has its functions and its copy, and Schema is where the
+	// functions are.
+	Used   string   `json:"used,omitempty"`
+	Names  []string `json:"names,omitempty"`
+	Schema string   `json:"schema,omitempty"`
+}
+
+// maxDefinitions bounds mark.Definitions.
+const maxDefinitions = 200
+
+// markPrefix and the hexadecimal identity of a kind are the name of its mark in the table meta.
+const markPrefix = "view "
+
+// parseMark returns the mark in a text, or an empty one.
+func parseMark(text string) (m mark) {
+	if json.Unmarshal([]byte(text), &m) != nil || m.newest() == "" || strings.Trim(m.newest(), "0123456789abcdef") != "" {
+		return mark{}
+	}
+	return m
+}
+
+func (m mark) String() string {
+	text, _ := json.Marshal(m) // it has only texts
+	return string(text)
+}
+
+// comment returns the comment of a view. It tells nodes of release 58024d6 which programs are outdated, and which functions
+// they must not drop.
+func (m mark) comment() string {
+	return mark{Kind: m.Kind, Definitions: withNewest(m.Definitions, m.Used), Shown: m.Shown, HasCopy: m.HasCopy}.String()
+}
+
+// newest returns the ID of the definition of the newest program, or "".
+func (m mark) newest() string {
+	if len(m.Definitions) == 0 {
+		return ""
+	}
+	return m.Definitions[len(m.Definitions)-1]
+}
+
+// withNewest returns a list of definitions that ends with some others.
+func withNewest(definitions []string, newest ...string) []string {
+	all := append(without(definitions, newest), newest...)
+	return all[max(0, len(all)-maxDefinitions):]
+}
+
+// without returns the elements of a list that are not in another one.
+func without(list, other []string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(s string) bool { return slices.Contains(other, s) })
+}
+
+// viewChange is what a node does with the views of a kind.
+type viewChange struct {
+	// mark replaces the stored one, and all views get the definition.
+	mark       mark
+	definition view.Definition
+}
+
+// plan returns what a node must change for a kind, or nil. isStart is true until the node has once found the views right.
+//
+//   - The first node of a new program replaces the views. So do the later ones, if they find another definition.
+//   - A node of an older program only repairs them. It then also hides what the newest program hides.
+//   - If such a node starts and hides a field that is shown, that field stays hidden until the next new program. Running nodes
+//     do not insist, so no two programs replace each other's views again and again.
+func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
+	m, isOld := c.markOf(t.Kind)
+	own := c.Define(t.Kind, t.State, t.HasCopy, nil)
+	hides := len(without(own.Hidden, m.Shown)) < len(own.Hidden)
+	showsSame := len(without(own.Shown, m.Shown))+len(without(m.Shown, own.Shown)) == 0
+	isStale := c.isBroken(t)
+	if !slices.Contains(m.Definitions, own.ID) || isOld && (hides || showsSame) {
+		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, own.ID), own.Hidden, true
+	} else if added := without(own.Hidden, m.Hidden); isStart && len(without(added, m.Shown)) < len(added) {
+		m.Hidden, isStale = append(slices.Clone(m.Hidden), added...), true
+	}
+	d := own
+	if others := without(m.Hidden, own.Hidden); len(others) > 0 {
+		d = c.Define(t.Kind, t.State, t.HasCopy, others)
+	}
+	if !isStale && (m.newest() != own.ID || m.Used == d.ID) {
+		return nil
+	}
+	m.Kind, m.Shown, m.HasCopy, m.Used, m.Names, m.Schema = t.Kind, d.Shown, t.HasCopy, d.ID, d.Names, c.Schema
+	return &viewChange{mark: m, definition: d}
+}
+
+// markOf returns the mark of a kind. isOld is true if a node of release 58024d6 has written one of its views. The mark then has
+// what that node has noted.
+func (c *catalog) markOf(kind string) (m mark, isOld bool) {
+	m = c.marks[kind]
+	for _, r := range c.viewsOf(kind) {
+		if noted := parseMark(r.Comment); noted.Kind == kind && (r.isOld() || m.Kind == "") {
+			m.Kind, m.Definitions, m.Shown = kind, withNewest(m.Definitions, noted.Definitions...), noted.Shown
+		}
+		isOld = isOld || r.isOld()
+	}
+	return m, isOld
+}
+
+// isBroken reports whether a view of a kind or something that it needs is missing, or is not what the mark says.
+func (c *catalog) isBroken(t state.Table) bool {
+	m := c.marks[t.Kind]
+	isComplete := m.Schema == c.Schema && !slices.ContainsFunc(m.Names, func(name string) bool { return !c.has(name) })
+	return len(c.missing(t)) > 0 || slices.ContainsFunc(c.viewsOf(t.Kind), func(r relation) bool {
+		if r.isOld() {
+			return !r.ReadsStore || parseMark(r.Comment).Kind == ""
+		}
+		return !r.ReadsStore || r.origin.ID != m.Used || !isComplete
+	})
+}

@@ -1,0 +1,245 @@
+package pgstate
+
+import (
+	"context"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
+)
+
+// replacement applies a change to the views of a kind, in one transaction.
+type replacement struct {
+	*catalog
+	viewChange
+	tx    pgx.Tx
+	table state.Table
+	// changed has the views that have got the definition, and kept those that have been renamed for other objects.
+	changed, kept []relation
+}
+
+const storeMark = `insert into {schema}.meta (name, value) values ($1::text, $2::bytea) on conflict (name) do update set value = excluded.value`
+
+// apply gives the kind a view for its identity and one for its name, and updates all its views.
+func (r *replacement) apply(ctx context.Context) error {
+	if err := r.createObjects(ctx); err != nil {
+		return err
+	}
+	for _, old := range r.viewsOf(r.table.Kind) {
+		if err := r.replace(ctx, old); err != nil {
+			return fmt.Errorf("the view %s.%s stays as it is: %w", old.Schema, old.Name, err)
+		}
+	}
+	for len(r.missing(r.table)) > 0 {
+		names := view.Names(r.missing(r.table)[0])
+		free := slices.IndexFunc(names, func(name string) bool { _, exists := r.find(name); return !exists })
+		if free < 0 {
+			return fmt.Errorf("the names %s are in use: rename one of these tables", strings.Join(names, ", "))
+		}
+		added := relation{Schema: r.Schema, Name: names[free], origin: view.Origin{Kind: r.table.Kind}}
+		if _, err := r.tx.Exec(ctx, r.create(added, "security_barrier")); err != nil {
+			return err
+		}
+		if err := r.handOver(ctx, "view "+added.String()); err != nil {
+			return err
+		}
+		r.relations, r.changed = append(r.relations, added), append(r.changed, added)
+	}
+	_, err := r.tx.Exec(ctx, inSchema(r.Store, storeMark), markPrefix+hex.EncodeToString([]byte(r.table.Kind)), []byte(r.mark.String()))
+	return err
+}
+
+// allow returns the statements that give rights on new objects. Everybody may call the functions, because they read no table
+// with other rights than the caller's. A copy gets the rights of actor_rows, so all nodes can fill it. For that they also need
+// the schema of the functions.
+const allow = `
+with rights as (select a.privilege_type as name, case a.grantee when 0 then 'public' else a.grantee::regrole::text end as role, a.grantee
+  from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a where c.oid = format('%I.actor_rows', $2::text)::regclass)
+select format('grant execute on routine %s to public', p.oid::regprocedure) from pg_proc p join pg_namespace n on n.oid = p.pronamespace
+  where n.nspname = $1::text and p.proname::text = any ($3::text[]) and not has_function_privilege('public', p.oid, 'execute')
+union all select format('grant %s on %I.%I to %s', name, $2::text, $4::text, role) from rights where $4::text = any ($3::text[])
+union all select format('grant usage on schema %I to %s', $1::text, role) from rights
+  where $4::text = any ($3::text[]) and name = 'DELETE' and grantee <> 0 and not has_schema_privilege(grantee, $1::text, 'usage')`
+
+// createObjects creates the schema, the functions and the copy, unless they exist.
+func (r *replacement) createObjects(ctx context.Context) error {
+	if !r.exists {
+		create := fmt.Sprintf("create schema %s authorization %s; comment on schema %[1]s is %[3]s", view.Quote(r.Schema), view.Quote(r.role),
+			view.Literal(schemaComment(r.Store)))
+		if _, err := r.tx.Exec(ctx, create); err != nil {
+			// An administrator who is no superuser must be a member of the role.
+			return fmt.Errorf("%w: let an administrator run: grant %s to current_user; %s", err, view.Quote(r.role), create)
+		}
+		if err := r.handOver(ctx, "schema "+view.Quote(r.Schema)); err != nil {
+			return err
+		}
+	}
+	d := r.definition
+	if r.marks[r.table.Kind].Schema == r.Schema && !slices.ContainsFunc(d.Names, func(name string) bool { return !r.has(name) }) {
+		return nil
+	}
+	if _, err := r.tx.Exec(ctx, d.Objects); err != nil {
+		return err
+	}
+	if err := runGenerated(ctx, r.tx, allow, r.Schema, r.Store, d.Names, view.Copy(d.ID)); err != nil {
+		return err
+	}
+	objects, err := collect(ctx, r.tx, pgx.RowToStructByPos[object], findObjects, r.Schema, r.Store, view.Prefix+d.ID)
+	if err != nil {
+		return err
+	}
+	var added []string
+	for _, o := range objects {
+		added = append(added, o.Sort+" "+o.SQL)
+	}
+	return r.handOver(ctx, added...)
+}
+
+// changeOwners returns the statements that give objects to the owner of the store's tables, if the node keeps its rights on them.
+const changeOwners = `select format('alter %s owner to %s', o, c.relowner::regrole) from pg_class c, unnest($2::text[]) o
+where c.oid = format('%I.actors', $1::text)::regclass and pg_get_userbyid(c.relowner) <> current_user and pg_has_role(c.relowner, 'usage')`
+
+// handOver gives new objects to the owner of the store's tables. Otherwise, after one start as an administrator or as a member of
+// that role, the other nodes could not change them.
+func (r *replacement) handOver(ctx context.Context, objects ...string) error {
+	return runGenerated(ctx, r.tx, changeOwners, r.Store, objects)
+}
+
+// create returns the statements that create or replace a view. The comment of a user stays.
+func (r *replacement) create(v relation, options string) string {
+	comment := v.Comment
+	if comment == "" || parseMark(comment).Kind != "" {
+		comment = r.mark.comment()
+	}
+	return fmt.Sprintf("create or replace view %s with (%s) as %s; comment on view %[1]s is %[4]s", v, options, r.definition.Query(), view.Literal(comment))
+}
+
+// describe returns the options of a view, and the names and types of its columns.
+const describe = `
+select array_to_string(array_append(array(select o from unnest(c.reloptions) o where not starts_with(o, 'security_barrier=')), 'security_barrier'), ', '),
+  array_agg(a.attname::text order by a.attnum), array_agg(t.typname::text order by a.attnum)
+from pg_class c join pg_attribute a on a.attrelid = c.oid join pg_type t on t.oid = a.atttypid where c.oid = $1::text::regclass group by c.reloptions`
+
+// belongings returns the statements that give a new view the rights, the comments of the columns, and the owner of the present one.
+const belongings = `
+select statement from pg_class c, lateral (
+  select 1, format('grant %s%s on %s to %s%s', a.privilege_type, ' (' || quote_ident(o.name) || ')', $1::text,
+      case a.grantee when 0 then 'public' else a.grantee::regrole::text end, case when a.is_grantable then ' with grant option' end)
+    from (select null::text, coalesce(c.relacl, acldefault('r', c.relowner)) union all select attname::text, attacl from pg_attribute where attrelid = c.oid) o (name, acl),
+      aclexplode(o.acl) a
+  union all select 2, format('comment on column %s.%I is %L', $1::text, attname, col_description(c.oid, attnum))
+    from pg_attribute where attrelid = c.oid and col_description(c.oid, attnum) is not null
+  union all select 3, format('alter view %s owner to %s', $1::text, c.relowner::regrole) where pg_has_role(c.relowner, 'usage')
+) s (step, statement) where c.oid = $1::text::regclass order by step`
+
+// revokeAll returns the statements that revoke the rights which a new view has got by default.
+const revokeAll = `
+select distinct format('revoke all on %s from %s', $1::text, case a.grantee when 0 then 'public' else a.grantee::regrole::text end)
+from pg_class c, aclexplode(c.relacl) a where c.oid = $1::text::regclass and a.grantee <> c.relowner`
+
+// replace gives a view the definition. PostgreSQL can only add columns to a view, so any other change makes a new one. If other
+// objects depend on the old view, it gets another name, and keeps its columns for them.
+func (r *replacement) replace(ctx context.Context, old relation) error {
+	var options string
+	var names, types []string
+	if err := r.tx.QueryRow(ctx, describe, old.String()).Scan(&options, &names, &types); err != nil {
+		return err
+	}
+	keep := func(v relation) error {
+		_, err := r.tx.Exec(ctx, fmt.Sprintf("create or replace view %s with (%s) as %s", v, options, r.definition.KeptQuery(r.columns(old, names, types))))
+		return err
+	}
+	if old.origin.IsKept {
+		return keep(old)
+	}
+	r.changed = append(r.changed, old)
+	err := attempt(ctx, r.tx, r.create(old, options))
+	if code := pgclient.Code(err); code != invalidTableDefinition && code != insufficientPrivilege { // the owner of a schema may drop all in it
+		return err
+	}
+	restore, err := collect(ctx, r.tx, pgx.RowTo[string], belongings, old.String())
+	if err != nil {
+		return err
+	}
+	if err = attempt(ctx, r.tx, "drop view "+old.String()); pgclient.Code(err) == dependentObjects {
+		kept := relation{Schema: old.Schema, Name: r.keptName(old)}
+		if _, err = r.tx.Exec(ctx, fmt.Sprintf("alter view %s rename to %s; comment on view %s is %s", old, view.Quote(kept.Name), kept,
+			view.Literal("The earlier columns of "+old.Name+". Cajun drops this view when nothing depends on it."))); err == nil {
+			err, r.kept = keep(kept), append(r.kept, kept)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if _, err := r.tx.Exec(ctx, r.create(old, options)); err != nil {
+		return err
+	}
+	if err := runGenerated(ctx, r.tx, revokeAll, old.String()); err != nil {
+		return err
+	}
+	return runAll(ctx, r.tx, restore)
+}
+
+// keptName returns a free name for a view that stays for other objects.
+func (r *replacement) keptName(v relation) string {
+	for n := 1; ; n++ {
+		if name := view.KeptName(v.Name, n); !slices.ContainsFunc(r.relations, func(other relation) bool { return other.Name == name }) {
+			return name
+		}
+	}
+}
+
+// columns returns the columns of a view with the numbers of their fields. For release 58024d6, these are in the comment.
+func (r *replacement) columns(v relation, names, types []string) (columns []view.Column) {
+	numbers := v.origin.Numbers
+	if v.isOld() {
+		numbers = []int{0}
+		for _, field := range parseMark(v.Comment).Shown {
+			if number, err := strconv.Atoi(strings.TrimPrefix(field, string(r.table.State.Name())+":")); err == nil {
+				numbers = append(numbers, number)
+			}
+		}
+		numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
+	}
+	for i, name := range names {
+		if columns = append(columns, view.Column{Name: name, Type: types[i]}); len(numbers) == len(names) {
+			columns[i].Number = numbers[i]
+		}
+	}
+	return columns
+}
+
+// attempt runs a statement whose error does not end the transaction.
+func attempt(ctx context.Context, tx pgx.Tx, sql string) error {
+	return pgx.BeginFunc(ctx, tx, func(tx pgx.Tx) error {
+		_, err := tx.Exec(ctx, sql)
+		return err
+	})
+}
+
+// runGenerated runs the statements that a query returns, as runAll does.
+func runGenerated(ctx context.Context, tx pgx.Tx, query string, args ...any) error {
+	statements, err := collect(ctx, tx, pgx.RowTo[string], query, args...)
+	if err != nil {
+		return err
+	}
+	return runAll(ctx, tx, statements)
+}
+
+// runAll runs statements about rights and comments. It leaves out those about a column that is gone, and those that the node may
+// not run.
+func runAll(ctx context.Context, tx pgx.Tx, statements []string) error {
+	for _, sql := range statements {
+		if err := attempt(ctx, tx, sql); err != nil && pgclient.Code(err) != undefinedColumn && pgclient.Code(err) != insufficientPrivilege {
+			return err
+		}
+	}
+	return nil
+}
