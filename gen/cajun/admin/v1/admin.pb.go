@@ -4601,7 +4601,9 @@ type ReadTableRequest struct {
 	Offset uint32 `protobuf:"varint,7,opt,name=offset,proto3" json:"offset,omitempty"`
 	Limit  uint32 `protobuf:"varint,8,opt,name=limit,proto3" json:"limit,omitempty"`
 	// The reply has csv in place of rows.
-	Csv           bool `protobuf:"varint,9,opt,name=csv,proto3" json:"csv,omitempty"`
+	Csv bool `protobuf:"varint,9,opt,name=csv,proto3" json:"csv,omitempty"`
+	// The csv is for programs, and has no apostrophes before formulas.
+	Exact         bool `protobuf:"varint,10,opt,name=exact,proto3" json:"exact,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4699,6 +4701,13 @@ func (x *ReadTableRequest) GetCsv() bool {
 	return false
 }
 
+func (x *ReadTableRequest) GetExact() bool {
+	if x != nil {
+		return x.Exact
+	}
+	return false
+}
+
 type ReadTableResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Columns []*TableColumn         `protobuf:"bytes,1,rep,name=columns,proto3" json:"columns,omitempty"`
@@ -4706,7 +4715,9 @@ type ReadTableResponse struct {
 	// With a line of headers. An apostrophe precedes text that a spreadsheet would take for a formula.
 	Csv string `protobuf:"bytes,3,opt,name=csv,proto3" json:"csv,omitempty"`
 	// The number of all actors that fit.
-	Total         uint64 `protobuf:"varint,4,opt,name=total,proto3" json:"total,omitempty"`
+	Total uint64 `protobuf:"varint,4,opt,name=total,proto3" json:"total,omitempty"`
+	// True if the csv is exact. Nodes of release 58024d6 ignore that wish.
+	IsExact       bool `protobuf:"varint,5,opt,name=is_exact,json=isExact,proto3" json:"is_exact,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4767,6 +4778,13 @@ func (x *ReadTableResponse) GetTotal() uint64 {
 		return x.Total
 	}
 	return 0
+}
+
+func (x *ReadTableResponse) GetIsExact() bool {
+	if x != nil {
+		return x.IsExact
+	}
+	return false
 }
 
 type TableColumn struct {
@@ -5933,7 +5951,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x02id\x18\x03 \x01(\x04R\x02id\x125\n" +
 	"\x06change\x18\x04 \x01(\x0e2\x1d.cajun.admin.v1.ProcessChangeR\x06change\"-\n" +
 	"\x15ChangeProcessResponse\x12\x14\n" +
-	"\x05found\x18\x01 \x01(\bR\x05found\"\xfa\x01\n" +
+	"\x05found\x18\x01 \x01(\bR\x05found\"\x90\x02\n" +
 	"\x10ReadTableRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x19\n" +
 	"\x05where\x18\x02 \x01(\tB\x03\x80\x01\x01R\x05where\x12\"\n" +
@@ -5946,12 +5964,15 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"descending\x12\x16\n" +
 	"\x06offset\x18\a \x01(\rR\x06offset\x12\x14\n" +
 	"\x05limit\x18\b \x01(\rR\x05limit\x12\x10\n" +
-	"\x03csv\x18\t \x01(\bR\x03csv\"\xaa\x01\n" +
+	"\x03csv\x18\t \x01(\bR\x03csv\x12\x14\n" +
+	"\x05exact\x18\n" +
+	" \x01(\bR\x05exact\"\xc5\x01\n" +
 	"\x11ReadTableResponse\x125\n" +
 	"\acolumns\x18\x01 \x03(\v2\x1b.cajun.admin.v1.TableColumnR\acolumns\x121\n" +
 	"\x04rows\x18\x02 \x03(\v2\x18.cajun.admin.v1.TableRowB\x03\x80\x01\x01R\x04rows\x12\x15\n" +
 	"\x03csv\x18\x03 \x01(\tB\x03\x80\x01\x01R\x03csv\x12\x14\n" +
-	"\x05total\x18\x04 \x01(\x04R\x05total\"n\n" +
+	"\x05total\x18\x04 \x01(\x04R\x05total\x12\x19\n" +
+	"\bis_exact\x18\x05 \x01(\bR\aisExact\"n\n" +
 	"\vTableColumn\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
 	"\tis_number\x18\x02 \x01(\bR\bisNumber\x12\x17\n" +
