@@ -92,7 +92,7 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 }
 
 func shortened(reason string) string {
-	if len(reason) <= maxReason {
+	if reason = strings.ToValidUTF8(reason, "\uFFFD"); len(reason) <= maxReason {
 		return reason
 	}
 	return strings.ToValidUTF8(reason[:maxReason], "") + "…"

@@ -67,7 +67,7 @@ func EncodeOutcome(o guarantee.Outcome) cajunv1.Outcome {
 // statusOf returns the status that an error contains, or an empty one.
 func statusOf(err error) *cajunv1.CallStatus {
 	status := new(cajunv1.CallStatus)
-	if e := new(connect.Error); errors.As(err, &e) {
+	if e := new(connect.Error); errors.As(err, &e) && e != nil {
 		for _, d := range e.Details() {
 			if d.Type == statusType && proto.Unmarshal(d.Value, status) == nil {
 				return status
@@ -179,7 +179,7 @@ func (f *Failure) Err() error {
 // and details, so that they can be stored and sent.
 func HandlerError(err error) *Failure {
 	f := &Failure{Code: connect.CodeUnknown, Outcome: guarantee.Answered, InternalText: true, Cause: err}
-	if e := new(connect.Error); errors.As(err, &e) {
+	if e := new(connect.Error); errors.As(err, &e) && e != nil {
 		f.Code, f.Message, f.InternalText = e.Code(), CleanText(e.Message()), isInternalText(statusOf(e))
 		f.addDetails(e.Details())
 		return f
