@@ -77,6 +77,7 @@ var rules = []struct {
 	{"runtime/group", []string{"guarantee", "journal", "state"}},
 	{"runtime/circle", []string{"gen"}},
 	{"runtime/timer", []string{"internal/calendar", "journal", "link", "gen"}},
+	{"runtime/stepresult", nil},
 	{"runtime/process", []string{"internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
 	{"runtime/actor", []string{"runtime/alias", "runtime/circle", "runtime/process", "internal/deadline", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
 	{"runtime/peer", []string{"internal/deadline", "internal/tasks", "guarantee", "link", "member", "detector", "transaction", "runtime/rpc", "runtime/stream", "gen"}},
@@ -89,7 +90,7 @@ var rules = []struct {
 	{"runtime/inspect", []string{"internal/sleep", "runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
 	{"runtime/engine", []string{"runtime/effect", "pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},
 	{"runtime/internal/gen", []string{front, "guarantee", "gen"}}, // for tests
-	{front, []string{"clustertime", "internal/sleep", "runtime/stream", "placement", "runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
+	{front, []string{"clustertime", "internal/sleep", "runtime/stream", "placement", "runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/stepresult", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
 	{"runtime", []string{front, "guarantee", "metadata", "state", "link"}}, // deprecated names of front
 	{"internal/approval", []string{front, "guarantee", "state", "internal/column", "runtime/effect", "runtime/rpc", "gen"}},
 	{"internal/lab", []string{front, "guarantee", "gen"}}, // for tests

@@ -3,6 +3,8 @@ package process
 import (
 	"errors"
 	"fmt"
+	"reflect"
+	"strings"
 
 	"connectrpc.com/connect/v2"
 
@@ -20,7 +22,16 @@ type Final struct {
 }
 
 // NewFinal returns an error that becomes the result of a step.
-func NewFinal(err error) error { return &Final{err: err} }
+func NewFinal(err error) error {
+	if v := reflect.ValueOf(err); v.Kind() == reflect.Pointer && v.IsNil() { // its methods may panic
+		err = fmt.Errorf("%v (the error is a nil %T, which is not nil as an error)", err, err)
+	}
+	f := &Final{err: err}
+	if inner, ok := errors.AsType[*Final](err); ok {
+		f.step, f.mistake = inner.step, inner.mistake // a dead letter still continues at the step that has failed
+	}
+	return f
+}
 
 // Mistake returns the error of a process whose code must be corrected. It ends the process.
 func Mistake(format string, args ...any) error {
@@ -38,11 +49,7 @@ const maxErrorText = 16 << 10
 
 // storedFailure returns the part of an error that all runs get: the code, the text and the details.
 func storedFailure(err error) *statev1.Failure {
-	final := new(Final)
-	if errors.As(err, &final) {
-		err = final.err
-	}
-	f := rpc.HandlerError(err)
+	f := failureOf(err)
 	stored := &statev1.Failure{Code: uint32(f.Code), Message: rpc.CutText(f.Message, maxErrorText), InternalText: f.InternalText}
 	size := 0
 	for _, d := range f.Details {
@@ -52,6 +59,46 @@ func storedFailure(err error) *statev1.Failure {
 		stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
 	}
 	return stored
+}
+
+// failureOf returns the failure for an error with a Final in it. It has the whole text. The code is that of the outermost
+// connect error around or inside the Final. An error that is only joined with the Final gives its code if there is no other.
+func failureOf(err error) *rpc.Failure {
+	text, cause := fmt.Sprint(err), err
+	if final, ok := errors.AsType[*Final](err); ok {
+		cause = final.err
+	}
+	coded, _ := errors.AsType[*connect.Error](err)
+	inner, _ := errors.AsType[*connect.Error](cause)
+	if _, around := errors.AsType[*Final](coded.Unwrap()); inner != nil && !around {
+		coded = inner
+	}
+	if coded == nil {
+		f := rpc.HandlerError(cause) // for the code of a context's error
+		f.Message = rpc.CleanText(text)
+		return f
+	}
+	if coded.Message() != "" || text == coded.Error() { // the code is written before the text again
+		text = strings.Replace(text, coded.Error(), coded.Message(), 1)
+	}
+	own := fmt.Sprint(cause)
+	if inner != nil {
+		own = strings.Replace(own, inner.Error(), inner.Message(), 1)
+	}
+	if !strings.Contains(text, own) && !strings.Contains(text, fmt.Sprint(cause)) { // a connect error does not print its cause
+		text = strings.TrimPrefix(text+": ", ": ") + own
+	}
+	whole := connect.NewError(coded.Code(), text)
+	details := coded.Details()
+	if inner != nil && len(rpc.HandlerError(coded).Details) == 0 {
+		details = append(details, inner.Details()...)
+	}
+	for _, d := range details {
+		whole = whole.WithDetail(d)
+	}
+	f := rpc.HandlerError(whole)
+	f.InternalText = f.InternalText || text != coded.Message()
+	return f
 }
 
 // resultOf returns the result of a stored step. The first run gets the same error as all later ones.

@@ -122,7 +122,7 @@ func TestFinalError(t *testing.T) {
 		until(t, "three runs", func() bool {
 			mu.Lock()
 			defer mu.Unlock()
-			return seen["permission_denied permission_denied: declined unknown: no"] >= 2
+			return seen["permission_denied permission_denied: the bank: declined unknown: no"] >= 2
 		})
 		if len(seen) != 1 || s.count("charge") != 1 || stateOf(t, pid).GetFields()["x"] != nil {
 			t.Errorf("errors %v, calls %v, state %v", seen, s.calls, stateOf(t, pid))

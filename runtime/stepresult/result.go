@@ -1,0 +1,109 @@
+// Package stepresult is a part of the engine, and programs use package cajun instead.
+//
+// It encodes the results of the steps of processes, so that they come back as they were returned.
+//
+// The plain form is the encoding of a proto message, or JSON. All versions read it, so Encode prefers it. But it loses much:
+// nil messages, oneofs inside of structs, the types in an interface, unexported fields. So Encode reads it back, and uses the
+// exact form if the value has changed. Versions without the exact form refuse it, because it is neither a message nor JSON.
+//
+// In both forms, pointers come back as pointers to copies. Locks, monotonic clock readings and fields with the tag json:"-"
+// are no part of a result.
+package stepresult
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"reflect"
+
+	"google.golang.org/protobuf/proto"
+)
+
+// exactPrefix begins the exact form. No message and no JSON begins with 0. The second byte is the version.
+const exactPrefix = "\x00\x01"
+
+// Encode returns the bytes from which Decode gets the value back. If there are none, the error names the part of the value
+// that cannot be stored, and says what to do.
+func Encode[T any](value T) ([]byte, error) { return encode(reflect.ValueOf(&value).Elem()) }
+
+// Decode returns the value that Encode has encoded. It returns an error if the bytes show that they are from another type.
+// Added and removed fields are no error.
+func Decode[T any](b []byte) (value T, err error) {
+	err = decode(b, reflect.ValueOf(&value).Elem())
+	return value, err
+}
+
+func encode(v reflect.Value) ([]byte, error) {
+	plain, err := encodePlain(v)
+	fromPlain := reflect.New(v.Type()).Elem()
+	readable := err == nil && decode(plain, fromPlain) == nil
+	if readable && same(v, fromPlain) {
+		return plain, nil
+	}
+	tree, refused := new(writer).write(v)
+	if refused != nil {
+		return nil, refused
+	}
+	exact, fromExact := tree.append([]byte(exactPrefix)), reflect.New(v.Type()).Elem()
+	if err := decode(exact, fromExact); err != nil {
+		return nil, err
+	}
+	if readable && same(fromExact, fromPlain) { // the exact form keeps no more
+		return plain, nil
+	}
+	return exact, nil
+}
+
+func decode(b []byte, v reflect.Value) error {
+	b, exact := bytes.CutPrefix(b, []byte(exactPrefix))
+	if !exact {
+		if err := decodePlain(b, v); err != nil || isGenerated(v.Type()) {
+			return err
+		}
+		return checkJSON(b, v)
+	}
+	tree, rest, ok := parse(b, 0)
+	if !ok || len(rest) > 0 {
+		return errDamaged
+	}
+	if refused := new(reader).read(tree, v); refused != nil {
+		return refused
+	}
+	return nil
+}
+
+func encodePlain(v reflect.Value) ([]byte, error) {
+	if isGenerated(v.Type()) {
+		return proto.Marshal(v.Interface().(proto.Message))
+	}
+	return marshalJSON(v)
+}
+
+func decodePlain(b []byte, v reflect.Value) error {
+	if !isGenerated(v.Type()) {
+		return unmarshalJSON(b, v)
+	}
+	v.Set(reflect.New(v.Type().Elem()))
+	m := v.Interface().(proto.Message)
+	if err := proto.Unmarshal(b, m); err != nil {
+		return err
+	}
+	return checkMessage(b, m.ProtoReflect())
+}
+
+func marshalJSON(v reflect.Value) (b []byte, err error) {
+	defer catch(&err)
+	return json.Marshal(v.Interface())
+}
+
+func unmarshalJSON(b []byte, v reflect.Value) (err error) {
+	defer catch(&err)
+	return json.Unmarshal(b, v.Addr().Interface())
+}
+
+// catch makes an error of a panic in a method of the result. For example, a nil embedded pointer panics in MarshalJSON.
+func catch(err *error) {
+	if cause := recover(); cause != nil {
+		*err = fmt.Errorf("a method of the result panicked: %v", cause)
+	}
+}
