@@ -79,11 +79,11 @@ func parseMessage(f protoreflect.FieldDescriptor, text string) (any, error) {
 	return nil, fmt.Errorf("the field %s has several values: name a field in it", f.Name())
 }
 
-// Get returns the value at the end of a path, with the type that Parse returns. It returns nil if a field that can be absent is
+// Get returns the value at the end of a path, with the type that Parse returns. It returns nil if a field that IsNullable is
 // not set. The last field is not IsJSON.
 func Get(m protoreflect.Message, path []protoreflect.FieldDescriptor) any {
 	f := path[0]
-	if f.HasPresence() && !m.Has(f) {
+	if IsNullable(f) && !m.Has(f) {
 		return nil
 	}
 	v := m.Get(f)

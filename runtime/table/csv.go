@@ -1,42 +1,61 @@
 package table
 
 import (
-	"encoding/csv"
 	"regexp"
 	"strings"
 	"unicode/utf8"
-
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-// toCSV returns rows as CSV for spreadsheets.
+// toCSV returns rows as CSV. Null is nothing, and an empty text is "", as PostgreSQL's COPY reads them. Package csv cannot write
+// that difference. A line is never empty, because readers skip such lines.
 //
-// A spreadsheet runs a cell that begins with = + - or @, so an apostrophe precedes such a text. That also holds behind a
-// semicolon, a tab and a line break, because spreadsheets in many countries begin a cell there.
-func toCSV(columns []*adminv1.TableColumn, rows []*adminv1.TableRow) string {
-	formula := regexp.MustCompile(`(^|[;\t\r\n])([\pZ\pC"]*[=+\-@＝＋－＠])`)
+// Unless isExact, the texts are made safe for spreadsheets.
+func toCSV(columns []field, rows []row, isExact bool) string {
+	safe := forSpreadsheets()
 	var b strings.Builder
-	w, line := csv.NewWriter(&b), make([]string, len(columns))
+	var line []string
+	isNumber := make([]bool, len(columns))
 	for i, c := range columns {
-		line[i] = c.GetName()
+		line, isNumber[i] = append(line, c.name), c.isNumber()
 	}
-	_ = w.Write(line) // a Builder has no errors
+	b.WriteString(strings.Join(line, ",") + "\n")
 	for _, row := range rows {
 		for i, cell := range row.GetCells() {
-			if line[i] = cell; !columns[i].GetIsNumber() && strings.ContainsAny(cell, "=+-@＝＋－＠") {
-				line[i] = guardFormulas(formula, cell)
+			if !isExact && !isNumber[i] {
+				cell = safe(cell)
+			}
+			if line[i] = quote(cell); row.isNull[i] && len(line) > 1 {
+				line[i] = ""
 			}
 		}
-		_ = w.Write(line)
+		b.WriteString(strings.Join(line, ",") + "\n")
 	}
-	w.Flush()
 	return b.String()
 }
 
-// guardFormulas puts an apostrophe before the sign at the end of each match.
-func guardFormulas(formula *regexp.Regexp, text string) string {
-	return formula.ReplaceAllStringFunc(text, func(found string) string {
-		_, size := utf8.DecodeLastRuneInString(found)
-		return found[:len(found)-size] + "'" + found[len(found)-size:]
-	})
+// quote puts a text into quotes if a reader could change it otherwise. A line with \. ends the data of COPY.
+func quote(text string) string {
+	if text == "" || text == `\.` || strings.ContainsAny(text, "\",\r\n") || strings.TrimSpace(text) != text {
+		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
+	}
+	return text
+}
+
+// forSpreadsheets returns a function that changes a text so that no spreadsheet runs it.
+//
+// A spreadsheet runs a cell that begins with = + - or @, so an apostrophe precedes such a text, unless it is only a number. That
+// also holds behind a semicolon, a tab and a line break, because spreadsheets in many countries begin a cell there. A zero byte
+// becomes \000 as in the SQL views, because many readers refuse a file that contains one.
+func forSpreadsheets() func(string) string {
+	formula := regexp.MustCompile(`(^|[;\t\r\n])([\pZ\pC"]*[=+\-@＝＋－＠])`)
+	number := regexp.MustCompile(`^[+-][0-9]+(\.[0-9]+)?$`)
+	return func(text string) string {
+		if text = strings.ReplaceAll(text, "\x00", `\000`); !strings.ContainsAny(text, "=+-@＝＋－＠") || number.MatchString(text) {
+			return text
+		}
+		return formula.ReplaceAllStringFunc(text, func(found string) string {
+			_, size := utf8.DecodeLastRuneInString(found)
+			return found[:len(found)-size] + "'" + found[len(found)-size:]
+		})
+	}
 }

@@ -2,6 +2,7 @@ package table
 
 import (
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -71,11 +72,20 @@ func (f field) format(value any) string {
 	return column.Format(f.last(), value)
 }
 
-// cell returns the text of the field.
-func (f field) cell(a query.Stored, types column.Types) string {
-	if !f.isJSON() {
-		return strings.ToValidUTF8(f.format(f.value(a)), "\uFFFD")
+// cell returns the text of the field, which is empty for null.
+func (f field) cell(a query.Stored, types column.Types) (text string, isNull bool) {
+	if f.isJSON() {
+		text = f.json(a, types)
+		return text, text == ""
 	}
+	value := f.value(a)
+	if d, _ := value.(time.Duration); d == math.MaxInt64 || d == math.MinInt64 { // the field can have more than these 292 years
+		return strings.Trim(f.json(a, types), `"`), false
+	}
+	return strings.ToValidUTF8(f.format(value), "\uFFFD"), value == nil
+}
+
+func (f field) json(a query.Stored, types column.Types) string {
 	m := a.State.ProtoReflect()
 	for _, outer := range f.path[:len(f.path)-1] {
 		m = m.Get(outer).Message()

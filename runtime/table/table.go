@@ -52,8 +52,9 @@ type reading struct {
 
 type row struct {
 	*adminv1.TableRow
-	order any
-	bytes int
+	isNull []bool
+	order  any
+	bytes  int
 }
 
 // Read answers a request.
@@ -70,11 +71,13 @@ func Read(ctx context.Context, s Source, request *adminv1.ReadTableRequest) (*ad
 	for _, f := range r.columns {
 		reply.Columns = append(reply.Columns, &adminv1.TableColumn{Name: f.name, IsNumber: f.isNumber(), IsJson: f.isJSON(), IsKey: f.isKey()})
 	}
-	for _, row := range r.rows[min(int(request.GetOffset()), len(r.rows)):] {
-		reply.Rows = append(reply.Rows, row.TableRow)
-	}
+	rows := r.rows[min(int(request.GetOffset()), len(r.rows)):]
 	if request.GetCsv() {
-		reply.Csv, reply.Rows = toCSV(reply.Columns, reply.Rows), nil
+		reply.Csv, reply.IsExact = toCSV(r.columns, rows, request.GetExact()), request.GetExact()
+		return reply, nil
+	}
+	for _, row := range rows {
+		reply.Rows = append(reply.Rows, row.TableRow)
 	}
 	return reply, nil
 }
@@ -140,8 +143,8 @@ func (r *reading) add(a query.Stored) error {
 		added.bytes += len(r.order.format(added.order))
 	}
 	for _, f := range r.columns {
-		cell := f.cell(a, r.Types)
-		added.Cells, added.bytes = append(added.Cells, cell), added.bytes+len(cell)+16
+		cell, isNull := f.cell(a, r.Types)
+		added.Cells, added.isNull, added.bytes = append(added.Cells, cell), append(added.isNull, isNull), added.bytes+len(cell)+16
 	}
 	if r.rows, r.bytes = append(r.rows, added), r.bytes+added.bytes; len(r.rows) > 2*r.wanted || r.bytes > 2*maxBytes {
 		return r.trim()

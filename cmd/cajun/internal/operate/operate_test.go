@@ -57,6 +57,7 @@ func TestTables(t *testing.T) {
 		{"actors Account --where cents>100 --columns key,cents,owner -o csv", 0, "key,cents,owner\nacc-001,120,", ""},
 		{"actors --where cents>100", 1, "", "needs a kind"},
 		{"actors Account --columns * --node shop-1", 1, "", "remove --node"},
+		{"actors Account --exact -o csv", 1, "", "too old for --exact"},
 		{"status -o csv", 1, "", "only cajun actors writes csv"},
 		{"actors -L 0", 1, "", "--limit must be at least 1"},
 		{"actors Auction", 0, "", "No actor matches."},

@@ -20,16 +20,18 @@ const allRows = 100_000
 type tableFlags struct {
 	where, sort string
 	columns     []string
+	isExact     bool
 }
 
 func (f *tableFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.where, "where", "", "only actors whose states fit this `condition`")
 	cmd.Flags().StringSliceVar(&f.columns, "columns", nil, "show these `fields` of the states, or all for '*'")
 	cmd.Flags().StringVar(&f.sort, "sort", "", "sort by this `column`; with a minus before it, the greatest value is first")
+	cmd.Flags().BoolVar(&f.isExact, "exact", false, "write CSV for programs, with all texts as they are; do not open it in a spreadsheet")
 }
 
 func (f *tableFlags) isWanted(s *session) bool {
-	return s.output == asCSV || slices.ContainsFunc([]string{"where", "columns", "sort"}, s.cmd.Flags().Changed)
+	return s.output == asCSV || slices.ContainsFunc([]string{"where", "columns", "sort", "exact"}, s.cmd.Flags().Changed)
 }
 
 func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most limit) error {
@@ -38,11 +40,13 @@ func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most l
 		return errors.New("a table of states needs a kind, as in: cajun actors Account --columns '*'")
 	case actors.GetNode() != "":
 		return errors.New("a table has the stored states of all nodes: remove --node")
+	case f.isExact && s.output != asCSV:
+		return errors.New("--exact is for CSV: add -o csv")
 	case most < 1 || most > allRows:
 		return fmt.Errorf("--limit must be between 1 and %d", allRows)
 	}
 	request := &adminv1.ReadTableRequest{Kind: actors.GetKind(), KeyPrefix: actors.GetKeyPrefix(), Where: f.where, Limit: uint32(most),
-		Csv: s.output == asCSV}
+		Csv: s.output == asCSV, Exact: f.isExact}
 	request.OrderBy, request.Descending = strings.CutPrefix(f.sort, "-")
 	if !slices.Equal(f.columns, []string{"*"}) {
 		request.Columns = f.columns
@@ -57,6 +61,8 @@ func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most l
 		return err
 	case reply.GetTotal() > 0 && len(reply.GetRows()) == 0 && reply.GetCsv() == "":
 		return errors.New("you do not have the permission to see the data of actors")
+	case f.isExact && !reply.GetIsExact():
+		return errors.New("the node is too old for --exact: update Cajun in its program, or use -o json")
 	case wantsAll && reply.GetTotal() > allRows: // a script would not notice that rows are missing
 		return fmt.Errorf("%d actors fit, and CSV has at most %d: add --where or --limit, or use SQL", reply.GetTotal(), allRows)
 	case reply.GetTotal() > uint64(request.GetLimit()):

@@ -24,11 +24,9 @@ func asJSON(f protoreflect.FieldDescriptor, value string) string {
 	return "to_jsonb(" + value + ")"
 }
 
-// orDefault replaces null with the value that a field has if it is not set. A field that can be absent stays null, unless it
-// declares a default.
+// orDefault replaces null with the value that a field has if it is not set.
 func orDefault(f protoreflect.FieldDescriptor, value string) string {
-	isAbsent := f.HasPresence() && !f.ContainingMessage().IsMapEntry() && (!f.HasDefault() || f.ContainingOneof() != nil)
-	if isAbsent || f.Cardinality() == protoreflect.Repeated || f.Message() != nil {
+	if column.IsNullable(f) || f.Cardinality() == protoreflect.Repeated || f.Message() != nil {
 		return value
 	}
 	var unset string

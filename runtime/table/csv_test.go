@@ -1,0 +1,85 @@
+package table
+
+import (
+	"encoding/csv"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/bufbuild/protocompile"
+	"google.golang.org/protobuf/encoding/prototext"
+	"google.golang.org/protobuf/reflect/protoregistry"
+	"google.golang.org/protobuf/types/dynamicpb"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/runtime/query"
+)
+
+const source = `syntax = "proto2"; import "google/protobuf/any.proto"; import "google/protobuf/duration.proto";
+message State { optional string s = 1; optional int32 tries = 2 [default = 3]; optional google.protobuf.Any detail = 3;
+  optional google.protobuf.Duration long = 4; optional string pin = 5 [debug_redact = true]; }`
+
+// export returns some columns of states as CSV, or the error.
+func export(t *testing.T, columns string, isExact bool, states ...string) string {
+	t.Helper()
+	files := &protocompile.SourceResolver{Accessor: protocompile.SourceAccessorFromMap(map[string]string{"t.proto": source})}
+	compiled, err := (&protocompile.Compiler{Resolver: protocompile.WithStandardImports(files)}).Compile(t.Context(), "t.proto")
+	if err != nil {
+		t.Fatal(err)
+	}
+	state, types := dynamicpb.NewMessageType(compiled[0].Messages().Get(0)), new(protoregistry.Types)
+	if err := types.RegisterMessage(state); err != nil {
+		t.Fatal(err)
+	}
+	r := &reading{Source: Source{State: state, Types: types}, request: &adminv1.ReadTableRequest{Columns: strings.Fields(columns)}}
+	if err := r.parse(); err != nil {
+		return err.Error()
+	}
+	for _, text := range states {
+		a := query.Stored{Key: "k", State: state.New().Interface()}
+		if err := (prototext.UnmarshalOptions{Resolver: types}).Unmarshal([]byte(text), a.State); err != nil {
+			t.Fatal(err)
+		}
+		if err := r.add(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return toCSV(r.columns, r.rows, isExact)
+}
+
+func TestCSVIsReadBack(t *testing.T) {
+	text := export(t, "s", true, ``, `s: ""`, `s: "\n\n"`, `s: "a\rb"`, `s: "\\."`, `s: " \"x\", "`, `s: "=1;-2\000"`, ``)
+	lines, err := csv.NewReader(strings.NewReader(text)).ReadAll()
+	if want := []string{"s", "", "", "\n\n", "a\rb", `\.`, ` "x", `, "=1;-2\x00", ""}; err != nil || !slices.Equal(slices.Concat(lines...), want) {
+		t.Errorf("got %q, %v, want %q", lines, err, want)
+	}
+}
+
+func TestCSVCells(t *testing.T) {
+	for _, c := range []struct{ columns, state, want string }{
+		{"s tries detail", ``, ",3,"},
+		{"s key", `s: ""`, `"",k`},
+		{"s", `s: "\\."`, `"\."`},
+		{"s", `s: "-1.5"`, `-1.5`},
+		{"s", `s: "-1+2\000"`, `'-1+2\000`},
+		{"long", `long { seconds: 315576000000 }`, "315576000000s"},
+		{"detail", `detail { [t/State] { s: "a" pin: "secret" } }`, `"{""@type"":""t/State"",""s"":""a""}"`},
+	} {
+		if _, got, _ := strings.Cut(export(t, c.columns, false, c.state), "\n"); got != c.want+"\n" {
+			t.Errorf("%s of %s: got %q, want %q", c.columns, c.state, got, c.want)
+		}
+	}
+}
+
+func TestBytesOfAnyAreNoColumn(t *testing.T) {
+	if got := export(t, "detail.value", false); !strings.Contains(got, "there is no column") {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestAnysInEachOtherEnd(t *testing.T) {
+	got := export(t, "detail", false, strings.Repeat("detail { [t/State] {", 50)+strings.Repeat("}}", 50))
+	if n := strings.Count(got, "@type"); n != 20 {
+		t.Errorf("%d levels in %s", n, got)
+	}
+}
