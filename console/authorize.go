@@ -5,6 +5,7 @@ import (
 	"crypto/subtle"
 	"errors"
 	"net/http"
+	"net/url"
 	"strings"
 
 	"connectrpc.com/connect/v2"
@@ -12,7 +13,7 @@ import (
 
 // Operator is the client of a request.
 type Operator struct {
-	// Name is logged with each change.
+	// Name is in the log and in the event of each change.
 	Name string
 	// Data allows the operator to see keys, states and errors of actors, and to use keys in requests.
 	Data bool
@@ -46,7 +47,9 @@ func Password(password string) Authorizer {
 // admission is the decision about a request.
 type admission struct {
 	operator Operator
-	err      *connect.Error
+	// user is the name that the client gives to itself. Nobody has checked it.
+	user string
+	err  *connect.Error
 }
 
 type admissionKey struct{}
@@ -62,12 +65,13 @@ func admissionFrom(ctx context.Context) admission {
 
 // admit decides about a request. It sets the header that makes browsers ask for a password.
 func (f Authorizer) admit(w http.ResponseWriter, r *http.Request) admission {
+	user, _ := url.PathUnescape(r.Header.Get("Cajun-User")) // empty after an error
 	if f == nil {
-		return admission{operator: Operator{Name: r.RemoteAddr, Data: true, Changes: true}}
+		return admission{user: user, operator: Operator{Name: r.RemoteAddr, Data: true, Changes: true}}
 	}
 	operator, err := f(r)
 	if err == nil {
-		return admission{operator: operator}
+		return admission{user: user, operator: operator}
 	}
 	refusal := new(connect.Error)
 	if !errors.As(err, &refusal) {

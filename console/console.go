@@ -94,7 +94,7 @@ func (s *server) Close() error {
 
 // handler returns the handler of all paths.
 func (s *server) handler() http.Handler {
-	api := connect.NewServer(guard(s.log))
+	api := connect.NewServer(s.guard)
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: s.node.Runtime().Admin(), Node: s.node,
 		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
 	mux := http.NewServeMux()

@@ -2,7 +2,6 @@ package console
 
 import (
 	"context"
-	"log/slog"
 	"strings"
 
 	"connectrpc.com/connect/v2"
@@ -10,25 +9,22 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/column"
 )
 
 // This file enforces the rights of operators. The proto of the API declares which methods change nothing
 // (idempotency_level), and which fields contain data of actors (debug_redact).
 
-// guard returns the interceptor of the API. It logs all changes.
-func guard(log *slog.Logger) connect.ServerInterceptor {
-	return func(next connect.ServerFunc) connect.ServerFunc {
-		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
-			return serve(ctx, log, next, spec, stream)
-		}
+// guard is the interceptor of the API. Each change leaves a line in the log, and an event.
+func (s *server) guard(next connect.ServerFunc) connect.ServerFunc {
+	return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
+		return s.serve(ctx, next, spec, stream)
 	}
 }
 
 // serve makes a call if its operator has the right to do so.
-func serve(
-	ctx context.Context, log *slog.Logger, next connect.ServerFunc, spec connect.Spec, stream connect.ServerStream,
-) error {
+func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connect.Spec, stream connect.ServerStream) error {
 	a := admissionFrom(ctx)
 	if a.err != nil {
 		return a.err
@@ -38,12 +34,26 @@ func serve(
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+a.operator.Name+" may not change the cluster")
 	}
 	g := &guarded{ServerStream: stream, operator: a.operator}
-	if changes {
-		g.log = log.With("operator", a.operator.Name, "method", spec.Procedure[strings.LastIndexByte(spec.Procedure, '/')+1:])
+	if !changes {
+		return next(ctx, spec, g)
+	}
+	method := spec.Procedure[strings.LastIndexByte(spec.Procedure, '/')+1:]
+	log := s.log.With("operator", a.operator.Name, "method", method, "user", cut(a.user))
+	var event *adminv1.Event
+	g.begin = func(request, public proto.Message) {
+		text, _ := protojson.Marshal(public) // it is empty if the message is not valid
+		log.Info("an operator changes the cluster", "request", string(text))
+		if event = eventOf(a, method, request); event != nil {
+			s.node.Runtime().Announce(event) // before the change, which may stop this node
+		}
 	}
 	err := next(ctx, spec, g)
-	if changes && err != nil {
-		g.log.Warn("the change of an operator failed", "error", err)
+	if err != nil {
+		log.Warn("the change of an operator failed", "error", err)
+	}
+	if err != nil && event != nil {
+		event.Text, event.Detail = event.GetText()+", and gets an error", cut(err.Error())
+		s.node.Runtime().Announce(event)
 	}
 	return err
 }
@@ -52,11 +62,11 @@ func serve(
 type guarded struct {
 	connect.ServerStream
 	operator Operator
-	// log is nil for calls that change nothing.
-	log *slog.Logger
+	// begin gets the request of a change, also without the data of actors. It is nil for calls that change nothing.
+	begin func(request, public proto.Message)
 }
 
-// Receive receives a request. It logs the request of a change before the change begins.
+// Receive receives a request. It refuses data that the operator may not see.
 func (g *guarded) Receive(msg any) error {
 	if err := g.ServerStream.Receive(msg); err != nil {
 		return err
@@ -70,9 +80,8 @@ func (g *guarded) Receive(msg any) error {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" may not see the data of "+
 			"actors, so requests cannot contain keys: ask for whole kinds")
 	}
-	if g.log != nil {
-		text, _ := protojson.Marshal(public) // it is empty if the message is not valid
-		g.log.Info("an operator changes the cluster", "request", string(text))
+	if g.begin != nil {
+		g.begin(m, public)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/clustertime"
 	"github.com/cajun-go/cajun/detector"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/leader"
@@ -111,6 +112,9 @@ func (n *Node) Admin() adminv1connect.AdminServiceHandler {
 	n.tasks.Go(c.Follow)
 	return c
 }
+
+// Announce adds an event about an operator to the events of all nodes.
+func (n *Node) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
 
 // Effects runs calls whose changes people see and approve.
 func (n *Node) Effects() *effect.Runner { return n.effects }

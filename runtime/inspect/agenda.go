@@ -202,7 +202,7 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailingMessagesRequest) (
 	*adminv1.ListFailingMessagesResponse, error,
 ) {
-	answers, missing := askAll[adminv1.ListFailingMessagesResponse](ctx, c, toHosts(r))
+	answers, missing := askAll[adminv1.ListFailingMessagesResponse](ctx, c.Local, toHosts(r))
 	reply := &adminv1.ListFailingMessagesResponse{Missing: missing}
 	for _, a := range answers {
 		reply.Messages, reply.More = append(reply.Messages, a.GetMessages()...), reply.More || a.GetMore()

@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"sync"
 	"time"
 
@@ -43,7 +44,7 @@ func (es *Events) AddNotice(n actor.Notice) {
 }
 
 func (es *Events) add(e *adminv1.Event) {
-	e.Node = es.node
+	e.Node = cmp.Or(e.GetNode(), es.node)
 	es.mu.Lock()
 	defer es.mu.Unlock()
 	es.last++

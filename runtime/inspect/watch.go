@@ -22,10 +22,11 @@ func (c *Cluster) WatchEvents(
 ) error {
 	seen := make(map[string]uint64) // the number of the latest event by session
 	limit := min(int(r.GetHistory()), maxEvents)
+	sent := make(announced)
 	tick := time.NewTicker(pollPause)
 	defer tick.Stop()
 	for {
-		events := c.newEvents(ctx, seen, limit)
+		events := c.newEvents(ctx, seen, sent, limit)
 		limit = maxEvents
 		for _, e := range events {
 			if err := stream.Send(&adminv1.WatchEventsResponse{Event: e}); err != nil {
@@ -45,14 +46,51 @@ func (c *Cluster) WatchEvents(
 	}
 }
 
+// announceTimeout bounds how long a node that does not answer delays the change of an operator.
+const announceTimeout = 500 * time.Millisecond
+
+// Announce adds an event about an operator to the events of all nodes, so that it outlasts this node.
+func (l *Local) Announce(e *adminv1.Event) {
+	e = proto.CloneOf(e)
+	e.Node, e.Time = l.Node, timestamppb.Now()
+	l.Events.add(e)
+	ctx, cancel := context.WithTimeout(l.Context, announceTimeout)
+	defer cancel()
+	askAll[adminv1.NodeEventsReply](ctx, l, func(m *member.Member) proto.Message {
+		if m.Session == l.Session.ID() {
+			return nil
+		}
+		return e
+	})
+}
+
+// announced has the events of Announce that a stream has seen, because each node has a copy of them.
+type announced map[string]bool
+
+// repeats reports whether the stream has seen an event, and remembers it.
+func (a announced) repeats(e *adminv1.Event) bool {
+	if e.GetType() != adminv1.EventType_EVENT_TYPE_OPERATOR {
+		return false
+	}
+	id := fmt.Sprintln(e.GetNode(), e.GetTime().AsTime(), e.GetText(), e.GetKind(), e.GetKey(), e.GetDetail())
+	if a[id] {
+		return true
+	}
+	if len(a) >= 10*maxEvents { // then an event may appear twice
+		clear(a)
+	}
+	a[id] = true
+	return false
+}
+
 // newEvents returns the events of all nodes that are not in seen, ordered by time.
-func (c *Cluster) newEvents(ctx context.Context, seen map[string]uint64, limit int) (events []*adminv1.Event) {
-	answers, _ := askAll[adminv1.NodeEventsReply](ctx, c, func(m *member.Member) proto.Message {
+func (c *Cluster) newEvents(ctx context.Context, seen map[string]uint64, sent announced, limit int) (events []*adminv1.Event) {
+	answers, _ := askAll[adminv1.NodeEventsReply](ctx, c.Local, func(m *member.Member) proto.Message {
 		return &adminv1.NodeEvents{After: seen[m.Session], Limit: uint32(limit)}
 	})
 	for _, a := range answers {
 		seen[a.GetSession()] = a.GetLast()
-		events = append(events, a.GetEvents()...)
+		events = append(events, slices.DeleteFunc(a.GetEvents(), sent.repeats)...)
 	}
 	changes := c.changes.since(seen[""], limit)
 	seen[""] = changes.GetLast()

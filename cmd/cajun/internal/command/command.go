@@ -36,7 +36,7 @@ const (
 // for problems that doctor has found, and 2 for invalid arguments. It is 4 if a node refuses the
 // caller, and 130 after an interrupt.
 func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	root := newRoot()
+	root := NewRoot()
 	root.SetArgs(args)
 	root.SetOut(stdout)
 	root.SetErr(stderr)
@@ -59,13 +59,15 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	return 2
 }
 
-func newRoot() *cobra.Command {
+// NewRoot returns the command cajun with all commands below it.
+func NewRoot() *cobra.Command {
 	root := &cobra.Command{
-		Use:           "cajun",
-		Short:         "Write programs with Cajun actors, and operate their cluster",
-		Version:       cmp.Or(ownVersion(), "(devel)"),
-		SilenceErrors: true,
-		SilenceUsage:  true,
+		Use:               "cajun",
+		Short:             "Write programs with Cajun actors, and operate their cluster",
+		Version:           cmp.Or(ownVersion(), "(devel)"),
+		SilenceErrors:     true,
+		SilenceUsage:      true,
+		PersistentPreRunE: refuseEmpty,
 	}
 	root.AddGroup(&cobra.Group{ID: projects, Title: "Work on a project:"},
 		&cobra.Group{ID: clusters, Title: "See and operate a running cluster:"})

@@ -9,6 +9,7 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	"github.com/cajun-go/cajun/pause"
 )
@@ -40,6 +41,11 @@ The URL has the same form as for "cajun state copy".`,
 		Example: "  cajun state check postgres://cajun@127.0.0.1/app",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if paused {
+				if err := consent.Ask(cmd, consent.Text("Pause the timers and stored messages of cluster %s?", cluster)); err != nil {
+					return err
+				}
+			}
 			stores, err := storecopy.Open(cmd.Context(), args[0], cluster, true)
 			if err != nil {
 				return err
@@ -62,7 +68,7 @@ The URL has the same form as for "cajun state copy".`,
 	}
 	cmd.Flags().StringVar(&cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster")
 	cmd.Flags().BoolVar(&paused, "pause", false, "pause the timers and stored messages of the cluster")
-	return cmd
+	return consent.Require(cmd)
 }
 
 func newStateCopy() *cobra.Command {
@@ -85,6 +91,9 @@ After an error, empty the target and start again.`,
 		Example: "  cajun state copy --from etcd://127.0.0.1:2379 --to postgres://cajun@127.0.0.1/app",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := consent.Ask(cmd, consent.Text("Copy cluster %s into the store of --to?", cluster)); err != nil {
+				return err
+			}
 			ctx := cmd.Context()
 			source, err := storecopy.Open(ctx, from, cluster, true)
 			if err != nil {
@@ -111,7 +120,7 @@ After an error, empty the target and start again.`,
 	f.StringVar(&cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster")
 	_ = cmd.MarkFlagRequired("from") // fails only for an unknown flag
 	_ = cmd.MarkFlagRequired("to")
-	return cmd
+	return consent.Require(cmd)
 }
 
 // progress prints the state of a copy at most every two seconds.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -40,44 +41,41 @@ func newApprovals(g *globals) *cobra.Command {
 }
 
 func newDecision(g *globals, verb, short string) *cobra.Command {
-	var sure consent
 	request := &adminv1.DecideApprovalRequest{Refuse: verb == "refuse"}
 	cmd := &cobra.Command{
 		Use: verb + " ID", Short: short, Args: cobra.ExactArgs(1), ValidArgsFunction: g.complete(suggestApprovals),
 		RunE: g.run(func(s *session, args []string) error {
 			request.Id = args[0]
-			return decide(s, request, &sure)
+			return decide(s, request)
 		}),
 	}
-	if !request.GetRefuse() {
-		sure.add(cmd)
-	}
 	cmd.Flags().StringVar(&request.Reason, "reason", "", "a `text` that is stored with the decision; the agent gets that of a refusal")
-	return cmd
+	return consent.Require(cmd)
 }
 
 // decide asks again if the changes are different after the question. With --yes, only the stored changes are approved.
-func decide(s *session, request *adminv1.DecideApprovalRequest, sure *consent) error {
+func decide(s *session, request *adminv1.DecideApprovalRequest) error {
 	a, err := findApproval(s, request.GetId())
 	for err == nil {
 		if a.GetStatus() != "waiting" {
 			return fmt.Errorf("nothing was changed, because the call is already %s", a.GetStatus())
 		}
+		question := consent.Text("%s. Refuse this call?", describeCall(a))
 		if !request.GetRefuse() {
 			s.warn("%s", describeCall(a))
-			if err := approveEffect(s, sure, a.GetEffect()); err != nil {
+			if err := showEffect(s, a.GetEffect()); err != nil {
 				return err
 			}
-			request.EffectId = a.GetEffect().GetId()
+			question, request.EffectId = consent.Text(storeExactly), a.GetEffect().GetId()
 		}
 		var reply *adminv1.DecideApprovalResponse
-		if reply, err = remote.Change(s.ctx, s.Client, s.DecideApproval, request); err != nil {
+		if reply, err = change(s, question, s.DecideApproval, request); err != nil {
 			break
 		}
 		if a = reply.GetApproval(); a.GetStatus() != "waiting" {
 			return printApproval(s, a, false)
 		}
-		if s.warn("Nothing was stored, because the changes are different now."); *sure {
+		if s.warn("Nothing was stored, because the changes are different now."); consent.IsGiven(s.cmd) {
 			return fmt.Errorf("read the new changes with: cajun approvals %s", a.GetId())
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -19,7 +20,6 @@ import (
 )
 
 func newCall(g *globals) *cobra.Command {
-	var sure consent
 	var onlyShows bool
 	cmd := &cobra.Command{
 		Use:   "call KIND/KEY [METHOD [JSON]]",
@@ -41,11 +41,11 @@ JSON, read it from standard input.`,
 			if request == nil {
 				return err
 			}
-			request.AnyEffect = bool(sure)
+			request.AnyEffect = consent.IsGiven(s.cmd)
 			return call(s, request, onlyShows)
 		}),
 	}
-	sure.add(cmd)
+	consent.Require(cmd)
 	cmd.Flags().BoolVar(&onlyShows, "preview", false, "only show the changes")
 	cmd.MarkFlagsMutuallyExclusive("preview", "yes")
 	return cmd
@@ -88,6 +88,9 @@ func prepareCall(s *session, args []string) (*adminv1.CallActorRequest, error) {
 		if request.RequestJson = strings.TrimPrefix(string(text), "\uFEFF"); err != nil || len(text) > maxRequest {
 			return nil, cmp.Or(err, fmt.Errorf("nothing was called, because the request has more than %d KiB", maxRequest>>10))
 		}
+		if strings.TrimSpace(request.GetRequestJson()) == "" {
+			return nil, errors.New("nothing was called, because standard input is empty: write {} for a request without fields")
+		}
 	case len(args) == 3:
 		request.RequestJson = args[2]
 	}
@@ -100,11 +103,7 @@ const maxRequest = 512 << 10
 // call shows the changes of a call and asks, until they are stored or refused.
 func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
 	for {
-		send := remote.Call[adminv1.CallActorRequest, adminv1.CallActorResponse]
-		if request.GetAnyEffect() || request.GetEffectId() != "" {
-			send = remote.Change
-		}
-		reply, err := send(s.ctx, s.Client, s.CallActor, request)
+		reply, err := sendCall(s, request)
 		if err != nil {
 			return err
 		}
@@ -115,20 +114,31 @@ func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
 		if reply.GetIsStored() || onlyShows || len(e.GetActors()) == 0 && !e.GetIsUnknown() {
 			return printCall(s, reply, request.GetEffectId() == "" || !reply.GetIsStored())
 		}
-		if err := approveEffect(s, new(consent), e); err != nil {
+		if err := showEffect(s, e); err != nil {
 			return err
 		}
 		request.EffectId = e.GetId()
 	}
 }
 
-// approveEffect shows changes, and returns nil if the operator wants them.
-func approveEffect(s *session, sure *consent, e *effectv1.Effect) error {
+// storeExactly is the question after showEffect.
+const storeExactly = "Store exactly these changes?"
+
+// sendCall sends the request of a preview, or else of a change.
+func sendCall(s *session, request *adminv1.CallActorRequest) (*adminv1.CallActorResponse, error) {
+	if request.GetAnyEffect() || request.GetEffectId() != "" {
+		return change(s, consent.Text(storeExactly), s.CallActor, request)
+	}
+	return remote.Call(s.ctx, s.Client, s.CallActor, request)
+}
+
+// showEffect shows changes. It returns an error if they cannot be approved.
+func showEffect(s *session, e *effectv1.Effect) error {
 	fmt.Fprint(s.cmd.ErrOrStderr(), cleanLines(e.GetText()))
 	if e.GetId() == "" {
 		return errors.New("nothing was changed, because these changes cannot be approved")
 	}
-	return sure.ask(s, func() (string, error) { return "Store exactly these changes?", nil })
+	return nil
 }
 
 // cleanLines returns a text that a terminal may show, with a line break after each line.

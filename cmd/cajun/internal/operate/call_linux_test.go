@@ -99,7 +99,7 @@ func TestApprovals(t *testing.T) {
 		return id
 	}
 	first, second, third := ask(1), ask(2), ask(3)
-	typing(t, "y")
+	typing(t, "y", "y")
 	for _, e := range []expectation{
 		{"approvals", 0, `ann calls lab.v1.Account/alice Pay {"to":"bob","cents":"3"}`, 500},
 		{"approvals " + first, 0, "500 → 499", 500},

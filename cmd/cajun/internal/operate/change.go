@@ -1,17 +1,15 @@
 package operate
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 func newPassivate(g *globals) *cobra.Command {
-	return &cobra.Command{
+	return consent.Require(&cobra.Command{
 		Use:   "passivate KIND/KEY",
 		Short: "Remove an actor from memory",
 		Long: `Remove an actor from memory, after the calls that wait for it. Its state stays stored, and
@@ -19,7 +17,8 @@ the next call loads it again.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
-			reply, err := remote.Change(s.ctx, s.Client, s.PassivateActor, &adminv1.PassivateActorRequest{Kind: kind, Key: key})
+			question := consent.Text("Remove %s from memory?", actorName(kind, key))
+			reply, err := change(s, question, s.PassivateActor, &adminv1.PassivateActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err
 			}
@@ -29,11 +28,10 @@ the next call loads it again.`,
 			}
 			return s.print(reply, "%s %s.\n", actorName(kind, key), result)
 		}),
-	}
+	})
 }
 
 func newResetSchema(g *globals) *cobra.Command {
-	var sure consent
 	cmd := &cobra.Command{
 		Use:   "reset-schema KIND",
 		Short: "Let a program start that cannot read the stored states of a kind",
@@ -49,12 +47,9 @@ program cannot read refuse all calls. Nodes of the old program must not run any 
 			if err != nil {
 				return err
 			}
-			question := fmt.Sprintf("Actors of %s whose stored state the next program cannot read will refuse all calls. "+
+			question := consent.Text("Actors of %s whose stored state the next program cannot read will refuse all calls. "+
 				"Forget how their state was declared?", human.Clean(kind))
-			if err := sure.ask(s, func() (string, error) { return question, nil }); err != nil {
-				return err
-			}
-			reply, err := remote.Change(s.ctx, s.Client, s.ResetStateSchemas, &adminv1.ResetStateSchemasRequest{Kind: kind})
+			reply, err := change(s, question, s.ResetStateSchemas, &adminv1.ResetStateSchemasRequest{Kind: kind})
 			if err != nil {
 				return err
 			}
@@ -65,6 +60,5 @@ program cannot read refuse all calls. Nodes of the old program must not run any 
 			return s.print(reply, result, human.Clean(kind))
 		}),
 	}
-	sure.add(cmd)
-	return cmd
+	return consent.Require(cmd)
 }

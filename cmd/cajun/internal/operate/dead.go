@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -95,6 +96,8 @@ func (sel *selection) add(cmd *cobra.Command, g *globals) {
 			return errors.New("--all selects all kinds: leave out " + args[0])
 		case len(args) == 0 && !sel.all:
 			return errors.New("name a kind or an actor (KIND or KIND/KEY), or select everything with --all")
+		case sel.id == 0 && cmd.Flags().Changed("id"):
+			return errors.New("no dead letter has the ID 0: cajun dead lists them")
 		case sel.id != 0 && oneActor(cmd, args) != nil:
 			return errors.New("an ID is unique only within an actor: write KIND/KEY beside --id")
 		}
@@ -129,7 +132,7 @@ func newResend(g *globals) *cobra.Command {
 		Short: "Try dead letters again at once",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
 			request := &adminv1.ResendDeadLettersRequest{Selection: which}
-			reply, err := remote.Change(s.ctx, s.Client, s.ResendDeadLetters, request)
+			reply, err := change(s, aboutDead(s, which, "Resend %s? The handlers run at once."), s.ResendDeadLetters, request)
 			if err != nil {
 				return err
 			}
@@ -137,22 +140,18 @@ func newResend(g *globals) *cobra.Command {
 		}),
 	}
 	sel.add(cmd, g)
-	return cmd
+	return consent.Require(cmd)
 }
 
 func newDiscard(g *globals) *cobra.Command {
-	var sure consent
 	sel := new(selection)
 	cmd := &cobra.Command{
 		Use:   "discard KIND[/KEY] | --all",
 		Short: "Delete dead letters",
 		Long:  "Delete dead letters. Their handlers never run again, and the messages cannot be restored.",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			if err := sure.ask(s, func() (string, error) { return whatToDiscard(s, which) }); err != nil {
-				return err
-			}
 			request := &adminv1.DiscardDeadLettersRequest{Selection: which}
-			reply, err := remote.Change(s.ctx, s.Client, s.DiscardDeadLetters, request)
+			reply, err := change(s, aboutDead(s, which, "Discard %s? The messages cannot be restored."), s.DiscardDeadLetters, request)
 			if err != nil {
 				return err
 			}
@@ -160,23 +159,24 @@ func newDiscard(g *globals) *cobra.Command {
 		}),
 	}
 	sel.add(cmd, g)
-	sure.add(cmd)
-	return cmd
+	return consent.Require(cmd)
 }
 
-// whatToDiscard returns a question with the number of the selected dead letters.
-func whatToDiscard(s *session, which *adminv1.DeadLetterSelection) (string, error) {
-	list, err := listDead(s, which, 10*maxPage)
-	if err != nil {
-		return "", err
+// aboutDead returns a question with the number of the selected dead letters.
+func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) consent.Question {
+	return func() (string, error) {
+		list, err := listDead(s, which, 10*maxPage)
+		if err != nil {
+			return "", err
+		}
+		all := list.GetDeadLetters()
+		if len(all) == 0 {
+			return "", errors.New("no dead letter matches: cajun dead lists them")
+		}
+		number := plural(len(all), "dead letter", "dead letters")
+		if list.GetNextPageToken() != "" {
+			number = "at least " + number
+		}
+		return fmt.Sprintf(format, number), nil
 	}
-	all := list.GetDeadLetters()
-	if len(all) == 0 {
-		return "", errors.New("no dead letter matches: cajun dead lists them")
-	}
-	number := plural(len(all), "dead letter", "dead letters")
-	if list.GetNextPageToken() != "" {
-		number = "at least " + number
-	}
-	return fmt.Sprintf("Discard %s? The messages cannot be restored.", number), nil
 }

@@ -6,12 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 func newDelete(g *globals) *cobra.Command {
-	var sure consent
 	cmd := &cobra.Command{
 		Use:   "delete KIND/KEY",
 		Short: "Delete the state of an actor",
@@ -25,10 +25,8 @@ field found is false then.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
-			if err := sure.ask(s, func() (string, error) { return whatToDelete(s, kind, key) }); err != nil {
-				return err
-			}
-			reply, err := remote.Change(s.ctx, s.Client, s.DeleteActor, &adminv1.DeleteActorRequest{Kind: kind, Key: key})
+			question := func() (string, error) { return whatToDelete(s, kind, key) }
+			reply, err := change(s, question, s.DeleteActor, &adminv1.DeleteActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err
 			}
@@ -36,8 +34,7 @@ field found is false then.`,
 			return s.print(reply, "%s %s.\n", actorName(kind, key), deletion(reply))
 		}),
 	}
-	sure.add(cmd)
-	return cmd
+	return consent.Require(cmd)
 }
 
 // deletion returns what a deletion has done, as the end of a sentence.

@@ -6,13 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 func newDrain(g *globals) *cobra.Command {
-	var sure consent
 	cmd := &cobra.Command{
 		Use:   "drain NODE",
 		Short: "Hand over the actors of a node, and stop it",
@@ -27,10 +26,8 @@ actor moves, and do not fail. The command returns when the node has begun.`,
 		ValidArgsFunction: g.complete(suggestNodes),
 		RunE: g.run(func(s *session, args []string) error {
 			node := human.Clean(args[0])
-			if err := sure.ask(s, func() (string, error) { return whatToDrain(s, args[0]) }); err != nil {
-				return err
-			}
-			reply, err := remote.Change(s.ctx, s.Client, s.DrainNode, &adminv1.DrainNodeRequest{Node: args[0]})
+			question := func() (string, error) { return whatToDrain(s, args[0]) }
+			reply, err := change(s, question, s.DrainNode, &adminv1.DrainNodeRequest{Node: args[0]})
 			if err != nil {
 				return err
 			}
@@ -44,8 +41,7 @@ actor moves, and do not fail. The command returns when the node has begun.`,
 			return s.print(reply, "Node %s %s. Watch it with cajun status -w.\n", node, now)
 		}),
 	}
-	sure.add(cmd)
-	return cmd
+	return consent.Require(cmd)
 }
 
 // whatToDrain returns a question with the load of the node.

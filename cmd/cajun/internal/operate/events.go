@@ -21,8 +21,8 @@ func newEvents(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "events",
 		Short: "Show what has happened in the cluster",
-		Long: `Show the latest events of the cluster: nodes that join and leave, shards that move, panics
-and dead letters. With -o json, each line is one event.`,
+		Long: `Show the latest events of the cluster: nodes that join and leave, shards that move, panics,
+dead letters, and the changes of operators. With -o json, each line is one event.`,
 		Args: cobra.NoArgs,
 		RunE: g.run(func(s *session, _ []string) error {
 			if last > maxPage {

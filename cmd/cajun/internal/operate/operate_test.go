@@ -21,9 +21,9 @@ import (
 )
 
 // start serves the API and sets CAJUN_ADDR.
-func start(t *testing.T, api adminv1connect.AdminServiceHandler) {
+func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ...connect.ServerInterceptor) {
 	t.Helper()
-	mux, server := http.NewServeMux(), connect.NewServer()
+	mux, server := http.NewServeMux(), connect.NewServer(interceptors...)
 	adminv1connect.RegisterAdminServiceHandler(server, api)
 	connecthttp.Mount(mux, server)
 	console := httptest.NewServer(mux)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	"github.com/cajun-go/cajun/features"
@@ -35,7 +36,8 @@ since it began, because an earlier program may have refreshed some actors.`,
 			if request.Kind, err = fullKind(s, args[0]); err != nil {
 				return err
 			}
-			reply, err := remote.Change(s.ctx, s.Client, s.RefreshActors, request)
+			question := consent.Text("Activate every stored actor of %s, and store those that change?", request.GetKind())
+			reply, err := change(s, question, s.RefreshActors, request)
 			if err != nil {
 				return err
 			}
@@ -58,7 +60,7 @@ since it began, because an earlier program may have refreshed some actors.`,
 	}
 	cmd.Flags().BoolVar(&request.Again, "again", false, "begin from the start if a refresh runs already")
 	cmd.Flags().BoolVar(&wait, "wait", false, "wait until all actors are refreshed; fail if an actor cannot be refreshed")
-	return cmd
+	return consent.Require(cmd)
 }
 
 // checkJoined looks at a refresh that has run already. If a node has started since it began, nodes with an earlier program

@@ -5,13 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 func newResume(g *globals) *cobra.Command {
-	var sure consent
 	cmd := &cobra.Command{
 		Use:   "resume",
 		Short: "Continue the timers and stored messages of a paused cluster",
@@ -20,10 +19,8 @@ the option cajun.WithPause, or after cajun state check --pause. Overdue timers a
 stored messages run at once. A pause cannot begin again before all nodes have stopped.`,
 		Args: cobra.NoArgs,
 		RunE: g.run(func(s *session, _ []string) error {
-			if err := sure.ask(s, func() (string, error) { return whatToResume(s) }); err != nil {
-				return err
-			}
-			reply, err := remote.Change(s.ctx, s.Client, s.ResumeCluster, new(adminv1.ResumeClusterRequest))
+			question := func() (string, error) { return whatToResume(s) }
+			reply, err := change(s, question, s.ResumeCluster, new(adminv1.ResumeClusterRequest))
 			if err != nil {
 				return err
 			}
@@ -34,8 +31,7 @@ stored messages run at once. A pause cannot begin again before all nodes have st
 			return s.print(reply, "%s\n", now)
 		}),
 	}
-	sure.add(cmd)
-	return cmd
+	return consent.Require(cmd)
 }
 
 // whatToResume returns a question with the name of the cluster.

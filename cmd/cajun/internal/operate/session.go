@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/user"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -15,6 +16,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -81,6 +83,10 @@ func (g *globals) connect(cmd *cobra.Command) (*remote.Client, error) {
 			*setting.field = value
 		}
 	}
+	config.User = os.Getenv("CAJUN_USER")
+	if account, err := user.Current(); config.User == "" && err == nil {
+		config.User = account.Username
+	}
 	return remote.New(config)
 }
 
@@ -114,6 +120,14 @@ func (g *globals) runOnActor(do func(s *session, kind, key string, args []string
 		}
 		return do(s, kind, key, args)
 	})
+}
+
+// change asks the operator, and then sends a request that changes the cluster. The command needs consent.Require.
+func change[Q, R any](s *session, question consent.Question, method func(context.Context, *Q) (*R, error), request *Q) (*R, error) {
+	if err := consent.Ask(s.cmd, question); err != nil {
+		return nil, err
+	}
+	return remote.Change(s.ctx, s.Client, method, request)
 }
 
 func (s *session) cluster() (*adminv1.GetClusterResponse, error) {

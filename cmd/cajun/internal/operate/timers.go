@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -32,32 +33,32 @@ Programs that set their timers at each start do not undo these changes.`,
 		}),
 	}
 	most.add(cmd)
-	for _, change := range []timerChange{
+	for _, verb := range []timerChange{
 		{
 			use: "pause", short: "Keep a timer from calling", change: adminv1.TimerChange_TIMER_CHANGE_PAUSE,
-			long: "Keep a timer from calling until you resume it, also if the program sets it again.",
-			done: "is paused",
+			long:     "Keep a timer from calling until you resume it, also if the program sets it again.",
+			question: "Pause %s?", done: "is paused",
 		},
 		{
 			use: "resume", aliases: []string{"continue"}, short: "Let a paused timer call again",
 			long: `Let a paused timer call again. If due times have passed, it makes one call for all of them at once.
 To leave that call out, skip it before.`,
-			change: adminv1.TimerChange_TIMER_CHANGE_RESUME, done: "goes on",
+			change: adminv1.TimerChange_TIMER_CHANGE_RESUME, question: "Resume %s? An overdue call is made at once.", done: "goes on",
 		},
 		{
 			use: "skip", short: "Leave out the next call of a timer", change: adminv1.TimerChange_TIMER_CHANGE_SKIP,
 			long: `Leave out the next call of a timer, or the call that is overdue. The later calls are made. A timer
 that calls once is removed.`,
-			done: "has left out its next call",
+			question: "Leave out the next call of %s?", done: "has left out its next call",
 		},
 		{
 			use: "run", short: "Make the call of a timer now", change: adminv1.TimerChange_TIMER_CHANGE_RUN,
 			long: `Make the call of a timer now, also if the timer is paused. The later calls are made at their times. A
 timer that calls once is removed.`,
-			done: "calls now",
+			question: "Make the call of %s now?", done: "calls now",
 		},
 	} {
-		cmd.AddCommand(change.command(g))
+		cmd.AddCommand(verb.command(g))
 	}
 	return cmd
 }
@@ -101,11 +102,12 @@ type timerChange struct {
 	use, short, long string
 	aliases          []string
 	change           adminv1.TimerChange
+	question         string // %s stands for the timer
 	done             string // the end of the sentence that reports success
 }
 
 func (t timerChange) command(g *globals) *cobra.Command {
-	return &cobra.Command{
+	return consent.Require(&cobra.Command{
 		Use:               t.use + " KIND/KEY TIMER",
 		Aliases:           t.aliases,
 		Short:             t.short,
@@ -115,7 +117,8 @@ func (t timerChange) command(g *globals) *cobra.Command {
 		ValidArgsFunction: g.complete(suggestActors, suggestTimers),
 		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
 			request := &adminv1.ChangeTimerRequest{Kind: kind, Key: key, Name: args[1], Change: t.change}
-			reply, err := remote.Change(s.ctx, s.Client, s.ChangeTimer, request)
+			question := consent.Text(t.question, "the timer "+args[1]+" of "+actorName(kind, key))
+			reply, err := change(s, question, s.ChangeTimer, request)
 			if err != nil {
 				return err
 			}
@@ -124,7 +127,7 @@ func (t timerChange) command(g *globals) *cobra.Command {
 			}
 			return s.print(reply, "The timer %s of %s %s.\n", human.Clean(args[1]), actorName(kind, key), t.done)
 		}),
-	}
+	})
 }
 
 func suggestTimers(c *completion) {

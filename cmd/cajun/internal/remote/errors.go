@@ -31,14 +31,17 @@ func (e *foreignError) Error() string { return fmt.Sprintf("HTTP status %d", e.s
 
 // checked adds the header Authorization to requests, and refuses responses of other servers than consoles.
 type checked struct {
-	next          http.RoundTripper
-	authorization string
+	next                http.RoundTripper
+	authorization, user string
 }
 
 // RoundTrip implements http.RoundTripper.
 func (c *checked) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	if c.user != "" {
+		r.Header.Set("Cajun-User", c.user)
+	}
 	if c.authorization != "" {
-		r = r.Clone(r.Context())
 		r.Header.Set("Authorization", c.authorization)
 	}
 	response, err := c.next.RoundTrip(r)

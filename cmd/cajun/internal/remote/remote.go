@@ -41,6 +41,8 @@ type Config struct {
 	ServerName string
 	// Token is sent in the header Authorization, as a bearer token unless it contains another scheme.
 	Token string
+	// User is the name of the person, for the events of changes.
+	User string
 	// Timeout limits each call, except streams.
 	Timeout time.Duration
 }
@@ -72,7 +74,7 @@ func New(c Config) (*Client, error) {
 		}
 	}
 	client := &http.Client{
-		Transport: &checked{next: transport, authorization: authorization(c.Token)},
+		Transport: &checked{next: transport, authorization: authorization(c.Token), user: url.PathEscape(c.User)},
 		// A redirect leads to a login page, and never to a console.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

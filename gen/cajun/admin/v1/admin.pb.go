@@ -97,6 +97,8 @@ const (
 	EventType_EVENT_TYPE_DEAD_LETTER EventType = 6
 	// The node's lease was not confirmed in time, so its actors wait.
 	EventType_EVENT_TYPE_SUSPENDED EventType = 7
+	// An operator asks for a change. A second event follows if the request fails.
+	EventType_EVENT_TYPE_OPERATOR EventType = 8
 )
 
 // Enum value maps for EventType.
@@ -110,6 +112,7 @@ var (
 		5: "EVENT_TYPE_PANIC",
 		6: "EVENT_TYPE_DEAD_LETTER",
 		7: "EVENT_TYPE_SUSPENDED",
+		8: "EVENT_TYPE_OPERATOR",
 	}
 	EventType_value = map[string]int32{
 		"EVENT_TYPE_UNSPECIFIED":    0,
@@ -120,6 +123,7 @@ var (
 		"EVENT_TYPE_PANIC":          5,
 		"EVENT_TYPE_DEAD_LETTER":    6,
 		"EVENT_TYPE_SUSPENDED":      7,
+		"EVENT_TYPE_OPERATOR":       8,
 	}
 )
 
@@ -3743,7 +3747,10 @@ type Event struct {
 	Key   string    `protobuf:"bytes,6,opt,name=key,proto3" json:"key,omitempty"`
 	Shard uint32    `protobuf:"varint,7,opt,name=shard,proto3" json:"shard,omitempty"`
 	// The data of the event, such as the value of a panic.
-	Detail        string `protobuf:"bytes,8,opt,name=detail,proto3" json:"detail,omitempty"`
+	Detail string `protobuf:"bytes,8,opt,name=detail,proto3" json:"detail,omitempty"`
+	// With EVENT_TYPE_OPERATOR, the name that the console has found for the operator. If the request has the header Cajun-User,
+	// its percent-encoded value follows, as in "token (user ada)". Nobody checks that value.
+	Operator      string `protobuf:"bytes,9,opt,name=operator,proto3" json:"operator,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3830,6 +3837,13 @@ func (x *Event) GetShard() uint32 {
 func (x *Event) GetDetail() string {
 	if x != nil {
 		return x.Detail
+	}
+	return ""
+}
+
+func (x *Event) GetOperator() string {
+	if x != nil {
+		return x.Operator
 	}
 	return ""
 }
@@ -5893,7 +5907,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\ahistory\x18\x01 \x01(\rR\ahistory\x12!\n" +
 	"\fhistory_only\x18\x02 \x01(\bR\vhistoryOnly\"B\n" +
 	"\x13WatchEventsResponse\x12+\n" +
-	"\x05event\x18\x01 \x01(\v2\x15.cajun.admin.v1.EventR\x05event\"\xec\x01\n" +
+	"\x05event\x18\x01 \x01(\v2\x15.cajun.admin.v1.EventR\x05event\"\x88\x02\n" +
 	"\x05Event\x12.\n" +
 	"\x04time\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\tR\x04node\x12-\n" +
@@ -5902,7 +5916,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x04kind\x18\x05 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x06 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x14\n" +
 	"\x05shard\x18\a \x01(\rR\x05shard\x12\x1b\n" +
-	"\x06detail\x18\b \x01(\tB\x03\x80\x01\x01R\x06detail\"\x14\n" +
+	"\x06detail\x18\b \x01(\tB\x03\x80\x01\x01R\x06detail\x12\x1a\n" +
+	"\boperator\x18\t \x01(\tR\boperator\"\x14\n" +
 	"\x12ListIndexesRequest\"H\n" +
 	"\x13ListIndexesResponse\x121\n" +
 	"\x05kinds\x18\x01 \x03(\v2\x1b.cajun.admin.v1.KindIndexesR\x05kinds\"\xc7\x01\n" +
@@ -6042,7 +6057,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x14MEMBER_STATE_JOINING\x10\x01\x12\x17\n" +
 	"\x13MEMBER_STATE_ACTIVE\x10\x02\x12\x19\n" +
 	"\x15MEMBER_STATE_DRAINING\x10\x03\x12\x1c\n" +
-	"\x18MEMBER_STATE_UNREACHABLE\x10\x04*\xe8\x01\n" +
+	"\x18MEMBER_STATE_UNREACHABLE\x10\x04*\x81\x02\n" +
 	"\tEventType\x12\x1a\n" +
 	"\x16EVENT_TYPE_UNSPECIFIED\x10\x00\x12\x1c\n" +
 	"\x18EVENT_TYPE_MEMBER_JOINED\x10\x01\x12\x1a\n" +
@@ -6051,7 +6066,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x16EVENT_TYPE_SHARD_MOVED\x10\x04\x12\x14\n" +
 	"\x10EVENT_TYPE_PANIC\x10\x05\x12\x1a\n" +
 	"\x16EVENT_TYPE_DEAD_LETTER\x10\x06\x12\x18\n" +
-	"\x14EVENT_TYPE_SUSPENDED\x10\a*\x89\x01\n" +
+	"\x14EVENT_TYPE_SUSPENDED\x10\a\x12\x17\n" +
+	"\x13EVENT_TYPE_OPERATOR\x10\b*\x89\x01\n" +
 	"\vTimerChange\x12\x1c\n" +
 	"\x18TIMER_CHANGE_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12TIMER_CHANGE_PAUSE\x10\x01\x12\x17\n" +

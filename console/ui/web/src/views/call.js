@@ -46,7 +46,9 @@ function Form({ kind, name, methods, changed }) {
   }
   const preview = event => {
     event.preventDefault()
-    send({ kind, key: name, method: method.name, requestJson: event.target.elements.request.value })
+    const requestJson = event.target.elements.request.value
+    if (requestJson.trim()) send({ kind, key: name, method: method.name, requestJson })
+    else setState({ error: new Error("Nothing was called, because the request is empty. Write {} for a request without fields.") })
   }
   return html`<form onSubmit=${preview} onInput=${() => setState({})}>
     <div class="filter">

@@ -1,0 +1,73 @@
+// Package consent asks the operator before a command changes a cluster.
+package consent
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+)
+
+// Question returns what the operator is asked. It may read the cluster for that, so it runs only on a terminal.
+type Question func() (string, error)
+
+// Text returns a Question with a fixed text.
+func Text(format string, args ...any) Question {
+	return func() (string, error) { return fmt.Sprintf(format, args...), nil }
+}
+
+// Require adds the flag --yes to a command that changes a cluster, and returns the command.
+func Require(cmd *cobra.Command) *cobra.Command {
+	cmd.Flags().BoolP("yes", "y", false, "do not ask for confirmation")
+	return cmd
+}
+
+// IsGiven reports whether the flag --yes is set.
+func IsGiven(cmd *cobra.Command) bool {
+	yes, _ := cmd.Flags().GetBool("yes") // false without the flag
+	return yes
+}
+
+// Ask asks on the terminal, unless the flag --yes is set. It returns an error if the answer is not yes.
+func Ask(cmd *cobra.Command, question Question) error {
+	if IsGiven(cmd) {
+		return nil
+	}
+	in := cmd.InOrStdin()
+	if !human.IsTerminal(in) {
+		if ranUnasked(cmd) {
+			return nil
+		}
+		return errors.New("nothing was changed, because no terminal can confirm it: add --yes")
+	}
+	text, err := question()
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(cmd.ErrOrStderr(), "%s [y/N] ", human.Clean(text))
+	// Reading a terminal cannot be cancelled. From here on, Ctrl-C ends the process at once.
+	signal.Reset(os.Interrupt)
+	answer, _ := bufio.NewReader(in).ReadString('\n')
+	switch strings.ToLower(strings.TrimSpace(answer)) {
+	case "y", "yes":
+		return nil
+	}
+	return errors.New("nothing was changed")
+}
+
+// ranUnasked reports whether a command had no flag --yes in v0.3. Scripts of that time run it without a terminal and without
+// the flag, and must keep working. The list never grows.
+func ranUnasked(cmd *cobra.Command) bool {
+	switch strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ") {
+	case "passivate", "refresh", "dead resend", "approvals refuse", "processes retry", "processes skip",
+		"timers pause", "timers resume", "timers skip", "timers run", "state check", "state copy":
+		return true
+	}
+	return false
+}

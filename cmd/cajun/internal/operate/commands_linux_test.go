@@ -1,0 +1,163 @@
+package operate_test
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"connectrpc.com/connect/v2"
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/internal/adminfake"
+)
+
+// counting is a cluster that counts the requests for changes.
+type counting struct {
+	*adminfake.Service
+	changes atomic.Int32
+}
+
+func startCounting(t *testing.T) *counting {
+	c := &counting{Service: adminfake.New()}
+	start(t, c, func(next connect.ServerFunc) connect.ServerFunc {
+		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
+			if spec.IdempotencyLevel != connect.IdempotencyNoSideEffects && !strings.HasSuffix(spec.Procedure, "/CallActor") {
+				c.changes.Add(1)
+			}
+			return next(ctx, spec, stream)
+		}
+	})
+	return c
+}
+
+func (*counting) ListMethods(context.Context, *adminv1.ListMethodsRequest) (*adminv1.ListMethodsResponse, error) {
+	return &adminv1.ListMethodsResponse{Methods: []*adminv1.MethodDescription{{Name: "Pay"}}}, nil
+}
+
+func (c *counting) CallActor(_ context.Context, r *adminv1.CallActorRequest) (*adminv1.CallActorResponse, error) {
+	stores := r.GetAnyEffect() || r.GetEffectId() != ""
+	if stores {
+		c.changes.Add(1)
+	}
+	return &adminv1.CallActorResponse{IsStored: stores, Effect: &effectv1.Effect{Id: "e", IsUnknown: true}}, nil
+}
+
+func (*counting) ListApprovals(context.Context, *adminv1.ListApprovalsRequest) (*adminv1.ListApprovalsResponse, error) {
+	return &adminv1.ListApprovalsResponse{Approvals: []*adminv1.Approval{{Status: "waiting", Effect: &effectv1.Effect{Id: "e"}}}}, nil
+}
+
+func (*counting) DecideApproval(context.Context, *adminv1.DecideApprovalRequest) (*adminv1.DecideApprovalResponse, error) {
+	return new(adminv1.DecideApprovalResponse), nil
+}
+
+// commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
+func commandLines(parent *cobra.Command) map[*cobra.Command]string {
+	values := strings.NewReplacer("KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
+		"METHOD|ID", "Remind", "METHOD", "Pay", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "check URL", "check none --pause",
+		"[", "", "]", "")
+	lines := make(map[*cobra.Command]string)
+	for _, cmd := range parent.Commands() {
+		if cmd.Runnable() && cmd.GroupID != "projects" {
+			lines[cmd] = strings.TrimPrefix(parent.CommandPath()+" "+values.Replace(cmd.Use), "cajun ")
+		}
+		for below, line := range commandLines(cmd) {
+			lines[below] = line
+		}
+	}
+	return lines
+}
+
+// input makes a text the standard input, which is no terminal.
+func input(t *testing.T, text string) {
+	name := filepath.Join(t.TempDir(), "input")
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stdin := os.Stdin
+	t.Cleanup(func() { os.Stdin = stdin; file.Close() })
+	os.Stdin = file
+}
+
+// TestEveryChangeAsks runs all commands, also future ones. Each one either changes nothing, or asks and takes --yes.
+func TestEveryChangeAsks(t *testing.T) {
+	unaskedInV03 := []string{"passivate", "refresh", "dead resend", "approvals refuse", "processes retry", "processes skip",
+		"timers pause", "timers resume", "timers skip", "timers run", "state check", "state copy"}
+	for cmd, line := range commandLines(command.NewRoot()) {
+		name := strings.TrimPrefix(cmd.CommandPath(), "cajun ")
+		t.Run(name, func(t *testing.T) {
+			api, asks := startCounting(t), cmd.Flags().Lookup("yes") != nil
+			typing(t, "n")
+			code, _, stderr := cajun(t, line)
+			if api.changes.Load() > 0 || asks != strings.Contains(stderr, "[y/N]") || asks != (code != 0) {
+				t.Fatalf("%s, answered with no: exit code %d, %d changes\n%s", line, code, api.changes.Load(), stderr)
+			}
+			if !asks {
+				return
+			}
+			input(t, "y\n")
+			for flag, want := range map[string]bool{"": slices.Contains(unaskedInV03, name), " --yes": true} {
+				before := api.changes.Load()
+				_, _, stderr := cajun(t, line+flag)
+				ran := api.changes.Load() > before || strings.Contains(stderr, "postgres://") // the commands of state find no store
+				if ran != want || want == strings.Contains(stderr, "add --yes") {
+					t.Errorf("%s%s without a terminal: has run: %t\n%s", line, flag, ran, stderr)
+				}
+			}
+		})
+	}
+}
+
+// TestEmptyArguments replaces each argument of each command by an empty one, as a variable does that is not set.
+func TestEmptyArguments(t *testing.T) {
+	api := startCounting(t)
+	run := func(args ...string) (int, string) {
+		var out bytes.Buffer
+		return command.Run(t.Context(), args, &out, &out), out.String()
+	}
+	lines := []string{"dead resend Account --method Refund", "dead discard Account --yes --method Refund", "actors Account --prefix a",
+		"actors Account --where a", "actors Account --columns a", "actors --node a", "doctor --against a", "state check a --cluster a"}
+	for i, line := range lines {
+		lines[i] = line[:strings.LastIndex(line, " ")] + " $X"
+	}
+	for cmd, line := range commandLines(command.NewRoot()) {
+		words := strings.Fields(line)
+		for i := strings.Count(cmd.CommandPath(), " "); i < len(words); i++ {
+			if !strings.HasPrefix(words[i], "--") {
+				lines = append(lines, strings.Join(slices.Concat(words[:i], []string{"$X"}, words[i+1:]), " "))
+			}
+		}
+	}
+	for _, line := range lines {
+		for _, empty := range []string{"", " \n"} {
+			args := strings.Fields(line)
+			args[slices.Index(args, "$X")] = empty
+			if code, output := run(args...); code != 2 {
+				t.Errorf("%q: exit code %d\n%s", args, code, output)
+			}
+		}
+	}
+	for _, text := range []string{"", " \n", "\uFEFF"} {
+		input(t, text)
+		if code, output := run("call", "Account/a", "Pay", "-", "--yes"); code != 1 || !strings.Contains(output, "standard input is empty") {
+			t.Errorf("the input %q: exit code %d\n%s", text, code, output)
+		}
+	}
+	if code, output := run("dead", "resend", "Account/acc-0", "--id", "0"); code != 2 || api.changes.Load() > 0 {
+		t.Errorf("exit code %d, %d changes\n%s", code, api.changes.Load(), output)
+	}
+	if code, output := run("status", "--token", ""); code != 0 {
+		t.Errorf("without a token: exit code %d\n%s", code, output)
+	}
+}
