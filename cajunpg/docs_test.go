@@ -13,7 +13,8 @@ func TestDocs(t *testing.T) {
 	t.Parallel()
 	server := pgtest.New(t, "fsync = off\n")
 	as := func(role string) string { return strings.Replace(server.Conn, "user=postgres", "user="+role, 1) }
-	admin := pgtest.Connect(t, server.Conn)
+	pgtest.Connect(t, server.Conn).Do("create role manager login createrole; alter database postgres owner to manager")
+	admin := pgtest.Connect(t, as("manager")) // as in a managed service, it is no superuser
 	k := newCounting()
 	blocks := pgtest.SQL(t, "../docs/stores.md")
 	if len(blocks) < 5 {

@@ -22,11 +22,17 @@ import (
 // number is the type of requests, replies and states.
 type number = wrapperspb.Int64Value
 
-type counter struct{ state *number }
+type counter struct {
+	state          *number
+	key, statement string
+}
 
-func (c *counter) add(_ context.Context, req *number) (*number, error) {
+func (c *counter) add(ctx context.Context, req *number) (_ *number, err error) {
 	c.state.Value += req.GetValue()
-	return wrapperspb.Int64(c.state.GetValue()), nil
+	if c.statement != "" {
+		err = cajunpg.Exec(ctx, c.statement, c.key, c.state.GetValue())
+	}
+	return wrapperspb.Int64(c.state.GetValue()), err
 }
 
 // counters is a cluster of one node, which stops and starts again with other stores.
@@ -35,12 +41,14 @@ type counters struct {
 	cluster string
 	kind    *cajun.Kind
 	add     *cajun.Method[*number, *number]
+	// statement runs in each call with the key and the new value, unless it is empty.
+	statement string
 }
 
 func newCounters(t *testing.T, cluster string) *counters {
 	kind := &cajun.Kind{Name: "test.v1.Counter", Shards: 16}
 	add := cajun.NewMethod[*number, *number](kind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	return &counters{t, cmp.Or(cluster, cajun.DefaultCluster), kind, add}
+	return &counters{t, cmp.Or(cluster, cajun.DefaultCluster), kind, add, ""}
 }
 
 // run starts a node, calls each actor, and stops the node.
@@ -53,7 +61,7 @@ func (c *counters) run(store cajun.Option, runs int64) {
 // the given number of runs, so all but the first call with the key are repeats. The node leaves the cluster on stop.
 func (c *counters) start(store cajun.Option, runs int64) (stop func()) {
 	c.Helper()
-	spawn := func(_ *cajun.Self, s *number) (*counter, error) { return &counter{s}, nil }
+	spawn := func(self *cajun.Self, s *number) (*counter, error) { return &counter{s, self.Key(), c.statement}, nil }
 	node, err := cajun.Start(c.Context(), store, cajun.WithCluster(c.cluster),
 		cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		cajun.HostWithState(c.kind, spawn, cajun.Handle(c.add, (*counter).add)))

@@ -17,11 +17,20 @@ import (
 	"github.com/cajun-go/cajun/pause"
 )
 
-// TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md. The first command runs while a node is running. A node with the restored database must continue with
-// the same states and remembered calls, and with paused timers and stored messages.
+// TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md, with the roles of docs/stores.md and without a
+// superuser. The first command runs while a node is running. A node with the restored database must continue with the same
+// states, remembered calls and own tables, and with paused timers and stored messages.
 func TestBackup(t *testing.T) {
 	thorough.Only(t, "a backup of a real database takes long")
 	database, restored := databases(t)
+	as := func(role, url string) string { return strings.Replace(url, "user=postgres", "user="+role, 1) }
+	pgtest.Connect(t, database).Do(`create role manager login createrole;
+		alter database postgres owner to manager; alter database second owner to manager`)
+	manager := pgtest.Connect(t, as("manager", database))
+	roles := pgtest.SQL(t, "../../../../docs/stores.md")
+	manager.Do(roles[0] + `create table additions (key text, total bigint, primary key (key, total));
+		grant insert on additions to cajun; grant create on schema public to cajun`)
+	pgtest.Connect(t, as("cajun", database)).Do("create table of_the_nodes (n serial)")
 	page, err := os.ReadFile("../../../../docs/backup.md")
 	if err != nil {
 		t.Fatal(err)
@@ -41,18 +50,31 @@ func TestBackup(t *testing.T) {
 		cmd := exec.CommandContext(t.Context(), "bash", "-euc", commands)
 		cmd.Dir = work
 		cmd.Env = append(os.Environ(), "PATH="+tools+":"+pgserver.Binaries()+":"+os.Getenv("PATH"),
-			"DATABASE_URL="+database, "RESTORED_URL="+restored)
+			"DATABASE_URL="+as("manager", database), "RESTORED_URL="+as("manager", restored))
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s%v\n%s", commands, err, out)
 		}
 	}
 	c := newCounters(t, "")
-	stop := c.start(cajunpg.With(database), 1)
+	c.statement = "insert into additions values ($1, $2)"
+	stop := c.start(cajunpg.With(as("cajun", database)), 1)
+	pgtest.Until(t, "the view exists", func() bool { return manager.Number("select count(to_regclass('actors.counter'))") > 0 })
+	manager.Do(roles[1] + `grant insert on additions to cajun_node;
+		create view agreeing as select key from actors.counter join (select key, max(total) from additions group by key) a using (key)
+		where value = max`)
 	run(blocks[0][1])
+	stop()
+	c.run(cajunpg.With(as("cajun", database)), 2) // is lost
+	manager = pgtest.Connect(t, as("manager", restored))
+	manager.Do(regexp.MustCompile("`(grant .*?)`").FindStringSubmatch(section)[1])
 	run(blocks[1][1])
 	run(blocks[2][1])
-	c.run(cajunpg.With(restored), 2)
-	stop()
+	for i, role := range []string{"cajun", "cajun_node"} {
+		if n := manager.Number("select count(*) from agreeing"); n != 50 {
+			t.Errorf("%d of 50 actors agree with their rows", n)
+		}
+		c.run(cajunpg.With(as(role, restored)), int64(2+i))
+	}
 	practice, err := storecopy.Open(t.Context(), restored, cajun.DefaultCluster, true)
 	if err != nil {
 		t.Fatal(err)
