@@ -210,9 +210,6 @@ func TestExecRefuses(t *testing.T) {
 			t.Errorf("%q: %v, want %v", sql, err, want)
 		}
 	}
-	if err := Exec(t.Context(), "select $1", struct{ A int }{1}); connect.CodeOf(err) != connect.CodeInvalidArgument || !strings.Contains(err.Error(), "$1") {
-		t.Errorf("an argument without a type: %v", err)
-	}
 }
 
 // TestExecInProcess checks that a process gets the refusal of a constraint as the result of its turn, and that its statements run

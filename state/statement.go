@@ -1,6 +1,9 @@
 package state
 
-import "fmt"
+import (
+	"context"
+	"fmt"
+)
 
 // Statement is an SQL statement on the program's own tables. It belongs to a Commit.
 type Statement struct {
@@ -17,6 +20,27 @@ func (s Statement) Size() int {
 	}
 	return n
 }
+
+// An ArgEncoder converts Go values to the Args of a Statement. The text of a value depends on the type of its parameter, which
+// only the database knows.
+type ArgEncoder interface {
+	// EncodeArgs returns the Args for a statement of an actor in the shard. It runs no statement. It returns an *ArgError if a
+	// value does not fit, and a *StatementError if the database refuses the SQL. After other errors, a retry may succeed.
+	EncodeArgs(ctx context.Context, shard Shard, sql string, args []any) ([][]byte, error)
+}
+
+// ArgError is returned if a Go value cannot be a parameter of a statement. Its text does not contain the value.
+type ArgError struct {
+	// Reason names the parameter and the types.
+	Reason string
+	// Err is the error of the driver. It can contain the value.
+	Err error
+}
+
+func (e *ArgError) Error() string { return e.Reason }
+
+// Unwrap returns the error of the driver.
+func (e *ArgError) Unwrap() error { return e.Err }
 
 // StatementError is returned if the database has refused a statement. Nothing was written.
 type StatementError struct {

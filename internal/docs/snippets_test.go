@@ -149,7 +149,7 @@ var (
 	node *cajun.Node
 )
 `,
-	"tables.md": "", // see also TestTables
+	"tables.md": "\nvar ctx context.Context\n", // see also TestTables
 	"telemetry.md": `
 var (
 	ctx    context.Context

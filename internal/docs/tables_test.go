@@ -64,7 +64,9 @@ func TestTables(t *testing.T) {
 		case "sql":
 			db.Do(strings.TrimSpace(b.text))
 		case "go":
-			f.Write("tables/user.go", program(t, "tables.md", b))
+			if strings.HasPrefix(b.text, "type user") { // TestSnippets compiles the other blocks
+				f.Write("tables/user.go", program(t, "tables.md", b))
+			}
 		}
 	}
 	f.Write("tables/tables_test.go", tablesTest)

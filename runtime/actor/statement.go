@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"errors"
 
 	"connectrpc.com/connect/v2"
 
@@ -23,14 +24,58 @@ const (
 	MaxStatementBytes = 256 << 10
 )
 
-// Execute adds a statement to the commit of the handler that ctx belongs to.
-func Execute(ctx context.Context, s state.Statement) error {
+// turnOfStatement returns the turn of the handler that ctx belongs to.
+func turnOfStatement(ctx context.Context) (*Turn, *rpc.Failure) {
 	t := TurnFrom(ctx)
 	if t == nil || t.call.origin == originHook {
-		return rpc.FailedPrecondition("the statement was not run, because it belongs to the commit of a handler: use the context " +
-			"that a handler gets, or a connection of your own").Err()
+		return nil, rpc.FailedPrecondition("the statement was not run, because it belongs to the commit of a handler: use the " +
+			"context that a handler gets, or a connection of your own")
 	}
-	fail := t.changeStatements(func(own *[]state.Statement) *rpc.Failure {
+	return t, nil
+}
+
+// EncodeArgs converts the values of a statement with the encoder of the state store, or with otherwise if it has none. If the
+// database refuses the SQL or does not answer, the turn fails as it would in its commit, whatever the handler returns. So a short
+// fault never becomes the stored reply of a call.
+func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]any) ([][]byte, error)) ([][]byte, error) {
+	t, fail := turnOfStatement(ctx)
+	if fail == nil {
+		fail = t.changeStatements(func(*[]state.Statement) *rpc.Failure { return nil }) // checks that the turn may have some
+	}
+	if fail != nil {
+		return nil, fail.Err()
+	}
+	shard := t.call.activation.shard
+	encoder := shard.node.State.Limits().Encoder
+	if encoder == nil {
+		return otherwise(args)
+	}
+	ctx, cancel := context.WithTimeout(shard.ctx, loadTimeout) // as for a load: pgx closes the connection of a cancelled request
+	defer cancel()
+	texts, err := encoder.EncodeArgs(ctx, shard.id, sql, args)
+	if err == nil {
+		return texts, nil
+	}
+	if unfit, ok := errors.AsType[*state.ArgError](err); ok {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the statement was not run, because %s", unfit.Reason).WithCause(err).Err()
+	}
+	fail = rpc.Unavailable("the turn is undone, because the database does not answer now: %v", err).WithCause(err)
+	fail.InternalText, fail.Outcome = true, guarantee.NotCommitted
+	if refused, ok := errors.AsType[*state.StatementError](err); ok {
+		describeStatement(fail, refused)
+	}
+	err = fail.Err()
+	t.retry(fail)
+	return nil, err
+}
+
+// Execute adds a statement to the commit of the handler that ctx belongs to.
+func Execute(ctx context.Context, s state.Statement) error {
+	t, fail := turnOfStatement(ctx)
+	if fail != nil {
+		return fail.Err()
+	}
+	fail = t.changeStatements(func(own *[]state.Statement) *rpc.Failure {
 		fail := roomForStatements(*own, []state.Statement{s})
 		if fail == nil {
 			*own = append(*own, s)

@@ -21,55 +21,125 @@ const maxStatements = 256
 
 // beginStatements ends the transaction with an error if commit_v4 has refused it, because division by zero is one.
 const beginStatements = `
-select 1 / (coalesce(current_setting('cajun.refused', true), '') <> 'yes')::int, set_config('lock_timeout', '500ms', true)`
+select (` + countPrepared + `), 1 / (coalesce(current_setting('cajun.refused', true), '') <> 'yes')::int`
+
+// limitLocks limits each wait for a lock, until the end of the transaction.
+const limitLocks = `set_config('lock_timeout', '500ms', true)`
 
 // limitStatement runs before each statement. All of them together may take 2 s, because the shards of the actors cannot move
 // until the end of the transaction.
 const limitStatement = `
-select set_config('statement_timeout', greatest(1, 2000 - 1000 * extract(epoch from clock_timestamp() - now()))::int::text, true)`
+select set_config('statement_timeout', greatest(1, 2000 - 1000 * extract(epoch from clock_timestamp() - now()))::int::text, true),
+  ` + limitLocks
+
+// runDeferred runs the deferred triggers and constraints. No timeout applies to them if the commit runs them.
+const runDeferred = "set constraints all immediate"
 
 // noteRefusal is added to the columns of commit_v4, which returns a row only if it refuses the commit.
 const noteRefusal = ", set_config('cajun.refused', 'yes', true) from "
 
-// commitWithStatements is Commit for commits with statements. All of it is one message to the server, and so one
-// transaction. The server never waits for this program while it holds locks.
+// commitWithStatements is Commit for commits with statements. All of it is one message to the server. So the server never waits
+// for this program while it holds locks.
 func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit) error {
-	var refused *refusal
-	done := 0 // the number of parts of the transaction that have succeeded
-	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		batch, err := statementBatch(s, c.Conn(), commits)
-		if err != nil {
+	var b *statementBatch
+	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) (err error) {
+		if b, err = newStatementBatch(s, c.Conn(), commits); err != nil {
 			return err
 		}
-		refused, done = nil, 0
-		results := c.Conn().PgConn().ExecBatch(ctx, batch)
-		for results.NextResult() {
-			r := results.ResultReader().Read()
-			if r.Err == nil && done == 0 && len(r.Rows) > 0 {
-				refused, err = readRefusal(r.Rows[0])
-			}
-			if r.Err == nil {
-				done++
-			}
-		}
-		if end := results.Close(); refused == nil && err == nil {
-			err = end // otherwise, it is the error of beginStatements
+		err = b.run(ctx, c.Conn().PgConn())
+		if b.hasBegun() {
+			renewSession(ctx, s, c.Conn(), b.preparedBefore, b.preparedAfter)
 		}
 		return err
 	})
 	switch {
-	case err != nil && done >= ownParts && pgclient.Code(err) != "":
-		return statementError(err, commits, (done-ownParts)/2)
+	case pgclient.Code(err) != "" && b != nil && b.hasBegun():
+		return statementError(err, commits, (b.done-b.first)/2)
 	case err != nil:
 		return commitError(err)
-	case refused != nil:
-		return refused.of(commits)
+	case b.refused != nil:
+		return b.refused.of(commits)
 	}
 	return nil
 }
 
-// ownParts is the number of parts of the transaction before the first statement of the program. Each statement has two parts.
-const ownParts = 2
+// statementBatch is the message with the call of commit_v4 and the statements, and what the server has answered. The connection
+// prepares none of its parts, so they also work behind a pooler, and after a change of the program's tables.
+type statementBatch struct {
+	parts pgconn.Batch
+	// size is the number of parts. The statements begin at the position first, and have two parts each. commit is the position
+	// of the commit.
+	size, first, commit int
+
+	done    int // the number of parts that have succeeded
+	refused *refusal
+	// preparedBefore and preparedAfter are the results of countPrepared.
+	preparedBefore, preparedAfter string
+}
+
+func newStatementBatch(s *Store, c *pgx.Conn, commits []state.Commit) (*statementBatch, error) {
+	sql, args := s.commitCall(commits)
+	var values pgx.ExtendedQueryBuilder
+	if err := values.Build(c.TypeMap(), nil, args); err != nil {
+		return nil, err
+	}
+	b := &statementBatch{size: 1}
+	b.parts.ExecParams(strings.Replace(sql, " from ", noteRefusal, 1), values.ParamValues, nil, values.ParamFormats, refusalFormats)
+	b.add(beginStatements)
+	if s.connections.Pooled || s.hooks.exist() {
+		b.add(noteSettings)
+	}
+	b.add("begin") // includes the earlier parts. After an error, the session then waits for renewSession.
+	b.first = b.size
+	for i := range commits {
+		for _, st := range commits[i].Statements {
+			b.add(limitStatement)
+			b.add(st.SQL, st.Args...)
+		}
+	}
+	b.add(limitStatement)
+	b.add(runDeferred)
+	b.add(resetSession)
+	b.commit = b.size
+	b.add("commit")
+	b.add(releaseSession)
+	b.add(countPrepared)
+	return b, nil
+}
+
+func (b *statementBatch) add(sql string, args ...[]byte) {
+	b.parts.ExecParams(sql, args, nil, nil, nil)
+	b.size++
+}
+
+// hasBegun reports whether the server has reached the statements of the program.
+func (b *statementBatch) hasBegun() bool { return b.done >= b.first }
+
+// run sends the batch. It returns nil if the transaction is committed, or if commit_v4 has refused it.
+func (b *statementBatch) run(ctx context.Context, c *pgconn.PgConn) (unreadable error) {
+	results := c.ExecBatch(ctx, &b.parts)
+	for results.NextResult() {
+		r := results.ResultReader()
+		for r.NextRow() {
+			switch row := r.Values(); b.done {
+			case 0:
+				b.refused, unreadable = readRefusal(row)
+			case 1:
+				b.preparedBefore = string(row[0])
+			case b.size - 1:
+				b.preparedAfter = string(row[0])
+			}
+		}
+		if _, err := r.Close(); err == nil {
+			b.done++
+		}
+	}
+	err := results.Close()
+	if b.refused != nil || unreadable != nil || b.done > b.commit {
+		return unreadable // err is that of beginStatements, or of the parts behind the commit
+	}
+	return err
+}
 
 // statementError returns the error of the first statement that is not done. If all are done, the database has refused the
 // end of the transaction.
@@ -100,29 +170,9 @@ func readRefusal(row [][]byte) (*refusal, error) {
 		epoch = &text
 	}
 	r := &refusal{at: at, fenced: string(row[1]) == "t"}
-	r.current, err = decodeFence(epoch, row[3])
+	r.current, err = decodeFence(epoch, slices.Clone(row[3]))
 	return r, err
 }
 
 // refusalFormats are the formats of the columns of commit_v4 and noteRefusal: text, and binary for the session.
 var refusalFormats = []int16{pgx.TextFormatCode, pgx.TextFormatCode, pgx.TextFormatCode, pgx.BinaryFormatCode, pgx.TextFormatCode}
-
-// statementBatch returns the call of commit_v4 and the statements. The connection prepares none of them, so they also work
-// behind a pooler, and after a change of the program's tables.
-func statementBatch(s *Store, c *pgx.Conn, commits []state.Commit) (*pgconn.Batch, error) {
-	sql, args := s.commitCall(commits)
-	var values pgx.ExtendedQueryBuilder
-	if err := values.Build(c.TypeMap(), nil, args); err != nil {
-		return nil, err
-	}
-	batch := new(pgconn.Batch)
-	batch.ExecParams(strings.Replace(sql, " from ", noteRefusal, 1), values.ParamValues, nil, values.ParamFormats, refusalFormats)
-	batch.ExecParams(beginStatements, nil, nil, nil, nil)
-	for i := range commits {
-		for _, st := range commits[i].Statements {
-			batch.ExecParams(limitStatement, nil, nil, nil, nil)
-			batch.ExecParams(st.SQL, st.Args, nil, nil, nil)
-		}
-	}
-	return batch, nil
-}

@@ -53,6 +53,8 @@ type Store struct {
 	sql         statements
 	connections *pgclient.Connections
 	oldest      *oldest
+	encoder     *encoder
+	hooks       hooks
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
 }

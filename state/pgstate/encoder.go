@@ -1,0 +1,101 @@
+package pgstate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/state"
+)
+
+// mayBeHidden reports whether an error says that a table, function, type or schema is missing or forbidden. An earlier statement
+// of the commit can change that: it may set the search path or the role, or create the table.
+func mayBeHidden(code string) bool {
+	return slices.Contains([]string{"42P01", "42883", "42704", "3F000", "42501"}, code)
+}
+
+// encoder converts the values of the program's statements as pgx does: it asks the server for the types of the parameters. It
+// keeps no answer, because a table can change at any time.
+type encoder struct {
+	connections *pgclient.Connections
+	// asking has a token for each request. A request waits if its table is locked, and must leave connections for commits.
+	asking chan struct{}
+}
+
+func newEncoder(cs *pgclient.Connections, maxConns int32) *encoder {
+	return &encoder{connections: cs, asking: make(chan struct{}, max(1, maxConns/2))}
+}
+
+// EncodeArgs implements state.ArgEncoder.
+func (e *encoder) EncodeArgs(ctx context.Context, _ state.Shard, sql string, args []any) (texts [][]byte, err error) {
+	if texts, ok := pgclient.PlainArgs(args); ok {
+		return texts, nil
+	}
+	ctx, leave, err := e.connections.Enter(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer leave()
+	select {
+	case e.asking <- struct{}{}:
+		defer func() { <-e.asking }()
+	case <-ctx.Done():
+		return nil, fmt.Errorf("state: other statements wait for the types of their parameters: %w", ctx.Err())
+	}
+	var unfit error
+	err = e.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
+		types, err := parameterTypes(ctx, c.Conn().PgConn(), sql)
+		if err == nil {
+			texts, unfit = pgclient.TypedArgs(c.Conn().TypeMap(), types, args)
+		}
+		return err
+	})
+	switch code := pgclient.Code(err); {
+	case mayBeHidden(code):
+		if texts, unfit = pgclient.UnambiguousArgs(args); unfit != nil {
+			err = fmt.Errorf("%w; %v, so the table must be visible without earlier statements: write its schema before its name", err, unfit)
+			return nil, &state.StatementError{Code: code, Err: err}
+		}
+	case code != "" && !strings.HasPrefix(code, "08"): // a pooler reports with 08 that it has no server
+		return nil, &state.StatementError{Code: code, Err: err}
+	case err != nil:
+		return nil, fmt.Errorf("state: the types of the parameters could not be read: %w", err)
+	case unfit != nil:
+		return nil, &state.ArgError{Reason: unfit.Error(), Err: errors.Unwrap(unfit)}
+	}
+	return texts, nil
+}
+
+// parameterTypes returns the OIDs of the parameters of a statement, which does not run. The request is one transaction, and
+// leaves no prepared statement, so it works behind a pooler.
+func parameterTypes(ctx context.Context, c *pgconn.PgConn, sql string) ([]uint32, error) {
+	p := c.StartPipeline(ctx)
+	defer p.Close() // reads the rest of the answer, or closes the connection
+	p.SendQueryParams("select "+limitLocks, nil, nil, nil, nil)
+	p.SendPrepare("", sql, nil)
+	if err := p.Sync(); err != nil {
+		return nil, err
+	}
+	for {
+		result, err := p.GetResults()
+		if err != nil {
+			return nil, err
+		}
+		switch r := result.(type) {
+		case *pgconn.StatementDescription:
+			return r.ParamOIDs, nil
+		case *pgconn.ResultReader:
+			if _, err := r.Close(); err != nil {
+				return nil, err
+			}
+		default:
+			return nil, errors.New("PostgreSQL has not described the statement")
+		}
+	}
+}
