@@ -1,11 +1,19 @@
 package cajunpg
 
 import (
+	"context"
+	"errors"
+	"log/slog"
 	"strings"
+	"sync"
 	"testing"
 
+	"github.com/cajun-go/cajun"
+	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/index"
 	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate"
 )
 
 // TestDocs runs the SQL of docs/stores.md. It starts nodes with the roles of this page.
@@ -16,6 +24,11 @@ func TestDocs(t *testing.T) {
 	pgtest.Connect(t, server.Conn).Do("create role manager login createrole; alter database postgres owner to manager")
 	admin := pgtest.Connect(t, as("manager")) // as in a managed service, it is no superuser
 	k := newCounting()
+	leave := func(node *cajun.Node) {
+		if err := errors.Join(node.Drain(t.Context()), node.Close()); err != nil {
+			t.Error(err)
+		}
+	}
 	blocks := pgtest.SQL(t, "../docs/stores.md")
 	if len(blocks) < 5 {
 		t.Errorf("the page has only %d blocks", len(blocks))
@@ -31,14 +44,19 @@ func TestDocs(t *testing.T) {
 		if i > 0 {
 			continue
 		}
-		k.want(t, k.mustStart(t, With(as("cajun"))), 1) // creates the tables
+		first := k.mustStart(t, With(as("cajun"))) // creates the tables
+		k.want(t, first, 1)
+		leave(first)
 		values, err := index.ValuesOf("2:bytes,1:int")
 		if err != nil {
 			t.Fatal(err)
 		}
 		admin.Do("insert into cajun.index_entries values ('bank.v1.Account', '2:bytes,1:int', $1, 'a', 1)", []byte(values.Prefix("Ann", int64(5))))
 	}
-	k.want(t, k.mustStart(t, With(as("cajun_node"))), 2)
+	node := k.mustStart(t, With(as("cajun_node")))
+	k.want(t, node, 2)
+	leave(node)
+	checkCopy(t, admin, as("cajun"), as("cajun_node"))
 	analyst := pgtest.Connect(t, as("analyst"))
 	if n := analyst.Number("select count(*) from cajun.readable_actors"); n != 1 {
 		t.Errorf("the analyst sees %d actors", n)
@@ -48,5 +66,30 @@ func TestDocs(t *testing.T) {
 	}
 	if _, err := analyst.Exec(t.Context(), "select * from cajun.actors"); err == nil {
 		t.Error("the analyst can read the states")
+	}
+}
+
+// checkCopy lets the owner of the tables create a copy for sql_copy, and checks that the role of the nodes fills it.
+func checkCopy(t *testing.T, admin *pgtest.Conn, owner, node string) {
+	const kind = "test.v1.Counter"
+	table := state.Table{Kind: kind, Name: kind, State: new(greeterv1.GreeterState).ProtoReflect().Descriptor(), HasCopy: true}
+	const findCopy = "select max(oid::regclass::text) from pg_class where relkind = 'r' and relname ~ '^_cajun_.*_copy$'"
+	for _, role := range []string{owner, node} {
+		store, err := pgstate.Open(t.Context(), role)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ctx, stop := context.WithCancel(t.Context())
+		var views sync.WaitGroup
+		views.Go(func() { store.View(ctx, []state.Table{table}, slog.New(slog.NewTextHandler(t.Output(), nil))) })
+		t.Cleanup(views.Wait)
+		var name string
+		pgtest.Until(t, "the copy has the actor", func() bool {
+			return admin.QueryRow(ctx, findCopy).Scan(&name) == nil && admin.Number("select count(*) from "+name) == 1
+		})
+		stop()
+		views.Wait()
+		store.Close()
+		admin.Do("delete from " + name + "; delete from cajun.meta where name ~ '^_cajun_'") // the time of the last pass
 	}
 }
