@@ -5,7 +5,11 @@ import (
 	"errors"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
+	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -30,9 +34,18 @@ func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Propo
 		return publicError(err)
 	}
 	if reply == nil {
-		reply = dynamicpb.NewMessage(call.Method.Descriptor().Output())
+		reply = noReply(call.Method.Descriptor().Output())
 	}
 	return send(stream, reply)
+}
+
+// noReply returns what interceptors see of a call that has no reply yet.
+func noReply(d protoreflect.MessageDescriptor) proto.Message {
+	m := dynamicpb.NewMessage(d)
+	if _, err := protojson.Marshal(m); err != nil { // for example, because it has required fields
+		return new(emptypb.Empty)
+	}
+	return m
 }
 
 // access returns what a client may know about an actor.

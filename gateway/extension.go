@@ -13,7 +13,11 @@ import (
 
 // Extension serves another protocol at a path of the gateway. It is for package mcp, and may change in every release.
 type Extension struct {
-	Path string
+	// Path is refused to web pages, unless WithCORS allows their origin. Headers are added to WithCORSHeaders.
+	Path    string
+	Headers []string
+	// Documents has further paths, which everybody may read.
+	Documents map[string]http.Handler
 	// Node is an option for the node of With.
 	Node  cajun.Option
 	Start func(*cajun.Node, Port) (ExtensionHandler, error)
@@ -31,7 +35,7 @@ type Port interface {
 	MaxMessage() int
 	// Methods returns a kind and its public methods. It has none if the kind is internal.
 	Methods(ctx context.Context, kind string) (*schema.Kind, []*schema.Method, error)
-	// Admit returns the error of a client that may not list the methods.
+	// Admit returns the error of a client that may not list the methods. It sets PrincipalHeader of the request to the principal.
 	Admit(*http.Request) error
 	// Call makes a call with JSON for the client of r. key is empty if the request contains it.
 	Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error)
@@ -42,6 +46,8 @@ type Detour struct {
 	Via string
 	// Call returns the reply, or nil without one. Call returns the same errors as a call of an actor.
 	Call func(context.Context, DetouredCall) (proto.Message, error)
+	// principal receives that of a client of the gateway's own services. It may be nil.
+	principal *string
 }
 
 // DetouredCall is the call that a Detour gets.

@@ -96,11 +96,15 @@ func authorizeOwnService(f Authorizer) connect.ServerInterceptor {
 	return func(next connect.ServerFunc) connect.ServerFunc {
 		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
 			in, err := inboundFrom(ctx)
-			if err == nil {
-				_, err = authorize(ctx, f, in.asking(in.service, in.method, ""))
-			}
 			if err != nil {
 				return err
+			}
+			principal, err := authorize(ctx, f, in.asking(in.service, in.method, ""))
+			if err != nil {
+				return err
+			}
+			if in.detour.principal != nil {
+				*in.detour.principal = principal
 			}
 			return next(ctx, spec, stream)
 		}

@@ -21,7 +21,20 @@ import (
 func jsonCodec(types *schema.Types) connect.Codec {
 	codec := connectproto.NewJSONCodec(connectproto.WithTypeResolver(types))
 	codec.MarshalOptions.Resolver = anyTypes{types}
-	return codec
+	return kindJSON{codec}
+}
+
+// kindJSON is the JSON codec of a kind. For tools, it also writes zero and false, because a model does not know that a missing field
+// has these values.
+type kindJSON struct{ *connectproto.JSONCodec }
+
+// MarshalWrite implements connect.Codec.
+func (c kindJSON) MarshalWrite(ctx context.Context, to io.Writer, m any) error {
+	codec := *c.JSONCodec
+	if in, ok := ctx.Value(inboundKey{}).(*inbound); ok && in.detour.Via == ViaTool {
+		codec.MarshalOptions.EmitDefaultValues = true
+	}
+	return codec.MarshalWrite(ctx, to, m)
 }
 
 // typed is a reply of one of the gateway's own services that contains messages of a kind.

@@ -29,6 +29,28 @@ func startExtensions(h *handler, n *cajun.Node) (err error) {
 	return nil
 }
 
+// serveExtension serves the request if its path belongs to an extension, and reports that.
+func serveExtension(h *handler, t *transfer, r *http.Request) bool {
+	for _, e := range h.config.extensions {
+		if document := e.Documents[r.URL.Path]; document != nil {
+			document.ServeHTTP(t, r)
+			return true
+		}
+	}
+	extension := h.extensions[r.URL.Path]
+	if extension == nil {
+		return false
+	}
+	if err := checkOrigin(h.config, r); err != nil {
+		h.fail(t, r, err)
+		return true
+	}
+	r = r.WithContext(r.Context())
+	r.Body = t
+	extension.ServeHTTP(t, r)
+	return true
+}
+
 // port implements Port.
 type port struct{ handler *handler }
 
@@ -63,7 +85,9 @@ func (p port) Call(ctx context.Context, r *http.Request, kind, method, key strin
 const ToolsService = "cajun.gateway.Tools"
 
 func (p port) Admit(r *http.Request) error {
-	_, err := p.Call(r.Context(), r, ToolsService, "List", "", []byte("{}"), Detour{Via: ViaTool})
+	var principal string
+	_, err := p.Call(r.Context(), r, ToolsService, "List", "", []byte("{}"), Detour{Via: ViaTool, principal: &principal})
+	r.Header.Set(PrincipalHeader, principal)
 	return err
 }
 

@@ -2,13 +2,10 @@ package mcp
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 
 	"connectrpc.com/connect/v2"
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
-	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
@@ -18,14 +15,15 @@ import (
 	"github.com/cajun-go/cajun/runtime/effect"
 )
 
-// question is the name of the one question that a user gets.
+// question is the name of the one question that a user gets, and of its one field.
 const question = "approve"
 
 // toolCall is one request for a tool.
 type toolCall struct {
 	*tool
-	// repeat tells equal calls apart. approved is the ID of the effect that the user has approved.
-	repeat   uint64
+	arguments
+	exchange *exchange
+	// approved is the ID of the effect that the user has approved.
 	approved string
 	asksUser bool
 	// answer replaces the reply of the actor. note follows it.
@@ -34,14 +32,16 @@ type toolCall struct {
 }
 
 func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
-	e, c := ctx.Value(exchangeKey{}).(*exchange), &toolCall{tool: t, repeat: 1}
-	key, request, err := c.parse(r.Params.Arguments)
+	e := ctx.Value(messageKey{}).(*message)
+	e.isAsking = false
+	a, err := t.signature.parse(r.Params.Arguments)
 	if err != nil {
 		return failed("Nothing has changed, because the arguments are invalid: %v", err), nil
 	}
+	c := &toolCall{tool: t, arguments: a, exchange: e.exchange}
 	c.asksUser = !t.asksOperators && canAsk(r) && (e.hasSession || r.ProtocolVersion() >= sessionless)
 	if answer, ok := r.Params.InputResponses[question].(*sdk.ElicitResult); ok && c.asksUser {
-		if c.approved = r.Params.RequestState; answer.Action != "accept" {
+		if c.approved = r.Params.RequestState; answer.Action != "accept" || answer.Content[question] != true {
 			return failed("Nothing has changed, because the user has not approved the call. Do not repeat it unless the user asks for that."), nil
 		}
 	}
@@ -52,13 +52,17 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 	own, cancel := context.WithCancel(e.Context()) // in a session, ctx has the values of its first request
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
-	reply, err := t.Call(own, e.Request, t.kind.Name(), t.method.Spec().Name, key, request, detour)
+	reply, err := t.Call(own, e.Request, t.kind.Name(), t.method.Spec().Name, a.key, a.request, detour)
+	if connect.CodeOf(err) == connect.CodeUnauthenticated && cajun.OutcomeOf(err) == guarantee.NotExecuted {
+		e.needsLogin.Store(true)
+	}
 	switch {
 	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():
 		return failed("%v. The call may have been executed. Repeat it with the same arguments, because it has its effect once.", err), nil
 	case err != nil:
 		return failed("%v. This call has changed nothing.", err), nil
 	case c.answer != nil:
+		e.isAsking = c.answer.InputRequests != nil
 		return c.answer, nil
 	}
 	result := &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: string(reply)}}}
@@ -77,36 +81,11 @@ func failed(format string, args ...any) *sdk.CallToolResult {
 	return &sdk.CallToolResult{IsError: true, Content: []sdk.Content{&sdk.TextContent{Text: fmt.Sprintf(format, args...)}}}
 }
 
-// parse takes the key and the number of the repeat from the arguments. The rest is the request.
-func (c *toolCall) parse(arguments json.RawMessage) (key string, request []byte, err error) {
-	var all map[string]json.RawMessage
-	if len(arguments) > 0 && json.Unmarshal(arguments, &all) != nil {
-		return "", nil, errors.New("they are no JSON object")
-	}
-	if c.keyArgument != "" {
-		if json.Unmarshal(all[c.keyArgument], &key) != nil || key == "" {
-			return "", nil, fmt.Errorf("%s must be a string with the key of the actor", c.keyArgument)
-		}
-		delete(all, c.keyArgument)
-	}
-	if number, ok := all[c.repeatArgument]; ok && c.repeatArgument != "" {
-		if json.Unmarshal(number, &c.repeat) != nil {
-			return "", nil, fmt.Errorf("%s must be a whole number", c.repeatArgument)
-		}
-		c.repeat = max(c.repeat, 1)
-		delete(all, c.repeatArgument)
-	}
-	if request = []byte("{}"); len(all) > 0 {
-		request, _ = json.Marshal(all) // they were JSON before
-	}
-	// The gateway would skip unknown fields.
-	return key, request, protojson.UnmarshalOptions{Resolver: c.kind.Types()}.Unmarshal(request, c.method.NewRequest(false))
-}
-
 // try makes a call that can change something, or finds somebody who approves it.
 func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Message, error) {
 	if call.Principal == "" && !c.isSingleUser {
 		c.answer = failed("Nothing has changed, because the server does not know the user: log in first.")
+		c.exchange.needsLogin.Store(true)
 		return nil, nil
 	}
 	call.Name, call.Approved = fmt.Sprint("tool ", c.repeat), c.approved
@@ -130,12 +109,15 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 			c.answer = failed("Nothing has changed. An operator has to approve the call, but it cannot be stored for them now (%v). Try again later.", connect.CodeOf(err))
 		}
 	}
+	if c.answer != nil {
+		return nil, nil
+	}
 	return result.Reply, nil
 }
 
 func (c *toolCall) replayNote() string {
 	return fmt.Sprintf("This is the reply of an equal call, which is stored. It was not executed again; to do the same on purpose, add `%s: %d`.",
-		c.repeatArgument, c.repeat+1)
+		c.signature.repeatArgument, c.repeat+1)
 }
 
 func (c *toolCall) askUser(call gateway.DetouredCall, visible *cajun.Effect) {
@@ -147,8 +129,11 @@ func (c *toolCall) askUser(call gateway.DetouredCall, visible *cajun.Effect) {
 	if c.repeat > 1 {
 		text += fmt.Sprintf("\nThe agent says that this is the same call on purpose, number %d.", c.repeat)
 	}
+	// Some clients accept a form without fields, or with defaults, without showing it to a person.
+	form := object{"type": "object", "required": []string{question},
+		"properties": object{question: object{"type": "boolean", "title": "Store these changes"}}}
 	c.answer = &sdk.CallToolResult{RequestState: visible.GetId(), InputRequests: sdk.InputRequestMap{
-		question: &sdk.ElicitParams{Message: text + "\n\n" + visible.GetText(), RequestedSchema: object{"type": "object", "properties": object{}}},
+		question: &sdk.ElicitParams{Message: text + "\n\n" + visible.GetText(), RequestedSchema: form},
 	}}
 }
 

@@ -2,20 +2,15 @@ package mcp
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/runtime/schema"
 )
-
-// maxName is the length of a tool's name that all models accept.
-const maxName = 64
 
 // toolList keeps the tools of a server equal to the methods of the cluster.
 type toolList struct {
@@ -49,30 +44,16 @@ func (l *toolList) update(ctx context.Context, s *site, server *sdk.Server) {
 		return
 	}
 	var all []*tool
+	var methods []protoreflect.MethodDescriptor
 	for _, k := range found {
 		for _, m := range k.methods {
-			all = append(all, newTool(s, k.kind, m))
+			all, methods = append(all, newTool(s, k.kind, m)), append(methods, m.Descriptor())
 		}
 	}
-	var names []string
-	for _, t := range all {
-		name := toolName(t, all)
-		names = append(names, name)
-		server.AddTool(t.describe(name), t.handle)
+	names := toolNames(methods)
+	for i, t := range all {
+		server.AddTool(t.signature.describe(names[i], t.kind.Comment), t.handle)
 	}
 	server.RemoveTools(slices.DeleteFunc(l.names, func(name string) bool { return slices.Contains(names, name) })...)
 	l.kinds, l.names = found, names
-}
-
-// toolName returns Service_Method, with the package if another tool has this name. A hash replaces the beginning of a long name.
-func toolName(t *tool, all []*tool) string {
-	short := func(t *tool) string { return string(t.kind.Descriptor().Name()) + "_" + t.method.Spec().Name }
-	name, full := short(t), string(t.method.Descriptor().FullName())
-	if slices.ContainsFunc(all, func(o *tool) bool { return short(o) == name && string(o.method.Descriptor().FullName()) != full }) {
-		name = strings.ReplaceAll(full, ".", "_")
-	}
-	if len(name) > maxName {
-		name = fmt.Sprintf("t%.4x_%s", sha256.Sum256([]byte(full)), name[len(name)-maxName+10:])
-	}
-	return name
 }

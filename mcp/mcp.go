@@ -8,6 +8,7 @@ package mcp
 
 import (
 	"errors"
+	"net/http"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
@@ -26,13 +27,22 @@ func Serve(options ...Option) gateway.Option {
 	for _, o := range options {
 		o(c)
 	}
-	return gateway.Extend(gateway.Extension{Path: Path, Node: HostApprovals(), Start: func(n *cajun.Node, p gateway.Port) (gateway.ExtensionHandler, error) {
+	e := gateway.Extension{Path: Path, Node: HostApprovals(),
+		Headers: []string{versionHeader, sessionHeader, "Mcp-Method", "Mcp-Name", "Last-Event-Id", "WWW-Authenticate"}}
+	if c.login != nil {
+		e.Documents = make(map[string]http.Handler)
+		for _, path := range c.login.paths {
+			e.Documents[path] = c.login.metadata
+		}
+	}
+	e.Start = func(n *cajun.Node, p gateway.Port) (gateway.ExtensionHandler, error) {
 		if !p.HasAuthorizer() && !c.isSingleUser {
 			return nil, errors.New("mcp: without a login, equal calls of two users would count as one: add gateway.WithAuthorize with a " +
 				"principal for each user, or write mcp.Serve(mcp.SingleUser())")
 		}
 		return newServer(&site{p, c, n}), errors.Join(c.errs...)
-	}})
+	}
+	return gateway.Extend(e)
 }
 
 // HostApprovals makes a node with a state store host the calls that wait for operators. Use it if Serve runs only on nodes that host no

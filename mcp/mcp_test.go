@@ -12,15 +12,18 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/lab"
+	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/lab/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -53,20 +56,36 @@ func start(t *testing.T, options ...mcp.Option) *site {
 		"many":   func(_ context.Context, a *lab.Account, _ string) error { a.State.Log = make([]string, 101); return nil },
 		"delete": func(ctx context.Context, a *lab.Account, _ string) error { return a.Self.Delete(ctx) },
 		"who": func(ctx context.Context, a *lab.Account, _ string) error {
-			call, _ := cajun.CallFrom(ctx)
-			a.State.Log = []string{call.Header(gateway.PrincipalHeader)}
+			a.State.Log = append(a.State.Log, cajun.Principal(ctx))
 			return nil
+		},
+		"ask who": func(ctx context.Context, a *lab.Account, _ string) error {
+			_, err := a.Other("alice").Run(ctx, &labv1.Script{Name: "who"})
+			return err
 		},
 	}}
 	s := &site{T: t, Cluster: cajuntest.Start(t, 0)}
 	lab.Put(t, s.Node(s.Add(l.Host())), "alice", 500)
 	for _, store := range []cajun.Option{cajun.Options(), cajun.WithClientOnly()} {
-		n := s.Node(s.Add(store, gateway.With("127.0.0.1:0", gateway.WithAuthorize(login), mcp.Serve(options...))))
+		n := s.Node(s.Add(store, gateway.With("127.0.0.1:0", gateway.WithAuthorize(login), gateway.WithCORS(page), mcp.Serve(options...)),
+			cajun.WithInbound(reviewsHaveNoPrincipal(t))))
 		m, _ := n.Member(n.ID())
 		s.gateways = append(s.gateways, m.Gateway)
 	}
 	s.admin = approval.Admin{AdminServiceHandler: s.Node(0).Runtime().Admin(), Node: s.Node(0), Operator: func(context.Context) string { return "Olga" }}
 	return s
+}
+
+// reviewsHaveNoPrincipal checks the timers of approvals, which stay after the personal data are erased.
+func reviewsHaveNoPrincipal(t *testing.T) cajun.Interceptor {
+	return func(next cajun.Invoker) cajun.Invoker {
+		return func(ctx context.Context, c cajun.Call, r proto.Message) (proto.Message, error) {
+			if c.Method == "Review" && cajun.Principal(ctx) != "" {
+				t.Error("the timer of an approval has stored the principal")
+			}
+			return next(ctx, c, r)
+		}
+	}
 }
 
 // agent is a client of a user.
@@ -92,7 +111,7 @@ func (a *agent) connect() (err error) {
 	options := new(sdk.ClientOptions)
 	if a.answer != nil {
 		options.ElicitationHandler = func(_ context.Context, r *sdk.ElicitRequest) (*sdk.ElicitResult, error) {
-			return &sdk.ElicitResult{Action: map[bool]string{true: "accept", false: "decline"}[a.answer(r.Params.Message)]}, nil
+			return &sdk.ElicitResult{Action: "accept", Content: map[string]any{"approve": a.answer(r.Params.Message)}}, nil
 		}
 	}
 	transport := &sdk.StreamableClientTransport{Endpoint: "http://" + a.gateways[1] + mcp.Path, HTTPClient: &http.Client{Transport: a}}
@@ -151,11 +170,11 @@ func TestUserApproves(t *testing.T) {
 			if first, _, last := <-questions, <-questions, <-questions; first != want || !strings.Contains(last, "600 → 500") {
 				t.Errorf("the questions were\n%s\n%s", first, last)
 			}
-			a.wants(pay, `{"cents":"100","repeat":1,"pin":"","to":"bob","account":"alice"}`, "not executed again; to do the same on purpose, add `repeat: 2`", 500)
+			a.wants(pay, `{"cents":"100","repeat":1.0,"pin":"","to":"bob","account":"alice"}`, "not executed again; to do the same on purpose, add `repeat: 2`", 500)
 			if accepts = true; a.connected.InitializeResult().ProtocolVersion != version || len(questions) > 0 {
 				t.Error("the client has another version, or was asked again")
 			}
-			a.wants(pay, `{"account":"alice","to":"bob","cents":100,"repeat":2}`, `"400"`, 400)
+			a.wants(pay, `{"account":"alice","to":"bob","cents":1e2,"repeat":2.0}`, `"400"`, 400)
 		})
 	}
 }
@@ -204,6 +223,12 @@ func TestTools(t *testing.T) {
 		}
 	}
 	a.wants("Printer_Print", `{"name":"p","repeat":3}`, "{}", 500)
+	a.wants("Account_Get", `{"account":"nobody"}`, `"0"`, 500)
+	a.wants("Account_Tell", `{"account":"alice","name":"who"}`, "{}", 500)
+	a.wants("Account_Ship", `{"account":"alice","name":"who"}`, "{}", 500)
+	if s.Advance(time.Second); fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice alice]" {
+		t.Error("a one-way method or a process has not run for the principal")
+	}
 	a.wants(pay, `{"account":"alice","to":"bob","euros":1}`, "unknown field", 500)
 	a.wants(pay, `{"to":"bob"}`, "account must be a string", 500)
 	a.wants(pay, `{"account":"vault","to":"bob"}`, "permission_denied", 500)

@@ -76,9 +76,9 @@ func TestOperatorsApprove(t *testing.T) {
 	s.decide(s.latest(), "")
 	a.wants("Printer_Print", `{"name":"p"}`, "not executed again", 400)
 
-	a.wants("Account_Run", `{"account":"alice","name":"who"}`, "waits for", 400)
+	a.wants("Account_Run", `{"account":"bob","name":"ask who"}`, "waits for", 400)
 	if s.decide(s.latest(), ""); fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice]" {
-		t.Error("the handler has not got the principal of the agent")
+		t.Error("the nested call has not got the principal of the agent")
 	}
 }
 

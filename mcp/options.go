@@ -14,6 +14,7 @@ type config struct {
 	only                        []string
 	permit                      func(gateway.Request, *cajun.Effect) bool
 	asksOperators, isSingleUser bool
+	login                       *login
 	errs                        []error
 }
 

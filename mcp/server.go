@@ -3,6 +3,7 @@ package mcp
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,15 +19,14 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/runtime/effect"
 )
 
 const (
 	// sessionless is the first version of the protocol in which a server needs no session to ask the user.
-	sessionless = "2026-07-28"
-	// maxSessions bounds the sessions with older clients. Further ones are served without.
-	maxSessions, sessionTimeout = 1024, 30 * time.Minute
-	sessionHeader               = "Mcp-Session-Id"
+	sessionless   = "2026-07-28"
+	versionHeader = "Mcp-Protocol-Version"
 	// exchangeHeader leads from a message to its HTTP request, because the SDK passes on only the headers.
 	exchangeHeader = "Cajun-Exchange"
 )
@@ -38,21 +38,24 @@ type server struct {
 	sdk                 *sdk.Server
 	stateless, stateful http.Handler
 	tools               toolList
+	sessions            *sessions
 	// exchanges has the running HTTP requests, which the gateway bounds.
 	exchanges sync.Map
 	last      atomic.Uint64
 }
 
 func newServer(shared *site) *server {
-	s := &server{site: shared}
+	s := &server{site: shared, sessions: &sessions{node: shared.node, gateway: rand.Text(), principals: make(map[string]string)}}
 	s.sdk = sdk.NewServer(&sdk.Implementation{Name: "cajun", Version: cajun.Version}, &sdk.ServerOptions{
 		Capabilities: &sdk.ServerCapabilities{Tools: new(sdk.ToolCapabilities)},
 		Instructions: "Each tool calls an actor. A person approves changes before they are stored. It is safe to repeat a call with the " +
 			"same arguments, because it has its effect once.",
+		GetSessionID: s.sessions.newID,
 	})
+	s.sessions.server = s.sdk
 	s.sdk.AddReceivingMiddleware(s.findExchange)
 	own := func(*http.Request) *sdk.Server { return s.sdk }
-	// The gateway has checked the host.
+	// The gateway has checked the host and the origin.
 	s.stateless = sdk.NewStreamableHTTPHandler(own, &sdk.StreamableHTTPOptions{Stateless: true, JSONResponse: true,
 		DisableLocalhostProtection: true, MaxRequestBodyBytes: int64(s.MaxMessage())})
 	s.stateful = sdk.NewStreamableHTTPHandler(own, &sdk.StreamableHTTPOptions{SessionTimeout: sessionTimeout,
@@ -63,9 +66,10 @@ func newServer(shared *site) *server {
 // ServeHTTP implements http.Handler.
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r = r.Clone(r.Context())
-	e := &exchange{Request: r.Clone(r.Context()), refusal: s.Admit(r)}
-	if connect.CodeOf(e.refusal) == connect.CodeUnauthenticated {
-		w.Header().Set("WWW-Authenticate", "Bearer")
+	e := &exchange{Request: r.Clone(r.Context())}
+	e.refusal = s.Admit(r)
+	if e.principal = r.Header.Get(gateway.PrincipalHeader); connect.CodeOf(e.refusal) == connect.CodeUnauthenticated {
+		s.login.challenge(w, r)
 		http.Error(w, e.refusal.Error(), http.StatusUnauthorized)
 		return
 	}
@@ -75,56 +79,92 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
+	if status, why := s.route(e, body); why != nil {
+		http.Error(w, why.Error(), status)
+		return
+	}
 	s.tools.update(r.Context(), s.site, s.sdk)
 	number := strconv.FormatUint(s.last.Add(1), 10)
 	r.Header.Set(exchangeHeader, number)
-	e.hasSession = r.Method != http.MethodGet && s.needsSession(e, body) // a GET would hold a request of the gateway for ever
 	s.exchanges.Store(number, e)
 	defer s.exchanges.Delete(number)
-	if e.hasSession {
+	if s.login != nil {
+		w = &loginWriter{ResponseWriter: w, login: s.login, exchange: e}
+	}
+	if e.hasSession && r.Method != http.MethodGet { // a GET would hold a request of the gateway for ever
 		s.stateful.ServeHTTP(w, r)
 	} else {
 		s.stateless.ServeHTTP(w, r)
 	}
 }
 
-// needsSession reports whether a request belongs to a session of this gateway, or begins one.
-func (s *server) needsSession(e *exchange, body []byte) bool {
-	id, sessions := e.Header.Get(sessionHeader), 0
-	for session := range s.sdk.Sessions() {
-		if sessions++; id != "" && session.ID() == id {
-			return true
-		}
-	}
+// route finds out whether a request belongs to a session of this gateway, or begins one. It returns the status and the reason of a
+// refusal.
+func (s *server) route(e *exchange, body []byte) (status int, why error) {
 	var m struct {
 		Method string
 		Params struct {
 			Capabilities struct{ Elicitation json.RawMessage }
 		}
 	}
-	return id == "" && e.refusal == nil && !s.asksOperators && sessions < maxSessions && json.Unmarshal(body, &m) == nil &&
-		m.Method == "initialize" && m.Params.Capabilities.Elicitation != nil
+	_ = json.Unmarshal(body, &m) // the SDK reports what is wrong
+	id := e.Header.Get(sessionHeader)
+	switch {
+	case e.refusal != nil && m.Method == "tools/list":
+		return statusOf(e.refusal), e.refusal
+	case id == "":
+		e.hasSession = m.Method == "initialize" && m.Params.Capabilities.Elicitation != nil && e.refusal == nil && !s.asksOperators &&
+			len(s.sessions.running()) < maxSessions
+	case e.Header.Get(versionHeader) >= sessionless, s.sessions.isElsewhere(id):
+	case e.refusal != nil:
+		return statusOf(e.refusal), e.refusal // the principal is unknown
+	case !s.sessions.belongsTo(id, e.principal):
+		return http.StatusNotFound, errors.New("nothing was done, because the session has ended or belongs to another user: begin a new one")
+	default:
+		e.hasSession = true
+	}
+	return http.StatusOK, nil
+}
+
+// statusOf returns the status for an error of the authorizer or of an interceptor.
+func statusOf(refusal error) int {
+	switch connect.CodeOf(refusal) {
+	case connect.CodeResourceExhausted:
+		return http.StatusTooManyRequests
+	case connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled:
+		return http.StatusServiceUnavailable
+	case connect.CodeInternal, connect.CodeUnknown:
+		return http.StatusInternalServerError
+	}
+	return http.StatusForbidden
 }
 
 // findExchange gives the handler of a message its HTTP request, and ends it with that.
 func (s *server) findExchange(next sdk.MethodHandler) sdk.MethodHandler {
 	return func(ctx context.Context, method string, r sdk.Request) (sdk.Result, error) {
-		if !strings.HasPrefix(method, "tools/") {
+		if !strings.HasPrefix(method, "tools/") && method != "initialize" {
 			return next(ctx, method, r)
 		}
 		found, ok := s.exchanges.Load(r.GetExtra().Header.Get(exchangeHeader))
 		if !ok {
 			return nil, errors.New("the request has ended")
 		}
-		e := found.(*exchange)
-		if method != "tools/call" && e.refusal != nil {
+		e := &message{exchange: found.(*exchange)}
+		switch {
+		case method == "initialize" && e.hasSession:
+			s.sessions.bind(r.GetSession().ID(), e.principal)
+		case method == "tools/list" && e.refusal != nil: // in a batch
 			return nil, e.refusal
 		}
-		ctx, cancel := context.WithCancel(context.WithValue(ctx, exchangeKey{}, e))
+		ctx, cancel := context.WithCancel(context.WithValue(ctx, messageKey{}, e))
 		defer cancel()
 		defer context.AfterFunc(e.Context(), cancel)()
 		defer time.AfterFunc(effect.UserTime, cancel).Stop() // not a deadline, which would replace that of calls
-		return next(ctx, method, r)
+		result, err := next(ctx, method, r)
+		if err != nil && e.isAsking {
+			return failed("Nothing has changed, because the user has not approved the call: the client gave no valid answer (%v).", err), nil
+		}
+		return result, err
 	}
 }
 

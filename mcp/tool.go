@@ -2,52 +2,95 @@ package mcp
 
 import (
 	"cmp"
+	"math"
 	"strings"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/runtime/schema"
+)
+
+const (
+	// maxDescription is the length of a tool's description that all models accept.
+	maxDescription = 1024
+	// valueArgument has the request if that is no object with fields, such as a google.protobuf.Timestamp.
+	valueArgument = "value"
 )
 
 // tool is one method.
 type tool struct {
 	*site
-	kind   *schema.Kind
-	method *schema.Method
+	kind      *schema.Kind
+	method    *schema.Method
+	signature *signature
+}
+
+func newTool(s *site, kind *schema.Kind, m *schema.Method) *tool {
+	return &tool{s, kind, m, newSignature(m.Descriptor(), m.KeyField(), m.NoSideEffects(), kind.Types())}
+}
+
+// signature is the form of a tool's arguments.
+type signature struct {
+	method   protoreflect.MethodDescriptor
+	keyField protoreflect.FieldDescriptor
+	types    column.Types
 	// keyArgument and repeatArgument are the names of the arguments besides the request. Each is empty if the tool does not have it.
 	keyArgument, repeatArgument string
 }
 
-func newTool(s *site, kind *schema.Kind, m *schema.Method) *tool {
-	t, fields := &tool{site: s, kind: kind, method: m}, m.Descriptor().Input().Fields()
+func newSignature(m protoreflect.MethodDescriptor, keyField protoreflect.FieldDescriptor, onlyReads bool, types column.Types) *signature {
+	s := &signature{method: m, keyField: keyField, types: types}
 	unused := func(name, end string) string {
-		for fields.ByJSONName(name) != nil || fields.ByTextName(name) != nil || name == t.keyArgument {
+		for fieldNamed(m.Input(), name) != nil || name == s.keyArgument || name == valueArgument && hasOwnForm(m.Input()) {
 			name += end
+		}
+		if !fits(name) {
+			return hashed(m, name)
 		}
 		return name
 	}
-	if service := string(kind.Descriptor().Name()); m.KeyField() == nil {
-		t.keyArgument = unused(strings.ToLower(service[:1])+service[1:], "Key")
+	if service := string(m.Parent().Name()); keyField == nil {
+		s.keyArgument = unused(strings.ToLower(service[:1])+service[1:], "Key")
 	}
-	if !m.NoSideEffects() {
-		t.repeatArgument = unused("repeat", "Call")
+	if !onlyReads {
+		s.repeatArgument = unused("repeat", "Call")
 	}
-	return t
+	return s
 }
 
-func (t *tool) describe(name string) *sdk.Tool {
-	d := t.method.Descriptor()
-	arguments, key := (&schemaWriter{kind: t.kind}).fields(d.Input()), t.keyArgument
-	properties := arguments["properties"].(object)
-	if key == "" {
-		key = t.method.KeyField().JSONName()
+// describe returns the tool as a model sees it. comment returns the comments of the proto file.
+func (s *signature) describe(name string, comment func(protoreflect.Descriptor) string) *sdk.Tool {
+	w, request, service := &schemaWriter{comment: comment}, s.method.Input(), s.method.Parent()
+	all := objectOf(false)
+	if hasOwnForm(request) {
+		addProperty(all, valueArgument, w.message(request, 2), true)
 	} else {
-		properties[key] = object{"type": "string", "description": strings.TrimSpace("The key of the " + string(d.Parent().Name()) + ". " + t.kind.Comment(d.Parent()))}
+		all = w.fields(request, column.AllFields(request), 1)
 	}
-	if arguments["required"] = []string{key}; t.repeatArgument != "" {
-		properties[t.repeatArgument] = object{"type": "integer", "minimum": 1,
-			"description": "Leave it out. Only to do exactly the same once more on purpose, set it to 2, then to 3."}
+	keyName, key := s.keyArgument, object{"type": "string"}
+	if s.keyField != nil {
+		keyName = argumentName(s.keyField)
+		if field, ok := all["properties"].(object)[keyName].(object); ok {
+			key = field
+		}
 	}
-	return &sdk.Tool{Name: name, InputSchema: arguments, Description: cmp.Or(t.kind.Comment(d), "Calls "+string(d.FullName())+"."),
-		Annotations: &sdk.ToolAnnotations{ReadOnlyHint: t.method.NoSideEffects(), IdempotentHint: true}}
+	if s.keyField == nil || s.keyField.Kind() == protoreflect.StringKind {
+		key["minLength"] = 1
+	}
+	if keyName != "" {
+		addProperty(all, keyName, explain(key, strings.TrimSpace("The key of the "+string(service.Name())+". "+comment(service))), true)
+	}
+	if s.repeatArgument != "" {
+		addProperty(all, s.repeatArgument, object{"type": "integer", "minimum": 1, "maximum": math.MaxInt32,
+			"description": "Leave it out. Only to do exactly the same once more on purpose, set it to 2, then to 3."}, false)
+	}
+	description := cmp.Or(comment(s.method), "Calls "+string(s.method.FullName())+".")
+	if len(description) > maxDescription {
+		all["description"] = description // the limit does not hold here
+		description = strings.ToValidUTF8(description[:maxDescription-len("…")], "") + "…"
+	}
+	return &sdk.Tool{Name: name, InputSchema: all, Description: description,
+		Annotations: &sdk.ToolAnnotations{ReadOnlyHint: s.repeatArgument == "", IdempotentHint: true}}
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -65,7 +66,7 @@ func (a *agent) work(ctx context.Context, net *network) error {
 // call returns the result of a tool for the model.
 func (a *agent) call(ctx context.Context, session *sdk.ClientSession, c toolCall) string {
 	a.calls++
-	result, err := session.CallTool(ctx, &sdk.CallToolParams{Name: c.Function.Name, Arguments: json.RawMessage(c.Function.Arguments)})
+	result, err := session.CallTool(ctx, &sdk.CallToolParams{Name: c.Function.Name, Arguments: json.RawMessage(cmp.Or(c.Function.Arguments, "{}"))})
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		a.timeouts++
 		return "timeout"
@@ -90,7 +91,7 @@ func (a *agent) ask(_ context.Context, r *sdk.ElicitRequest) (*sdk.ElicitResult,
 		return &sdk.ElicitResult{Action: "decline"}, nil
 	}
 	a.approved = append(a.approved, r.Params.Message)
-	return &sdk.ElicitResult{Action: "accept"}, nil
+	return &sdk.ElicitResult{Action: "accept", Content: map[string]any{"approve": true}}, nil
 }
 
 // network sends each request to another gateway, and loses the answer to each approval.

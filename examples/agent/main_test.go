@@ -22,8 +22,14 @@ func TestChatModel(t *testing.T) {
 			http.Error(w, "wrong request", http.StatusBadRequest)
 			return
 		}
+		const own = `"extra_content":{"signature":9007199254740993}`
+		if bytes.Count(body, []byte(own)) != 2*bytes.Count(body, []byte(`"role":"assistant"`)) {
+			http.Error(w, "a message of the model has lost a field", http.StatusBadRequest)
+			return
+		}
 		next, _ := scripted(r.Context(), request.Messages, nil)
-		_ = json.NewEncoder(w).Encode(map[string]any{"choices": []any{map[string]any{"message": next}}})
+		text, _ := json.Marshal(next)
+		fmt.Fprintf(w, `{"choices":[{"message":%s}]}`, strings.NewReplacer(`"role"`, own+`,"role"`, `"function":`, own+`,"function":`).Replace(string(text)))
 	}))
 	defer server.Close()
 	for answers, want := range map[string]string{"y y y": "8 3 4 1 3 31000 0", "y n y": "7 2 3 1 2 32500 0"} {

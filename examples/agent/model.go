@@ -22,6 +22,8 @@ type message struct {
 	Content    string     `json:"content"`
 	ToolCalls  []toolCall `json:"tool_calls,omitempty"`
 	ToolCallID string     `json:"tool_call_id,omitempty"`
+	// original is the message as the model has sent it. Some models refuse the next request without fields of their own.
+	original json.RawMessage
 }
 
 type toolCall struct {
@@ -37,9 +39,9 @@ type toolCall struct {
 func scripted(_ context.Context, history []message, _ []*sdk.Tool) (message, error) {
 	script := [][2]string{
 		{"Hotel_Book", `{"hotel":"lighthouse","guest":"alice","date":"2027-05-01","nights":2}`},
-		{"Account_Pay", `{"account":"alice","to":"bob","cents":1500,"purpose":"taxi"}`},
-		{"Account_Pay", `{"account":"alice","to":"bob","cents":1500,"purpose":"taxi","repeat":2}`},
-		{"Hotel_Book", `{"nights":"2","date":"2027-05-01","guest":"alice","hotel":"lighthouse"}`},
+		{"Account_Pay", `{"account":"alice","to":"bob","cents":"1500","purpose":"taxi"}`},
+		{"Account_Pay", `{"account":"alice","to":"bob","cents":"1500","purpose":"taxi","repeat":2}`},
+		{"Hotel_Book", `{"nights":2.0,"date":"2027-05-01","guest":"alice","hotel":"lighthouse"}`},
 		{"Account_GetBalance", `{"account":"alice"}`},
 	}
 	for _, m := range history {
@@ -64,7 +66,13 @@ func chatModel(address, key, name string) model {
 			functions = append(functions, map[string]any{"type": "function",
 				"function": map[string]any{"name": t.Name, "description": t.Description, "parameters": t.InputSchema}})
 		}
-		body, err := json.Marshal(map[string]any{"model": name, "messages": history, "tools": functions})
+		messages := make([]any, len(history))
+		for i, m := range history {
+			if messages[i] = m; m.original != nil {
+				messages[i] = m.original
+			}
+		}
+		body, err := json.Marshal(map[string]any{"model": name, "messages": messages, "tools": functions})
 		if err != nil {
 			return next, err
 		}
@@ -78,11 +86,15 @@ func chatModel(address, key, name string) model {
 			return next, err
 		}
 		defer response.Body.Close()
-		var answer struct{ Choices []struct{ Message message } }
+		var answer struct {
+			Choices []struct{ Message json.RawMessage }
+		}
 		text, err := io.ReadAll(io.LimitReader(response.Body, 4<<20))
 		if err != nil || json.Unmarshal(text, &answer) != nil || len(answer.Choices) == 0 {
 			return next, fmt.Errorf("the model has answered %s %.300q: check MODEL_URL, MODEL_KEY and MODEL_NAME", response.Status, text)
 		}
-		return answer.Choices[0].Message, nil
+		next.original = answer.Choices[0].Message
+		err = json.Unmarshal(next.original, &next)
+		return next, err
 	}
 }

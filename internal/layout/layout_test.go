@@ -95,7 +95,7 @@ var rules = []struct {
 	{"internal/approval", []string{front, "guarantee", "state", "internal/column", "runtime/effect", "runtime/rpc", "gen"}},
 	{"internal/lab", []string{front, "guarantee", "gen"}}, // for tests
 	{"gateway", []string{"internal/protofile", front, "runtime/effect", "internal/column", "runtime/query", "runtime/engine", "runtime/rpc", "runtime/telemetry", "runtime/dispatch", "runtime/schema", "guarantee", "gen", "internal/servertls", "internal/hosts"}},
-	{"mcp", []string{front, "gateway", "guarantee", "internal/approval", "internal/column", "runtime/effect", "runtime/schema"}},
+	{"mcp", []string{front, "gateway", "guarantee", "internal/approval", "internal/column", "internal/hosts", "runtime/effect", "runtime/schema"}},
 	{"internal/adminfake", []string{"gen"}}, // for tests
 	{"console/ui", []string{"internal/adminfake"}},
 	{"console", []string{front, "internal/column", "internal/approval", "runtime/engine", "runtime/telemetry", "internal/servertls", "internal/hosts", "gen"}},

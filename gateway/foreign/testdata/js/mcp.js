@@ -6,7 +6,7 @@ import { ElicitRequestSchema } from "@modelcontextprotocol/sdk/types.js"
 const client = new Client({ name: "test", version: "1" }, { capabilities: { elicitation: {} } })
 client.setRequestHandler(ElicitRequestSchema, ({ params }) => {
   console.log("asked:", params.message)
-  return { action: "accept", content: {} }
+  return { action: "accept", content: { approve: true } }
 })
 await client.connect(new StreamableHTTPClientTransport(new URL(process.argv[2])))
 const { tools } = await client.listTools()
