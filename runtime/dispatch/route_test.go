@@ -41,7 +41,8 @@ func TestCachedRoutesExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer table.Close()
-	d := &router{Config: Config{View: view, Table: table, Actors: actor.New(actor.Config{Session: new(member.Session), Tasks: new(tasks.Group)})}}
+	d := &router{Config: Config{View: view, Table: table, Actors: actor.New(actor.Config{Context: t.Context(),
+		Session: new(member.Session), Tasks: new(tasks.Group)})}}
 	method := &rpc.Method{Kind: &rpc.Kind{Name: "test.Echo"}, Name: "Echo"}
 	to := d.target(method)
 	const shard = 1
