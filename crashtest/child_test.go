@@ -46,7 +46,7 @@ func nodeMain() int {
 	defer cancel()
 	node, err := cajun.Start(ctx,
 		s.Store.option(), cajun.WithCluster(s.Cluster), cajun.WithName(s.Name),
-		cajun.WithLeaseTTL(s.TTL), g.host(), hostOrders(s.Store.Services),
+		cajun.WithLeaseTTL(s.TTL), g.host(), hostOrders(s.Store.Services), hostPoisoners(),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))),
 	)
 	if err != nil {

@@ -406,7 +406,7 @@ type host struct {
 	stall chan struct{} // if it is not nil, Drain waits until it is closed
 }
 
-func (h *host) Serve(state.Shard, uint64) {}
+func (h *host) Serve(state.Shard, uint64, bool) {}
 func (h *host) Drop(state.Shard, uint64)  {}
 
 func (h *host) Drain(ctx context.Context, _ state.Shard, _ uint64) {

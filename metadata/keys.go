@@ -43,6 +43,9 @@ func (s Space) Secret() string { return s.root + "secret" }
 // Lasting returns the prefixes of the keys that outlive the nodes. A copy of the cluster's metadata consists of them.
 func (s Space) Lasting() []string { return []string{s.ClusterID(), s.Time(), s.Kinds(), s.Shards()} }
 
+// Closed returns the key that lists the latest sessions that have ended on purpose.
+func (s Space) Closed() string { return s.root + "closed" }
+
 // Leader returns the key of the leader election.
 func (s Space) Leader() string { return s.root + "leader" }
 

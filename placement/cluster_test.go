@@ -322,7 +322,7 @@ func (n *node) took() []string {
 	return calls
 }
 
-func (n *node) Serve(s state.Shard, epoch uint64) {
+func (n *node) Serve(s state.Shard, epoch uint64, _ bool) {
 	n.mu.Lock()
 	was, served := n.epochs[s]
 	if served && (was != epoch || !n.drained[s]) {

@@ -30,8 +30,9 @@ var (
 // with a Drop, and then with a Serve with the next epoch.
 type Host interface {
 	// Serve starts to serve a shard. This node owns the shard under the epoch, and the shard is sealed, so its actors
-	// may run now. Serve must not block.
-	Serve(s state.Shard, epoch uint64)
+	// may run now. Serve must not block. afterCrash is true if the owner before has neither released the shard nor was it
+	// closed.
+	Serve(s state.Shard, epoch uint64, afterCrash bool)
 	// Drain stops admitting new messages, and returns when nothing runs any more and everything is committed. When ctx
 	// ends, Drain cancels running handlers and returns soon after. The shard is handed over after Drain has returned.
 	Drain(ctx context.Context, s state.Shard, epoch uint64)
@@ -46,7 +47,7 @@ type HostedKind struct {
 	Shards   int
 }
 
-// Config contains the dependencies of a Manager. All fields except State, Kinds and Logger are required. Store,
+// Config contains the dependencies of a Manager. All fields except State, Kinds, Endings and Logger are required. Store,
 // Session, View and Table must outlive the manager.
 type Config struct {
 	Store metadata.Store
@@ -59,6 +60,8 @@ type Config struct {
 	Table *Table
 	Kinds []HostedKind
 	Host  Host
+	// Endings tells which earlier owners have crashed. If it is nil, none has.
+	Endings *member.Endings
 	// Logger is optional. If it is nil, nothing is logged.
 	Logger *slog.Logger
 }

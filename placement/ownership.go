@@ -54,7 +54,7 @@ func (m *Manager) claim(sl *slot, rec Record, found bool) {
 	case err == nil:
 		m.count(rec, found, m.me)
 		m.cfg.Logger.Debug("shard claimed", "shard", sl.shard.String(), "epoch", mine.Epoch)
-		m.serve(sl, mine.Epoch)
+		m.serve(sl, mine.Epoch, m.hasCrashed(rec))
 	case errors.As(err, &fenced):
 		// Another node has taken the shard since, and then the next claim fails. Or another cluster uses a copy of the
 		// metadata with the same state store.
@@ -68,6 +68,20 @@ func (m *Manager) claim(sl *slot, rec Record, found bool) {
 	default:
 		m.releaseUnsealed(sl, mine, err)
 	}
+}
+
+// endingTimeout limits the time to find out how the owner of a claimed shard has ended.
+const endingTimeout = time.Second
+
+// hasCrashed reports whether the owner in the record of a claimed shard has crashed. In doubt it has.
+func (m *Manager) hasCrashed(rec Record) bool {
+	if m.cfg.Endings == nil || rec.Owner == "" || rec.Owner == m.me || rec.Phase == Released {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(m.ctx, endingTimeout)
+	defer cancel()
+	crashed, err := m.cfg.Endings.HasCrashed(ctx, rec.Owner)
+	return crashed || err != nil
 }
 
 // claimRefused finds out why the conditions of a claim did not hold.
@@ -116,11 +130,11 @@ func (m *Manager) markStale(sl *slot) {
 }
 
 // serve tells the host to serve a sealed shard.
-func (m *Manager) serve(sl *slot, epoch uint64) {
+func (m *Manager) serve(sl *slot, epoch uint64, afterCrash bool) {
 	m.mu.Lock()
 	sl.epoch, sl.drained, sl.floor, sl.fencedOff, sl.pauses = epoch, false, 0, false, nil
 	m.mu.Unlock()
-	m.cfg.Host.Serve(sl.shard, epoch)
+	m.cfg.Host.Serve(sl.shard, epoch, afterCrash)
 }
 
 // drop tells the host to stop serving a shard.

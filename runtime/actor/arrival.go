@@ -141,6 +141,11 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 	if fail != nil {
 		return fail
 	}
+	if c.task.Apart {
+		if from, fail = acceptApart(s, from, c); fail != nil {
+			return fail
+		}
+	}
 	if !r.OneWay {
 		c.peer, c.requestID = from, r.ID
 		from.Register(r.ID, c)

@@ -42,6 +42,8 @@
 //  3. durable.nextTask makes a call of the timer (storedtask.go). It passes stages 3 to 5 of a call.
 //  4. durable.changesAfterSuccess adds the next due time to the same commit, or durable.changesAfterFailure a retry.
 //
+// A task or process that may have killed a node stores a mark before it runs (crash.go).
+//
 // # A process
 //
 //  1. It begins as a message, whose handler startProcess only stores it (process.go).

@@ -52,7 +52,7 @@ func load(a *activation) *rpc.Failure {
 		j.ExpireAfter(ttl)
 	}
 	j.KeepPast(a.shard.kind.processes.KeepsPast)
-	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true}
+	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true, suspects: findSuspects(a.shard, j)}
 	d.participant = group.New(j, d)
 	if a.shard.kind.newState != nil {
 		if d.state, err = a.shard.kind.decodeState(d.base); err != nil {

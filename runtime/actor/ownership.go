@@ -18,11 +18,13 @@ import (
 
 // This file begins and ends the ownership of a shard.
 
-func newShard(n *node, k *Hosted, id state.Shard, epoch uint64) *Shard {
+func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool) *Shard {
 	s := &Shard{node: n, kind: k, id: id, epoch: epoch, ownership: n.members.ownerships.Add(1),
 		idle: sleep.NewBell(), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
-	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Epoch: epoch, Clock: n.Clock, Workers: n.outboxes,
+	takeover := outbox.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
+	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Context: s.ctx, Takeover: takeover, Line: &n.suspects,
+		Clock: n.Clock, Workers: n.outboxes,
 		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(m *statev1.Message, reason string) {
 			s.notify(NoticeDeadLetter, "", "a message to "+m.GetKind()+"."+m.GetMethod()+" failed again and again", reason)
 		}})

@@ -24,6 +24,11 @@ type sender struct {
 // attempt makes one attempt of a call.
 func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	r, fail := s.route(o)
+	if o.watch != nil && r.local != nil {
+		fail = o.watch.Begin(ctx, s.session)
+	} else if o.watch != nil && r.peer != nil {
+		fail = o.watch.Begin(ctx, r.to.Session)
+	}
 	var result rpc.Result
 	switch {
 	case fail != nil:
@@ -136,8 +141,8 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		}
 		fail := new(*r.Fail) // other calls may share the failure
 		r.Fail = fail
-		if o.failed != nil {
-			o.failed(fail)
+		if o.watch != nil {
+			o.watch.Failed(fail)
 		}
 		if fail.Outcome != guarantee.NotExecuted {
 			o.tries++

@@ -65,8 +65,8 @@ type attempts struct {
 	sent bool
 	// maybeSent is true if an earlier owner of the sender's shard may have sent the message.
 	maybeSent bool
-	// failed is called after each failed attempt. It may be nil.
-	failed func(*rpc.Failure)
+	// watch is nil, unless the call delivers a stored message.
+	watch actor.Attempts
 }
 
 // ownerSearch is what earlier attempts have found out about the owner of the actor's shard.

@@ -293,6 +293,10 @@ func (n *Node) stopCluster() {
 	if n.clock != nil {
 		n.clock.Close()
 	}
+	if n.session != nil && n.err == nil && len(n.hosted) > 0 {
+		n.warnIf(member.RecordClose(ctx, n.config.Metadata, n.space, n.session.ID()),
+			"the node could not store that it stops on purpose; other nodes take this for a crash")
+	}
 	if n.session != nil {
 		n.warnIf(n.session.Close(ctx),
 			"the node's lease could not be revoked; other nodes take over its shards when the lease expires")

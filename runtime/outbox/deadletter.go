@@ -18,7 +18,8 @@ const maxRetrying = 4
 func (o *Outbox) Retry(sender string, sequence uint64, row *statev1.StoredTask) {
 	m, t := row.GetMessage(), row.GetRetry()
 	to, _ := o.Shard.Receiver(m)
-	e := &entry{sequence: sequence, message: m, retry: t, deadLetter: row, repeat: t.GetMaybe()}
+	e := &entry{sequence: sequence, message: m, retry: t, deadLetter: row, repeat: t.GetMaybe(),
+		mayHaveRun: o.MayHaveRun(sequence, t.GetRetryNanos())}
 	q := &queue{outbox: o, id: queueID{sender, to, sequence}, waiting: []*entry{e}}
 	q.failures = 1 // so that it waits behind the queues without failures
 	o.mu.Lock()
@@ -61,7 +62,7 @@ func (q *queue) finishRetry(e *entry, failure *FailedAttempt) {
 	}
 	o.Shard.Store(sender, Update{
 		Changes: []journal.Change{change}, DeadLetter: e.sequence,
-		Stored: func() { q.finishNumber(e.sequence, row) },
+		Stored: q.leaveLine(e, func() { q.finishNumber(e.sequence, row) }),
 	})
 }
 

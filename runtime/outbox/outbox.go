@@ -9,10 +9,12 @@
 package outbox
 
 import (
+	"context"
 	"log/slog"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
@@ -35,6 +37,8 @@ type Shard interface {
 	IsGone() bool
 	// Send makes one attempt to deliver a message. It returns nil after the receiver has handled the message.
 	Send(d *Delivery) *FailedAttempt
+	// Timeout returns how long the handler of a message may run.
+	Timeout(m *statev1.Message) time.Duration
 	// Store stores an update together with the sending actor.
 	Store(sender string, u Update)
 }
@@ -48,8 +52,23 @@ type Delivery struct {
 	Repeat bool
 	// Awaited is true if a running turn waits until the message is handled.
 	Awaited bool
+	// Retry is the record of the earlier attempts, or nil.
+	Retry *statev1.RetryState
+	// NeedsMark is true if the message must not run on this node. Send then returns a failure with Unmarked.
+	NeedsMark bool
+	// Whereabouts is updated by Send.
+	*Whereabouts
 	// Failed reports a failure while Send still tries. If skip is true, calls stop waiting for the message.
 	Failed func(reason string, skip bool)
+}
+
+// Whereabouts is what the sender knows about a message at other nodes. The fields are sessions, or empty.
+type Whereabouts struct {
+	// RunsOn has got the message and has not answered. If this node has crashed, Send returns that failure before the message
+	// goes to the next one.
+	RunsOn string
+	// FrontOn has the message at the front of its Line.
+	FrontOn string
 }
 
 // Update changes the stored messages of one actor outside of the actor's turns.
@@ -64,9 +83,13 @@ type Update struct {
 
 // Config has the environment of an outbox.
 type Config struct {
-	Shard   Shard
-	ID      state.Shard
-	Epoch   uint64
+	Shard Shard
+	ID    state.Shard
+	Takeover
+	// Context ends with the ownership.
+	Context context.Context
+	// Line is shared by all shards of the node.
+	Line    *Line
 	Clock   Clock
 	Workers *Workers
 	// Metrics counts the dead letters. It is nil without metrics.
@@ -209,6 +232,7 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		}
 		e := &entry{sequence: m.Sequence, message: m.Row.GetMessage(), retry: m.Row.GetRetry()}
 		e.repeat = repeat || e.retry.GetMaybe()
+		e.mayHaveRun = repeat && o.MayHaveRun(m.Sequence, e.retry.GetRetryNanos())
 		q.stored[m.Sequence] = e
 		q.waiting = append(q.waiting, e)
 		o.undelivered.Add(1)

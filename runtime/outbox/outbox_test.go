@@ -25,10 +25,11 @@ type fakeShard struct {
 func (s *fakeShard) Receiver(m *statev1.Message) (rpc.ActorID, bool) {
 	return rpc.ActorID{Kind: m.GetKind(), Key: m.GetKey()}, true
 }
-func (s *fakeShard) Delivers(bool) bool              { return true }
-func (s *fakeShard) IsPaused() bool                  { return false }
-func (s *fakeShard) IsGone() bool                    { return false }
-func (s *fakeShard) Send(d *Delivery) *FailedAttempt { return s.handle(d) }
+func (s *fakeShard) Delivers(bool) bool                     { return true }
+func (s *fakeShard) IsPaused() bool                         { return false }
+func (s *fakeShard) IsGone() bool                           { return false }
+func (s *fakeShard) Send(d *Delivery) *FailedAttempt        { return s.handle(d) }
+func (s *fakeShard) Timeout(*statev1.Message) time.Duration { return time.Second }
 func (s *fakeShard) Store(_ string, u Update) {
 	if u.Stored != nil {
 		u.Stored()
@@ -50,7 +51,7 @@ func test(t *testing.T, handle func(d *Delivery) *FailedAttempt, f func(o *Outbo
 		var workers sync.WaitGroup
 		defer workers.Wait()
 		o := New(Config{
-			Shard: &fakeShard{handle}, ID: state.Shard{Kind: "sender"}, Epoch: 1,
+			Shard: &fakeShard{handle}, ID: state.Shard{Kind: "sender"}, Takeover: Takeover{Epoch: 1},
 			Clock: fakeClock{}, Workers: NewWorkers(workers.Go), Logger: slog.New(slog.DiscardHandler),
 		})
 		o.Start()

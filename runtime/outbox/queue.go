@@ -37,6 +37,8 @@ type queue struct {
 	stored map[uint64]*entry
 	// busy is true while a worker has the queue, or while a timer will give it to a worker.
 	busy bool
+	// resumed is true if the next pause is left out. See resume.
+	resumed bool
 	// failures counts the attempts since the latest success. reason describes the latest failure, and failedSince is the
 	// time of the first one.
 	failures    int
@@ -62,6 +64,11 @@ type entry struct {
 	repeat bool
 	// skipped is true if calls do not wait for the message, although it is not handled.
 	skipped bool
+	// mayHaveRun is true if the message was due when the owner before crashed.
+	mayHaveRun bool
+	// marking is true if a mark for the next run was passed on, and ready if it is stored.
+	marking, ready bool
+	whereabouts    Whereabouts
 	// removal removes the row of a message that is delivered or given up. It is nil before.
 	removal *Update
 }
@@ -74,6 +81,9 @@ func (q *queue) schedule(pause time.Duration) {
 		return
 	}
 	q.busy = true
+	if q.resumed {
+		q.resumed, pause = false, 0
+	}
 	if q.waits > 0 {
 		pause = min(pause, (guarantee.RetryPolicy{}).Pause(q.failures, rand.Float64()))
 	}
@@ -110,21 +120,40 @@ func (q *queue) deliver() {
 		q.release(0)
 		return
 	}
+	if o.HasCrashed(first.retry) {
+		q.conclude(first, Crash(first.retry))
+		return
+	}
 	if !o.Sequencer.hasRoom(q.id.receiver, first.sequence) {
 		q.full++
 		q.release(fullBackoff.Pause(q.full, rand.Float64()))
 		return
 	}
 	q.full = 0
-	failure := o.Shard.Send(&Delivery{
+	d := &Delivery{
 		Message: first.message, ID: o.messageID(first.sequence),
 		Repeat: first.repeat, Awaited: awaited,
+		Retry: first.retry, NeedsMark: q.needsMark(first, awaited), Whereabouts: &first.whereabouts,
 		Failed: func(reason string, skip bool) { q.failed(first, reason, skip) },
-	})
-	if o.Shard.IsGone() {
-		return // the next owner delivers the message
 	}
+	failure := o.Shard.Send(d)
+	switch {
+	case o.Shard.IsGone(): // the next owner delivers the message
+	case failure != nil && failure.Unmarked:
+		first.repeat = true // an attempt before may have reached another node
+		q.prepare(first)
+	case failure != nil && failure.AtFront:
+		q.release(0)
+	default:
+		q.conclude(first, failure)
+	}
+}
+
+// conclude stores the result of an attempt, and ends the work of the worker. failure is nil if the message was handled.
+func (q *queue) conclude(first *entry, failure *FailedAttempt) {
+	o := q.outbox
 	q.failures++
+	first.marking = false
 	if failure != nil {
 		first.noteOutcome(failure.Outcome)
 	}
@@ -136,6 +165,7 @@ func (q *queue) deliver() {
 	case failure.Timeout == 0:
 		o.Logger.Log(context.Background(), logLevel(q.failures), "a message cannot be delivered; trying again",
 			o.about(first.message, o.callID(first.sequence), "attempts", q.failures, "error", failure.Reason)...)
+		q.unmark(first)
 		q.release(deliveryBackoff.Pause(q.failures, rand.Float64()))
 	default:
 		q.handlerFailed(first, failure)
@@ -169,17 +199,23 @@ func (q *queue) handlerFailed(first *entry, failure *FailedAttempt) {
 	o := q.outbox
 	t := AddFailure(o.Clock, first.message, first.retry, failure)
 	t.Maybe = first.repeat
-	o.mu.Lock()
-	first.retry = t
-	o.mu.Unlock()
+	if failure.Crashed {
+		o.Logger.Warn("a node crashed while it may have run a message",
+			o.about(first.message, o.callID(first.sequence), "crashes", t.GetCrashes())...)
+	}
+	if t.GetCrashes() >= AloneCrashes {
+		q.skipSuspects()
+	}
 	if IsGivenUp(t) || LeavesQueue(t) && o.Sequencer.canExcept(q.id.receiver) {
 		dead := NewDeadLetter(o.Clock, first.message, t)
 		o.LogDeadLetter(dead, o.callID(first.sequence), 1)
 		q.finish(first, dead)
 		return
 	}
-	row := &statev1.StoredTask{Message: first.message, Retry: t}
-	o.Shard.Store(q.id.sender, Update{Changes: []journal.Change{journal.PutOutbox(first.sequence, row)}})
+	if o.HasCrashed(first.retry) && !journal.HasFailed(t) {
+		t = o.Marked(t) // at once, because a turn may wait for the next run. See MarkedForCall.
+	}
+	q.storeRetry(first, t, q.leaveLine(first, nil))
 	q.release(0)
 }
 
@@ -188,7 +224,8 @@ func (q *queue) handlerFailed(first *entry, failure *FailedAttempt) {
 func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 	o := q.outbox
 	removal := &Update{
-		Changes: []journal.Change{journal.RemoveOutbox(first.sequence)}, Stored: func() { q.forget(first, deadLetter) },
+		Changes: []journal.Change{journal.RemoveOutbox(first.sequence)},
+		Stored:  q.leaveLine(first, func() { q.forget(first, deadLetter) }),
 	}
 	if deadLetter != nil {
 		removal.Changes = append(removal.Changes, journal.PutDead(first.sequence, deadLetter))

@@ -47,6 +47,12 @@ type FailedAttempt struct {
 	// Timeout is the longest time that the handler can have run. It is 0 if the failure does not depend on the
 	// message, for example because the receiver cannot be reached. Such a failure is no failed run of the handler.
 	Timeout time.Duration
+	// Crashed is true if the node has crashed during the run. See Crash.
+	Crashed bool
+	// Unmarked is true if no attempt was made, because of Delivery.NeedsMark.
+	Unmarked bool
+	// AtFront is true if the message has got to the front of another node's Line. The next attempt needs its whole time.
+	AtFront bool
 }
 
 // RetryPolicy returns the retry policy that is stored with a message.
@@ -67,9 +73,18 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
 func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *FailedAttempt) *statev1.RetryState {
+	if f.Crashed && t.GetCrashes() == 0 { // the first crash only makes a suspect
+		next := Unmarked(t)
+		next.Crashes, next.Maybe, next.RetryNanos = 1, true, clock.Now()
+		return next
+	}
 	next := &statev1.RetryState{
 		Attempts: t.GetAttempts(), Reason: shortened(f.Reason), Maybe: t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted,
 		FirstNanos: cmp.Or(t.GetFirstNanos(), clock.Elapsed()), HeldNanos: t.GetHeldNanos(),
+		Crashes: t.GetCrashes(), Outlasted: t.GetOutlasted(),
+	}
+	if f.Crashed {
+		next.Crashes++
 	}
 	if f.Timeout > 0 {
 		next.Attempts++
@@ -79,11 +94,15 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 	}
 	policy, left := RetryPolicy(m), RetryPeriod-clock.Since(next.GetFirstNanos())
 	limited := policy.MaxAttempts > 0
-	if limited && !policy.Allows(int(next.GetAttempts())+1) || !limited && left <= 0 {
+	isOver := limited && !policy.Allows(int(next.GetAttempts())+1) || !limited && left <= 0
+	if f.Crashed {
+		isOver = isOver && next.GetCrashes() >= MinCrashes || next.GetCrashes() >= MaxCrashes
+	}
+	if isOver {
 		return next
 	}
 	pause := policy.Pause(int(max(next.GetAttempts(), 1)), rand.Float64())
-	if !limited {
+	if !limited && left > 0 {
 		pause = min(pause, left) // the last run is at the end of the period
 	}
 	next.RetryNanos = clock.Now() + int64(pause)

@@ -1,6 +1,9 @@
 package outbox
 
-import "github.com/cajun-go/cajun/runtime/rpc"
+import (
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
+)
 
 // Wait is the wait of a call until earlier messages from its caller to its receiver are handled.
 type Wait struct{ q *queue }
@@ -28,7 +31,7 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 // blocksCalls reports whether calls wait for the queue's messages. They do not wait for a message whose handler
 // has failed, nor for the messages behind it. o.mu is held.
 func (q *queue) blocksCalls() bool {
-	return len(q.waiting) > 0 && !q.waiting[0].skipped && q.waiting[0].retry.GetAttempts() == 0
+	return len(q.waiting) > 0 && !q.waiting[0].skipped && !journal.HasFailed(q.waiting[0].retry)
 }
 
 // End ends the wait.

@@ -1,0 +1,282 @@
+package actor
+
+import (
+	"cmp"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/runtime/rpc"
+)
+
+// This file keeps the stored tasks and processes of an actor from killing nodes again and again. Package outbox has the rules,
+// in crash.go. Marks need no instance of the actor, so they also cover its constructor and OnActivate.
+
+// suspects is what an actor in memory knows about its work that may kill the node.
+type suspects struct {
+	// processes has the processes that may have run at the crash before this ownership, until they have a mark.
+	processes map[uint64]bool
+	// apart is the process that is at the front of the line, or 0.
+	apart uint64
+	// markedMessages is true after markFirstMessages.
+	markedMessages bool
+}
+
+// findSuspects returns the suspects of an actor that has just been loaded, or nil.
+func findSuspects(s *Shard, j *journal.Actor) *suspects {
+	if have := j.Counts(); !s.outbox.AfterCrash || have.Processes+have.Outbox == 0 {
+		return nil
+	}
+	found := &suspects{processes: make(map[uint64]bool)}
+	for number, row := range j.NextProcesses {
+		if s.outbox.MayHaveRun(number, journal.ProcessDue(row)) {
+			found.processes[number] = true
+		}
+	}
+	return found
+}
+
+// suspect describes work of an actor for the node's line. The number is that of a process, or 0.
+func (a *activation) suspect(number uint64, row *statev1.StoredTask) *outbox.Suspect {
+	s, key := a.shard, a.self.key
+	return &outbox.Suspect{ID: a.suspectID(number), Context: s.ctx, Retry: row.GetRetry(),
+		Timeout: timeoutOf(row.GetMessage(), s.node.CallTimeout), Wake: func() { s.addWork(key, func(*activation) {}) }}
+}
+
+func (a *activation) suspectID(number uint64) outbox.SuspectID {
+	return outbox.SuspectID{Caller: a.shard.outbox.Caller, Key: a.self.key, Number: number}
+}
+
+// stageChange hands over one change of a stored task. It calls stored after the commit, unless that is nil.
+func stageChange(a *activation, change journal.Change, stored func()) {
+	stageUpdate(a, outbox.Update{Changes: []journal.Change{change}, Stored: stored})
+}
+
+// taskRow returns the row of a stored task with its number, and a function that replaces the row.
+func (d *durable) taskRow(task storedTask) (row *statev1.StoredTask, number uint64, put func(*statev1.StoredTask) journal.Change) {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if row := d.journal.Dead(task.inbox); row != nil {
+		return row, task.inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutDead(task.inbox, next) }
+	}
+	if row := d.journal.InboxRow(task.inbox); row != nil {
+		return row, task.inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutInbox(task.inbox, next) }
+	}
+	row = d.journal.TimerNamed(task.timer)
+	return row, row.GetSequence(), func(next *statev1.StoredTask) journal.Change { return journal.PutTimer(task.timer, next) }
+}
+
+// taskResult is what has become of a stored task that was due.
+type taskResult uint8
+
+const (
+	taskChanged   taskResult = iota // its row has changed, so the actor can look for its next task
+	taskDelayed                     // it has to run again without a change, because of a failure that may pass
+	taskInTheLine                   // it waits for other suspects, and the line wakes the actor
+)
+
+// screenTask runs the turn of a stored task. A suspect stores a mark before, or the crash that has left its mark behind. If a call
+// waits for the task, the task does not wait in the line.
+func screenTask(a *activation, c *call, awaited bool) taskResult {
+	d, out := a.durable, a.shard.outbox
+	row, number, put := d.taskRow(c.storedTask)
+	t := row.GetRetry()
+	switch {
+	case c.unfinished != nil || c.loadFailure != nil:
+	case out.HasCrashed(t):
+		logCrash(a, row)
+		stageUpdate(a, outbox.Update{Changes: d.changesAfterFailure(c, outbox.Crash(t))})
+		return settled(d)
+	case t.GetCrashes() > 0 || out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos())):
+		if t.GetCrashes() >= outbox.ApartCrashes && !awaited {
+			if !out.Line.Ask(a.suspect(0, row)) {
+				if outbox.IsMarked(t) {
+					stageChange(a, put(outbox.WithRetry(row, outbox.Unmarked(t))), nil)
+				}
+				return taskInTheLine
+			}
+			defer func() {
+				_ = flush(a.durable) // the next suspect may crash the node, so the mark must be gone
+				out.Line.Leave(a.suspectID(0))
+			}()
+		}
+		if !outbox.IsMarked(t) {
+			stageChange(a, put(outbox.WithRetry(row, out.Marked(t))), nil)
+		}
+		if settled(d) == taskDelayed {
+			return taskDelayed
+		}
+		c.turn.deadline = time.Now().Add(timeoutOf(row.GetMessage(), a.shard.node.CallTimeout))
+	}
+	if markFirstMessages(a); a.durable == d && runTask(a, c) {
+		return taskChanged
+	}
+	return taskDelayed
+}
+
+// settled waits until the turns of an actor are stored.
+func settled(d *durable) taskResult {
+	d.activation.shard.node.workers.yield(d.activation)
+	if flush(d) != nil {
+		return taskDelayed
+	}
+	return taskChanged
+}
+
+func logCrash(a *activation, row *statev1.StoredTask) {
+	a.shard.node.Logger.Warn("a node crashed while it ran a message, timer or process; this counts as a failed attempt",
+		about(a, "method", row.GetMessage().GetMethod(), "crashes", row.GetRetry().GetCrashes()+1)...)
+}
+
+// markFirstMessages marks the suspects among the messages of an actor that its next turns may wait for. The actor cannot do
+// that during these turns.
+func markFirstMessages(a *activation) {
+	d := a.durable
+	if d == nil || d.suspects == nil || d.suspects.markedMessages || a.lock != nil {
+		return
+	}
+	if d.suspects.markedMessages = true; !d.sends.Load() || !a.shard.outbox.AfterCrash {
+		return
+	}
+	stageUpdates(a)
+	d.participant.Lock()
+	messages := d.journal.Outbox()
+	d.participant.Unlock()
+	seen := make(map[[2]string]bool) // receivers
+	for _, m := range messages {
+		if to := [2]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}; !seen[to] {
+			seen[to] = true
+			if row := a.shard.outbox.MarkedForCall(m); row != nil {
+				stageChange(a, journal.PutOutbox(m.Sequence, row), nil)
+			}
+		}
+	}
+	settled(d)
+}
+
+// screenProcesses prepares the suspects among the processes that are due, right before they start. It stores their marks, or
+// the crashes that have left their marks behind.
+func screenProcesses(d *durable) {
+	if !d.hasProcesses.Load() && d.suspects == nil {
+		return
+	}
+	a := d.activation
+	now, due := a.shard.node.Clock.Now(), make(map[uint64]*statev1.StoredTask)
+	d.participant.Lock()
+	for number, row := range d.journal.NextProcesses {
+		isSuspect := row.GetRetry().GetCrashes() > 0 || d.suspects != nil && d.suspects.processes[number]
+		if isSuspect && journal.ProcessDue(row) <= now && a.shard.kind.process(row.GetMessage().GetMethod()) != nil {
+			due[number] = row
+		}
+	}
+	if s := d.suspects; s != nil && s.apart != 0 && !outbox.IsMarked(d.journal.Process(s.apart).GetRetry()) {
+		id := a.suspectID(s.apart)
+		if leave := func(error) { a.shard.outbox.Line.Leave(id) }; !d.participant.After(leave) {
+			leave(nil)
+		}
+		s.apart = 0
+	}
+	d.participant.Unlock()
+	if len(due) == 0 {
+		return
+	}
+	d.suspects = cmp.Or(d.suspects, new(suspects))
+	running := a.shard.processes.Running(a.self.key)
+	for number, row := range due {
+		delete(d.suspects.processes, number)
+		if _, runs := running[number]; !runs {
+			screenProcess(d, number, row)
+		}
+	}
+}
+
+// screenProcess is screenProcesses for one suspect that does not run.
+func screenProcess(d *durable, number uint64, row *statev1.StoredTask) {
+	a, t := d.activation, row.GetRetry()
+	out := a.shard.outbox
+	if out.HasCrashed(t) {
+		logCrash(a, row)
+		a.shard.kind.process(row.GetMessage().GetMethod()).Metrics.Failed()
+		next := outbox.AddTaskFailure(out.Clock, row, outbox.Crash(t))
+		next.WaitsNanos = 0
+		changes := []journal.Change{journal.PutProcess(number, next)}
+		if outbox.IsGivenUp(next.GetRetry()) {
+			changes = []journal.Change{journal.RemoveProcess(number), d.newDeadLetter(number, next)}
+		}
+		stageUpdate(a, outbox.Update{Changes: changes, Stored: a.wakeBackground})
+		return
+	}
+	next := out.Marked(t)
+	if t.GetCrashes() >= outbox.ApartCrashes {
+		s, shard, key := a.suspect(number, row), a.shard, a.self.key
+		s.Unmark = func() { unmarkProcess(shard, key, number) }
+		if out.Line.Ask(s) {
+			d.suspects.apart = number
+		} else {
+			next = outbox.Unmarked(t)
+		}
+	}
+	if outbox.IsMarked(next) != outbox.IsMarked(t) {
+		stageChange(a, journal.PutProcess(number, outbox.WithRetry(row, next)), nil)
+	}
+}
+
+// unmarkProcess removes the mark of a process that has outlasted its time at the front of the line. The process goes on.
+func unmarkProcess(s *Shard, key string, number uint64) {
+	s.addWork(key, func(a *activation) {
+		w := a.background.work()
+		w.chores = append(w.chores, func(a *activation, fail *rpc.Failure) {
+			leave := func() { s.outbox.Line.Leave(a.suspectID(number)) }
+			if fail != nil {
+				leave()
+				return
+			}
+			row := (&processActor{durable: a.durable}).Process(number)
+			if !outbox.IsMarked(row.GetRetry()) {
+				leave()
+				return
+			}
+			next := outbox.Unmarked(row.GetRetry())
+			next.Outlasted++
+			stageChange(a, journal.PutProcess(number, outbox.WithRetry(row, next)), leave)
+		})
+	})
+}
+
+// These codes of failures tell a sender that its message does not run: because another suspect is at the front of the line, and
+// because it has just got there itself.
+const codeBehind, codeAtFront = connect.CodeResourceExhausted, connect.CodeAlreadyExists
+
+// acceptApart lets the message of another node run alone. It returns the peer that gets the result, or a failure after which the
+// sender tries again. The first attempt at the front of the line fails, too. Otherwise the sender could not know after a crash
+// whether the message ran or waited.
+func acceptApart(s *Shard, from Peer, c *call) (Peer, *rpc.Failure) {
+	line, id := s.outbox.Line, outbox.SuspectID{Caller: c.CallID.Session, Number: c.CallID.Sequence}
+	known := line.IsFront(id)
+	waits := rpc.Unavailable("the message ran at several crashes of nodes, and waits until it can run alone")
+	if !line.Ask(&outbox.Suspect{ID: id, Context: s.ctx, Retry: &statev1.RetryState{Crashes: outbox.AloneCrashes},
+		Timeout: cmp.Or(c.method.spec.Options.Timeout, deliveryTimeout)}) {
+		waits.Code = codeBehind
+		return nil, waits
+	}
+	if !known {
+		waits.Code = codeAtFront
+		return nil, waits
+	}
+	return leavingPeer{from, func() { line.Leave(id) }}, nil
+}
+
+// leavingPeer calls leave when it gets the result of a call.
+type leavingPeer struct {
+	Peer
+	leave func()
+}
+
+// Respond implements Peer.
+func (p leavingPeer) Respond(id uint64, r rpc.Result) {
+	p.Peer.Respond(id, r)
+	p.leave()
+}

@@ -1,0 +1,315 @@
+package outbox_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// wantGivenUp checks that the work with the name "poison" is the only dead letter after this number of crashes.
+func wantGivenUp(w *world, crashes int) cajun.DeadLetter {
+	w.t.Helper()
+	letters := w.untilGivenUp()
+	l := letters[0]
+	if len(letters) != 1 || !strings.Contains(string(l.Request), "poison") || !strings.Contains(l.Reason, "its node crashed while it ran") {
+		w.t.Fatalf("the dead letters are %+v", letters)
+	}
+	if crashes > 0 && w.crashes != crashes {
+		w.t.Errorf("given up after %d crashes, want %d", w.crashes, crashes)
+	}
+	return l
+}
+
+func TestPoisonIsGivenUp(t *testing.T) { forEach(t, handlerSorts(), testPoisonIsGivenUp) }
+
+// testPoisonIsGivenUp also checks that a dead letter that is sent again starts anew.
+func testPoisonIsGivenUp(t *testing.T, sort string) {
+	for maxAttempts, crashes := range map[int]int{0: outbox.MaxCrashes, 1: outbox.MinCrashes, 4: 5} {
+		w := newWorld(t, 1, maxAttempts)
+		w.work = func(ctx context.Context, _ string) error { return w.kill(ctx) }
+		w.begin(sort, "a", "poison", 0)
+		l := wantGivenUp(w, crashes)
+		if l.Attempts != crashes-1 {
+			t.Errorf("%d attempts after %d crashes", l.Attempts, crashes)
+		}
+		if maxAttempts == 1 {
+			if err := w.Client().Resend(t.Context(), l); err != nil {
+				t.Fatal(err)
+			}
+			w.untilBegun("poison", crashes+1)
+			wantGivenUp(w, 2*crashes)
+		}
+	}
+}
+
+// TestPoisonedRetryOfDeadLetter: a message begins to kill nodes after it has left its queue.
+func TestPoisonedRetryOfDeadLetter(t *testing.T) {
+	forEach(t, []string{accepted, message, farMessage}, func(t *testing.T, sort string) {
+		w := newWorld(t, 1, 0)
+		w.work = func(ctx context.Context, name string) error {
+			if w.count(&w.begun, name) <= 10 {
+				return errors.New("no database")
+			}
+			return w.kill(ctx)
+		}
+		w.begin(sort, "a", "poison", 0)
+		wantGivenUp(w, outbox.MaxCrashes)
+	})
+}
+
+func TestPoisonedActivation(t *testing.T) { forEach(t, handlerSorts(), testPoisonedActivation) }
+
+func testPoisonedActivation(t *testing.T, sort string) {
+	w := newWorld(t, 1, 1)
+	w.activate = func(ctx context.Context, _ string) error { return w.kill(ctx) }
+	w.begin(sort, "a", "poison", 0)
+	wantGivenUp(w, outbox.MinCrashes)
+}
+
+func TestOrdinaryCrashes(t *testing.T) { forEach(t, handlerSorts(), testOrdinaryCrashes) }
+
+// testOrdinaryCrashes: work with one attempt survives three crashes, and any number of closed nodes between them.
+func testOrdinaryCrashes(t *testing.T, sort string) {
+	w := newWorld(t, 1, 1)
+	const runs = 4 * (outbox.MinCrashes - 1)
+	w.work = func(ctx context.Context, name string) error {
+		if w.count(&w.begun, name) > runs {
+			return nil
+		}
+		return take(ctx, time.Hour)
+	}
+	w.begin(sort, "a", "innocent", 0)
+	for run := range runs {
+		if w.untilBegun("innocent", run+1); run%4 == 0 {
+			w.crash()
+		} else {
+			w.Node(0).Close()
+			w.Restart(0)
+		}
+	}
+	if w.untilDone("innocent"); len(w.letters()) > 0 {
+		t.Errorf("the dead letters are %+v", w.letters())
+	}
+}
+
+// TestRepeatingTimerGoesOn: only the call of one due time is given up.
+func TestRepeatingTimerGoesOn(t *testing.T) {
+	forEach(t, []string{timer}, func(t *testing.T, _ string) {
+		w := newWorld(t, 0, 1)
+		w.work = func(ctx context.Context, name string) error {
+			if w.count(&w.begun, name) > outbox.MinCrashes {
+				return nil
+			}
+			return w.kill(ctx)
+		}
+		if err := w.schedule(cajun.NewPid(w.Client(), w.workers, "a"), "poison", cajun.Timer{Name: "t", After: time.Second, Every: time.Minute}); err != nil {
+			t.Fatal(err)
+		}
+		wantGivenUp(w, outbox.MinCrashes)
+		w.untilDone("poison")
+	})
+}
+
+// TestInnocentHandlers: slow handlers run beside the poisoned one, and others wait behind it. All have one attempt.
+func TestInnocentHandlers(t *testing.T) {
+	forEach(t, handlerSorts(), func(t *testing.T, sort string) {
+		w := newWorld(t, 2, 1)
+		open := make(chan struct{})
+		w.work = func(ctx context.Context, name string) error {
+			select {
+			case <-open:
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+			if name != "poison" {
+				return take(ctx, 3*time.Second)
+			}
+			if err := take(ctx, time.Second); err != nil {
+				return err
+			}
+			return w.kill(ctx)
+		}
+		var names []string
+		innocent := func(sort, key string, from int) {
+			names = append(names, fmt.Sprint("innocent ", len(names)))
+			w.begin(sort, key, names[len(names)-1], from)
+		}
+		for i := range 24 {
+			innocent(handlerSorts()[i%4], fmt.Sprint("other ", i), 1+i/4)
+		}
+		w.begin(sort, "a", "poison", 0)
+		if sort != accepted { // its actor is busy
+			innocent(sort, "a", 0)
+			innocent(farMessage, "a", 1)
+		}
+		close(open)
+		for _, name := range names {
+			w.untilDone(name)
+		}
+		wantGivenUp(w, outbox.MinCrashes)
+	})
+}
+
+// TestManyDueTimers: many slow timers are due together with the poisoned one. They are not run one after the other.
+func TestManyDueTimers(t *testing.T) {
+	forEach(t, []string{timer}, func(t *testing.T, _ string) {
+		const timers, each = 400, 5 * time.Second
+		w := newWorld(t, 0, 1)
+		w.work = func(ctx context.Context, name string) error {
+			if name == "poison" {
+				return errors.Join(take(ctx, each/2), w.kill(ctx))
+			}
+			return take(ctx, each)
+		}
+		due := time.Now().Add(time.Minute)
+		for i := range timers + 1 {
+			name := "innocent"
+			if i == timers/2 {
+				name = "poison"
+			}
+			if err := w.schedule(cajun.NewPid(w.Client(), w.workers, fmt.Sprint(i)), name, cajun.Timer{Name: "t", At: due}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		w.until("all timers have run", func() bool { return w.count(&w.done, "innocent") >= timers })
+		if wantGivenUp(w, outbox.MinCrashes); time.Since(due) > timers*each/4 {
+			t.Errorf("the timers took %v", time.Since(due))
+		}
+	})
+}
+
+// TestCallsKeepOrder: a call waits for an earlier message also after two crashes.
+func TestCallsKeepOrder(t *testing.T) {
+	forEach(t, []string{accepted, message}, func(t *testing.T, sort string) {
+		w := newWorld(t, 0, 1)
+		w.work = func(ctx context.Context, name string) error {
+			if name == "message" && w.count(&w.begun, name) <= 2 {
+				return take(ctx, time.Hour)
+			}
+			return nil
+		}
+		w.begin(sort, "a", "message", 0)
+		for run := range 2 {
+			w.untilBegun("message", run+1)
+			w.crash()
+		}
+		if err := call(w, sort); err != nil {
+			t.Fatal(err)
+		}
+		if got := w.copyOf(&w.done); !slices.Equal(got, []string{"message", "call"}) {
+			t.Errorf("the order is %q", got)
+		}
+	})
+}
+
+// call calls the worker "a" in the way that a message of this sort has come.
+func call(w *world, sort string) (err error) {
+	if ctx := w.t.Context(); sort == accepted {
+		_, err = w.ask.Call(ctx, cajun.NewPid(w.Client(), w.workers, "a"), wrapperspb.String("call"))
+	} else {
+		_, err = w.relay[w.near].Call(ctx, cajun.NewPid(w.Client(), w.near, "0"), wrapperspb.String(`"a" "call"`))
+	}
+	return err
+}
+
+// TestPoisonThatCallsWaitFor: the sender is in a turn whenever its message runs.
+func TestPoisonThatCallsWaitFor(t *testing.T) {
+	forEach(t, []string{accepted, message}, func(t *testing.T, sort string) {
+		w := newWorld(t, 0, 1)
+		w.work = func(ctx context.Context, name string) error {
+			if name == "call" {
+				return nil
+			}
+			return w.kill(ctx)
+		}
+		w.begin(sort, "a", "poison", 0)
+		answered := make(chan struct{})
+		go func() {
+			defer close(answered)
+			for call(w, sort) != nil && t.Context().Err() == nil {
+			}
+		}()
+		wantGivenUp(w, outbox.MinCrashes)
+		<-answered
+	})
+}
+
+// counting counts the commits that store a task, and those among them with a mark.
+type counting struct {
+	state.Store
+	commits, marks atomic.Int64
+}
+
+func (s *counting) Commit(ctx context.Context, commits []state.Commit) error {
+	for _, c := range commits {
+		if strings.HasPrefix(c.Actor.Shard.Kind, "crash.") {
+			s.commits.Add(1)
+		}
+		for _, row := range c.Put {
+			task := new(statev1.StoredTask)
+			if strings.ContainsAny(row.Name[:1], "oidtp") && proto.Unmarshal(row.Value, task) == nil && outbox.IsMarked(task.GetRetry()) {
+				s.marks.Add(1)
+			}
+		}
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+func TestHealthyWorkPaysNoCommit(t *testing.T) {
+	forEach(t, handlerSorts(), testHealthyWorkPaysNoCommit)
+}
+
+// testHealthyWorkPaysNoCommit counts the commits from the begin of a run to its end.
+func testHealthyWorkPaysNoCommit(t *testing.T, sort string) {
+	memory := memstate.New()
+	t.Cleanup(func() { memory.Close() })
+	store := &counting{Store: memory}
+	w := newWorld(t, 1, 0, cajun.WithState(store))
+	w.work = func(ctx context.Context, _ string) error { return take(ctx, 5*time.Second) }
+	commits := func(name string, disturb func()) int64 {
+		w.begin(sort, name, name, 0)
+		w.untilBegun(name, 1)
+		before := store.commits.Load()
+		disturb()
+		w.untilDone(name)
+		time.Sleep(time.Second)
+		return store.commits.Load() - before
+	}
+	usual := commits("undisturbed", func() {})
+	if got := commits("closed", func() { w.Node(0).Close(); w.Restart(0) }); got != usual {
+		t.Errorf("%d commits after Close, want %d", got, usual)
+	}
+	if got := commits("drained", func() {
+		if err := w.Node(0).Drain(t.Context()); err != nil {
+			t.Error(err)
+		}
+		w.Restart(0)
+	}); got > usual || store.marks.Load() > 0 {
+		t.Errorf("%d commits after Drain, want %d; %d marks", got, usual, store.marks.Load())
+	}
+	if err := w.schedule(cajun.NewPid(w.Client(), w.workers, "later"), "later", cajun.Timer{Name: "t", After: time.Minute}); err != nil {
+		t.Fatal(err)
+	}
+	if got := commits("crashed", w.crash); got != usual+1 {
+		t.Errorf("%d commits after a crash, want %d", got, usual+1)
+	}
+	marks := store.marks.Load()
+	commits("new", func() {})
+	if w.untilDone("later"); store.marks.Load() != marks {
+		t.Error("work that was not due at the crash has stored a mark")
+	}
+}

@@ -1,0 +1,120 @@
+package outbox
+
+import (
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/journal"
+)
+
+// This file applies the rules of crash.go to the messages in a queue. A message needs a mark only for a receiver on the same
+// node, because otherwise the sender's node survives, and sees the crash itself.
+
+// markTime is how long a queue waits for its mark, or for the Line, before it looks again.
+const markTime = 5 * time.Second
+
+// needsMark reports whether a message must not run on this node yet. A turn that waits for the message keeps its actor from
+// storing a mark, so the actor does that before the turn. See MarkedForCall.
+func (q *queue) needsMark(e *entry, awaited bool) bool {
+	q.outbox.mu.Lock()
+	defer q.outbox.mu.Unlock()
+	crashes := e.retry.GetCrashes()
+	return (e.mayHaveRun || crashes > 0) && !e.ready && (!awaited || crashes >= AloneCrashes)
+}
+
+// MarkedForCall returns the row of a queue's first message with a mark, if a call would wait for this message and it is a
+// suspect. Otherwise it returns nil.
+func (o *Outbox) MarkedForCall(m journal.Outgoing) *statev1.StoredTask {
+	t := m.Row.GetRetry()
+	if o.HasCrashed(t) {
+		t = AddFailure(o.Clock, m.Row.GetMessage(), t, Crash(t))
+	}
+	if journal.HasFailed(t) || IsMarked(t) || t.GetCrashes() == 0 && !o.MayHaveRun(m.Sequence, 0) {
+		return nil
+	}
+	return WithRetry(m.Row, o.Marked(t))
+}
+
+// prepare stores the mark of the first message, when the Line lets it run. It ends the work of the worker.
+func (q *queue) prepare(e *entry) {
+	o := q.outbox
+	if e.marking && e.deadLetter != nil { // it may have been discarded, and then its updates are dropped
+		q.finishRetry(e, &FailedAttempt{Reason: e.retry.GetReason(), Outcome: guarantee.NotExecuted})
+		return
+	}
+	s := &Suspect{ID: q.suspectID(e), Context: o.Context, Retry: e.retry, Timeout: o.Shard.Timeout(e.message), Wake: q.resume}
+	if e.retry.GetCrashes() >= AloneCrashes && !o.Line.Ask(s) {
+		q.unmark(e)
+		q.release(markTime)
+		return
+	}
+	marked := o.Marked(e.retry)
+	e.marking = true
+	q.storeRetry(e, marked, func() {
+		o.mu.Lock()
+		e.ready = e.retry == marked
+		o.mu.Unlock()
+		q.resume()
+	})
+	q.release(markTime)
+}
+
+// unmark removes the mark of a message that does not run.
+func (q *queue) unmark(e *entry) {
+	if IsMarked(e.retry) {
+		q.storeRetry(e, Unmarked(e.retry), q.leaveLine(e, nil))
+	}
+}
+
+// storeRetry replaces the record of a message's attempts. It calls stored after the commit.
+func (q *queue) storeRetry(e *entry, t *statev1.RetryState, stored func()) {
+	o := q.outbox
+	o.mu.Lock()
+	e.retry, e.ready = t, false
+	o.mu.Unlock()
+	change := journal.PutOutbox(e.sequence, &statev1.StoredTask{Message: e.message, Retry: t})
+	if e.deadLetter != nil {
+		e.deadLetter = WithRetry(e.deadLetter, t)
+		change = journal.PutDead(e.sequence, e.deadLetter)
+	}
+	o.Shard.Store(q.id.sender, Update{Changes: []journal.Change{change}, DeadLetter: q.id.deadLetter, Stored: stored})
+}
+
+// leaveLine returns the function for the commit that ends the present run of a message. That calls then, which may be nil.
+func (q *queue) leaveLine(e *entry, then func()) func() {
+	if !IsMarked(e.retry) {
+		return then
+	}
+	return func() {
+		if q.outbox.Line.Leave(q.suspectID(e)); then != nil {
+			then()
+		}
+	}
+}
+
+func (q *queue) suspectID(e *entry) SuspectID {
+	return SuspectID{Caller: q.outbox.Caller, Key: q.id.sender, Number: e.sequence}
+}
+
+// resume ends the pause of a queue that waits for its mark or for the Line.
+func (q *queue) resume() {
+	q.outbox.mu.Lock()
+	defer q.outbox.mu.Unlock()
+	if q.timer != nil && q.timer.Stop() {
+		q.busy = false
+		q.schedule(0)
+	} else {
+		q.resumed = q.busy
+	}
+}
+
+// skipSuspects lets calls pass the messages that have waited behind one with many crashes. One of them may be the cause, and
+// only a message that no call waits for can store its own mark.
+func (q *queue) skipSuspects() {
+	q.outbox.mu.Lock()
+	defer q.outbox.mu.Unlock()
+	for _, e := range q.waiting {
+		e.skipped = e.skipped || e.mayHaveRun
+	}
+}
