@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sync"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
 )
@@ -49,26 +48,12 @@ func (f *failing) all() (list []outbox.Failing) {
 
 // failingTasks returns the accepted messages and the timers whose handlers have failed, by method.
 func failingTasks(j *journal.Actor, clock outbox.Clock) (tasks []outbox.Failing) {
-	add := func(row *statev1.StoredTask) {
-		if row.GetRetry().GetAttempts() == 0 {
-			return
-		}
+	for row := range j.Failing {
 		f := outbox.FailingTask(clock, row.GetMessage(), row.GetRetry())
 		if i := slices.IndexFunc(tasks, func(known outbox.Failing) bool { return known.Method == f.Method }); i >= 0 {
 			tasks[i].Join(f)
 		} else {
 			tasks = append(tasks, f)
-		}
-	}
-	for _, row := range j.Received {
-		add(row)
-	}
-	for _, row := range j.Processes {
-		add(row)
-	}
-	for _, row := range j.Timers {
-		if !journal.IsPaused(row) {
-			add(row)
 		}
 	}
 	return tasks

@@ -1,0 +1,128 @@
+package journal
+
+import (
+	"maps"
+	"slices"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file keeps lists of an actor's items up to date, so that a turn does not search or sort all of them.
+
+// sequences is a set of numbers in ascending order. It is fast if new numbers are high, and if low ones leave first.
+type sequences []uint64
+
+// set adds or removes a number.
+func (s *sequences) set(n uint64, isMember bool) {
+	switch i, found := slices.BinarySearch(*s, n); {
+	case isMember && !found:
+		*s = slices.Insert(*s, i, n)
+	case isMember || !found:
+	case len(*s) == 1:
+		*s = nil
+	case i == 0:
+		*s = (*s)[1:]
+	default:
+		*s = slices.Delete(*s, i, i+1)
+	}
+}
+
+// line has the processes of one method, which take turns.
+type line struct {
+	sequences
+	// ofTimer counts the processes that each timer has started.
+	ofTimer map[string]int
+}
+
+// lineUp replaces a process in the line of its method. Both rows can be nil.
+func (p *processes) lineUp(sequence uint64, old, row *statev1.StoredTask) {
+	if m := old.GetMessage(); old != nil {
+		l := p.lines[m.GetMethod()]
+		if l.ofTimer[m.GetTimer()]--; l.ofTimer[m.GetTimer()] == 0 {
+			delete(l.ofTimer, m.GetTimer())
+		}
+		if l.set(sequence, row != nil && row.GetMessage().GetMethod() == m.GetMethod()); len(l.sequences) == 0 {
+			delete(p.lines, m.GetMethod())
+		}
+	}
+	if m := row.GetMessage(); row != nil {
+		l := p.lines[m.GetMethod()]
+		if l == nil {
+			if p.lines == nil {
+				p.lines = make(map[string]*line)
+			}
+			l = &line{ofTimer: make(map[string]int)}
+			p.lines[m.GetMethod()] = l
+		}
+		l.set(sequence, true)
+		l.ofTimer[m.GetTimer()]++
+	}
+}
+
+// NextProcesses calls yield for the first process of each method, ordered by start. The processes of one method take turns.
+func (p *processes) NextProcesses(yield func(sequence uint64, row *statev1.StoredTask) bool) {
+	if len(p.lines) == 0 {
+		return
+	}
+	firsts := make([]uint64, 0, 8)
+	for _, l := range p.lines {
+		firsts = append(firsts, l.sequences[0])
+	}
+	slices.Sort(firsts)
+	for _, sequence := range firsts {
+		if !yield(sequence, p.bySequence[sequence]) {
+			return
+		}
+	}
+}
+
+// WaitsForTurn reports whether a timer has started a process that waits for an earlier one of the same method.
+func (p *processes) WaitsForTurn(method, timer string) bool {
+	l := p.lines[method]
+	if l == nil {
+		return false
+	}
+	started := l.ofTimer[timer]
+	return started > 1 || started == 1 && p.bySequence[l.sequences[0]].GetMessage().GetTimer() != timer
+}
+
+// reorder updates the lists before a change is applied.
+func (it *items) reorder(c Change) {
+	switch prefix, rest := c.name[:2], c.name[2:]; prefix {
+	case inboxRow:
+		it.received.set(number(rest), c.row != nil)
+	case processRow:
+		it.lineUp(number(rest), it.bySequence[number(rest)], c.row)
+	case timerRow:
+	case deadRow:
+		if it.dead[number(rest)].GetStartedNanos() != 0 {
+			it.stopped--
+		}
+		if c.row.GetStartedNanos() != 0 {
+			it.stopped++
+		}
+		return
+	default:
+		return
+	}
+	if c.row.GetRetry().GetAttempts() == 0 || IsPaused(c.row) {
+		delete(it.failing, c.name)
+		return
+	}
+	if it.failing == nil {
+		it.failing = make(map[string]*statev1.StoredTask)
+	}
+	it.failing[c.name] = c.row
+}
+
+// Failing calls yield for each accepted message, process and timer that has failed and is retried, in this order.
+func (it *items) Failing(yield func(*statev1.StoredTask) bool) {
+	for _, name := range slices.Sorted(maps.Keys(it.failing)) {
+		if !yield(it.failing[name]) {
+			return
+		}
+	}
+}
+
+// StoppedProcesses returns the number of dead letters that are processes.
+func (it *items) StoppedProcesses() int { return it.stopped }
