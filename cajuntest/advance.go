@@ -1,12 +1,16 @@
 package cajuntest
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/state"
 )
 
 const (
@@ -14,8 +18,15 @@ const (
 	maxSteps = 100_000
 	// workTimeout is how long Advance waits for work that is due. It is shorter than cajun.DefaultCallTimeout, after
 	// which a handler that blocks would begin again. The timeout is faultTimeout if a fault may prevent the work, and
-	// for the removal of unused actors, which nodes may postpone.
+	// for the removal of unused actors whose shard no node serves.
 	workTimeout, faultTimeout = 20 * time.Second, 5 * time.Second
+	// lastYear is the last year of the cluster's time. Its nanoseconds have 64 bits, which end in 2262.
+	lastYear = 2260
+	// maxUpkeeps is the number of upkeeps after which an actor stays. A node postpones the removal, for example while the
+	// actor has a stream. One upkeep does not suffice, because it removes only a part of the records of ended processes.
+	maxUpkeeps = 3
+	// maxLooks bounds the looks at the stored work that find nothing due, because calls of the test may commit without an end.
+	maxLooks = 16
 	// firstPause is the shortest time between two looks at the stored work. The pauses grow with the time that Advance
 	// has waited, to pauseShare of it.
 	firstPause, pauseShare = 100 * time.Microsecond, 8
@@ -30,7 +41,11 @@ const (
 // Work that cannot run because of a [Cluster.Partition] or another fault waits until the fault ends.
 // The test fails if other work takes longer than 20 seconds, and after 100,000 different due times.
 //
-// Go's time does not change: time.Now, contexts and the timeouts of calls go on as before.
+// The cluster's time ends with the year 2260. While more than 100 retries are planned, they run in groups: each may be
+// late by an eighth of the time since its first failure.
+//
+// Handlers read this time with cajun.Now. Go's time does not change: time.Now, contexts and the timeouts of calls go on
+// as before.
 func (c *Cluster) Advance(d time.Duration) {
 	c.t.Helper()
 	c.advance(d, maxSteps)
@@ -44,16 +59,22 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 	}
 	c.advancing <- struct{}{}
 	defer func() { <-c.advancing }()
+	if now := c.Now(); now.Add(d).Year() > lastYear {
+		c.t.Fatalf("cajuntest: Advance(%v) would move the time from the year %d beyond %d, where the cluster's time ends: "+
+			"advance by a shorter time", d, now.Year(), lastYear)
+	}
+	c.agendas.setAdvancing(true)
+	defer c.agendas.setAdvancing(false)
 	c.sleep(d)
-	a := &advance{c: c, left: make(map[journal.Work]bool)}
-	now := a.now()
+	a := &advance{c: c, left: make(map[journal.Work]bool), keptUp: make(map[journal.Work]int)}
+	now := c.now()
 	if now == 0 { // no node runs, so only the clocks of the machines go on
 		c.advanced.Add(int64(d))
 		return
 	}
 	for end, step := now+int64(d), 0; ; step++ {
 		next := a.finishDue()
-		if now = a.now(); now >= end || now == 0 {
+		if now = c.now(); now == 0 || now >= end && next > end {
 			a.passivate()
 			return
 		}
@@ -61,32 +82,27 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 			c.t.Fatalf("cajuntest: Advance(%v) has stopped %v before the end, after %d due times: advance by a shorter time, "+
 				"or use timers with a longer period", d, time.Duration(end-now), maxSteps)
 		}
-		to := end
-		if next != 0 && next < end { // paused timers are due at the end of time
-			to = min(end, next+int64(journal.DueStep))
-		}
-		if to > now { // the time also passes by itself
+		if to := min(end, nanos.Add(next, journal.DueStep)); to > now { // the time also passes by itself
 			a.jump(to)
 		}
 	}
 }
 
+// Now returns the cluster's time, as cajun.Now does in handlers.
+func (c *Cluster) Now() time.Time {
+	return time.Unix(0, cmp.Or(c.now(), time.Now().UnixNano()+c.advanced.Load()))
+}
+
 // sleep makes the machines of killed and paused nodes sleep for d. Their leases end if they are shorter.
 func (c *Cluster) sleep(d time.Duration) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for _, h := range c.nodes {
-		if h.gate == nil || h.gate.isOpen() {
+	for i := range c.Size() {
+		h := c.host(i)
+		g := c.gateOf(h)
+		if g == nil || g.isOpen() {
 			continue
 		}
-		h.gate.mu.Lock()
-		lease := h.gate.lease
-		h.gate.mu.Unlock()
 		h.clock.slept.Add(int64(d))
-		if lease.TTL > d {
-			continue
-		}
-		if err := c.metadata.Revoke(context.Background(), lease.ID); err != nil {
+		if err := g.endLease(d); err != nil {
 			c.t.Errorf("cajuntest: the lease of %s does not end: %v", h.name, err)
 		}
 	}
@@ -97,11 +113,24 @@ func (c *Cluster) reachable() (nodes []*cajun.Node) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, h := range c.nodes {
-		if h.alive && h.gate.isOpen() && h.node.Err() == nil && h.node.Runtime().Actors().Clock != nil {
+		if h.isReachable() {
 			nodes = append(nodes, h.node)
 		}
 	}
 	return nodes
+}
+
+// isReachable reports whether the node runs, reaches its stores, and is no client. The caller holds the lock of the cluster.
+func (h *host) isReachable() bool {
+	if !h.alive {
+		return false
+	}
+	select {
+	case <-h.node.Done():
+		return false
+	default:
+		return h.gate.isOpen() && h.node.Err() == nil && h.node.Runtime().Actors().Clock != nil
+	}
 }
 
 // advance is one call of Advance.
@@ -109,11 +138,13 @@ type advance struct {
 	c *Cluster
 	// left is the work that does not run now. Advance does not wait for it again.
 	left map[journal.Work]bool
+	// keptUp counts how often a node has done the upkeep that was due.
+	keptUp map[journal.Work]int
 }
 
 // now returns the cluster's time in Unix nanoseconds, or 0 if no node runs.
-func (a *advance) now() (latest int64) {
-	for _, n := range a.c.reachable() {
+func (c *Cluster) now() (latest int64) {
+	for _, n := range c.reachable() {
 		latest = max(latest, n.Runtime().Actors().Clock.Now())
 	}
 	return latest
@@ -122,7 +153,7 @@ func (a *advance) now() (latest int64) {
 // jump moves the cluster's time to at, and the wall clocks of the machines by the same duration.
 func (a *advance) jump(at int64) {
 	a.c.t.Helper()
-	a.c.advanced.Add(max(0, at-a.now()))
+	a.c.advanced.Add(max(0, at-a.c.now()))
 	ctx, cancel := context.WithTimeout(context.Background(), workTimeout)
 	defer cancel()
 	for _, n := range a.c.reachable() {
@@ -133,25 +164,24 @@ func (a *advance) jump(at int64) {
 	}
 }
 
-// finishDue waits until all work that is due has run. It returns the time at which more work becomes due, or 0.
+// finishDue waits until all work that is due has run. It returns the time of the next jump.
 func (a *advance) finishDue() (next int64) {
 	a.c.t.Helper()
 	var before []journal.Work
-	var since, keptUp time.Time
+	var since time.Time
 	for {
+		began := time.Now()
 		due, next, err := a.upcoming()
 		if err == nil && len(due) == 0 {
 			return next
 		}
-		if now := time.Now(); err == nil && !slices.Equal(due, before) || since.IsZero() {
-			before, since = due, now
+		looked := time.Since(began)
+		if err == nil && !slices.Equal(due, before) || since.IsZero() {
+			before, since = due, time.Now()
 		}
 		isUpkeep := err == nil && !slices.ContainsFunc(due, func(w journal.Work) bool { return !w.Upkeep })
-		if isUpkeep && time.Since(keptUp) > time.Second {
-			keptUp = time.Now()
-			for _, n := range a.c.reachable() {
-				n.Runtime().Actors().KeepUp()
-			}
+		if isUpkeep && a.keepUp(due) {
+			continue
 		}
 		switch waited := time.Since(since); {
 		case err == nil && waited > faultTimeout && (isUpkeep || a.c.isDisturbed()):
@@ -164,8 +194,35 @@ func (a *advance) finishDue() (next int64) {
 			a.c.t.Fatalf("cajuntest: Advance has waited %v for work of the actor %s/%s that is due: its handler still runs, "+
 				"or no node can run it", workTimeout, due[0].Actor.Shard.Kind, due[0].Actor.Key)
 		}
-		<-time.After(max(firstPause, time.Since(since)/pauseShare))
+		<-time.After(max(firstPause, time.Since(since)/pauseShare, looked)) // the nodes get at least half of the time
 	}
+}
+
+// keepUp lets the nodes delete or remove actors, and waits for that. It returns false if no node serves these actors now.
+func (a *advance) keepUp(due []journal.Work) (isServed bool) {
+	var running sync.WaitGroup
+	nodes, served := a.c.reachable(), make(map[state.Shard]bool)
+	for _, w := range due {
+		is, asked := served[w.Actor.Shard]
+		if !asked {
+			is = slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return n.Runtime().Actors().KeepUpShard(w.Actor.Shard, &running) })
+			served[w.Actor.Shard] = is
+		}
+		if is {
+			a.keptUp[w]++
+			a.left[w], isServed = a.keptUp[w] == maxUpkeeps, true
+		}
+	}
+	done := make(chan struct{})
+	a.c.ending.Go(func() { // it ends with the nodes at the latest
+		running.Wait()
+		close(done)
+	})
+	select {
+	case <-done:
+	case <-time.After(faultTimeout):
+	}
+	return isServed
 }
 
 // passivate waits until idle actors have left memory.
@@ -181,32 +238,53 @@ func (a *advance) passivate() {
 	}
 }
 
-// upcoming returns the stored work that is due, and the time at which more work becomes due, or 0.
+// upcoming returns the stored work that is due. If there is none, it returns the time of the next jump.
 func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), workTimeout)
 	defer cancel()
-	now, read := a.now(), make(map[string]bool)
-	for _, n := range a.c.reachable() {
-		actors := n.Runtime().Actors()
-		for kind := range actors.Kinds {
-			if read[kind] || actors.State == nil {
-				continue
-			}
-			read[kind] = true
-			err := journal.Upcoming(ctx, actors.State, kind, func(w journal.Work) {
-				switch {
-				case w.Due <= now && !a.left[w]:
-					due = append(due, w)
-				case w.Due > now && (next == 0 || w.Due < next):
-					next = w.Due
-				}
-			})
-			if err != nil {
-				return nil, 0, err
+	stores, idle := a.c.stores(), int64(0)
+	if nodes := a.c.reachable(); len(nodes) > 0 {
+		clock := nodes[0].Runtime().Actors().Clock
+		idle = clock.Now() - clock.Elapsed()
+	}
+	// Work can pass from a shard that is not read yet to one that was read. So only a look without commits proves that none is due.
+	for look := 1; ; look++ {
+		if look == maxLooks {
+			a.c.agendas.dropCopies()
+		}
+		if err := a.c.agendas.update(ctx, stores, idle); err != nil {
+			a.c.agendas.forget()
+			return nil, 0, err
+		}
+		now := a.c.now()
+		if due = slices.DeleteFunc(a.c.agendas.due(now, stores), func(w journal.Work) bool { return a.left[w] }); len(due) > 0 {
+			return due, 0, nil
+		}
+		if look == maxLooks || a.c.agendas.isQuiet() {
+			return nil, a.c.agendas.next(now, stores), nil
+		}
+	}
+}
+
+// stores returns the state store of each kind that a reachable node hosts.
+func (c *Cluster) stores() map[string]state.Store {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	stores := make(map[string]state.Store)
+	for _, h := range c.nodes {
+		if !h.isReachable() || h.gate.state == nil {
+			continue
+		}
+		if h.gate.given.Link.Transport != c.transport {
+			c.agendas.forget() // nodes that the test has started itself may commit, too
+		}
+		for kind := range h.node.Runtime().Actors().Kinds {
+			if stores[kind] == nil {
+				stores[kind] = h.gate.state
 			}
 		}
 	}
-	return due, next, nil
+	return stores
 }
 
 // isDisturbed reports whether a fault may keep the nodes from doing their work.

@@ -2,6 +2,7 @@ package cajuntest
 
 import (
 	"context"
+	"time"
 
 	"github.com/cajun-go/cajun"
 )
@@ -10,8 +11,8 @@ import (
 // with the cluster. It has no number, so only Faults affects it. Use it in tests that kill or pause
 // the nodes with actors.
 //
-// The client uses only the cluster's name from the options of Start, because a client node cannot
-// have host options. Its logs go to the test's log.
+// The client has the options of Start, with its stores, apart from hosted actors, services such as gateways, and addresses.
+// If only Add has set stores or the name of the cluster, the client has those of the first such node.
 func (c *Cluster) Client() *cajun.Node {
 	c.t.Helper()
 	c.making <- struct{}{}
@@ -24,9 +25,11 @@ func (c *Cluster) Client() *cajun.Node {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()
-	g := newGate()
-	node, err := cajun.Start(ctx, append(c.base("client", g), cajun.WithCluster(c.Node(0).Cluster().Name),
-		cajun.WithClientOnly())...)
+	g, clock := newGate(), newMachineClock(&c.advanced)
+	if now := c.now(); now != 0 { // cajun.Now reads this clock
+		clock.step.Store(now - int64(clock.At(time.Now()).Wall))
+	}
+	node, err := cajun.Start(ctx, c.base("client", g, clock), cajun.Options(c.options...), c.asClient(clock), c.finish(g))
 	if err != nil {
 		c.t.Fatalf("cajuntest: client: %v", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -25,6 +26,13 @@ type gate struct {
 	kill context.CancelFunc
 	// lease is the latest lease of the node.
 	lease metadata.Lease
+
+	// given is the config as the options of the test have left it. metadata and state are the node's stores without the gate.
+	// openMetadata has opened the first one, unless it is nil. These fields do not change after the start of the node.
+	given        engine.Config
+	metadata     metadata.Store
+	state        state.Store
+	openMetadata engine.OpenStores
 }
 
 func newGate() *gate {
@@ -78,6 +86,31 @@ func (g *gate) pass(ctx context.Context) error {
 			return context.Cause(ctx)
 		}
 	}
+}
+
+// endLease revokes the lease of the node, if it is not longer than d.
+func (g *gate) endLease(d time.Duration) error {
+	g.mu.Lock()
+	lease := g.lease
+	if lease.ID == 0 || lease.TTL > d {
+		g.mu.Unlock()
+		return nil
+	}
+	g.lease = metadata.Lease{}
+	g.mu.Unlock()
+	ctx, cancel := context.WithTimeout(context.Background(), workTimeout)
+	defer cancel()
+	store := g.metadata
+	if g.openMetadata != nil { // a node that stops closes its own
+		opened, _, closeStores, err := g.openMetadata(ctx, g.given.Cluster, slog.New(slog.DiscardHandler))
+		if err != nil {
+			return err
+		}
+		if store = opened; closeStores != nil {
+			defer closeStores()
+		}
+	}
+	return store.Revoke(ctx, lease.ID)
 }
 
 // gatedMetadata is the metadata store behind the gate of a node.
@@ -161,7 +194,8 @@ func (s gatedMetadata) Revoke(ctx context.Context, id metadata.LeaseID) error {
 // gatedState is the state store behind the gate of a node.
 type gatedState struct {
 	state.Store
-	gate *gate
+	gate    *gate
+	agendas *agendas
 }
 
 func (s gatedState) Bind(ctx context.Context, clusterID string) error {
@@ -189,7 +223,52 @@ func (s gatedState) Commit(ctx context.Context, commits []state.Commit) error {
 	if err := s.gate.pass(ctx); err != nil {
 		return err
 	}
-	return s.Store.Commit(ctx, commits)
+	s.agendas.begin(commits)
+	err := s.Store.Commit(ctx, commits)
+	s.agendas.end(commits, err)
+	return err
+}
+
+func (s gatedState) Cluster(ctx context.Context) (string, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return "", err
+	}
+	return s.Store.Cluster(ctx)
+}
+
+func (s gatedState) Fences(ctx context.Context, after state.Shard, limit int) ([]state.Seal, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return nil, err
+	}
+	return s.Store.Fences(ctx, after, limit)
+}
+
+func (s gatedState) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return nil, err
+	}
+	return s.Store.Agenda(ctx, shard, after, limit)
+}
+
+func (s gatedState) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return nil, err
+	}
+	return s.Store.AgendaShards(ctx, kind, from, limit)
+}
+
+func (s gatedState) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return nil, err
+	}
+	return s.Store.Find(ctx, r)
+}
+
+func (s gatedState) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
+	if err := s.gate.pass(ctx); err != nil {
+		return nil, err
+	}
+	return s.Store.Scan(ctx, shard, after, limit)
 }
 
 func (s gatedState) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
@@ -210,4 +289,18 @@ func (s gatedState) View(ctx context.Context, tables []state.Table, log *slog.Lo
 	if v, ok := s.Store.(state.Viewer); ok {
 		v.View(ctx, tables, log)
 	}
+}
+
+// gatedDatabase is gatedState for a store that outlives a program. Nodes treat such stores differently.
+type gatedDatabase struct{ gatedState }
+
+func (s gatedDatabase) Upgrade(ctx context.Context, converted func(actors int)) error {
+	return s.Store.(state.Upgrader).Upgrade(ctx, converted)
+}
+
+func (s gatedDatabase) OpenFor() int64 {
+	if aging, ok := s.Store.(state.Aging); ok {
+		return aging.OpenFor()
+	}
+	return 0
 }

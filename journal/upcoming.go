@@ -2,10 +2,13 @@ package journal
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"math"
+	"slices"
 	"time"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -17,71 +20,130 @@ type Work struct {
 	Due int64
 	// Upkeep is true if only the actor's lifetime ends. See IsUpkeep.
 	Upkeep bool
+	// Retries is the number of the actor's planned retries. Latest is Due, if each of them were somewhat late. See lateShare.
+	Retries int
+	Latest  int64
 }
 
 // DueStep is the exactness of Work.Due.
 const DueStep = 6 * time.Millisecond
 
-// Upcoming calls yield for each actor of a kind that has stored work. It checks no fence.
-func Upcoming(ctx context.Context, store state.Store, kind string, yield func(Work)) error {
-	var failed error
-	err := state.Agendas(ctx, store, kind, state.Actor{}, func(a state.Actor, agenda state.Agenda) bool {
-		w := Work{Actor: a, Due: agenda.Due * 1e6, Upkeep: IsUpkeep(agenda)}
-		if agenda.Due == AtOnce {
-			// The actor has messages. If their handlers have failed, only the rows tell the time of the next attempt.
-			if w.Due, failed = nextWork(ctx, store, a); failed != nil {
-				return false
-			}
-		}
-		if agenda.Due != 0 && w.Due >= 0 {
-			yield(w)
-		}
-		return true
-	})
-	return errors.Join(err, failed)
+// lateShare sets how late a retry is in Work.Latest: by this share of the time since the first failure. With a limit of
+// attempts, it is this share of the longest pause at most, so that the last attempt is not much later.
+const lateShare = 8
+
+// WorkOf returns what its agenda tells about the work of an actor. If the actor has messages, only a Copy tells whether their
+// handlers have failed, and the time of the next attempt. No agenda tells Work.Retries.
+func WorkOf(a state.Actor, agenda state.Agenda) Work {
+	due := min(agenda.Due, math.MaxInt64/1_000_000) * 1e6
+	return Work{Actor: a, Due: due, Latest: due, Upkeep: IsUpkeep(agenda)}
 }
 
-// nextWork reads the time of an actor's next work. It returns -1 if the actor has none any more.
-func nextWork(ctx context.Context, store state.Store, a state.Actor) (int64, error) {
-	var fence state.Fence
-	snapshot, err := state.Peek(ctx, store, a, &fence)
+// Copy has the items of an actor for a reader that does not own it. It can follow the actor's commits.
+type Copy struct {
+	actor   state.Actor
+	version uint64
+	items   items
+}
+
+// ReadCopy reads the items of an actor. It checks no fence.
+func ReadCopy(ctx context.Context, store state.Store, a state.Actor) (*Copy, error) {
+	snapshot, err := state.Peek(ctx, store, a, new(state.Fence))
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	stored := new(items)
-	for _, row := range snapshot.Rows {
-		if _, err := stored.load(row); err != nil {
-			return 0, fmt.Errorf("journal: row %q of %v cannot be read: %w", row.Name, a, err)
-		}
-	}
-	return stored.next(), nil
+	c := &Copy{actor: a, version: snapshot.Version}
+	return c, c.put(snapshot.Rows)
 }
 
-// next returns the time of the next work in Unix nanoseconds. It returns 0 if a message has no planned time, and -1 if
-// there is no work.
-func (it *items) next() int64 {
-	first := int64(-1)
-	add := func(at int64) {
-		if first < 0 || at < first {
-			first = at
+func (c *Copy) put(rows []state.Row) error {
+	for _, row := range rows {
+		if _, err := c.items.load(row); err != nil {
+			return fmt.Errorf("journal: row %q of %v cannot be read: %w", row.Name, c.actor, err)
 		}
 	}
-	blocked := make(map[[2]string]bool) // receivers: a failed message blocks the later ones
+	return nil
+}
+
+// Follow applies a commit of the actor that is stored. If it returns false, the copy is of no use any more.
+func (c *Copy) Follow(commit *state.Commit) bool {
+	if commit.Check {
+		return true
+	}
+	// Steps have no times of their own.
+	isOther := func(prefix string) bool { return !removesSteps(prefix) }
+	if commit.Version != c.version || commit.Remove || slices.ContainsFunc(commit.DeletePrefixes, isOther) {
+		return false
+	}
+	for _, name := range slices.Concat(commit.DeletePrefixes, commit.Delete) {
+		if prefix := name[:min(2, len(name))]; prefix == timerRow || prefix == stepRow || c.items.table(prefix) != nil {
+			c.items.apply(Change{name: name})
+		}
+	}
+	c.version++
+	return c.put(commit.Put) == nil
+}
+
+// Work returns the next work of the actor. It is due at math.MaxInt64 if there is none. idle is the difference between
+// Clock.Now and Clock.Elapsed.
+func (c *Copy) Work(idle int64) Work {
+	w := Work{Actor: c.actor, Due: math.MaxInt64, Latest: math.MaxInt64}
+	c.items.eachPlanned(func(at int64, row *statev1.StoredTask) {
+		if w.Due = min(w.Due, at); at != 0 && at == row.GetRetry().GetRetryNanos() && !IsPaused(row) {
+			w.Retries++
+			at = nanos.Add(at, lateness(row, idle))
+		}
+		w.Latest = min(w.Latest, at)
+	})
+	return w
+}
+
+// lateness returns how late the retry of a row is in Work.Latest.
+func lateness(row *statev1.StoredTask, idle int64) time.Duration {
+	t := row.GetRetry()
+	since := t.GetRetryNanos() - idle - t.GetFirstNanos()
+	if t.GetFirstNanos() == 0 { // an operator has set the time
+		return 0
+	}
+	if row.GetMessage().GetMaxAttempts() > 0 {
+		since /= int64(max(t.GetAttempts(), 1))
+	}
+	return time.Duration(max(since, 0) / lateShare)
+}
+
+// eachPlanned calls f for each item that waits for nothing but its time, with that time in Unix nanoseconds. It is 0 for at once.
+func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
+	blocked := make(map[[3]string]bool) // receivers and senders: a failed message blocks the later ones
+	first := func(queue [3]string, row *statev1.StoredTask) {
+		if !blocked[queue] {
+			blocked[queue] = true
+			f(row.GetRetry().GetRetryNanos(), row)
+		}
+	}
 	for _, m := range it.Outbox() {
-		to := [2]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}
-		if !blocked[to] {
-			blocked[to] = true
-			add(m.Row.GetRetry().GetRetryNanos())
+		first([3]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}, m.Row)
+	}
+	for _, row := range it.Received {
+		first([3]string{2: row.GetSender()}, row)
+	}
+	for _, row := range it.timers {
+		f(wake(row), row)
+	}
+	for _, row := range it.dead {
+		if at := row.GetRetry().GetRetryNanos(); at != 0 {
+			f(at, row)
 		}
 	}
-	if len(it.inbox) > 0 {
-		_, _, wait := it.Accepted(0)
-		add(wait) // 0 if a message has no planned time
+	for _, row := range it.NextProcesses {
+		f(ProcessDue(row), row)
 	}
-	for _, at := range it.planned() {
-		if at != 0 {
-			add(at)
-		}
-	}
-	return first
+}
+
+// PlansRetry reports whether a commit stores the time of a retry.
+func PlansRetry(c *state.Commit) bool {
+	return slices.ContainsFunc(c.Put, func(row state.Row) bool {
+		var one items
+		known, err := one.load(row)
+		return known && err == nil && one.row(row.Name).GetRetry().GetRetryNanos() != 0
+	})
 }

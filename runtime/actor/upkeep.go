@@ -1,17 +1,19 @@
 package actor
 
 import (
+	"sync"
 	"time"
 
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
 	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file deletes actors whose lifetime has ended.
 
-// keepUpShard starts the upkeep of the actors of a shard that are due for it.
-func keepUpShard(s *Shard) {
+// keepUpShard starts the upkeep of the actors of a shard that are due for it. If wg is not nil, it waits until the results are stored.
+func keepUpShard(s *Shard, wg *sync.WaitGroup) {
 	for e, err := range s.storedAgenda {
 		if err != nil {
 			s.node.Logger.Debug("the agenda of a shard cannot be read; trying again later", "kind", s.id.Kind,
@@ -24,16 +26,39 @@ func keepUpShard(s *Shard) {
 		if s.phase.Load() != shardServing || !s.node.loads.take(s.ctx) {
 			return
 		}
-		s.inSlot(e.Key, func() {}, func(a *activation, finish func()) {
+		done := func() {}
+		if wg != nil {
+			wg.Add(1)
+			done = wg.Done
+		}
+		s.inSlot(e.Key, done, func(a *activation, finish func()) {
 			w := a.background.work()
 			w.chores = append(w.chores, func(a *activation, fail *rpc.Failure) {
 				defer finish()
 				if fail == nil {
 					keepUp(a)
 				}
+				if wg != nil {
+					_ = flush(a.durable) // after an error, the actor stays due
+				}
 			})
 		})
 	}
+}
+
+// KeepUpShard starts the upkeep that is due in a shard, for tests. wg waits until its results are stored. KeepUpShard returns
+// false if this node does not serve the shard.
+func (sys *System) KeepUpShard(id state.Shard, wg *sync.WaitGroup) bool {
+	h := sys.Kinds[id.Kind]
+	if h == nil {
+		return false
+	}
+	s := h.Shard(id.Number)
+	if s == nil || s.phase.Load() != shardServing {
+		return false
+	}
+	keepUpShard(s, wg)
+	return s.phase.Load() == shardServing
 }
 
 // keepUp deletes or removes the actor if its lifetime has ended. No handler runs meanwhile.

@@ -10,6 +10,8 @@ import (
 type clock struct {
 	// began and ended contain the clocks of all nodes during the run.
 	began, ended time.Time
+	// ahead is how far the cluster's time is ahead of these. Handlers read that one with cajun.Now.
+	ahead time.Duration
 	// given has the times in the request and in the states before the run, in Unix nanoseconds. They derive from nothing.
 	given map[int64]bool
 	// isLearning is true while these are read.
@@ -28,10 +30,30 @@ func (c *clock) text(t time.Time) string {
 	if c.isLearning {
 		c.given[t.UnixNano()] = true
 	}
-	if c.given[t.UnixNano()] || t.Sub(c.ended).Abs() > longTime {
+	if c.given[t.UnixNano()] {
 		return ""
 	}
-	began, isExact := c.began.Truncate(time.Millisecond), t.Nanosecond() != 0
+	d, ok := distance(t, c.began, c.ended)
+	if other, also := distance(t, c.began.Add(c.ahead), c.ended.Add(c.ahead)); also && (!ok || other.Abs() < d.Abs()) {
+		d, ok = other, true
+	}
+	switch {
+	case !ok:
+		return ""
+	case d == 0:
+		return "now"
+	case d > 0:
+		return "now+" + span(d)
+	}
+	return "now" + span(d)
+}
+
+// distance returns how far t is from a run, if that is a round duration.
+func distance(t, began, ended time.Time) (time.Duration, bool) {
+	if t.Sub(ended).Abs() > longTime {
+		return 0, false
+	}
+	began, isExact := began.Truncate(time.Millisecond), t.Nanosecond() != 0
 	if !isExact {
 		began = began.Truncate(time.Second)
 	}
@@ -41,17 +63,15 @@ func (c *clock) text(t time.Time) string {
 			d -= step
 		}
 		switch from := t.Add(-d); {
-		case from.Before(began) || from.After(c.ended):
+		case from.Before(began) || from.After(ended):
 		case d == 0:
-			return "now"
+			return 0, true
 		case !isExact && t.Second() == 0, step == time.Second && (!isExact || d.Abs() > shortTime): // probably a date
-		case d > 0:
-			return "now+" + span(d)
 		default:
-			return "now" + span(d)
+			return d, true
 		}
 	}
-	return ""
+	return 0, false
 }
 
 // timeWords are the ends of the names of integer fields that may contain a time at a distance from now.
@@ -61,7 +81,7 @@ const timeWords = "at time timestamp unix epoch seconds secs millis ms micros us
 func (c *clock) number(n int64, field string) string {
 	isTime := slices.Contains(strings.Fields(timeWords), strings.ToLower(field[strings.LastIndexByte(field, '_')+1:]))
 	for _, t := range []time.Time{time.Unix(n, 0), time.UnixMilli(n), time.UnixMicro(n), time.Unix(0, n)} {
-		if t.Sub(c.ended).Abs() < 10*365*24*time.Hour {
+		if min(t.Sub(c.ended).Abs(), t.Sub(c.ended.Add(c.ahead)).Abs()) < 10*365*24*time.Hour {
 			if text := c.text(t); text == "now" || isTime {
 				return text
 			}

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/cajun-go/cajun/clustertime"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -51,7 +52,8 @@ type receiver struct {
 }
 
 func newDescription(ctx context.Context, kinds *schema.Registry, parts []transaction.Part, request proto.Message, began time.Time) (*description, error) {
-	d := &description{request: request, clock: &clock{began: began, ended: time.Now(), given: make(map[int64]bool)}}
+	now, ended := clustertime.Now(ctx), time.Now()
+	d := &description{request: request, clock: &clock{began: began, ended: ended, ahead: now.Sub(ended), given: make(map[int64]bool)}}
 	for _, p := range parts {
 		if !p.Writes() {
 			continue
