@@ -64,3 +64,12 @@ func TestPooler(t *testing.T) {
 		}
 	})
 }
+
+func TestViewBehindPooler(t *testing.T) {
+	s := newSite(t)
+	s.store = open(t, s.store.schema, pgtest.NewPooler(t))
+	old, next := s.programs()
+	s.show(old)
+	s.want(s.db, "select count(state)::text from "+s.fill(next), "1")
+	s.want(s.db, account, nextRow)
+}

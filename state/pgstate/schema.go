@@ -10,7 +10,7 @@ func migrations() []string { return []string{schema1, schema2, schema3, schema4,
 
 // tables describes the tables of a store for their migration.
 func tables(schema string) pgclient.Tables {
-	return pgclient.Tables{Schema: schema, Meta: "meta", Steps: migrations(), Additions: []string{anyDatabase, onePlan}}
+	return pgclient.Tables{Schema: schema, Meta: "meta", Steps: migrations(), Additions: []string{anyDatabase, onePlan, hiddenIndexes}}
 }
 
 // NewerSchemaError is returned if a newer version of this package has migrated the schema. Its fields are the name of

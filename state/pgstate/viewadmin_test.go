@@ -1,13 +1,16 @@
 package pgstate
 
 import (
+	"context"
 	cryptorand "crypto/rand"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
@@ -87,6 +90,7 @@ func TestViewSurvivesAdministrators(t *testing.T) {
 		{"create function {v}.mine(a {v}.account) returns bigint language sql as 'select a.cents'", "select {v}.mine(a)::text from {v}._account_old_1 a", "5"},
 	} {
 		t.Run(c.action, func(t *testing.T) {
+			t.Parallel()
 			s := newSite(t)
 			t.Cleanup(func() { admin(t).exec("drop schema if exists " + s.views + "_2 cascade") })
 			old, next := s.programs()
@@ -104,6 +108,21 @@ func TestViewSurvivesAdministrators(t *testing.T) {
 				s.want(s.db, c.query, c.want)
 			}
 		})
+	}
+}
+
+func TestWatchedViewComesBack(t *testing.T) {
+	s := newSite(t)
+	table, v := declare(t, "a.Account", "int64 cents = 1;"), s.keeper()
+	table.IsWatched, v.pause = true, time.Millisecond
+	ctx, stop := context.WithCancel(deadline(t))
+	var node sync.WaitGroup
+	defer node.Wait()
+	defer stop()
+	node.Go(func() { v.keep(ctx, []state.Table{table}) })
+	for range 3 {
+		until(t, "the view exists", func() bool { return s.db.number("select count(*) from pg_views where schemaname = $1", s.views) == 1 })
+		s.do("drop view {v}.account")
 	}
 }
 

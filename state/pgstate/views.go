@@ -24,22 +24,25 @@ const viewPause = 20 * time.Second
 type views struct {
 	store *Store
 	log   *slog.Logger
+	pause time.Duration
 	// found has the kinds whose views the node has once found right or made right.
 	found map[string]bool
 	// warned has the latest warning about each subject, which is not repeated.
 	warned map[string]string
+	// hasNotedHidden is true after noteHidden.
+	hasNotedHidden bool
 }
 
 func newViews(store *Store, log *slog.Logger) *views {
-	return &views{store: store, log: log, found: make(map[string]bool), warned: make(map[string]string)}
+	return &views{store: store, log: log, pause: viewPause, found: make(map[string]bool), warned: make(map[string]string)}
 }
 
 // keep implements Store.View.
 func (v *views) keep(ctx context.Context, tables []state.Table) {
 	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
-	for pause := time.Second; ; pause = min(2*pause, viewPause) {
+	for pause := time.Second; ; pause = min(2*pause, v.pause) {
 		if hasCopies, err := v.check(ctx, tables); err == nil {
-			if pause = viewPause; !hasCopies && !isWatched {
+			if pause = v.pause; !hasCopies && !isWatched {
 				return
 			}
 		}
@@ -53,8 +56,15 @@ func (v *views) keep(ctx context.Context, tables []state.Table) {
 // returns what fails.
 func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool, err error) {
 	const outdated = "SQL does not see the present fields of a kind; its actors work, and the node tries again"
+	const unknown = "the SQL views of the kinds cannot be checked; the node tries again"
+	if !v.hasNotedHidden {
+		if err := v.warn(ctx, "all", unknown, v.noteHidden(ctx, tables)); err != nil {
+			return false, err
+		}
+		v.hasNotedHidden = true
+	}
 	c, err := v.read(ctx)
-	if v.warn(ctx, "all", outdated, err) != nil {
+	if v.warn(ctx, "all", unknown, err) != nil {
 		return false, err
 	}
 	var failures []error

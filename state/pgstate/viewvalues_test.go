@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/dynamicpb"
 
+	"github.com/cajun-go/cajun/index"
 	"github.com/cajun-go/cajun/internal/thorough"
 	"github.com/cajun-go/cajun/state"
 )
@@ -39,6 +40,14 @@ func TestViewHidesInAny(t *testing.T) {
 	packed := inField(1, "t/Card") + inField(2, "secret")
 	s.put(table.Kind, "o", []byte(inField(1, packed)+inField(2, packed)+inField(3, inField(1, "k")+inField(2, packed))+inField(4, inField(1, packed))), false)
 	s.wantBoth(table, "select concat(one, list, by, o.inner -> 'one') from {v}.order o", strings.ReplaceAll(`@[@]{"k": @}@`, "@", `{"type_url": "t/Card"}`))
+}
+
+func TestViewOfIndexesHidesFields(t *testing.T) {
+	s := newSite(t)
+	s.do(`insert into {store}.index_entries (kind, index, value, key, shard) select k::bytea, i::bytea, decode('0101', 'hex'), 'k', 0
+from unnest(array['a.Thing', 'a.Other']) k, unnest(array['1:bool', '11:bool', '11:bool,1:bool', '` + index.Unique("1:bool") + `', '2.2.1:bool', '3.11:bool']) i`)
+	s.show(declare(t, "a.Thing", "bool pin = 1 [debug_redact = true]; State next = 2; State all = 3 [debug_redact = true]; bool open = 11;"))
+	s.want(s.db, "select kind || count(values) from "+s.store.schema+".readable_index group by kind order by 1", "a.Other6\na.Thing1")
 }
 
 func TestViewCutsDeepValues(t *testing.T) {

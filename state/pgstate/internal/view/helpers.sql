@@ -44,7 +44,7 @@ begin
 end $f$;
 
 -- text returns any bytes as text. It writes a zero byte as an escape, and other bytes too if they are no text in this database.
-create or replace function {f}text(raw bytea) returns text language plpgsql stable strict parallel safe set search_path = pg_catalog, pg_temp as $f$
+create or replace function {f}text(raw bytea) returns text language plpgsql stable strict parallel safe as $f$
 begin
   if getdatabaseencoding() not in ('UTF8', 'SQL_ASCII') or encode(raw, 'hex') !~ ('^(?:[0-7].|(?:c[2-9a-f]|d.|e0[ab].|ed[89].|e[1-9abcef][89ab].|'
       '(?:f0[9ab].|f48.|f[1-3][89ab].)[89ab].)[89ab].)*$') then
