@@ -33,7 +33,9 @@ func IsHidden(f protoreflect.FieldDescriptor) bool {
 }
 
 // IsShown reports whether a column may show a field. The bytes of an Any are a whole message, with its hidden fields.
-func IsShown(f protoreflect.FieldDescriptor) bool { return !IsHidden(f) && f.FullName() != Any+".value" }
+func IsShown(f protoreflect.FieldDescriptor) bool {
+	return !IsHidden(f) && f.FullName() != Any+".value"
+}
 
 // IsNullable reports whether the column of a field is null while the field is not set. Other fields then have their default.
 func IsNullable(f protoreflect.FieldDescriptor) bool {
