@@ -3,10 +3,7 @@ package gateway
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"strings"
-	"sync"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -22,19 +19,22 @@ func publicError(err error) *connect.Error {
 	e := new(connect.Error)
 	if !errors.As(err, &e) {
 		return withOutcome(connect.NewError(connect.CodeInternal, "the call failed"),
-			cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED).WithCause(err)
+			cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED).WithCause(hide(err))
 	}
 	status, details := statusOf(e)
 	code, message := e.Code(), e.Message()
 	switch {
 	case status.GetInternalText():
-		message = "the actor failed"
+		message = actorFailed
 		if isUnexpected(e) {
 			code = connect.CodeInternal
 		}
 	case cajun.OutcomeOf(e) == guarantee.Answered:
 	default:
 		message = publicText(e.Code(), message)
+	}
+	if message != e.Message() && (message == actorFailed || message == notConfigured) {
+		err = hide(err)
 	}
 	out := connect.NewError(code, message)
 	for _, d := range details {
@@ -60,35 +60,11 @@ func isUnexpected(err error) bool {
 	return status.GetInternalText()
 }
 
-// warnEvery is the shortest time between two warnings about unexpected errors of a method.
-const warnEvery = time.Minute
-
-// faults logs the unexpected errors of one method, because clients do not get their texts.
-type faults struct {
-	mu     sync.Mutex
-	warned time.Time
-}
-
-// due reports whether the next warning can be logged.
-func (f *faults) due() bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if !f.warned.IsZero() && time.Since(f.warned) < warnEvery {
-		return false
-	}
-	f.warned = time.Now()
-	return true
-}
-
-// log logs a warning if the error that the client gets stands for an unexpected one.
-func (f *faults) log(logger *slog.Logger, procedure string, public error) {
-	cause := errors.Unwrap(public)
-	if !isUnexpected(cause) || !f.due() {
-		return
-	}
-	logger.Warn("a handler failed with an unexpected error, so the client got the code internal; further errors of this "+
-		"method are logged after a minute", "method", procedure, "error", cause)
-}
+// actorFailed and notConfigured replace texts that only the log has. See faults.
+const (
+	actorFailed   = "the actor failed"
+	notConfigured = "the actor's node is not configured for this call"
+)
 
 // callKeyPrefix begins the idempotency keys of calls that gateways make.
 const callKeyPrefix = "gateway:"
@@ -127,35 +103,35 @@ func publicText(code connect.Code, message string) string {
 	case connect.CodeNotFound:
 		return "there is no such service"
 	case connect.CodeFailedPrecondition:
-		return "the actor's node is not configured for this call"
+		return notConfigured
 	case connect.CodeUnimplemented:
 		return "the actor's node runs another version of the service, without this method"
 	case connect.CodeInternal, connect.CodeUnknown, connect.CodeDataLoss:
-		return "the actor failed"
+		return actorFailed
 	}
 	return message
 }
 
 // ownError returns the error of the gateway, or of the user's code in it, with a code and a text. Connect would send
-// ordinary Go errors and errors of other servers without a text. They are unexpected, unless a context has ended.
-func ownError(err error) (own *connect.Error, unexpected bool) {
+// ordinary Go errors and errors of other servers without a text. The log gets their texts, unless a context has ended.
+func ownError(err error) *connect.Error {
 	e := new(connect.Error)
 	switch {
 	case errors.As(err, &e) && !e.IsRemote():
-		return e, false
+		return e
 	case errors.Is(err, context.DeadlineExceeded):
-		return connect.NewError(connect.CodeDeadlineExceeded, "the deadline passed").WithCause(err), false
+		return connect.NewError(connect.CodeDeadlineExceeded, "the deadline passed").WithCause(err)
 	case errors.Is(err, context.Canceled):
-		return connect.NewError(connect.CodeCanceled, "the call was cancelled").WithCause(err), false
+		return connect.NewError(connect.CodeCanceled, "the call was cancelled").WithCause(err)
 	}
-	return connect.NewError(connect.CodeInternal, "the gateway failed; see its log").WithCause(err), true
+	return connect.NewError(connect.CodeInternal, "the gateway failed; see its log").WithCause(hide(err))
 }
 
 // receiveError returns the error of a request that could not be read. If Connect's error has the
 // code unknown, the request is invalid, for example because of malformed base64 in the query. The
 // gateway has not called anything else at this point.
 func receiveError(err error) error {
-	e, _ := ownError(err)
+	e := ownError(err)
 	if status, _ := statusOf(e); status.GetOutcome() != cajunv1.Outcome_OUTCOME_UNSPECIFIED {
 		return e // transfer.Read has set the outcome
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -127,10 +128,11 @@ func TestUnexpectedErrors(t *testing.T) {
 		}
 		return fmt.Errorf("secret: %w", err)
 	})
+	o.on("panic", func(context.Context) error { panic("oh") })
 	o.on("late", func(context.Context) error { return context.DeadlineExceeded })
 	o.on("chosen", func(context.Context) error { return connect.NewError(connect.CodeInvalidArgument, "no such day") })
 	o.eachGateway(t, func(t *testing.T, base string) {
-		before := log.count("secret")
+		before := log.count("code=internal")
 		try := func(script string) answer {
 			return o.curl(base, "/actors/a/desk.v1.Desk/Try", `{"script": "`+script+`"}`)
 		}
@@ -142,8 +144,15 @@ func TestUnexpectedErrors(t *testing.T) {
 		}
 		try("late").want(t, 504, "deadline_exceeded", "the actor failed")
 		try("chosen").want(t, 400, "invalid_argument", "no such day")
-		if n := log.count("secret") - before; n != 1 {
-			t.Errorf("the log has %d warnings, want one per minute", n)
+		if n := log.count("code=internal") - before; n != 2 {
+			t.Errorf("the log has %d warnings, want one per sort of errors", n)
+		}
+		for script, text := range map[string]string{"go error": "secret", "refused call": "key", "late": "deadline exceeded", "panic": "panicked"} {
+			a := try(script)
+			_, reference, _ := strings.Cut(strings.TrimSuffix(a.Message, ")"), "the actor failed (log reference ")
+			if line := "reference=" + reference + " "; log.count(line) != 1 || log.count(line, text) != 1 {
+				t.Errorf("%s: the log has no line for %s", script, a.body)
+			}
 		}
 	})
 }
@@ -160,6 +169,16 @@ func TestWarningsAreBounded(t *testing.T) {
 		if n := log.count("secret"); n != 3 {
 			t.Errorf("the log has %d warnings, want 3", n)
 		}
+		for i := range 1000 {
+			warn(fmt.Errorf("no such customer: %s", strings.Repeat("x", i%400)))
+		}
+		warn(errors.New("the database is away"))
+		for i := range 1000 {
+			warn(fmt.Errorf("%c%c", 'a'+i%26, 'a'+i/26))
+		}
+		if n := log.count("reference="); n > 30 || log.count("the database is away") != 1 {
+			t.Errorf("after a flood, the log has %d warnings, and %d about the other error", n, log.count("the database is away"))
+		}
 	})
 }
 
@@ -175,11 +194,11 @@ func (l *lines) Write(b []byte) (int, error) {
 	return l.text.Write(b)
 }
 
-func (l *lines) count(text string) (n int) {
+func (l *lines) count(texts ...string) (n int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for line := range strings.Lines(l.text.String()) {
-		if strings.Contains(line, text) {
+		if !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(line, text) }) {
 			n++
 		}
 	}

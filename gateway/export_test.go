@@ -29,5 +29,5 @@ func HealthFile() (protoreflect.FileDescriptor, error) { return healthFile() }
 // LogFaults returns a function that logs a handler's unexpected error like the server of a method.
 func LogFaults(logger *slog.Logger) func(error) {
 	f := new(faults)
-	return func(err error) { f.log(logger, "/desk.v1.Desk/Try", publicError(rpc.HandlerError(err).Err())) }
+	return func(err error) { _ = f.log(logger, "/desk.v1.Desk/Try", publicError(rpc.HandlerError(err).Err())) }
 }

@@ -41,11 +41,7 @@ func respond(logger *slog.Logger) connect.ServerInterceptor {
 				if err == nil || connecthttp.IsNotModifiedError(err) && in.request.Method == http.MethodGet {
 					return // a response without an error
 				}
-				complete, unexpected := in.complete(err)
-				if unexpected && failed.due() {
-					logger.Warn("a call failed in the gateway with an unexpected error, so the client got the code internal; "+
-						"further errors of this kind are logged after a minute", "method", spec.Procedure, "error", err)
-				}
+				complete := failed.log(logger, spec.Procedure, in.complete(err))
 				visible, outcome := forClient(complete, in.noCallStatus)
 				in.response.setOutcome(ctx, outcome)
 				err = visible
@@ -77,18 +73,18 @@ func recordCall(next connect.ServerFunc) connect.ServerFunc {
 }
 
 // complete returns the error of a call with its outcome. Errors of the call itself stay unchanged. Errors of the user's
-// interceptors get the outcome of the served call. unexpected reports whether the client does not get the error's text.
-func (in *inbound) complete(err error) (e *connect.Error, unexpected bool) {
-	e, unexpected = ownError(err)
+// interceptors get the outcome of the served call.
+func (in *inbound) complete(err error) *connect.Error {
+	e := ownError(err)
 	status, _ := statusOf(e)
 	told := in.nextError.Load()
 	switch {
 	case status.GetOutcome() == cajunv1.Outcome_OUTCOME_UNSPECIFIED:
-		return withOutcome(withoutStatus(e), in.outcomeWithoutReply()), unexpected
+		return withOutcome(withoutStatus(e), in.outcomeWithoutReply())
 	case told != nil && errors.Is(err, *told):
-		return e, unexpected
+		return e
 	}
-	return replaceOutcome(e, in.outcomeWithoutReply()), unexpected
+	return replaceOutcome(e, in.outcomeWithoutReply())
 }
 
 // authorizeOwnService returns the innermost interceptor of the reflection and health services.

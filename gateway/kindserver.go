@@ -123,12 +123,9 @@ func newKindServer(c *caller, kind *schema.Kind) *kindServer {
 	}
 	server := connect.NewServer(interceptors(c.config.logger, c.config.interceptors)...)
 	for _, m := range publicMethods(kind) {
-		failed := new(faults)
 		server.Register(connect.Method{Spec: specOf(kind.Name(), m.Descriptor()),
-			Handler: func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
-				err := c.serve(ctx, kind, m, stream)
-				failed.log(c.config.logger, spec.Procedure, err)
-				return err
+			Handler: func(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+				return c.serve(ctx, kind, m, stream)
 			}})
 	}
 	d.routes.mount(server, c.config, jsonCodec(kind.Types()))

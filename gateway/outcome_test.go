@@ -175,8 +175,8 @@ func TestUnexpectedErrorsOfInterceptors(t *testing.T) {
 			t.Errorf("%s: %s", do, a.body)
 		}
 	}
-	if n := log.count("secret"); n != 1 {
-		t.Errorf("the log has %d warnings, want one per minute", n)
+	if n := log.count("secret"); n != 2 {
+		t.Errorf("the log has %d warnings, want one per sort of errors", n)
 	}
 	a := o.get(o.here, "/actors/k/desk.v1.Desk/Look?connect=v1&encoding=json&message={}", "X-Do", "unchanged")
 	if a.StatusCode != http.StatusNotModified || a.Header.Get(gateway.OutcomeHeader) != "" {
