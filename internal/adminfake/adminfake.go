@@ -145,6 +145,7 @@ func (s *Service) actor(kind string, i int) *adminv1.Actor {
 	if i == 3 {
 		a.Running, a.RunningSince = "Transfer", timestamppb.New(time.Now().Add(-40*time.Second))
 		a.Queued, a.WaitingSince = 17, timestamppb.New(time.Now().Add(-39*time.Second))
+		a.Blocks, a.BlocksSince = 12, a.WaitingSince
 		a.LastError = &adminv1.ActorError{Method: "Transfer", Text: "not enough money", Time: s.at(30 * time.Minute)}
 	}
 	return a

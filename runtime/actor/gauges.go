@@ -24,6 +24,9 @@ type Status struct {
 	// Locked is true while a transaction of another actor locks the actor.
 	Locked  bool
 	Streams int
+	// WaitsFor is the actor that has not answered a call of this one, or else the one whose transaction locks it. Only
+	// Inspector.Actors sets it, and only for busy actors.
+	WaitsFor Awaited
 }
 
 // Load is what the actors of a kind do now.

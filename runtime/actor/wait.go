@@ -50,8 +50,9 @@ type waiter struct {
 
 // Wait is a call that a handler or a transaction waits for.
 type Wait struct {
-	node *node
-	id   uint64
+	node  *node
+	id    uint64
+	began time.Time
 	// turn is the handler that waits. If it is nil, scope waits.
 	turn  *Turn
 	scope *Scope
@@ -88,6 +89,7 @@ func (n *node) beginWait(w *Wait) *Wait {
 	if w.node, w.id, w.pause = n, rand.Uint64(), searchOutside; w.isJoined || w.stores {
 		w.pause = searchInside
 	}
+	w.began = time.Now()
 	ws, key := &n.waits, w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()

@@ -208,7 +208,7 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 		reply.Messages, reply.More = append(reply.Messages, a.GetMessages()...), reply.More || a.GetMore()
 		reply.SlowSteps = append(reply.SlowSteps, a.GetSlowSteps()...)
 	}
-	longest(reply)
+	shorten(reply)
 	return reply, nil
 }
 

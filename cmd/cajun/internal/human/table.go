@@ -10,11 +10,24 @@ import (
 // maxCell is the maximum width of the last cell of a row. Errors may have several kilobytes.
 const maxCell = 120
 
+// maxReason is more than the 1 KiB that nodes store about a failure, together with the words before it.
+const maxReason = 1200
+
 // Table is a table without lines. The first row is the header.
-type Table struct{ rows [][]string }
+type Table struct {
+	rows [][]string
+	// maxLast is the maximum width of the last cell.
+	maxLast int
+}
 
 // NewTable returns a table with a header.
-func NewTable(header ...string) *Table { return &Table{rows: [][]string{header}} }
+func NewTable(header ...string) *Table { return &Table{rows: [][]string{header}, maxLast: maxCell} }
+
+// WithReasons makes room in the last column for the whole reason of a failure, and returns the table.
+func (t *Table) WithReasons() *Table {
+	t.maxLast = maxReason
+	return t
+}
 
 // Row appends a row. An empty cell becomes a hyphen. A long text in the last cell is cut. The other cells stay whole,
 // because people copy names from them.
@@ -27,13 +40,13 @@ func (t *Table) Row(cells ...string) {
 		cells[i] = text
 	}
 	last := &cells[len(cells)-1]
-	*last = Cut(*last, maxCell)
+	*last = Cut(*last, t.maxLast)
 	t.rows = append(t.rows, cells)
 }
 
 // WithoutFirst returns the table without its first column.
 func (t *Table) WithoutFirst() *Table {
-	rest := new(Table)
+	rest := &Table{maxLast: t.maxLast}
 	for _, row := range t.rows {
 		rest.rows = append(rest.rows, row[1:])
 	}

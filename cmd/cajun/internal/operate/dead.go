@@ -70,7 +70,7 @@ func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*admi
 }
 
 func deadTable(all []*adminv1.DeadLetter) *human.Table {
-	t := human.NewTable("STORED BY", "ID", "TO", "METHOD", "AGE", "ATTEMPTS", "NEXT ATTEMPT", "ERROR")
+	t := human.NewTable("STORED BY", "ID", "TO", "METHOD", "AGE", "ATTEMPTS", "NEXT ATTEMPT", "ERROR").WithReasons()
 	for _, l := range all {
 		text := l.GetError()
 		if l.GetMaybeExecuted() {

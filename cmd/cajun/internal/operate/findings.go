@@ -3,7 +3,6 @@ package operate
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"google.golang.org/protobuf/types/known/timestamppb"
@@ -14,7 +13,7 @@ import (
 
 // finding is one thing that stops or delays calls.
 type finding struct {
-	// Type is pause, node, link, shards, actor, slow_step, failing_messages, dead_letters or paused_timers.
+	// Type is pause, node, link, shards, actor, slow_step, failing_messages, dead_letters or paused_timers. The summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
 	// name is What for people, or empty if it is the same. Keys in it have escapes, see actorName.
@@ -25,11 +24,21 @@ type finding struct {
 	// Waiting is the number of calls or messages that wait.
 	Waiting int    `json:"waiting,omitempty"`
 	Why     string `json:"why"`
+	// WaitsFor is the actor that this one waits for. Cause is the one at the end of such waits, if it has a finding.
+	WaitsFor string `json:"waitsFor,omitempty"`
+	Cause    string `json:"cause,omitempty"`
+	// Blocks is the number of actors whose cause this one is. blocksSince is the begin of their longest wait.
+	Blocks      int `json:"blocks,omitempty"`
+	blocksSince *time.Time
+	// Others is the number of further actors that the finding stands for.
+	Others int `json:"others,omitempty"`
+	// alike is equal for findings that may share a line. errorSort tells their errors apart.
+	alike, errorSort string
 }
 
 // table returns the findings for people.
 func table(all []finding) *human.Table {
-	t := human.NewTable("WHAT", "NODE", "FOR", "WAITING", "WHY")
+	t := human.NewTable("WHAT", "NODE", "FOR", "WAITING", "WHY").WithReasons()
 	for _, f := range all {
 		since, waiting := "", ""
 		if f.Since != nil {
@@ -37,6 +46,9 @@ func table(all []finding) *human.Table {
 		}
 		if f.Waiting > 0 {
 			waiting = fmt.Sprint(f.Waiting)
+		}
+		if f.Type == "effects" {
+			f.name = "  " + f.What
 		}
 		t.Row(cmp.Or(f.name, f.What), f.Node, since, waiting, f.Why)
 	}
@@ -121,122 +133,6 @@ func moving(c *adminv1.GetClusterResponse) (all []finding) {
 	for _, m := range order {
 		all = append(all, finding{Type: "shards", What: plural(count[m], "shard", "shards") + " of " + m.kind, Node: m.from,
 			Why: fmt.Sprintf("moving to %s, and calls wait until then", m.to)})
-	}
-	return all
-}
-
-// stuck returns the actors that have waited or run for some time. The longest time is the first.
-func stuck(actors []*adminv1.Actor, c *adminv1.GetClusterResponse, atLeast time.Duration) (all []finding) {
-	for _, a := range actors {
-		since := moment(a.GetWaitingSince())
-		if running := moment(a.GetRunningSince()); running != nil && (since == nil || running.Before(*since)) {
-			since = running
-		}
-		if since == nil || time.Since(*since) < atLeast {
-			continue
-		}
-		all = append(all, finding{Type: "actor", What: a.GetKind() + "/" + cmp.Or(a.GetKey(), hidden),
-			name: actorName(a.GetKind(), a.GetKey()), Node: a.GetNode(), Since: since, Waiting: int(a.GetQueued()),
-			Why: reason(a, c)})
-	}
-	slices.SortStableFunc(all, func(a, b finding) int { return a.Since.Compare(*b.Since) })
-	return all
-}
-
-// reason says why calls of an actor wait.
-func reason(a *adminv1.Actor, c *adminv1.GetClusterResponse) string {
-	for _, m := range c.GetMembers() {
-		if m.GetSession() == a.GetSession() && suspended(m) {
-			return "the lease of its node has expired"
-		}
-	}
-	if a.GetRunning() != "" {
-		return fmt.Sprintf("%s has run for %s", a.GetRunning(), age(a.GetRunningSince()))
-	}
-	if a.GetLocked() {
-		return "a transaction of another actor locks it"
-	}
-	for _, shard := range c.GetShards() {
-		if shard.GetTarget() != "" && shard.GetKind() == a.GetKind() && shard.GetNumber() == a.GetShard() {
-			return "its shard moves to " + members(c)(shard.GetTarget())
-		}
-	}
-	return "no handler runs: the node loads or stores the actor's state"
-}
-
-// failingMessages returns the receivers and methods of messages that are tried again, because their handler has failed. Messages
-// without such a failure could not be delivered for at least some time. The longest failure is the first.
-func failingMessages(messages []*adminv1.FailingMessages, atLeast time.Duration) (all []finding) {
-	index := make(map[string]int)
-	for _, m := range messages {
-		since := moment(m.GetSince())
-		if m.GetAttempts() == 0 && since != nil && time.Since(*since) < atLeast {
-			continue
-		}
-		method := m.GetKind() + " " + m.GetMethod()
-		if i, known := index[method]; known {
-			all[i].What, all[i].name, all[i].Node = method, "", "" // several actors
-			all[i].Waiting += int(m.GetCount())
-			continue
-		}
-		index[method] = len(all)
-		why := "cannot be delivered: "
-		if m.GetAttempts() > 0 {
-			why = fmt.Sprintf("has failed %s, and runs again%s: ", plural(m.GetAttempts(), "time", "times"), soon(m.GetNextAttempt()))
-		}
-		all = append(all, finding{Type: "failing_messages", What: m.GetKind() + "/" + cmp.Or(m.GetKey(), hidden) + " " + m.GetMethod(),
-			name: actorName(m.GetKind(), m.GetKey()) + " " + m.GetMethod(), Node: m.GetNode(), Since: since,
-			Waiting: int(m.GetCount()), Why: why + m.GetError()})
-	}
-	return all
-}
-
-// soon returns the distance to a time in the future, or nothing.
-func soon(at *timestamppb.Timestamp) string {
-	if left := time.Until(at.AsTime()); left > 0 {
-		return " in " + human.Duration(left)
-	}
-	return ""
-}
-
-// deadLetters returns the receivers and methods of dead letters. The oldest one is the first.
-func deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
-	for _, l := range letters {
-		f := countIn(&all, finding{Type: "dead_letters", What: l.GetToKind() + " " + l.GetMethod(), Why: "dead letters: " + l.GetError()})
-		if since := moment(l.GetSince()); since != nil && (f.Since == nil || since.Before(*f.Since)) {
-			f.Since = since
-		}
-	}
-	return all
-}
-
-// countIn counts one more waiting message in the finding about the same thing as f, and returns it. If there is none, it adds f.
-func countIn(all *[]finding, f finding) *finding {
-	i := slices.IndexFunc(*all, func(other finding) bool { return other.What == f.What })
-	if i < 0 {
-		i, *all = len(*all), append(*all, f)
-	}
-	(*all)[i].Waiting++
-	return &(*all)[i]
-}
-
-// slowSteps returns the steps of processes that have run for long.
-func slowSteps(steps []*adminv1.SlowStep) (all []finding) {
-	for _, s := range steps {
-		all = append(all, finding{Type: "slow_step", What: s.GetKind() + "/" + cmp.Or(s.GetKey(), hidden) + " " + s.GetMethod(),
-			name: actorName(s.GetKind(), s.GetKey()) + " " + s.GetMethod(), Node: s.GetNode(), Since: moment(s.GetSince()),
-			Why: fmt.Sprintf("the step %q runs", s.GetStep())})
-	}
-	return all
-}
-
-// pausedTimers returns the methods whose timers an operator has paused.
-func pausedTimers(timers []*adminv1.Timer) (all []finding) {
-	for _, t := range timers {
-		if t.GetPaused() { // nodes of earlier versions return all
-			countIn(&all, finding{Type: "paused_timers", What: t.GetKind() + " " + t.GetMethod(),
-				Why: "an operator has paused the timer: cajun timers resume continues it"})
-		}
 	}
 	return all
 }

@@ -28,11 +28,15 @@ func newWaiting(g *globals) *cobra.Command {
 
   1. paused timers and stored messages, nodes that do not answer, nodes that cannot reach
      each other, and shards that move
-  2. actors whose handler runs for long, or whose calls wait, with the longest time first
+  2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
+     others waiting is first, and one line below it stands for all of them
   3. steps of processes that have run for more than a minute
   4. stored messages and processes that have failed, and which are tried again
   5. dead letters: those that fail again and again (see cajun dead)
-  6. timers that an operator has paused (see cajun timers)`,
+  6. timers that an operator has paused (see cajun timers)
+
+Many findings with one reason share a line. With -o json, summary has these lines, and findings
+has each actor.`,
 		Args: cobra.NoArgs,
 	})
 	cmd.Flags().DurationVar(&atLeast, "longer-than", time.Second,
@@ -42,6 +46,8 @@ func newWaiting(g *globals) *cobra.Command {
 
 // report is the answer of the command waiting.
 type report struct {
+	// Summary has the lines of the table. Findings also has each actor that these lines stand for.
+	Summary  []finding `json:"summary"`
 	Findings []finding `json:"findings"`
 	// More is true if the cluster has more busy actors, slow steps, failing messages, dead letters or paused timers than one
 	// reply contains.
@@ -63,23 +69,50 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
-	letters := &adminv1.ListDeadLettersRequest{PageSize: maxPage}
-	dead, unreadable := remote.Call(s.ctx, s.Client, s.ListDeadLetters, letters)
-	timers := &adminv1.ListTimersRequest{Paused: true, PageSize: maxPage}
-	paused, _ := remote.Call(s.ctx, s.Client, s.ListTimers, timers) // fails like the list of dead letters
+	dead, unreadable := readDead(s)
+	var paused *adminv1.ListTimersResponse
+	if unreadable == nil { // otherwise this request would fail in the same way, perhaps after a long time
+		paused, _ = remote.Call(s.ctx, s.Client, s.ListTimers, &adminv1.ListTimersRequest{Paused: true, PageSize: maxPage})
+	}
 	// A node may have stopped between the two requests.
 	cluster.Missing = append(cluster.Missing, busy.GetMissing()...)
 	slices.Sort(cluster.Missing)
 	cluster.Missing = slices.Compact(cluster.Missing)
-	slow := stuck(busy.GetActors(), cluster, atLeast)
-	found := slices.Concat(inCluster(cluster), slow, slowSteps(failing.GetSlowSteps()), failingMessages(failing.GetMessages(), atLeast),
-		deadLetters(dead.GetDeadLetters()), pausedTimers(paused.GetTimers()))
-	if unreadable != nil { // usually because of the state store, which is then the cause of what is stuck
-		found = slices.Insert(found, 0, finding{Type: "dead_letters", What: "dead letters",
-			Why: "they cannot be read: " + unreadable.Error()})
+	slow, causes := stuck(busy.GetActors(), cluster, atLeast), inCluster(cluster)
+	if unreadable != nil {
+		f := finding{Type: "dead_letters", What: "dead letters", Why: "they cannot be read: " + unreadable.Error()}
+		if len(cluster.GetMissing()) > 0 { // their owner may be the missing node
+			causes = append(causes, f)
+		} else {
+			f.name, f.Why = "state store", "it may be away, because dead letters cannot be read: "+unreadable.Error()
+			causes = slices.Insert(causes, 0, f)
+		}
 	}
-	return &report{Findings: append([]finding{}, found...),
+	found := slices.Concat(causes, slow, slowSteps(failing.GetSlowSteps()), failingMessages(failing.GetMessages(), atLeast),
+		deadLetters(dead.GetDeadLetters()), pausedTimers(paused.GetTimers()))
+	return &report{Summary: summarize(found), Findings: append([]finding{}, found...),
 		More: len(slow) == maxPage || failing.GetMore() || dead.GetNextPageToken() != "" || paused.GetNextPageToken() != "", Unknown: unknown}, nil
+}
+
+// deadTime is how long the command goes on reading further pages of dead letters, to find each of their reasons.
+const deadTime = 2 * time.Second
+
+// readDead returns the first pages of dead letters. Only an error of the first page counts.
+func readDead(s *session) (*adminv1.ListDeadLettersResponse, error) {
+	all, began := new(adminv1.ListDeadLettersResponse), time.Now()
+	for {
+		token := all.GetNextPageToken()
+		page, err := remote.Call(s.ctx, s.Client, s.ListDeadLetters, &adminv1.ListDeadLettersRequest{PageSize: maxPage, PageToken: token})
+		if err != nil && token == "" {
+			return nil, err
+		} else if err != nil {
+			return all, nil
+		}
+		all.DeadLetters, all.NextPageToken = append(all.DeadLetters, page.GetDeadLetters()...), page.GetNextPageToken()
+		if all.GetNextPageToken() == "" || all.GetNextPageToken() == token || time.Since(began) > deadTime {
+			return all, nil
+		}
+	}
 }
 
 // listFailing returns the messages that are tried again, and the nodes that answer, but do not know this request.
@@ -111,11 +144,11 @@ func printWaiting(s *session, atLeast time.Duration) error {
 		fmt.Fprintf(s.out, "Nothing is stuck: no actor has waited for %s, and no message fails.\n", human.Duration(atLeast))
 	} else if len(r.Findings) == 0 {
 		fmt.Fprintf(s.out, "No actor has waited for %s, and there are no dead letters.\n", human.Duration(atLeast))
-	} else if err := table(r.Findings).Print(s.out, ""); err != nil {
+	} else if err := table(r.Summary).Print(s.out, ""); err != nil {
 		return err
 	}
 	if r.More {
-		fmt.Fprintf(s.out, "There is more: only the first %d of each sort were read.\n", maxPage)
+		fmt.Fprintf(s.out, "There is more: not all were read, so the numbers may be too low.\n")
 	}
 	if len(r.Unknown) > 0 {
 		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because an older version runs on %s.\n",

@@ -3,7 +3,7 @@ import { useCall } from "../data.js"
 import { keyText, number, span } from "../format.js"
 import { actorLink, go, link } from "../route.js"
 import { List, Ago, KindSelect, Notice, Section, since, usePages, useCluster } from "../parts.js"
-import { busyColumns, isStuck } from "./busy.js"
+import { busyColumns, isStuck, withoutEffects } from "./busy.js"
 
 const columns = [
   ...busyColumns.slice(0, 1),
@@ -77,7 +77,7 @@ export function Actors({ query }) {
     ${actors.some(a => !a.key) && html`<${Notice}>You do not have the permission to see keys.<//>`}
     ${list.data?.notStored &&
     html`<${Notice}>The list has only actors in memory: ${list.data.notStored}<//>`}
-    <${List} of=${list} label="Actors" columns=${query.busy ? busyColumns : columns} rows=${actors}
+    <${List} of=${list} label="Actors" columns=${query.busy ? busyColumns : columns} rows=${withoutEffects(actors)}
       id=${a => a.key && a.kind + "/" + a.key} mark=${a => isStuck(a) && "stuck"}
       empty=${query.busy ? "No handler runs, and no call waits." : "No actor fits."} />
     ${pages(list.data?.nextPageToken)}

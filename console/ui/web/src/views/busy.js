@@ -1,15 +1,20 @@
 import { html } from "htm/preact"
-import { number, span } from "../format.js"
+import { number, plural, span } from "../format.js"
 import { ActorName, Badge, since, stuckAfter } from "../parts.js"
 
 // isStuck reports whether a handler runs, or a call waits, for a long time.
 export const isStuck = a => since(a.runningSince) > stuckAfter || since(a.waitingSince) > stuckAfter
 
+// withoutEffects leaves out the actors that wait for another one in the list. The row of that one has their number.
+export const withoutEffects = actors => actors?.filter(a => !a.cause)
+
 export const busyColumns = [
   {
     title: "Actor",
     cell: a => html`<${ActorName} kind=${a.kind} actorKey=${a.key} short />
-      ${isStuck(a) && html` <${Badge} tone="bad">stuck<//>`}${a.locked && html` <${Badge}>locked<//>`}`,
+      ${isStuck(a) && html` <${Badge} tone="bad">stuck<//>`}${a.locked && html` <${Badge}>locked<//>`}
+      ${a.blocks > 0 && html`<${Badge} tone="bad">blocks ${plural(a.blocks, "actor")}<//>`}
+      ${a.waitsFor && html`waits for <${ActorName} kind=${a.waitsFor.kind} actorKey=${a.waitsFor.key} short />`}`,
   },
   {
     title: "Runs",

@@ -3,9 +3,10 @@ import { useCall } from "../data.js"
 import { compact, plural, rate, span } from "../format.js"
 import { link } from "../route.js"
 import { List, Section, since, useCluster } from "../parts.js"
-import { busyColumns } from "./busy.js"
+import { busyColumns, withoutEffects } from "./busy.js"
 import { Plots } from "./charts.js"
 import { EventList } from "./events.js"
+import { Failing } from "./failing.js"
 import { methodColumns } from "./methods.js"
 
 const sum = (members, field) => (members ? compact(members.reduce((n, m) => n + Number(m.load?.[field] ?? 0), 0)) : "–")
@@ -60,6 +61,7 @@ export function Overview() {
     </ul>`
     }
     <${Figures} members=${cluster.data?.members} latest=${history.points.at(-1)} dead=${dead.data} />
+    <${Failing} />
     <${Plots} points=${history.points} />
     <div class="columns">
       <${Section} id="slow" title="Slowest methods" actions=${html`<a href="#/methods">All methods</a>`}>
@@ -68,7 +70,7 @@ export function Overview() {
       <//>
       <${Section} id="busy" title="Busy actors"
         actions=${html`<a href=${link(["actors"], { busy: "1" })}>All busy actors</a>`}>
-        <${List} of=${busy} label="Busy actors" columns=${busyColumns} rows=${busy.data?.actors}
+        <${List} of=${busy} label="Busy actors" columns=${busyColumns} rows=${withoutEffects(busy.data?.actors)}
           id=${a => a.kind + a.key + a.session + a.waitingSince} empty="No handler runs, and no call waits." />
       <//>
     </div>

@@ -1,0 +1,50 @@
+import { html } from "htm/preact"
+import { useCall } from "../data.js"
+import { number } from "../format.js"
+import { ActorName, Ago, Section, Table } from "../parts.js"
+
+const mostReasons = 8
+
+// sortOf returns the first words of an error, without those that differ between errors with one reason.
+const sortOf = (m, length) =>
+  (m.error ?? "")
+    .split(/[^\p{L}\p{N}]+/u)
+    .filter(word => word && word !== m.key && !/\p{N}/u.test(word))
+    .slice(0, length)
+    .join(" ")
+
+function groupBy(list, name) {
+  const groups = new Map()
+  for (const x of list) groups.set(name(x), [...(groups.get(name(x)) ?? []), x])
+  return [...groups.values()]
+}
+
+// byReason groups the failures of a method like cajun waiting. With too many groups, it compares fewer words.
+function byReason(failures, length = 64) {
+  const groups = groupBy(failures, m => sortOf(m, length))
+  return groups.length > mostReasons ? byReason(failures, length >> 1) : groups
+}
+
+const columns = [
+  {
+    title: "Actor",
+    cell: ([first, ...rest]) => {
+      const others = new Set(rest.map(m => m.key).filter(key => key !== first.key)).size
+      return html`<${ActorName} kind=${first.kind} actorKey=${first.key} short />${others > 0 && ` and ${number(others)} more`}`
+    },
+  },
+  { title: "Method", cell: ([first]) => first.method },
+  { title: "Waiting", num: true, cell: all => number(all.reduce((n, m) => n + (m.count ?? 0) + (m.leftOut ?? 0), 0)) },
+  { title: "First failure", wide: true, cell: ([first]) => html`<${Ago} time=${first.since} />` },
+  { title: "Error", style: "breaks", cell: ([first]) => first.error },
+]
+
+// Failing shows the messages and processes whose handlers have failed, with one row for each reason.
+export function Failing() {
+  const failed = useCall("ListFailingMessages", {}, 15_000).data?.messages?.filter(m => m.attempts > 0) ?? []
+  if (!failed.length) return null
+  const rows = groupBy(failed, m => `${m.kind} ${m.method}`).flatMap(method => byReason(method))
+  return html`<${Section} id="failing" title="Failing messages and processes" note="They are tried again.">
+    <${Table} label="Failing messages and processes" columns=${columns} rows=${rows} />
+  <//>`
+}
