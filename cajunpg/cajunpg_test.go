@@ -351,7 +351,8 @@ func encrypt(t *testing.T) (address, authority string) {
 
 // forward connects a client with a server.
 func forward(client *tls.Conn, upstream *pgx.ConnConfig) {
-	server, err := net.Dial(pgconn.NetworkAddress(upstream.Host, upstream.Port))
+	network, address := pgconn.NetworkAddress(upstream.Host, upstream.Port)
+	server, err := net.Dial(network, address)
 	if err != nil {
 		return
 	}
