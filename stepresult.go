@@ -20,13 +20,27 @@ func encodeResult[T any](value T, err error) ([]byte, error) {
 	return b, nil
 }
 
-// decodeResult decodes the result of a step, also in the run that has stored it, so that all runs get the same. If the bytes
-// show that the program has changed the type, the process ends.
-func decodeResult[T any](r *process.Run, name string, b []byte) T {
-	value, err := stepresult.Decode[T](b)
-	if err != nil {
-		r.Exit(process.Mistake("the stored result of the step %q cannot be read as %v: use a new name for a step with another "+
-			"type: %v", name, reflect.TypeFor[T](), err))
+// result is the result of a step on its way to the code.
+type result[T any] struct {
+	name  string
+	value T
+}
+
+// read decodes the result, also in the run that has stored it, so that all runs get the same. If the bytes show that the program
+// has changed the type, the process ends.
+func (r *result[T]) read(b []byte) (err error) {
+	if r.value, err = stepresult.Decode[T](b); err != nil {
+		return process.Mistake("the stored result of the step %q cannot be read as %v: use a new name for a step with another "+
+			"type: %v", r.name, reflect.TypeFor[T](), err)
 	}
-	return value
+	return nil
+}
+
+// get returns the result of a step that has ended with err. A pointer is not nil at the end of a run, because a goroutine that
+// expects no error would crash the program with it.
+func (r *result[T]) get(err error) T {
+	if t := reflect.TypeFor[T](); err == ErrRunEnded && t.Kind() == reflect.Pointer {
+		return reflect.New(t.Elem()).Convert(t).Interface().(T)
+	}
+	return r.value
 }

@@ -125,8 +125,11 @@ type Card interface {
 	Refund(ctx context.Context, key, receipt string) error
 }
 
-type service struct{}
+type service struct{ ID string }
 
+func (service) Send(context.Context, string) error           { return nil }
+func (service) Charge(context.Context, string) error         { return nil }
+func (service) Void(context.Context, string) error           { return nil }
 func (service) Book(context.Context, string) error           { return nil }
 func (service) Cancel(context.Context, string) error         { return nil }
 func (service) IsPaid(context.Context, string) (bool, error) { return false, nil }
@@ -134,6 +137,7 @@ func (service) IsPaid(context.Context, string) (bool, error) { return false, nil
 var (
 	p                   *cajun.Process[*order]
 	hotel, flight, bank service
+	parcels             []service
 )
 `,
 	"preview.md": `

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/runtime/process"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/timer"
 )
@@ -67,11 +68,13 @@ func changeProcess(d *durable, c *call, j *journal.Actor) (changes []journal.Cha
 	row, dead := j.Process(number), j.Dead(number)
 	switch {
 	case row == nil && dead.GetStartedNanos() == 0:
+	case c.task.Kind == link.TaskAllowSteps:
+		changes, fail = all.Allow(number, cmp.Or(row, dead), j)
 	case row == nil && c.task.Kind == link.TaskCancelProcess:
 		changes, then = cancelProcess(d, number, dead)
 		changes = append(changes, journal.RemoveDead(number))
 	case row == nil && c.task.Kind == link.TaskRetryProcess:
-		changes = append(continueProcess(number, dead), journal.RemoveDead(number))
+		changes = append(process.Continue(number, dead, j), journal.RemoveDead(number))
 	case row == nil:
 		fail = rpc.FailedPrecondition("the process %d does not wait, because it is a dead letter", number)
 	case c.task.Kind == link.TaskCancelProcess:
@@ -97,16 +100,6 @@ func ifStored(do func()) func(error) {
 			do()
 		}
 	}
-}
-
-// continueProcess returns the changes that let the process of a dead letter continue.
-func continueProcess(sequence uint64, row *statev1.StoredTask) []journal.Change {
-	next := &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos()}
-	changes := []journal.Change{journal.PutProcess(sequence, next)}
-	if failed := row.GetFailedStep(); failed != "" {
-		changes = append(changes, journal.RemoveStep(sequence, failed))
-	}
-	return changes
 }
 
 // deleteFor deletes the actor for an operator. The turn contains the reply.
@@ -269,7 +262,7 @@ func deadChanges(d *durable, c *call, j *journal.Actor) (changes []journal.Chang
 		more, then := cancelProcess(d, sequence, row)
 		return append(changes, more...), then, nil
 	case row.GetStartedNanos() != 0:
-		changes = append(changes, continueProcess(sequence, row)...)
+		changes = append(changes, process.Continue(sequence, row, j)...)
 	case c.task.Kind == link.TaskDiscard:
 	case row.GetInbox():
 		changes = append(changes, journal.PutInbox(out.Sequencer.Next(),

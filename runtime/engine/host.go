@@ -49,7 +49,7 @@ func (h Host) on(n *Node) actor.Host {
 	h.Host.Spawn = func(s *actor.Self, state proto.Message) (any, error) { return h.Spawn(Self{s, n.dispatcher}, state) }
 	h.Host.Rehearsal = n.config.Rehearsal
 	h.Host.Processes = process.Options{Replay: n.config.Replay, SkipsWaits: n.config.SkipsWaits,
-		KeepsPast: n.config.Telemetry.ProcessHistory}
+		KeepsPast: n.config.Telemetry.ProcessHistory, Caller: n}
 	return h.Host
 }
 

@@ -159,9 +159,10 @@ func (c *Cluster) ChangeTimer(ctx context.Context, r *adminv1.ChangeTimerRequest
 // ChangeProcess implements the API.
 func (c *Cluster) ChangeProcess(ctx context.Context, r *adminv1.ChangeProcessRequest) (*adminv1.ChangeProcessResponse, error) {
 	task, known := map[adminv1.ProcessChange]link.TaskKind{
-		adminv1.ProcessChange_PROCESS_CHANGE_CANCEL:    link.TaskCancelProcess,
-		adminv1.ProcessChange_PROCESS_CHANGE_RETRY:     link.TaskRetryProcess,
-		adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT: link.TaskSkipWait,
+		adminv1.ProcessChange_PROCESS_CHANGE_CANCEL:      link.TaskCancelProcess,
+		adminv1.ProcessChange_PROCESS_CHANGE_RETRY:       link.TaskRetryProcess,
+		adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT:   link.TaskSkipWait,
+		adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS: link.TaskAllowSteps,
 	}[r.GetChange()]
 	if !known {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a process", r.GetChange()).Err()

@@ -17,6 +17,9 @@ import (
 // errCancelled ends the contexts of a process that an operator has ended.
 var errCancelled = errors.New("an operator has cancelled the process")
 
+// errAllowed ends a run, so that the next one runs the steps that an operator has allowed.
+var errAllowed = errors.New("an operator has allowed new steps, and the process runs again")
+
 // maxForgotten is how many old records the end of a process removes at most.
 const maxForgotten = 32
 
@@ -41,6 +44,41 @@ func (s *Processes) Retry(number uint64, row *statev1.StoredTask) ([]journal.Cha
 	next := proto.CloneOf(row)
 	next.Retry.RetryNanos = now
 	return []journal.Change{journal.PutProcess(number, next)}, nil
+}
+
+// Allow returns the changes that let a process or its dead letter run the unknown steps before which it has stopped.
+func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
+	if !HasStopped(row) {
+		return nil, rpc.FailedPrecondition("the process %d has not stopped before an unknown step, so there is nothing to allow", number)
+	}
+	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
+	changes := []journal.Change{journal.PutProcess(number, restarted(row, latestPlace(number, j)))}
+	if j.Dead(number) != nil {
+		changes = append(changes, journal.RemoveDead(number))
+	}
+	return changes, nil
+}
+
+// Continue returns the changes that let the process of a dead letter continue. The step whose final error it has returned runs
+// again, although later steps may be stored.
+func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journal.Change {
+	if failed := dead.GetFailedStep(); failed != "" {
+		return []journal.Change{journal.PutProcess(number, restarted(dead, latestPlace(number, j))), journal.RemoveStep(number, failed)}
+	}
+	return []journal.Change{journal.PutProcess(number, restarted(dead, dead.GetAllowedNanos()))}
+}
+
+// restarted returns the row of a process without its failures. New steps may run before the places up to allowed.
+func restarted(row *statev1.StoredTask, allowed int64) *statev1.StoredTask {
+	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(), AllowedNanos: allowed}
+}
+
+// latestPlace returns the place of the latest stored step of a process.
+func latestPlace(number uint64, j *journal.Actor) (latest int64) {
+	for _, s := range j.Steps(number) {
+		latest = max(latest, placeOf(s))
+	}
+	return latest
 }
 
 // SkipWait returns the changes that end the next wait of a waiting process, as if its time were over.

@@ -8,8 +8,17 @@
 //
 //   - A process and its steps are rows of the actor, see package journal. The actor stores each of them in a turn.
 //   - Processes has the processes of one shard. The actor tells it when a process may run, and when its state changes.
-//   - Run is one run of a process.
+//   - Run is one run of a process, and Branch is where its code begins steps.
+//
+// The life of a run:
+//
+//  1. Run.execute starts the code (run.go).
+//  2. Branch.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
+//     step does not run before stored ones (unknown.go).
+//  3. A step runs a function (attempt.go), waits (wait.go), or chooses a branch (first.go). Its result is stored (commit.go).
+//  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go).
+//  5. Run.conclude stores how it has ended (main.go).
 //
 // A wait must not miss a change of the state. So the actor checks its waits in the turn that changes the state, and their
-// results are in the same commit. After a wait has ended in this way, or its time is over, the process runs again.
+// results are in the same commit (condition.go). After a wait has ended in this way, or its time is over, the process runs again.
 package process

@@ -1,36 +1,168 @@
 package process
 
 import (
+	"bytes"
+	"reflect"
 	"runtime"
+	"runtime/metrics"
+	"strconv"
 	"strings"
-	"sync/atomic"
+	"time"
 )
 
-// isTurn reports whether the goroutine runs a turn of a process. A step that begins there would wait for itself.
-func isTurn() bool {
-	callers := make([]uintptr, 100)
-	for skip := 1; ; skip += len(callers) {
-		n := runtime.Callers(skip, callers)
-		for frames := runtime.CallersFrames(callers[:n]); ; {
-			frame, more := frames.Next()
-			if strings.HasSuffix(frame.Function, "/runtime/process.inTurn") {
-				return true
-			}
-			if !more {
-				break
-			}
-		}
-		if n < len(callers) {
-			return false
-		}
-	}
+// This file finds out which goroutine begins a step. Processes start their goroutines with the go statement, so only the stack
+// tells that.
+
+// role is the sort of goroutine that begins a step.
+type role uint8
+
+const (
+	// inPlain is a goroutine that the program has started. Others may wait for a value that it sends.
+	inPlain role = iota
+	// inGroup is a goroutine of sync.WaitGroup.Go or of errgroup. Its group notices when it exits.
+	inGroup
+	// inCode is the goroutine of the process's method, and inBranch that of a branch of First.
+	inCode
+	inBranch
+	// inStep runs the function of another step, and inTurn that of a turn or a wait.
+	inStep
+	inTurn
+)
+
+// caller is the goroutine that begins a step.
+type caller struct {
+	role role
+	// id is the number of the goroutine. It is 0 for that of the process's method.
+	id uint64
+	// site is a hash of the calls that lead to the step, and entry the function that the program has started the goroutine with.
+	site  uint32
+	entry uintptr
+	// panics is true in a deferred function that runs because of a panic.
+	panics bool
 }
 
-// inTurn calls f, which runs code of the program in a turn. turns counts such calls, and isTurn finds inTurn by its name.
+// identify returns the goroutine that calls it.
+func identify() (c caller) {
+	var callers [32]uintptr
+	origin := reflect.ValueOf(identify).Pointer() // the executable can be at another address after each start
+	for skip, n := 2, len(callers); n == len(callers); skip += n {
+		n = runtime.Callers(skip, callers[:])
+		for _, pc := range callers[:n] {
+			c.site = (c.site ^ uint32(pc-origin)) * 16777619
+			switch f := runtime.FuncForPC(pc - 1); {
+			case f.Name() == "runtime.gopanic":
+				c.panics = true
+			case c.role == inPlain && f.Name() != "runtime.goexit":
+				if c.role = roleOf(f.Name()); c.role == inPlain {
+					c.entry = f.Entry()
+				}
+			}
+		}
+	}
+	if c.role != inCode {
+		var top [40]byte
+		c.id = goroutineID(top[:runtime.Stack(top[:], false)])
+	}
+	return c
+}
+
+// roleOf returns the role of a goroutine that runs the function with this name.
+func roleOf(function string) role {
+	switch name := function[strings.LastIndexByte(function, '/')+1:]; {
+	case name == "process.runCode":
+		return inCode
+	case name == "process.runBranch":
+		return inBranch
+	case name == "process.runStep":
+		return inStep
+	case name == "process.runInTurn":
+		return inTurn
+	case strings.HasPrefix(name, "sync.(*WaitGroup).Go."), strings.HasPrefix(name, "errgroup.(*Group)."):
+		return inGroup
+	}
+	return inPlain
+}
+
+// runInTurn calls f, which runs code of the program in a turn. identify finds it by its name.
 //
 //go:noinline
-func inTurn(turns *atomic.Int32, f func()) {
-	turns.Add(1)
-	defer turns.Add(-1)
-	f()
+func runInTurn(f func()) { f() }
+
+// goroutineID returns the number of the goroutine that a stack trace begins with.
+func goroutineID(trace []byte) uint64 {
+	number, _, _ := bytes.Cut(bytes.TrimPrefix(trace, []byte("goroutine ")), []byte(" "))
+	id, _ := strconv.ParseUint(string(number), 10, 64)
+	return id
+}
+
+// goroutines is what a run knows about its goroutines.
+type goroutines struct {
+	// own counts those that the run has started for its code, and that have not ended.
+	own int
+	// result is how the method has ended, or nil while it runs.
+	result error
+	// strands has the strand of each other goroutine that has begun a step, by its number.
+	strands map[uint64]int64
+	// hasPlain and hasGroup are true if a goroutine with that role has begun a step. hasJoined is true if such a step has returned.
+	hasPlain, hasGroup, hasJoined bool
+	// mayHaveSpawned is false while the code certainly has started no goroutine. created is the number of all goroutines of the
+	// program at the time when the code went on.
+	mayHaveSpawned bool
+	created        uint64
+	// mayLinger is true if other goroutines have run steps, and may not have ended yet.
+	mayLinger bool
+	// deferred is a step that has not begun because of a panic.
+	deferred *step
+	// From the time unwound on, steps return at once, because the run has ended. refused counts them. isLate is true if one has
+	// begun so much later that its code was slow, and did not only react to the end.
+	unwound time.Time
+	refused int
+	isLate  bool
+}
+
+// goroutinesCreated returns how many goroutines the program has started so far.
+func goroutinesCreated() uint64 {
+	sample := []metrics.Sample{{Name: "/sched/goroutines-created:goroutines"}}
+	metrics.Read(sample)
+	return sample[0].Value.Uint64()
+}
+
+// noteSpawned is called when the method's goroutine stops running code of the process. If the whole program has started no
+// goroutine meanwhile, the run need not wait for steps of other goroutines.
+func (g *goroutines) noteSpawned() {
+	g.mayHaveSpawned = g.mayHaveSpawned || goroutinesCreated() != g.created
+}
+
+// meet notes the goroutine of a step.
+func (g *goroutines) meet(c caller) {
+	if c.role == inCode {
+		return
+	}
+	if g.strands == nil {
+		g.strands = make(map[uint64]int64)
+	}
+	g.strands[c.id] += 0
+	g.mayHaveSpawned = true
+	g.hasPlain, g.hasGroup = g.hasPlain || c.role == inPlain, g.hasGroup || c.role == inGroup
+}
+
+// isParallel reports whether other goroutines have begun steps.
+func (g *goroutines) isParallel() bool { return len(g.strands) > 0 }
+
+// maxTraced is the number of goroutines of a program above which lingers does not look, because that stops all of them.
+const maxTraced = 1000
+
+// lingers reports whether a goroutine that has run a step still exists. It is slow, and only for tests.
+func (g *goroutines) lingers() bool {
+	if !g.mayLinger || runtime.NumGoroutine() > maxTraced {
+		return false
+	}
+	traces := make([]byte, 2<<10*runtime.NumGoroutine()+64<<10)
+	for trace := range bytes.SplitSeq(traces[:runtime.Stack(traces, true)], []byte("\n\n")) {
+		if _, found := g.strands[goroutineID(trace)]; found {
+			return true
+		}
+	}
+	g.mayLinger = false
+	return false
 }

@@ -279,7 +279,7 @@ func TestDrain(t *testing.T) {
 	})
 }
 
-// TestNewVersions changes the code while a process waits. New steps run, and stored ones do not. A node without the method
+// TestNewVersions changes the code while a process waits. New steps behind the wait run, and stored ones do not. A node without the method
 // leaves the process alone.
 func TestNewVersions(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
@@ -305,9 +305,9 @@ func TestNewVersions(t *testing.T) {
 			t.Fatal("the process has ended on a node without it")
 		}
 		c.Add(host(func(p *process, _ *wrapperspb.Int64Value) error {
-			step(p, "voucher")
 			step(p, "charge")
 			cajun.Wait(p, "approval", 30*day, approved)
+			step(p, "voucher")
 			return setEnd(p, "new")
 		}))
 		c.Kill(without)

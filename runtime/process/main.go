@@ -5,10 +5,7 @@ import (
 	"errors"
 	"maps"
 	"math/rand/v2"
-	"slices"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -21,21 +18,18 @@ func (p *process) main() {
 	for {
 		r := p.run
 		err := r.execute()
-		if errors.Is(err, errWaits) && r.late && p.hold < longHold {
-			p.hold = longHold
-			err = errAgain
-		}
-		if !errors.Is(err, errAgain) {
+		var next again
+		if !errors.As(err, &next) {
 			err = r.conclude(err)
 		}
-		if !errors.Is(err, errAgain) {
-			p.leave(errors.Is(err, errWaits))
+		if !errors.As(err, &next) {
+			p.leave(err == errWaits)
 			if !errors.Is(err, errStopped) || p.Context.Err() == nil {
 				p.Wake(p.key) // for the next process, or the next run
 			}
 			return
 		}
-		if !p.again(r) {
+		if !p.replace(r, next.lessons) {
 			p.leave(false)
 			p.Wake(p.key)
 			return
@@ -62,13 +56,13 @@ func (p *process) leave(waits bool) {
 	}
 }
 
-// again replaces a run that has ended by the next one. It returns false if the process has ended meanwhile.
-func (p *process) again(r *Run) bool {
+// replace replaces a run that has ended by the next one. It returns false if the process has ended meanwhile.
+func (p *process) replace(r *Run, l lessons) bool {
+	next := newRun(p, r.row, r.allSteps())
 	r.mu.Lock()
-	next := newRun(p, r.row, maps.Clone(r.steps)) // a goroutine of the old run may still read its maps
-	next.unsaved = maps.Clone(r.unsaved)
+	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
+	next.recovers = l.recovers || r.recovers
 	r.mu.Unlock()
-	maps.Copy(next.steps, next.unsaved)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if r.ctx.Err() != nil {
@@ -76,28 +70,28 @@ func (p *process) again(r *Run) bool {
 		return false
 	}
 	r.cancel(nil)
-	p.run, p.waits = next, nil
+	p.run = next
 	return true
 }
 
-// conclude stores how a run has ended. It returns errAgain if the process has to run again at once.
+// conclude stores how a run has ended. It returns again if the process has to run again at once.
 func (r *Run) conclude(end error) error {
 	if errors.Is(end, errStopped) {
 		return end
 	}
+	var steps map[string]*statev1.Step
+	if end == errDone {
+		steps = r.allSteps()
+		r.forgetUnsaved(steps)
+	}
 	for attempt := 1; ; attempt++ {
 		var dead *statev1.StoredTask
-		if errors.Is(end, errWaits) && len(r.takeUnsaved()) == maxUnsaved {
-			if r.commit("", r.rewrite) == nil {
-				continue
-			}
-		}
 		err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) (changes []journal.Change, err error) {
-			switch {
-			case end == nil:
-				changes = r.process.ended(r.process.number, row, r.allSteps(), a.ForgetPast(), false)
-			case errors.Is(end, errWaits):
-				changes, err = r.sleeps(a, row)
+			switch end {
+			case errDone:
+				changes = r.process.ended(r.process.number, row, steps, a.ForgetPast(), false)
+			case errWaits:
+				changes, err = r.sleeps(a, row, true)
 			default:
 				changes, dead = r.failed(row, end)
 			}
@@ -109,7 +103,7 @@ func (r *Run) conclude(end error) error {
 				r.process.DeadLetter(dead)
 			}
 			return end
-		case errors.Is(err, errStopped), errors.Is(err, errAgain):
+		case errors.Is(err, errStopped), errors.As(err, new(again)):
 			return err
 		}
 		r.process.Logger.Warn("the end of a process cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
@@ -120,56 +114,13 @@ func (r *Run) conclude(end error) error {
 	}
 }
 
-// allSteps returns a copy of the steps.
+// allSteps returns a copy of the steps, with the unsaved ones.
 func (r *Run) allSteps() map[string]*statev1.Step {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return maps.Clone(r.steps)
-}
-
-// rewrite returns the row of the process unchanged, to store open waits with it.
-func (r *Run) rewrite(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-	return []journal.Change{journal.PutProcess(r.process.number, row)}, nil
-}
-
-// sleeps returns the changes after which the process only waits. It returns errAgain if a wait has ended meanwhile.
-func (r *Run) sleeps(a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-	if r.mustLook(a) {
-		return nil, errAgain
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	next := proto.CloneOf(row)
-	next.Retry, next.WaitsNanos = nil, 0
-	for name := range r.used {
-		s := r.steps[name]
-		if waits := r.unsaved[name]; waits != nil {
-			s = waits
-		}
-		switch {
-		case s == nil || s.GetEndedNanos() != 0:
-		case a.Step(r.process.number, name).GetEndedNanos() != 0:
-			r.steps[name] = a.Step(r.process.number, name)
-			delete(r.unsaved, name)
-			return nil, errAgain
-		case next.WaitsNanos == 0 || s.GetDueNanos() < next.WaitsNanos:
-			next.WaitsNanos = s.GetDueNanos()
-		}
-	}
-	return []journal.Change{journal.PutProcess(r.process.number, next)}, nil
-}
-
-// mustLook reports whether a wait has ended without a result, because that was too large for the turn that has changed the
-// state.
-func (r *Run) mustLook(a Actor) bool {
-	p := r.process
-	p.mu.Lock()
-	waits := slices.Collect(maps.Values(p.waits))
-	p.mu.Unlock()
-	return slices.ContainsFunc(waits, func(w *wait) bool {
-		ended, ok := p.lookSafely(w, a, p.Clock.Now())
-		return ended != nil || !ok
-	})
+	all := maps.Clone(r.steps)
+	maps.Copy(all, r.unsaved)
+	return all
 }
 
 // failed returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
@@ -183,6 +134,11 @@ func (r *Run) failed(row *statev1.StoredTask, cause error) (changes []journal.Ch
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step
 	}
 	if !outbox.IsGivenUp(next.GetRetry()) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if due := r.nextDue(); due > p.Clock.Now() { // a wait beside the step that fails must end in time
+			next.Retry.RetryNanos = min(next.Retry.RetryNanos, due)
+		}
 		return []journal.Change{journal.PutProcess(p.number, next)}, nil
 	}
 	next.Since, next.Inbox = p.Clock.Now()/1e6, true

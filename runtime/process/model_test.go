@@ -6,7 +6,9 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -24,8 +26,8 @@ import (
 type program struct {
 	seed  uint64
 	model *model
-	// version is the number of the code. Each version has a step that the others lack.
-	version int
+	// version is the number of the code. Each version adds a step.
+	version *atomic.Int64
 }
 
 // model remembers what the runs of all processes have seen.
@@ -57,8 +59,10 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 	turns := 0
 	for i := range 20 + random.IntN(60) {
 		name := fmt.Sprint(p.Key(), "/", i)
-		if i == 3*g.version%20 {
-			_ = g.step(p, fmt.Sprint(name, " of version ", g.version))
+		for version := 1; version <= int(g.version.Load()); version++ {
+			if added := fmt.Sprint(name, " of version ", version); i == 3*version%20 && p.IsNew(added) {
+				_ = g.step(p, added)
+			}
 		}
 		switch random.IntN(6) {
 		case 0, 1:
@@ -82,17 +86,45 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 			n, ended := cajun.Wait(p, name, time.Duration(random.IntN(400))*time.Millisecond, func(o *order) (float64, bool) {
 				return o.number("signals"), int(o.number("signals")) > at
 			})
-			g.model.same(g.model.results, "result", name, fmt.Sprint(n, ended))
+			if p.Step(name+" seen", func(context.Context, string) error { return nil }) == nil { // the run has not ended
+				g.model.same(g.model.results, "result", name, fmt.Sprint(n, ended))
+			}
 		case 5:
 			p.Sleep(name, time.Duration(random.IntN(50))*time.Millisecond)
-			var all sync.WaitGroup
-			for n := range 3 {
-				all.Go(func() { _ = g.step(p, fmt.Sprint(name, " part ", n)) })
+			if err := g.fanOut(p, name, random.IntN(3)); err != nil {
+				return err
 			}
-			all.Wait()
 		}
 	}
 	return setEnd(p, turns)
+}
+
+// fanOut runs three steps at the same time, in one of three ways.
+func (g program) fanOut(p *process, name string, way int) error {
+	part := func(p *process, n int) error {
+		p.Sleep(fmt.Sprint(name, " pause ", n), time.Duration(n)*100*time.Millisecond)
+		return g.step(p, fmt.Sprint(name, " part ", n))
+	}
+	switch way {
+	case 0:
+		var all sync.WaitGroup
+		for n := range 3 {
+			all.Go(func() { _ = part(p, n) })
+		}
+		all.Wait()
+		return nil
+	case 1:
+		results := make(chan error, 3)
+		for n := range 3 {
+			go func() { results <- part(p, n) }()
+		}
+		return errors.Join(<-results, <-results, <-results)
+	}
+	first, err := cajun.First(p, name+" first", func(p *process) error { return part(p, 0) }, func(p *process) error { return part(p, 1) })
+	if err == nil {
+		g.model.same(g.model.results, "branch", name+" first", fmt.Sprint(first))
+	}
+	return err
 }
 
 func (g program) step(p *process, name string) error {
@@ -108,6 +140,9 @@ func (g program) step(p *process, name string) error {
 		}
 		return fmt.Sprint(rand.Int()), ctx.Err()
 	})
+	if errors.Is(err, cajun.ErrRunEnded) {
+		return err
+	}
 	g.model.same(g.model.results, "result", name, fmt.Sprint(result, err))
 	return nil // the process goes on after a final error
 }
@@ -156,7 +191,7 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 	case "deployment":
 		_ = f.Node(*i).Drain(ctx)
 		f.Kill(*i)
-		f.version++
+		f.version.Add(1)
 		*i = f.Add(host(f.program.run))
 	}
 }
@@ -170,7 +205,7 @@ func testModel(t *testing.T, seed uint64) {
 		}
 		return lossy(w)
 	})
-	f := &fleet{program: program{seed: seed, model: newModel()}, machines: [3]int{1, 2, 3}, faults: make(map[string]int),
+	f := &fleet{program: program{seed: seed, model: newModel(), version: new(atomic.Int64)}, machines: [3]int{1, 2, 3}, faults: make(map[string]int),
 		Cluster: cajuntest.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store))}
 	for range 1 + len(f.machines) {
 		f.Add(host(f.program.run))
@@ -199,6 +234,12 @@ func testModel(t *testing.T, seed uint64) {
 		}
 	})
 	for a, pid := range pids {
+		until(t, "the end", func() bool {
+			if reason := failure(t, f.Cluster, pid); strings.Contains(reason, "has stopped") {
+				t.Errorf("a false alarm: %s", reason)
+			}
+			return stateOf(t, pid).GetFields()["end"] != nil
+		})
 		end := await(t, pid, "end").GetNumberValue()
 		if s := stateOf(t, pid).GetFields(); s["turns"].GetNumberValue() != end {
 			t.Errorf("actor %d has %v turns of %v", a, s["turns"], end)

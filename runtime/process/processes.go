@@ -43,6 +43,8 @@ type Options struct {
 	SkipsWaits bool
 	// KeepsPast is how long each ended process leaves a record for operators, or 0.
 	KeepsPast time.Duration
+	// Caller makes the calls of steps to actors. It is a dispatch.Caller.
+	Caller any
 }
 
 // Processes has the processes of a shard that run, and those that wait while their actor is in memory.
@@ -74,10 +76,8 @@ type process struct {
 	// run is nil while the process only waits.
 	run     *Run
 	metrics *telemetry.ProcessCounters
-	// waits has what the process waits for, by the name of the step.
-	waits map[string]*wait
-	// hold is how long the next run stays in memory while it only waits, or 0 for the default.
-	hold time.Duration
+	// conditions has what the process waits for, by the name of the step.
+	conditions map[string]*condition
 }
 
 // lookAgain is how often a node looks whether it can run a process now. The first owner with its method may come with an
@@ -146,19 +146,13 @@ func (s *Processes) takePlace(key string) bool {
 
 // prepare returns a function that runs a process, unless its start was not stored. s.mu is held.
 func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, j *journal.Actor) func(error) {
+	steps := maps.Collect(j.Steps(number))
 	p := s.byKey[key][number]
-	if p != nil {
-		p.metrics.Add(0, -1)
-	} else {
-		p = &process{Processes: s, key: key, number: number}
-		if s.byKey[key] == nil {
-			s.byKey[key] = make(map[uint64]*process)
-		}
-		s.byKey[key][number] = p
+	if p == nil {
+		p = s.add(key, number, row, steps)
 	}
-	p.run, p.waits = newRun(p, row, maps.Collect(j.Steps(number))), nil
-	p.metrics = p.run.method.Metrics
-	p.metrics.Add(1, 0)
+	p.run = newRun(p, row, steps)
+	p.metrics.Add(1, -1)
 	s.running++
 	return func(err error) {
 		if err != nil {
@@ -167,6 +161,37 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 		}
 		s.Go(p.main)
 	}
+}
+
+// add puts a process that does not run into memory. s.mu is held.
+func (s *Processes) add(key string, number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step) *process {
+	p := &process{Processes: s, key: key, number: number, conditions: openConditions(steps)}
+	if m := s.Method(row.GetMessage().GetMethod()); m != nil {
+		p.metrics = m.Metrics
+	}
+	p.metrics.Add(0, 1)
+	if s.byKey[key] == nil {
+		s.byKey[key] = make(map[uint64]*process)
+	}
+	s.byKey[key][number] = p
+	return p
+}
+
+// present returns a process of an actor, and puts it into memory if it is not there.
+func (s *Processes) present(key string, number uint64, a Actor) *process {
+	s.mu.Lock()
+	p := s.byKey[key][number]
+	s.mu.Unlock()
+	if p != nil {
+		return p
+	}
+	row, steps := a.Process(number), a.Steps(number) // without s.mu, which Start takes under the lock of the journal
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.byKey[key][number]; p != nil {
+		return p
+	}
+	return s.add(key, number, row, steps)
 }
 
 // forget removes a process from memory. s.mu is held.
@@ -242,7 +267,7 @@ func (s *Processes) isDraining() bool {
 	}
 }
 
-// lateTime is how long a drain waits for the ends of the runs after it has cancelled their steps.
+// lateTime is how long a run that has ended waits for its code, and a drain for the runs whose steps it has cancelled.
 const lateTime = time.Second
 
 // Drain prepares the shard for its next owner. No step begins any more, and the running ones may end within half of the
@@ -284,7 +309,12 @@ func (s *Processes) Running(key string) map[uint64]map[string]int64 {
 	for number, p := range s.byKey[key] {
 		if r := p.run; r != nil {
 			r.mu.Lock()
-			running[number] = maps.Clone(r.active)
+			running[number] = make(map[string]int64)
+			for s := range r.active {
+				if s.row != nil {
+					running[number][s.name] = s.row.GetBeganNanos()
+				}
+			}
 			r.mu.Unlock()
 		}
 	}
@@ -304,9 +334,9 @@ func (s *Processes) Slow(d time.Duration) (all []SlowStep) {
 	s.eachRun(func(r *Run) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		for name, since := range r.active {
-			if waits := r.unsaved[name] != nil || r.steps[name] != nil; !waits && since < before {
-				all = append(all, SlowStep{r.Key(), r.method.Spec.Name, name, since})
+		for step := range r.active {
+			if step.isWorking && isAttempted(step.row) && step.began < before {
+				all = append(all, SlowStep{r.process.key, r.method.Spec.Name, step.name, step.began})
 			}
 		}
 	})

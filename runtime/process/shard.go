@@ -36,6 +36,10 @@ type Actor interface {
 	Process(number uint64) *statev1.StoredTask
 	// Step returns a stored step of a process, or nil.
 	Step(process uint64, name string) *statev1.Step
+	// Steps returns all stored steps of a process.
+	Steps(process uint64) map[string]*statev1.Step
+	// Yield says that the turn is about to wait.
+	Yield()
 	// ForgetPast returns changes that remove old records of ended processes.
 	ForgetPast() []journal.Change
 	// Room returns an error if the actor has no room for another result with this size.

@@ -16,6 +16,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/internal/thorough"
@@ -209,4 +210,53 @@ func sleeps(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) {
 		return owner >= 0 && gauge(t, c.Node(owner), "cajun_processes{", "waiting") > 0 &&
 			gauge(t, c.Node(owner), "cajun_processes{", "running") == 0
 	})
+}
+
+// note runs a step that calls the service with its name.
+func (s *services) note(p *process, name string) error {
+	return p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
+}
+
+// failure returns the reason why the latest run of an actor's process has failed, or "".
+func failure(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
+	t.Helper()
+	r, _ := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+	for _, p := range r.GetProcesses() { // none while its owner is away
+		if p.GetError() != "" {
+			return p.GetError()
+		}
+	}
+	return ""
+}
+
+// startOne starts a cluster with one node, and a process of order 17.
+func startOne(t *testing.T, f func(*process) error, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
+	t.Helper()
+	c := cajuntest.Start(t, 1, host(func(p *process, _ *wrapperspb.Int64Value) error { return f(p) }), cajun.Options(opts...))
+	pid := cajun.NewPid(c.Client(), orders, "17")
+	begin(t, pid, 1)
+	return c, pid
+}
+
+// inBothModes runs a test in fake time as in production, and with a new run after each step. A goroutine that is left at its
+// end fails it.
+func inBothModes(t *testing.T, test func(t *testing.T, mode cajun.Option)) {
+	t.Parallel()
+	for name, mode := range map[string]cajun.Option{"replay": cajun.WithProcessReplay(true),
+		"production": cajun.Options(cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))} {
+		t.Run(name, func(t *testing.T) { fakeTime(t, func(t *testing.T) { test(t, mode) }) })
+	}
+}
+
+// crash kills the only node of a cluster, and starts it again.
+func crash(c *cajuntest.Cluster) {
+	c.Kill(0)
+	c.Restart(0)
+}
+
+func answer(t *testing.T, pid cajun.Pid, yes bool) {
+	t.Helper()
+	if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(yes)); err != nil {
+		t.Fatal(err)
+	}
 }

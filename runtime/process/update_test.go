@@ -83,7 +83,7 @@ func TestPause(t *testing.T) {
 		begin := func(opts ...cajun.Option) (*cajun.Node, cajun.Pid) {
 			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
 				cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, r *wrapperspb.Int64Value) error {
-					ran <- true
+					defer p.Step("after the wait", func(context.Context, string) error { ran <- true; return nil })
 					return waitsForApproval(p, r)
 				}), cajun.Options(opts...))
 			if err != nil {
@@ -95,7 +95,7 @@ func TestPause(t *testing.T) {
 		if err := fulfil.Send(t.Context(), pid, wrapperspb.Int64(1)); err != nil {
 			t.Fatal(err)
 		}
-		<-ran
+		time.Sleep(time.Second)
 		if err := node.Close(); err != nil {
 			t.Fatal(err)
 		}

@@ -1,94 +1,64 @@
 package process
 
 import (
+	"cmp"
 	"context"
-	"runtime"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/journal"
 )
 
-const (
-	// shortHold is how long a run stays in memory while it only waits. So a quick answer needs no new run.
-	shortHold = 200 * time.Millisecond
-	// longHold is the same for a process that had another step to begin after that. Perhaps one of its goroutines was
-	// between two steps. But a step can also begin because the waits have ended their goroutines. So a run ends after longHold
-	// in any case, and code between steps has to be quick.
-	longHold = 2 * time.Second
-)
+// This file has the steps that wait: for the actor, or for a time.
 
-// wait is a step that waits.
-type wait struct {
-	name string
-	// check returns the result when the wait has ended. It is nil for a sleep.
-	check func(actor any) (value []byte, ended bool, err error)
-	began int64
-	due   int64
+// Check returns the result of a wait when the actor has what it waits for.
+type Check func(actor any) (value []byte, ended bool, err error)
+
+// Limit returns the due time of a wait that begins now. Both are nanoseconds of the cluster's time.
+type Limit func(now int64) int64
+
+// After is the limit of a wait that ends after d.
+func After(d time.Duration) Limit { return func(now int64) int64 { return nanos.Add(now, max(0, d)) } }
+
+// Until is the limit of a wait that ends at t.
+func Until(t time.Time) Limit { return func(now int64) int64 { return max(now, nanos.Of(t)) } }
+
+// Wait returns true when check does, and false at the limit. check runs in a turn of the actor, at first and after each change of
+// the state, and must not change the actor. Without check, Wait only sleeps.
+func (b *Branch) Wait(name string, limit Limit, check Check, read Read) (bool, error) {
+	kind := statev1.Step_KIND_WAIT
+	if check == nil {
+		kind = statev1.Step_KIND_SLEEP
+	}
+	row, err := b.do(name, kind, read, func(s *step) bool { return s.wait(limit, check) })
+	return err == nil && !row.GetElapsed(), err
 }
 
-// step returns the step of a wait. It has not ended yet if ended is 0.
-func (w *wait) step(ended int64) *statev1.Step {
-	s := &statev1.Step{Kind: statev1.Step_KIND_WAIT, BeganNanos: w.began, DueNanos: w.due}
-	if ended != 0 {
-		s.EndedNanos = max(ended, w.began)
+// wait is the work of Wait.
+func (s *step) wait(limit Limit, check Check) bool {
+	r := s.run
+	if s.row.GetDueNanos() == 0 {
+		row := proto.CloneOf(s.row)
+		row.DueNanos = limit(r.process.Clock.Now())
+		s.save(row)
 	}
-	if w.check == nil {
-		s.Kind = statev1.Step_KIND_SLEEP
-	}
-	return s
-}
-
-// look returns the ended step if the actor now has what the wait is for, or if its time is over. Otherwise it returns nil.
-func (w *wait) look(a Actor, now int64) (s *statev1.Step, err error) {
-	var unstorable error
-	err = a.Read(func(instance any) {
-		var value []byte
-		var ended bool
-		if value, ended, unstorable = w.check(instance); ended && len(value) > MaxResult {
-			unstorable = tooLarge(w.name, value)
-		} else if ended || now >= w.due {
-			s = w.step(now)
-			s.Value, s.Elapsed = value, !ended
-		}
-	})
-	if err != nil {
-		return nil, Mistake("the wait %q: %w", w.name, err)
-	}
-	return s, unstorable
-}
-
-// Wait returns when check returns true, with the value. It returns false after the time atMost. check runs in a turn of the
-// actor, at first and after each change of the state, and must not change the actor. Without check, Wait only sleeps.
-func (r *Run) Wait(name string, atMost time.Duration, check func(actor any) ([]byte, bool, error)) ([]byte, bool) {
-	stored, began := r.begin(name)
-	if stored.GetEndedNanos() != 0 {
-		return stored.GetValue(), !stored.GetElapsed()
-	}
-	w := &wait{name: name, check: check, began: began, due: r.process.Clock.Now() + int64(max(0, atMost))}
-	if stored != nil {
-		w.began, w.due = stored.GetBeganNanos(), stored.GetDueNanos()
-	} else {
-		r.save(name, w.step(0))
+	c := &condition{name: s.name, row: s.row, check: check, run: r}
+	if r.search != nil {
+		r.found(c)
+		return false
 	}
 	for {
 		changed := r.changes()
-		if s := r.look(w); s != nil {
-			r.process.unregister(w)
-			r.end(name, s)
-			return s.GetValue(), !s.GetElapsed()
+		if ended, err := s.look(c); ended || err != nil {
+			return s.succeeded(err)
 		}
-		r.rest(w, changed)
+		if !s.rest(changed) {
+			return false
+		}
 	}
-}
-
-// save lets the next commit of the process store a step.
-func (r *Run) save(name string, s *statev1.Step) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.unsaved[name] = s
 }
 
 // changes returns a channel that is closed when waits have to look again.
@@ -106,152 +76,113 @@ func (r *Run) poke() {
 	r.changed = make(chan struct{})
 }
 
-// look returns the result of a wait, or nil while it goes on.
-func (r *Run) look(w *wait) (s *statev1.Step) {
-	p := r.process
-	if w.check == nil {
-		if now := p.Clock.Now(); now >= w.due {
-			s = w.step(now)
-			r.save(w.name, s)
+// look ends a wait if it has its result, and reports that.
+func (s *step) look(c *condition) (bool, error) {
+	r, p := s.run, s.run.process
+	if c.check == nil {
+		isOver := p.Clock.Now() >= s.row.GetDueNanos()
+		if isOver {
+			s.save(s.ended(nil, nil))
 		}
-		return s
+		return isOver, nil
 	}
-	err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-		if s = a.Step(p.number, w.name); s.GetEndedNanos() != 0 {
+	var ended *statev1.Step
+	err := r.commit("", func(ctx context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
+		if ended = a.Step(p.number, s.name); ended.GetEndedNanos() != 0 {
 			return nil, nil // a turn of the actor has stored the result
 		}
-		var err error
-		if inTurn(&r.turns, func() { s, err = w.look(a, p.Clock.Now()) }); err != nil {
+		if ended, err = c.look(a, p.Clock.Now()); err != nil {
 			return nil, err
 		}
-		if s == nil {
-			p.register(w)
+		r.mu.Lock()
+		isAlone := len(r.unsaved) == 0 || len(r.unsaved) == 1 && r.unsaved[s.name] != nil
+		if ended != nil {
+			ended.EndedNanos = r.tick()
+		}
+		r.mu.Unlock()
+		if ended != nil {
+			return r.progress(a, row, s.name, ended)
+		}
+		if p.register(c); isAlone {
 			return nil, nil
 		}
-		return r.progress(a, row, w.name, s)
+		return r.awake(ctx, a, row) // the steps before it must not be stored after its result
 	})
-	r.exitIfOver()
-	if err != nil {
-		r.Exit(err)
+	if err != nil || ended == nil {
+		return false, err
 	}
-	if s != nil {
-		r.mu.Lock()
-		delete(r.unsaved, w.name)
-		r.mu.Unlock()
-	}
-	return s
+	p.unregister(s.name)
+	s.setRow(ended)
+	return true, nil
 }
 
-// rest returns when the wait has to look again. If nothing but waits is left of the run for some time, it ends the run.
-func (r *Run) rest(w *wait, changed <-chan struct{}) {
+// rest returns true when the wait has to look again, and false when its run or its branch has ended.
+func (s *step) rest(changed <-chan struct{}) bool {
+	r := s.run
 	r.mu.Lock()
-	r.resting++
+	s.setWorking(false)
+	s.isWaiting = true
+	r.waits++
+	r.nudge()
 	r.mu.Unlock()
-	defer func() {
-		r.mu.Lock()
-		r.resting--
-		r.mu.Unlock()
-	}()
-	due := time.NewTimer(r.process.Clock.Until(w.due))
+	due := time.NewTimer(r.process.Clock.Until(s.row.GetDueNanos()))
 	defer due.Stop()
-	timer := time.NewTimer(r.hold)
-	defer timer.Stop()
-	for {
-		select {
-		case <-changed:
-			return
-		case <-due.C:
-			return
-		case <-r.closed:
-			runtime.Goexit()
-		case <-r.process.draining:
-			r.Exit(errStopped)
-		case <-r.ctx.Done():
-			r.Exit(errStopped)
-		case <-timer.C:
-			r.mu.Lock()
-			left := r.hold - time.Since(r.since)
-			if r.resting == len(r.active) && left <= 0 {
-				r.finishLocked(errWaits)
-				r.mu.Unlock()
-				runtime.Goexit()
-			}
-			r.mu.Unlock()
-			timer.Reset(max(left, r.hold/4))
-		}
+	select {
+	case <-changed:
+	case <-due.C:
+	case <-r.closed:
+	case <-s.ctx.Done():
 	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.over != nil || s.ctx.Err() != nil {
+		return false
+	}
+	s.setWorking(true)
+	s.isWaiting = false
+	r.waits--
+	return true
 }
 
-// register lets the turns of the actor check a wait. The actor calls it in a turn, so no change is missed.
-func (p *process) register(w *wait) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.waits == nil {
-		p.waits = make(map[string]*wait)
+// nextDue returns the earliest time at which a wait of the run ends by itself, or 0 if it has none. r.mu is held.
+func (r *Run) nextDue() (next int64) {
+	for s := range r.active {
+		if due := s.row.GetDueNanos(); due != 0 && s.row.GetEndedNanos() == 0 {
+			next = min(cmp.Or(next, due), due)
+		}
 	}
-	p.waits[w.name] = w
+	return next
 }
 
-func (p *process) unregister(w *wait) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	delete(p.waits, w.name)
-}
-
-// Changed returns the changes of the processes that a turn of an actor causes with its change of the state. The turn must
-// store them, and call Start afterwards. asleep lists the processes whose rows say that they only wait.
-func (s *Processes) Changed(key string, a Actor, asleep []uint64) (changes []journal.Change) {
-	s.mu.Lock()
-	open := make(map[*process][]*wait)
-	wakes := make(map[uint64]bool) // processes that have to run before anybody knows what they wait for
-	for _, number := range asleep {
-		wakes[number] = s.byKey[key][number] == nil
+// sleeps returns the changes that store the waits of a process. If isIdle is true, nobody runs it before one of them has ended.
+// It returns again if that has happened meanwhile.
+func (r *Run) sleeps(a Actor, row *statev1.StoredTask, isIdle bool) ([]journal.Change, error) {
+	p := r.process
+	waits := make(map[string]bool)
+	r.mu.Lock()
+	next, isSaved, hasEnded := proto.CloneOf(row), len(r.unsaved) == 0, false
+	if isIdle {
+		next.WaitsNanos = r.nextDue()
 	}
-	for _, p := range s.byKey[key] {
-		for _, w := range p.waits {
-			open[p] = append(open[p], w)
+	if r.over != nil || !r.mayHaveSpawned { // no goroutine can fail any more
+		next.Retry = nil
+	}
+	for s := range r.active {
+		if s.row.GetDueNanos() == 0 || s.row.GetEndedNanos() != 0 {
+			continue
+		}
+		waits[s.name] = true
+		if stored := a.Step(p.number, s.name); stored.GetEndedNanos() != 0 || stored != nil && stored.GetDueNanos() < s.row.GetDueNanos() {
+			r.steps[s.name], hasEnded = stored, true // an operator may have skipped it
+			delete(r.unsaved, s.name)
 		}
 	}
-	s.mu.Unlock()
-	now, size := s.Clock.Now(), 0
-	for p, waits := range open {
-		for _, w := range waits {
-			ended, ok := p.lookSafely(w, a, now)
-			if ended != nil {
-				// The turn of a caller must not fail because of large results.
-				if size += proto.Size(ended); size > MaxResult || a.Room(size) != nil {
-					ended, ok = nil, false
-				}
-			}
-			if ended != nil {
-				changes = append(changes, journal.PutStep(p.number, w.name, &statev1.StoredTask{Step: ended}))
-			}
-			if _, sleeps := wakes[p.number]; !ok || sleeps && ended != nil {
-				wakes[p.number] = true
-			}
-		}
+	r.mu.Unlock()
+	switch {
+	case isIdle && !p.keepOnly(waits), hasEnded:
+		return nil, again{}
+	case isSaved && proto.Equal(next, row):
+		return nil, nil
 	}
-	for number, wake := range wakes {
-		if row := a.Process(number); wake && row != nil {
-			next := proto.CloneOf(row)
-			next.WaitsNanos = 0
-			changes = append(changes, journal.PutProcess(number, next))
-		}
-	}
-	return changes
-}
-
-// lookSafely is look for a turn that does not belong to the process. It returns ok as false if the process has to look
-// itself, because its code panics.
-func (p *process) lookSafely(w *wait, a Actor, now int64) (ended *statev1.Step, ok bool) {
-	defer func() {
-		if recover() != nil {
-			ended, ok = nil, false
-		}
-	}()
-	if a.Step(p.number, w.name).GetEndedNanos() != 0 || a.Process(p.number) == nil {
-		return nil, true
-	}
-	ended, err := w.look(a, now)
-	return ended, err == nil
+	return []journal.Change{journal.PutProcess(p.number, next)}, nil
 }

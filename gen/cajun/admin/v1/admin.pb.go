@@ -225,6 +225,8 @@ const (
 	ProcessChange_PROCESS_CHANGE_RETRY ProcessChange = 2
 	// The next wait of a waiting process ends as if its time were over. Only test clusters allow this.
 	ProcessChange_PROCESS_CHANGE_SKIP_WAIT ProcessChange = 3
+	// A process that has stopped before an unknown step runs it now, and all other new steps at places that it has passed.
+	ProcessChange_PROCESS_CHANGE_ALLOW_STEPS ProcessChange = 4
 )
 
 // Enum value maps for ProcessChange.
@@ -234,12 +236,14 @@ var (
 		1: "PROCESS_CHANGE_CANCEL",
 		2: "PROCESS_CHANGE_RETRY",
 		3: "PROCESS_CHANGE_SKIP_WAIT",
+		4: "PROCESS_CHANGE_ALLOW_STEPS",
 	}
 	ProcessChange_value = map[string]int32{
 		"PROCESS_CHANGE_UNSPECIFIED": 0,
 		"PROCESS_CHANGE_CANCEL":      1,
 		"PROCESS_CHANGE_RETRY":       2,
 		"PROCESS_CHANGE_SKIP_WAIT":   3,
+		"PROCESS_CHANGE_ALLOW_STEPS": 4,
 	}
 )
 
@@ -1629,7 +1633,9 @@ type Process struct {
 	// The number of the process at its actor. Missing after the end.
 	Id uint64 `protobuf:"varint,10,opt,name=id,proto3" json:"id,omitempty"`
 	// True if the process waits, and PROCESS_CHANGE_SKIP_WAIT is allowed.
-	CanSkipWait   bool `protobuf:"varint,11,opt,name=can_skip_wait,json=canSkipWait,proto3" json:"can_skip_wait,omitempty"`
+	CanSkipWait bool `protobuf:"varint,11,opt,name=can_skip_wait,json=canSkipWait,proto3" json:"can_skip_wait,omitempty"`
+	// True if the process has stopped before an unknown step, so that PROCESS_CHANGE_ALLOW_STEPS is possible.
+	CanAllowSteps bool `protobuf:"varint,20,opt,name=can_allow_steps,json=canAllowSteps,proto3" json:"can_allow_steps,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1737,6 +1743,13 @@ func (x *Process) GetId() uint64 {
 func (x *Process) GetCanSkipWait() bool {
 	if x != nil {
 		return x.CanSkipWait
+	}
+	return false
+}
+
+func (x *Process) GetCanAllowSteps() bool {
+	if x != nil {
+		return x.CanAllowSteps
 	}
 	return false
 }
@@ -5873,7 +5886,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fdead_letters\x18\a \x03(\v2\x1a.cajun.admin.v1.DeadLetterR\vdeadLetters\x12)\n" +
 	"\x10remembered_calls\x18\b \x01(\rR\x0frememberedCalls\x12=\n" +
 	"\frecent_calls\x18\t \x03(\v2\x1a.cajun.admin.v1.RecentCallR\vrecentCalls\x125\n" +
-	"\tprocesses\x18\x14 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\"\xe6\x04\n" +
+	"\tprocesses\x18\x14 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\"\x8e\x05\n" +
 	"\aProcess\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x124\n" +
 	"\astarted\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x126\n" +
@@ -5886,7 +5899,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\romitted_steps\x18\t \x01(\rR\fomittedSteps\x12\x0e\n" +
 	"\x02id\x18\n" +
 	" \x01(\x04R\x02id\x12\"\n" +
-	"\rcan_skip_wait\x18\v \x01(\bR\vcanSkipWait\"\xa8\x01\n" +
+	"\rcan_skip_wait\x18\v \x01(\bR\vcanSkipWait\x12&\n" +
+	"\x0fcan_allow_steps\x18\x14 \x01(\bR\rcanAllowSteps\"\xa8\x01\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_QUEUED\x10\x01\x12\x12\n" +
@@ -6218,12 +6232,13 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x12TIMER_CHANGE_PAUSE\x10\x01\x12\x17\n" +
 	"\x13TIMER_CHANGE_RESUME\x10\x02\x12\x15\n" +
 	"\x11TIMER_CHANGE_SKIP\x10\x03\x12\x14\n" +
-	"\x10TIMER_CHANGE_RUN\x10\x04*\x82\x01\n" +
+	"\x10TIMER_CHANGE_RUN\x10\x04*\xa2\x01\n" +
 	"\rProcessChange\x12\x1e\n" +
 	"\x1aPROCESS_CHANGE_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +
 	"\x14PROCESS_CHANGE_RETRY\x10\x02\x12\x1c\n" +
-	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x032\xde\x12\n" +
+	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x03\x12\x1e\n" +
+	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x042\xde\x12\n" +
 	"\fAdminService\x12X\n" +
 	"\n" +
 	"GetCluster\x12!.cajun.admin.v1.GetClusterRequest\x1a\".cajun.admin.v1.GetClusterResponse\"\x03\x90\x02\x01\x12X\n" +

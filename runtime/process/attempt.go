@@ -1,0 +1,175 @@
+package process
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/cajun-go/cajun/clustertime"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/runtime/telemetry"
+)
+
+// This file has the steps that run a function which can fail: Step and Turn.
+
+const (
+	// DefaultTimeout is the timeout of a step if the method declares none.
+	DefaultTimeout = 5 * time.Minute
+	// graceTime is how long a step waits for its function after the end of its context.
+	graceTime = 100 * time.Millisecond
+)
+
+// Attempt is one call of the function of a step.
+type Attempt struct {
+	// Number is 1 for the first attempt. Elapsed is the time from the begin of the first attempt to the begin of this one.
+	Number  int
+	Elapsed time.Duration
+}
+
+type attemptKey struct{}
+
+// AttemptFrom returns the attempt that a context belongs to. It is the zero value outside of Step and Turn.
+func AttemptFrom(ctx context.Context) Attempt {
+	a, _ := ctx.Value(attemptKey{}).(Attempt)
+	return a
+}
+
+// withAttempt returns the context for the function of a step.
+func (s *step) withAttempt(ctx context.Context) context.Context {
+	a := Attempt{Number: int(s.row.GetFailures()) + 1}
+	if a.Number > 1 {
+		a.Elapsed = time.Duration(max(0, s.run.process.Clock.Now()-s.row.GetBeganNanos()))
+	}
+	return context.WithValue(ctx, attemptKey{}, a)
+}
+
+// Step runs f beside the actor, and stores its result. The key is the same in all runs.
+func (b *Branch) Step(name string, f func(ctx context.Context, key string) ([]byte, error), read Read) error {
+	row, err := b.do(name, statev1.Step_KIND_STEP, read, func(s *step) bool { return s.conclude(s.call(f)) })
+	return cmp.Or(err, errorOf(name, row))
+}
+
+func errorOf(name string, row *statev1.Step) error {
+	_, err := resultOf(name, row)
+	return err
+}
+
+// outcome is what the function of a step has returned.
+type outcome struct {
+	value []byte
+	err   error
+}
+
+// call runs the function of a step, when there is a place for it. The function has a goroutine of its own, so the step can fail
+// without it. It keeps its place until it returns, which bounds such goroutines.
+func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []byte, err error) {
+	r, p := s.run, s.run.process
+	select {
+	case p.Places.steps <- struct{}{}:
+	case <-s.ctx.Done():
+		return nil, errStopped
+	}
+	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
+	timeout := cmp.Or(time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
+	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(clustertime.With(s.ctx, p.Clock), headers)), timeout)
+	defer cancel()
+	began, key := time.Now(), p.Identify(p.key, p.number, s.name)
+	ctx, span := p.Trace.StartTurn(ctx, telemetry.Subject{Kind: m.Kind.Name, Method: m.Name, Key: p.key, ID: key, Step: s.name,
+		OneWay: true}, headers, true, true)
+	defer func() {
+		r.method.Metrics.Step(time.Since(began))
+		span.EndWith(err)
+	}()
+	returned := make(chan outcome, 1)
+	go runStep(r, returned, func() ([]byte, error) { return f(ctx, key) })
+	select {
+	case o := <-returned:
+		return o.value, o.err
+	case <-ctx.Done():
+	}
+	select {
+	case o := <-returned:
+		return o.value, o.err
+	case <-time.After(graceTime):
+	}
+	p.Logger.Warn("a step ignores the end of its context; its result will be dropped", "kind", m.Kind.Name, "method", m.Name)
+	return nil, fmt.Errorf("it has not returned within its timeout of %v, and may still have its effect: pass its context on to "+
+		"what it calls: %w", timeout, ctx.Err())
+}
+
+// runStep runs the function of a step, and gives its place back. identify finds it by its name.
+//
+//go:noinline
+func runStep(r *Run, returned chan<- outcome, f func() ([]byte, error)) {
+	o := outcome{err: errors.New("it has ended its goroutine without a result")}
+	defer func() {
+		if cause := recover(); cause != nil {
+			o.err = r.panicked(cause)
+		}
+		<-r.process.Places.steps
+		returned <- o
+	}()
+	o.value, o.err = f()
+}
+
+// conclude stores the result of a function, and reports whether it is one. An error that is not final fails the attempt.
+func (s *step) conclude(value []byte, err error) bool {
+	var failure *statev1.Failure
+	switch final := new(Final); {
+	case err != nil && s.isLost():
+		return false
+	case err != nil && (s.ctx.Err() != nil || errors.Is(err, errStopped)):
+		return s.succeeded(errStopped)
+	case errors.As(err, &final) && final.mistake:
+		return s.succeeded(fmt.Errorf("%s: %w", s.name, err))
+	case final.err != nil:
+		failure = storedFailure(err)
+	case err != nil:
+		s.fail(err)
+		return false
+	case len(value) > MaxResult:
+		return s.succeeded(tooLarge(s.name, value))
+	}
+	return s.store(value, failure)
+}
+
+func tooLarge(name string, value []byte) error {
+	return Mistake("the result of the step %q has %d bytes, at most %d are stored: return where the data are", name,
+		len(value), MaxResult)
+}
+
+// Turn runs f in a turn of the actor. The changes and the result are stored together.
+func (b *Branch) Turn(name string, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
+	row, err := b.do(name, statev1.Step_KIND_TURN, read, func(s *step) bool { return s.turn(f) })
+	return cmp.Or(err, errorOf(name, row))
+}
+
+// turn is the work of Turn.
+func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
+	r := s.run
+	var ended *statev1.Step
+	err := r.commit(s.name, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+		if ended = a.Step(r.process.number, s.name); ended.GetEndedNanos() != 0 {
+			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
+		}
+		var value []byte
+		var err error
+		if runInTurn(func() { value, err = f(s.withAttempt(ctx), a.Instance()) }); err != nil {
+			return nil, err
+		}
+		if len(value) > MaxResult {
+			return nil, tooLarge(s.name, value)
+		}
+		ended = s.ended(value, nil)
+		return r.progress(a, row, s.name, ended)
+	})
+	if err != nil { // after errStopped, the turn may still run
+		return s.conclude(nil, err)
+	}
+	s.setRow(ended)
+	return true
+}

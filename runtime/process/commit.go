@@ -1,0 +1,192 @@
+package process
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/journal"
+)
+
+// This file stores steps and the row of the process in turns of the actor.
+
+// store stores the result of a step without a change of the actor. It returns when the step is stored, also after an outage, or
+// when the run has ended.
+func (s *step) store(value []byte, failure *statev1.Failure) bool {
+	r := s.run
+	for attempt := 1; ; attempt++ {
+		var ended *statev1.Step
+		err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+			ended = s.ended(value, failure)
+			return r.progress(a, row, s.name, ended)
+		})
+		switch {
+		case err == nil:
+			s.setRow(ended)
+			return true
+		case errors.Is(err, errStopped), isFinal(err):
+			return s.succeeded(err)
+		}
+		r.process.Logger.Warn("the result of a step cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
+			"method", r.method.Spec.Name, "error", err)
+		if !sleep.For(r.ctx, backoff.Pause(attempt, rand.Float64())) {
+			return s.succeeded(errStopped)
+		}
+	}
+}
+
+// setRow replaces the row of a step.
+func (s *step) setRow(row *statev1.Step) {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	s.row = row
+}
+
+// save replaces the row of a step, and lets the next commit of the process store it.
+func (s *step) save(row *statev1.Step) {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	s.row, s.run.unsaved[s.name] = row, row
+}
+
+// progress returns the changes that store a step. They also forget the failures of earlier runs. It returns an error if the
+// actor has no room for the step.
+func (r *Run) progress(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) ([]journal.Change, error) {
+	if err := a.Room(proto.Size(s)); err != nil {
+		return nil, Mistake("the result of the step %q cannot be stored: %w", name, err)
+	}
+	changes := []journal.Change{journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s})}
+	if row.GetRetry() == nil && row.GetWaitsNanos() == 0 {
+		return changes, nil
+	}
+	next := proto.CloneOf(row)
+	next.Retry, next.WaitsNanos = nil, 0
+	return append(changes, journal.PutProcess(r.process.number, next)), nil
+}
+
+// awake returns the row of a process that runs, to store unsaved steps with it.
+func (r *Run) awake(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+	next := proto.CloneOf(row)
+	next.WaitsNanos = 0
+	return []journal.Change{journal.PutProcess(r.process.number, next)}, nil
+}
+
+// backoff is the backoff of commits that fail for reasons that may pass.
+var backoff = guarantee.RetryPolicy{InitialBackoff: 20 * time.Millisecond, MaxBackoff: 5 * time.Second}
+
+// maxUnsaved bounds how many unsaved steps a commit stores besides its own changes.
+const maxUnsaved = 32
+
+// changer returns the changes of a turn, which gets the row of the process.
+type changer func(context.Context, Actor, *statev1.StoredTask) ([]journal.Change, error)
+
+// commit runs f in a turn of the actor, and returns after the changes that f returns are stored. The unsaved steps are stored
+// before or with them, because the next run would otherwise find unknown steps in the past of the process. commit returns the error
+// of f, or the reason why the turn cannot be stored. After other failures, the turn runs again.
+func (r *Run) commit(step string, f changer) error {
+	for {
+		unsaved, isAll := r.takeUnsaved()
+		if isAll {
+			return r.commitWith(unsaved, step, f)
+		}
+		if err := r.commitWith(unsaved, "", r.awake); err != nil {
+			return err
+		}
+	}
+}
+
+// commitWith is commit with these unsaved steps.
+func (r *Run) commitWith(unsaved map[string]*statev1.Step, step string, f changer) error {
+	p := r.process
+	for attempt := 1; ; attempt++ {
+		var answer error
+		stores := false
+		t := TurnWork{Step: step}
+		if step != "" {
+			t.ID = p.Identify(p.key, p.number, step)
+		}
+		t.Run = func(ctx context.Context, a Actor) error {
+			row := a.Process(p.number)
+			if answer = errStopped; row == nil { // the actor was deleted, or an operator has ended the process
+				return answer
+			}
+			var changes []journal.Change
+			changes, answer = f(ctx, a, row)
+			if stores = answer == nil && len(changes) > 0; stores {
+				more := slices.DeleteFunc(r.stepChanges(a, unsaved), func(c journal.Change) bool {
+					return slices.ContainsFunc(changes, c.IsAboutSame) // a step that has just ended
+				})
+				answer = a.Store(append(changes, more...)...)
+			}
+			return answer
+		}
+		select {
+		case p.Places.turns <- struct{}{}:
+		case <-r.ctx.Done():
+			return errStopped
+		}
+		fail := p.Shard.Turn(r.ctx, p.key, r.row.GetMessage(), t)
+		<-p.Places.turns
+		switch {
+		case fail == nil && stores:
+			r.forgetUnsaved(unsaved)
+			return nil
+		case fail == nil:
+			return nil
+		case r.ctx.Err() != nil:
+			return errStopped
+		case answer != nil && fail.IsAnswer():
+			return answer
+		case fail.Final: // for example, because the turn is too large
+			return Mistake("the turn cannot be stored: %w", fail.Err())
+		case !fail.Retryable && !fail.RetryTransaction && fail.Outcome != guarantee.MaybeExecuted:
+			return fail.Err()
+		}
+		if !sleep.For(r.ctx, backoff.Pause(attempt, rand.Float64())) {
+			return errStopped
+		}
+	}
+}
+
+// takeUnsaved returns steps that the next commit stores, and whether they are all.
+func (r *Run) takeUnsaved() (taken map[string]*statev1.Step, isAll bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	taken = make(map[string]*statev1.Step)
+	for name, s := range r.unsaved {
+		if len(taken) == maxUnsaved {
+			return taken, false
+		}
+		taken[name] = s
+	}
+	return taken, true
+}
+
+// forgetUnsaved removes steps that are stored now.
+func (r *Run) forgetUnsaved(saved map[string]*statev1.Step) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for name, s := range saved {
+		if r.unsaved[name] == s {
+			r.steps[name] = s
+			delete(r.unsaved, name)
+		}
+	}
+}
+
+// stepChanges returns the changes that store steps, except for those that have ended meanwhile.
+func (r *Run) stepChanges(a Actor, steps map[string]*statev1.Step) (changes []journal.Change) {
+	for name, s := range steps {
+		if a.Step(r.process.number, name).GetEndedNanos() == 0 {
+			changes = append(changes, journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s}))
+		}
+	}
+	return changes
+}

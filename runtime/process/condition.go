@@ -1,0 +1,253 @@
+package process
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/journal"
+)
+
+// This file checks the conditions of waits in each turn that changes the state of the actor.
+
+// condition is what a wait of a process is for.
+type condition struct {
+	name string
+	row  *statev1.Step
+	// check is the function of the program, and run has made it. Both are nil if no run has reached the wait yet.
+	check Check
+	run   *Run
+	// isLost is true if a search has not found it. isUnseen is true if a turn could not check it, so its process must look itself.
+	// Processes.mu guards both.
+	isLost, isUnseen bool
+}
+
+// look returns the ended step if the actor now has what the wait is for, or if its time is over. Otherwise it returns nil.
+func (c *condition) look(a Actor, now int64) (s *statev1.Step, err error) {
+	var unstorable error
+	err = a.Read(func(instance any) {
+		var value []byte
+		var ended bool
+		if runInTurn(func() { value, ended, unstorable = c.check(instance) }); ended && len(value) > MaxResult {
+			unstorable = tooLarge(c.name, value)
+		} else if ended || now >= c.row.GetDueNanos() {
+			s = c.ended(now, value, !ended)
+		}
+	})
+	if err != nil {
+		return nil, Mistake("the wait %q: %w", c.name, err)
+	}
+	if unstorable != nil {
+		return nil, fmt.Errorf("%s: %w", c.name, unstorable)
+	}
+	return s, nil
+}
+
+// ended returns the step of the wait with its result.
+func (c *condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
+	s := proto.CloneOf(c.row)
+	s.EndedNanos, s.Value, s.Elapsed = max(now, placeOf(s)), value, elapsed
+	return s
+}
+
+// openConditions returns the conditions of the stored waits that go on, without their functions.
+func openConditions(steps map[string]*statev1.Step) map[string]*condition {
+	open := make(map[string]*condition)
+	for name, s := range steps {
+		if s.GetKind() == statev1.Step_KIND_WAIT && s.GetEndedNanos() == 0 {
+			open[name] = &condition{name: name, row: s}
+		}
+	}
+	return open
+}
+
+// register lets the turns of the actor check a wait. The actor calls it in a turn, so no change is missed.
+func (p *process) register(c *condition) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.conditions[c.name], c.isLost, c.isUnseen = c, false, false
+}
+
+func (p *process) unregister(name string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.conditions, name)
+}
+
+// keepOnly forgets the conditions of other waits, which the code does not have any more. It returns false if the process has to look
+// at one of these.
+func (p *process) keepOnly(waits map[string]bool) (isSeen bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	isSeen = true
+	for name, c := range p.conditions {
+		if !waits[name] {
+			delete(p.conditions, name)
+		} else if c.isUnseen {
+			isSeen = false
+		}
+	}
+	return isSeen
+}
+
+// Changed returns the changes of the processes that a turn of an actor causes with its change of the state. The turn must
+// store them, and call Start afterwards. next lists the first process of each method.
+func (s *Processes) Changed(key string, a Actor, next []uint64) (changes []journal.Change) {
+	now, size := s.Clock.Now(), 0
+	for _, number := range next {
+		p, row := s.present(key, number, a), a.Process(number)
+		s.mu.Lock()
+		names := slices.Collect(maps.Keys(p.conditions))
+		s.mu.Unlock()
+		wakes, hasEnded := false, false
+		for _, name := range names {
+			ended, ok := p.check(name, a, now)
+			if ended != nil {
+				// The turn of a caller must not fail because of large results.
+				if size += proto.Size(ended); size > MaxResult || a.Room(size) != nil {
+					ended, ok = nil, false
+				}
+			}
+			if ended != nil {
+				changes, hasEnded = append(changes, journal.PutStep(number, name, &statev1.StoredTask{Step: ended})), true
+			} else if !ok {
+				wakes = p.markUnseen(name) || wakes
+			}
+		}
+		if retries := hasEnded && row.GetRetry().GetRetryNanos() > now; wakes || retries || hasEnded && row.GetWaitsNanos() != 0 {
+			row = proto.CloneOf(row)
+			if row.WaitsNanos = 0; retries { // the wait is beside a step that fails
+				row.Retry.RetryNanos = now
+			}
+			changes = append(changes, journal.PutProcess(number, row))
+		}
+	}
+	return changes
+}
+
+// markUnseen notes that the process has to look at a wait itself. It returns false if the wait has ended meanwhile.
+func (p *process) markUnseen(name string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	c := p.conditions[name]
+	if c != nil {
+		c.isUnseen = true
+	}
+	return c != nil
+}
+
+// maxSearches bounds how often a turn searches for a condition that the end of a run outdates meanwhile.
+const maxSearches = 3
+
+// check returns the ended step of a wait, or nil. It returns ok as false if the process has to look itself.
+func (p *process) check(name string, a Actor, now int64) (ended *statev1.Step, ok bool) {
+	if a.Step(p.number, name).GetEndedNanos() != 0 {
+		return nil, true
+	}
+	for range maxSearches {
+		p.mu.Lock()
+		c := p.conditions[name]
+		isLost := c != nil && c.isLost
+		p.mu.Unlock()
+		switch {
+		case c == nil:
+			return nil, true
+		case isLost:
+			return nil, false
+		case now >= c.row.GetDueNanos(): // the change comes too late, although the process has not noticed that yet
+			return c.ended(now, nil, true), true
+		}
+		if ended, ok, isOutdated := c.lookSafely(a, now); !isOutdated {
+			return ended, ok
+		}
+		p.searchConditions(a)
+	}
+	return nil, false
+}
+
+// lookSafely is look for a turn that does not belong to the process. It returns ok as false if the code panics or fails.
+func (c *condition) lookSafely(a Actor, now int64) (ended *statev1.Step, ok, isOutdated bool) {
+	if c.run == nil {
+		return nil, false, true
+	}
+	c.run.conditions.RLock()
+	defer c.run.conditions.RUnlock()
+	if c.run.isOutdated {
+		return nil, false, true
+	}
+	defer func() {
+		if recover() != nil {
+			ended, ok = nil, false
+		}
+	}()
+	ended, err := c.look(a, now)
+	return ended, err == nil, false
+}
+
+// search is the aim of a run that only finds the conditions of waits.
+type search struct {
+	// missing has the names of the waits that it has not reached yet.
+	missing map[string]bool
+	// done is closed when it will find no more.
+	done   chan struct{}
+	isDone bool
+}
+
+func (s *search) end() {
+	if !s.isDone {
+		s.isDone = true
+		close(s.done)
+	}
+}
+
+// searchConditions runs the code of the process up to its waits, because their conditions exist only in the code. The turn that has
+// changed the state waits for it, since the next turn may take the change back.
+func (p *process) searchConditions(a Actor) {
+	row, steps := a.Process(p.number), a.Steps(p.number)
+	r := newRun(p, row, steps)
+	r.search = &search{missing: make(map[string]bool), done: make(chan struct{})}
+	p.mu.Lock()
+	for name, c := range p.conditions {
+		if steps[name].GetEndedNanos() == 0 {
+			c.isLost, r.search.missing[name] = true, true // until the search replaces it
+		}
+	}
+	p.mu.Unlock()
+	if r.method == nil {
+		r.cancel(nil)
+		return
+	}
+	ended, end := context.WithCancel(p.Context)
+	p.Go(func() {
+		defer end()
+		defer r.cancel(nil)
+		_ = r.execute()
+	})
+	a.Yield()
+	select {
+	case <-r.search.done:
+	case <-ended.Done():
+	case <-time.After(longHold):
+		r.cancel(nil)
+	}
+}
+
+// found passes the condition of a wait from a search to its process.
+func (r *Run) found(c *condition) {
+	p := r.process
+	p.mu.Lock()
+	if old := p.conditions[c.name]; old != nil {
+		p.conditions[c.name], c.isUnseen = c, old.isUnseen
+	}
+	p.mu.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if delete(r.search.missing, c.name); len(r.search.missing) == 0 {
+		r.search.end()
+	}
+}

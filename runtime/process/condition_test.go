@@ -1,0 +1,82 @@
+package process_test
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+)
+
+// TestBriefState sets what a wait is for, and takes it back at once. The wait must see it, wherever its process is.
+func TestBriefState(t *testing.T) {
+	t.Parallel()
+	for where, f := range map[string]func(p *process, wait func(*process) error) error{
+		"alone": func(p *process, wait func(*process) error) error { return wait(p) },
+		"in a goroutine": func(p *process, wait func(*process) error) error {
+			return fanOuts()["unbuffered channel"](func(i int) error {
+				if i == 1 {
+					return wait(p)
+				}
+				return nil
+			})
+		},
+		"beside a failing step": func(p *process, wait func(*process) error) error {
+			_, err := cajun.First(p, "first", wait, func(p *process) error { return play(p, nil, "!a") })
+			return err
+		},
+	} {
+		for when, meanwhile := range map[string]func(*cajuntest.Cluster){
+			"in memory": func(*cajuntest.Cluster) {}, "passivated": func(c *cajuntest.Cluster) { c.Advance(time.Hour) }, "after a crash": crash,
+		} {
+			t.Run(where+", "+when, func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					c, pid := startOne(t, func(p *process) error {
+						wanted := true
+						err := f(p, func(p *process) error {
+							// After the end of a run, this sets the variable to false.
+							wanted, _ = cajun.Wait(p, "alarm", day, func(o *order) (bool, bool) { yes, _ := approved(o); return true, wanted && yes })
+							return nil
+						})
+						return errors.Join(err, setEnd(p, wanted))
+					}, mode)
+					time.Sleep(5 * time.Second)
+					meanwhile(c)
+					answer(t, pid, true)
+					answer(t, pid, false)
+					if !await(t, pid, "end").GetBoolValue() {
+						t.Error("the wait has ended without a result")
+					}
+				})
+			})
+		}
+	}
+}
+
+// TestLongestWaits has waits whose ends are beyond the last time that is stored.
+func TestLongestWaits(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		last := time.Date(9999, 12, 31, 0, 0, 0, 0, time.UTC)
+		c, pid := startOne(t, func(p *process) error {
+			p.SleepUntil("the past", time.Time{})
+			p.SleepUntil("noon", p.Started().Add(12*time.Hour))
+			first, err := cajun.First(p, "first",
+				func(p *process) error { p.Sleep("longest", cajun.NoLimit); return nil },
+				func(p *process) error { p.SleepUntil("last day", last); return nil },
+				func(p *process) error {
+					cajun.Wait(p, "280 years", 280*365*day, func(*order) (int, bool) { return 0, false })
+					return nil
+				},
+				func(p *process) error { cajun.Wait(p, "approval", cajun.NoLimit, approved); return nil })
+			return errors.Join(err, setEnd(p, fmt.Sprint(first)))
+		}, mode)
+		c.Advance(50 * 365 * day)
+		crash(c)
+		answer(t, pid, true)
+		if got := await(t, pid, "end").GetStringValue(); got != "3" {
+			t.Errorf("the wait %s has ended", got)
+		}
+	})
+}

@@ -1,0 +1,184 @@
+package process
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
+)
+
+// This file leads a run through the stored steps in the order of the runs before it.
+//
+// A result returns to its goroutine when the code has reached all steps that began before this result existed. So a select and
+// a channel see the results in their first order. A step without a result goes on when the code has reached all stored steps.
+
+// The strands of the method's goroutine, and of the functions of steps. Steps of release v0.3.0 have the strand 0.
+const codeStrand, stepStrand = 1, 2
+
+const (
+	// gap is the time between two results for different goroutines, in which the first one can arrive at a channel. A run has at
+	// most maxGaps of them, so that it stays quick.
+	gap, maxGaps = 200 * time.Microsecond, 64
+)
+
+// replay is how far a run has come among the stored steps.
+type replay struct {
+	// used has the names that this run has used.
+	used map[string]bool
+	// ahead has the stored steps that the code may still reach, ordered by their begins. It is made when it is first needed.
+	ahead    []string
+	hasAhead bool
+	// The code has passed the places before these times: floor in the method's goroutine, and floors in other strands. It has
+	// reached a step that lasted until reached.
+	floor, reached int64
+	floors         map[int64]int64
+	// queue has the steps that wait for their order, sorted by until. The first one does not go on before next.
+	queue []*step
+	next  time.Time
+	gaps  int
+	// isUnordered is true if the goroutines cannot keep the order of the runs before, for example behind a semaphore.
+	isUnordered bool
+}
+
+// placeOf returns the time that gives a step its place among the others.
+func placeOf(s *statev1.Step) int64 { return max(s.GetBeganNanos(), s.GetResumedNanos()) }
+
+// strandOf returns the strand of a goroutine whose step begins. r.mu is held.
+func (r *Run) strandOf(c caller, began int64) int64 {
+	switch c.role {
+	case inCode:
+		return codeStrand
+	case inStep:
+		return stepStrand
+	}
+	r.strands[c.id] = cmp.Or(r.strands[c.id], began)
+	return r.strands[c.id]
+}
+
+// reach notes that the code has reached a step. r.mu is held.
+func (r *Run) reach(s *step) {
+	if s.row == nil {
+		r.added++
+	}
+	r.used[s.name] = true
+	if s.row == nil || s.kind == statev1.Step_KIND_MARK {
+		return
+	}
+	place := placeOf(s.row)
+	if s.row.GetEndedNanos() == 0 {
+		r.reached = nanos.Never
+		s.resume()
+	}
+	r.reached = max(r.reached, s.row.GetEndedNanos())
+	switch strand := s.row.GetStrand(); {
+	case strand > stepStrand:
+		if r.floors == nil {
+			r.floors = make(map[int64]int64)
+		}
+		if r.floors[strand] = max(r.floors[strand], place); s.role != inCode {
+			r.strands[s.id] = strand
+		}
+	case s.role == inCode && s.kind == statev1.Step_KIND_STEP: // its function may have had steps
+		r.floor = max(r.floor, place, s.row.GetEndedNanos())
+	case strand != stepStrand:
+		r.floor = max(r.floor, place)
+	}
+}
+
+// isAhead reports whether the code may still reach a stored step. Otherwise it has reached it, or a later one of the same
+// goroutine, so the step was removed from the code. r.mu is held.
+func (r *Run) isAhead(name string) bool {
+	s := r.steps[name]
+	switch strand := s.GetStrand(); {
+	case r.used[name], strand == stepStrand, s.GetKind() == statev1.Step_KIND_MARK:
+		return false
+	case s.GetFirst() != "" && r.steps[s.GetFirst()].GetEndedNanos() != 0:
+		return false // only one branch runs again, and nothing beside it
+	case strand > stepStrand:
+		return placeOf(s) >= r.floors[strand] && (s.GetEndedNanos() == 0 || s.GetEndedNanos() >= r.floor)
+	}
+	return placeOf(s) >= r.floor
+}
+
+// frontier returns the earliest begin of the steps that are ahead, or nanos.Never. r.mu is held.
+func (r *Run) frontier() int64 {
+	if !r.hasAhead {
+		for name := range r.steps {
+			if r.isAhead(name) {
+				r.ahead = append(r.ahead, name)
+			}
+		}
+		slices.SortFunc(r.ahead, func(x, y string) int { return cmp.Compare(r.steps[x].GetBeganNanos(), r.steps[y].GetBeganNanos()) })
+		r.hasAhead = true
+	}
+	for len(r.ahead) > 0 && !r.isAhead(r.ahead[0]) {
+		r.ahead = r.ahead[1:]
+	}
+	if len(r.ahead) == 0 {
+		return nanos.Never
+	}
+	return r.steps[r.ahead[0]].GetBeganNanos()
+}
+
+// order puts a step into the queue if it must not go on yet. r.mu is held.
+func (r *Run) order(s *step) {
+	switch {
+	case s.role == inStep:
+	case s.row == nil:
+		r.orderUnknown(s)
+	case s.role == inCode, isAttempted(s.row) && s.row.GetEndedNanos() == 0, s.kind == statev1.Step_KIND_FIRST && s.row.GetEndedNanos() == 0:
+	case s.row.GetEndedNanos() != 0:
+		r.enqueue(s, s.row.GetEndedNanos())
+	case s.row.GetDueNanos() <= r.process.Clock.Now(): // its time has ended while the process did not run
+		r.enqueue(s, max(r.latest, s.row.GetDueNanos()))
+	}
+	if s.role != inCode || len(r.queue) > 0 {
+		r.nudge()
+	}
+}
+
+// enqueue lets a step wait until the code has reached the stored steps that began before this time. r.mu is held.
+func (r *Run) enqueue(s *step, until int64) {
+	s.until, s.ready = until, make(chan struct{})
+	if len(r.queue) == 0 && s.row != nil && r.gaps < maxGaps {
+		r.next = time.Now().Add(gap) // an earlier result may be on its way from the same commit
+	}
+	i, _ := slices.BinarySearchFunc(r.queue, until, func(other *step, until int64) int { return cmp.Or(cmp.Compare(other.until, until), -1) })
+	r.queue = slices.Insert(r.queue, i, s)
+	r.nudge()
+}
+
+// dequeue lets the steps of the queue go on that are in order now. It returns the time until the next one is, or 0. r.mu is held.
+func (r *Run) dequeue() time.Duration {
+	for len(r.queue) > 0 {
+		s := r.queue[0]
+		if s.until > r.frontier() && (s.row == nil || !r.isUnordered) {
+			return 0
+		}
+		if left := time.Until(r.next); left > 0 {
+			return left
+		}
+		r.queue, r.since = r.queue[1:], time.Now()
+		if close(s.ready); s.row != nil && r.gaps < maxGaps {
+			r.gaps, r.next = r.gaps+1, r.since.Add(gap)
+		}
+	}
+	return 0
+}
+
+// awaitOrder returns when the step may go on, or false when its run or its branch has ended.
+func (s *step) awaitOrder() bool {
+	if s.ready == nil {
+		return true
+	}
+	select {
+	case <-s.ready:
+		s.ready = nil
+		return true
+	case <-s.run.closed:
+	case <-s.ctx.Done():
+	}
+	return false
+}

@@ -1,0 +1,286 @@
+package process
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/journal"
+)
+
+// This file has what all sorts of steps share: how they begin, and how they return.
+
+const (
+	// MaxName is the maximum length of a step's name in bytes. MaxStored is the maximum number of steps of a process.
+	MaxName, MaxStored = 256, 10_000
+	// MaxResult is the maximum size of a step's result in bytes.
+	MaxResult = journal.MaxItem - 1<<10
+)
+
+// Read takes the result of a step. It is nil for a step without a result. An error ends the run.
+type Read func(result []byte) error
+
+// step is one call of Step, Turn, Wait, First or IsNew.
+type step struct {
+	*Branch
+	caller
+	name string
+	kind statev1.Step_Kind
+	read Read
+	// row is the step as it is stored, or as it has begun. It is nil before an unknown step begins, and it is never changed.
+	row *statev1.Step
+	// began is the begin of this attempt.
+	began int64
+	// The step is in the queue until all stored steps that began before until are reached. Then ready is closed.
+	until int64
+	ready chan struct{}
+	// isWorking and isWaiting say in which counter of the run the step is.
+	isWorking, isWaiting bool
+	// failure is the error of its attempt, which has ended at the time failedAt.
+	failure  error
+	failedAt time.Time
+	// released is closed when the step may leave a run that has ended.
+	released chan struct{}
+}
+
+// do is the life of a step. work runs it, and returns false if the step cannot end in this run. The result of do is the ended
+// step, or what the code gets without one.
+func (b *Branch) do(name string, kind statev1.Step_Kind, read Read, work func(*step) bool) (*statev1.Step, error) {
+	s := &step{Branch: b, caller: identify(), name: name, kind: kind, read: read}
+
+	// 1. The run checks the step, and finds it among the stored ones.
+	if err := s.enter(); err == errDeferred {
+		return nil, err
+	} else if err != nil {
+		return s.leave()
+	}
+	// 2. The step waits until the code has reached the stored steps that came before it.
+	if !s.awaitOrder() {
+		return s.leave()
+	}
+	// 3. It runs, unless it has a result. The results of several goroutines return in the order of their ends.
+	ran := s.row.GetEndedNanos() == 0
+	if ran && !(s.start() && work(s) && s.end() && s.awaitOrder()) {
+		return s.leave()
+	}
+	// 4. The code gets the result.
+	if err := s.deliver(); err != nil {
+		b.run.finish(err)
+		return s.leave()
+	}
+	if !s.exit(ran) {
+		return s.leave()
+	}
+	return s.row, nil
+}
+
+// errDeferred is the error of a step in a deferred function during a panic.
+var errDeferred = errors.New("the step has not run, because the process panics and will run again")
+
+// enter returns nil if the step may go on.
+func (s *step) enter() error {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s.row = cmp.Or(r.unsaved[s.name], r.steps[s.name])
+	if !r.unwound.IsZero() || s.isLost() {
+		r.isLate = r.isLate || !s.isLost() && r.result == nil && time.Since(r.unwound) > shortHold
+		return ErrRunEnded
+	}
+	if s.panics && r.over == nil && !r.recovers && s.row.GetEndedNanos() == 0 {
+		r.deferred = s
+		return errDeferred
+	}
+	r.meet(s.caller)
+	if r.over == nil {
+		if err := s.check(); err != nil {
+			r.finishLocked(err)
+		}
+	}
+	if r.over == nil {
+		r.reach(s)
+	}
+	if s.role != inCode || s.row.GetEndedNanos() == 0 || r.over != nil {
+		r.active[s], r.since, s.released = true, time.Now(), make(chan struct{})
+		r.noteSpawned()
+	}
+	if r.over == nil {
+		r.order(s)
+	}
+	return r.over
+}
+
+// check returns the reason why the run must end before this step. r.mu is held.
+func (s *step) check() error {
+	r := s.run
+	switch {
+	case r.ctx.Err() != nil:
+		return errStopped
+	case r.deferred != nil && r.deferred.id == s.id && !s.panics:
+		return again{lessons{recovers: true}}
+	case s.role == inTurn:
+		return Mistake("the step %q begins inside of a turn, which would wait for itself: begin it after the turn", s.name)
+	case s.role == inBranch && s.over == nil:
+		return Mistake("the step %q begins in a branch of First, but with the Process from outside: use the one that the branch gets", s.name)
+	case s.kind == statev1.Step_KIND_MARK && r.used[s.name] && s.row.GetKind() == s.kind:
+		return nil // it has the same answer each time
+	case s.name == "" || len(s.name) > MaxName || !utf8.ValidString(s.name):
+		return Mistake("the name of a step is %.300q: use 1 to %d bytes of UTF-8", s.name, MaxName)
+	case r.used[s.name]:
+		return Mistake("two steps have the name %q: give each step a name of its own, in loops with a number", s.name)
+	case s.row == nil && r.stored+r.added >= MaxStored:
+		return Mistake("the process has %d steps, and no more are stored: let the last turn send a message that starts the "+
+			"next process", MaxStored)
+	case s.row != nil:
+		return s.checkStored()
+	case s.role == inCode && r.mayLinger && r.restarts(0):
+		return again{} // the goroutines have ended, so their results must come from the store
+	}
+	return nil
+}
+
+// restarts reports whether a test cluster runs the process again now, while so many steps are active. Other goroutines must have
+// ended, because they may wait for this one. r.mu is held.
+func (r *Run) restarts(active int) bool {
+	if !r.process.Replay || r.search != nil || len(r.active) > active || r.lingers() {
+		return false
+	}
+	r.hasPlain = false // no goroutine needs an error to end
+	return true
+}
+
+// start begins the work of a step, and reports whether the step may go on.
+func (s *step) start() bool {
+	r := s.run
+	if s.kind == statev1.Step_KIND_WAIT && s.row != nil && r.search != nil {
+		return true // the search wants its condition
+	}
+	r.mu.Lock()
+	if r.process.isDraining() && r.search == nil {
+		r.finishLocked(errStopped)
+	}
+	if r.over != nil || s.isLost() || r.search != nil && s.kind != statev1.Step_KIND_MARK && s.kind != statev1.Step_KIND_FIRST {
+		r.mu.Unlock()
+		return false
+	}
+	isNew := s.row == nil
+	if s.began = r.tick(); isNew {
+		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Strand: r.strandOf(s.caller, s.began), Site: s.site, First: s.first,
+			Branch: s.index}
+	}
+	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
+	announces := isNew && isAttempted(s.row) && r.waits > 0
+	if announces {
+		r.unsaved[s.name] = s.row
+	}
+	wakes := r.isAsleep
+	r.isAsleep = false
+	s.setWorking(true)
+	r.mu.Unlock()
+	return !announces && !wakes || s.succeeded(r.commit("", r.awake))
+}
+
+// isAttempted reports whether a step runs a function that can fail.
+func isAttempted(s *statev1.Step) bool {
+	return s.GetKind() == statev1.Step_KIND_STEP || s.GetKind() == statev1.Step_KIND_TURN
+}
+
+// succeeded ends the run after an error, and reports whether there was none.
+func (s *step) succeeded(err error) bool {
+	if err != nil {
+		s.run.finish(err)
+	}
+	return err == nil
+}
+
+// setWorking notes whether the step runs code or a turn. r.mu is held.
+func (s *step) setWorking(works bool) {
+	switch r := s.run; {
+	case works && !s.isWorking:
+		r.working++
+	case !works && s.isWorking:
+		if r.working--; r.mayHaveSpawned || r.over != nil {
+			r.nudge()
+		}
+	}
+	s.isWorking = works
+}
+
+// ended returns the step with a result, which it has got now.
+func (s *step) ended(value []byte, failure *statev1.Failure) *statev1.Step {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	row := proto.CloneOf(s.row)
+	row.Value, row.Failure, row.EndedNanos = value, failure, r.tick()
+	return row
+}
+
+// end notes in memory that the step has ended. It reports whether the run goes on.
+func (s *step) end() bool {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.unsaved[s.name] != s.row {
+		delete(r.unsaved, s.name)
+		r.steps[s.name] = s.row
+	}
+	r.since, r.latest, r.isAsleep = time.Now(), max(r.latest, s.row.GetEndedNanos()), false
+	r.mayLinger = r.mayLinger || s.role == inPlain || s.role == inGroup
+	s.setWorking(false)
+	if s.role != inCode && s.role != inStep && len(r.active) > 1 {
+		r.enqueue(s, s.row.GetEndedNanos())
+	}
+	return r.over == nil
+}
+
+// deliver passes the result to the code.
+func (s *step) deliver() error {
+	if s.read == nil || s.row.GetFailure() != nil || s.row.GetElapsed() {
+		return nil
+	}
+	return s.read(s.row.GetValue())
+}
+
+// exit lets a step return its result. It returns false if the run has ended, or ends now because a test cluster runs the
+// process again after each step.
+func (s *step) exit(ran bool) bool {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s.Branch.pass(s.row)
+	if !r.active[s] {
+		return true
+	}
+	if ran && s.role == inCode && s.kind != statev1.Step_KIND_MARK && r.over == nil && r.restarts(1) {
+		r.finishLocked(again{})
+	}
+	if r.over != nil && s.role == inCode {
+		return false
+	}
+	delete(r.active, s)
+	r.hasJoined = r.hasJoined || s.role != inCode
+	if r.since = time.Now(); r.mayHaveSpawned {
+		r.nudge()
+	} else {
+		r.created = goroutinesCreated()
+	}
+	return true
+}
+
+// fail notes that an attempt of the step has failed. The run ends soon, and the step runs again in the next one.
+func (s *step) fail(err error) {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	row := proto.CloneOf(s.row)
+	row.Failures++
+	r.unsaved[s.name] = row
+	s.failure, s.failedAt = fmt.Errorf("%s: %w", s.name, err), time.Now()
+	r.failing = append(r.failing, s)
+}

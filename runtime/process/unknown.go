@@ -1,0 +1,222 @@
+package process
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
+)
+
+// This file keeps new code from running steps in the past of a process.
+//
+// An unknown step does not run while the code may still reach a stored one. If no goroutine gets further, the run ends. The rest of
+// its code then runs without steps, and judge decides from what it reaches: the stored steps were removed, or they were only held up,
+// or the process must stop.
+
+// stopped begins the reason of a process that has stopped before an unknown step.
+const stopped = "the process has stopped before the unknown step"
+
+// HasStopped reports whether the latest run of a process has stopped before an unknown step.
+func HasStopped(row *statev1.StoredTask) bool {
+	return strings.HasPrefix(row.GetRetry().GetReason(), stopped)
+}
+
+// maxReruns is how often a process runs again to find out whether its code takes the steps in a random order. Runs with
+// several goroutines take longer to stop, and have fewer.
+const maxReruns, maxParallelReruns = 64, 3
+
+// unknownStep ends a run whose code has reached an unknown step, and not the stored ones.
+type unknownStep struct {
+	*step
+	// blockers are the stored steps that keep it from running. Those that are true were reached afterwards, by another
+	// goroutine with the same function.
+	blockers map[string]bool
+	// latest is the last of them. all has the names of all unknown steps that waited.
+	latest string
+	all    []string
+	// isAlone is true if the method's goroutine has reached the step while no other step was active.
+	isAlone bool
+	// beyond has the goroutines that have gone on behind an unknown step.
+	beyond map[uint64]bool
+	// isUnclear is true if the rest of the code has reached a blocker behind an unknown step, or has needed a result.
+	isUnclear bool
+}
+
+func (u *unknownStep) Error() string {
+	return fmt.Sprintf(`%s %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, or let it `+
+		`run with "cajun processes allow". Otherwise this run has taken another way: sort maps before loops, and use cajun.First `+
+		`in place of select`, stopped, u.name, u.latest)
+}
+
+// blocks reports whether a stored step that is ahead keeps an unknown one from running. r.mu is held.
+func (r *Run) blocks(stored *statev1.Step, s *step) bool {
+	place, strand := placeOf(stored), stored.GetStrand()
+	if s.kind != statev1.Step_KIND_MARK {
+		if r.isAllowed || place <= r.row.GetAllowedNanos() || isAttempted(stored) && stored.GetEndedNanos() == 0 {
+			return false // the code may also repair a step that fails
+		}
+	}
+	if mine := r.strands[s.id]; strand <= codeStrand || strand == mine || s.role != inCode && mine == 0 {
+		return true
+	}
+	return place > r.reached // otherwise it ran beside a step that the code has reached
+}
+
+// blockers returns the stored steps that keep an unknown one from running, in their order. r.mu is held.
+func (r *Run) blockers(s *step) (names []string) {
+	r.frontier()
+	for _, name := range r.ahead {
+		if r.isAhead(name) && r.blocks(r.steps[name], s) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// orderUnknown puts an unknown step into the queue, or ends the run if waiting cannot help. r.mu is held.
+func (r *Run) orderUnknown(s *step) {
+	if r.frontier() == nanos.Never || s.kind != statev1.Step_KIND_MARK && (r.isAllowed || r.search != nil) {
+		return
+	}
+	if s.role != inCode {
+		r.enqueue(s, nanos.Never)
+		return
+	}
+	blockers := r.blockers(s)
+	isOwn := func(name string) bool { return r.steps[name].GetStrand() == codeStrand }
+	switch {
+	case len(blockers) == 0:
+	case s.kind == statev1.Step_KIND_MARK && (!r.mayHaveSpawned || slices.ContainsFunc(blockers, isOwn)):
+	case !r.mayHaveSpawned || len(r.active) == 1 && slices.ContainsFunc(blockers, isOwn):
+		r.stopAt(s, blockers)
+	default:
+		r.enqueue(s, nanos.Never)
+	}
+}
+
+// unstall is called when the steps of the queue have waited in vain. r.mu is held.
+func (r *Run) unstall() {
+	if slices.ContainsFunc(r.queue, func(s *step) bool { return s.row != nil }) {
+		r.isUnordered = true
+		return
+	}
+	waited := len(r.queue)
+	r.queue = slices.DeleteFunc(r.queue, func(s *step) bool {
+		goesOn := s.kind == statev1.Step_KIND_MARK ||
+			!slices.ContainsFunc(r.ahead, func(name string) bool { return r.isAhead(name) && r.blocks(r.steps[name], s) })
+		if goesOn {
+			close(s.ready)
+		}
+		return goesOn
+	})
+	if len(r.queue) == waited && r.working == 0 {
+		r.stopAt(r.queue[0], r.blockers(r.queue[0]))
+	}
+}
+
+// stopAt ends the run before an unknown step. r.mu is held.
+func (r *Run) stopAt(s *step, blockers []string) {
+	u := &unknownStep{step: s, blockers: make(map[string]bool), latest: blockers[len(blockers)-1], beyond: make(map[uint64]bool),
+		isAlone: s.role == inCode && len(r.active) == 1}
+	for _, name := range blockers {
+		u.blockers[name] = false
+	}
+	for _, other := range append(r.queue, s) {
+		u.all = append(u.all, other.name)
+	}
+	slices.Sort(u.all)
+	u.all = slices.Compact(u.all)
+	r.finishLocked(u)
+}
+
+// observe notes a step that the rest of the code has reached. It reports whether the step pretends to succeed, so that the code
+// shows what comes behind it. r.mu is held.
+func (u *unknownStep) observe(s *step) (pretends bool) {
+	if _, blocks := u.blockers[s.name]; blocks && (s.entry != u.entry || s.role == inCode || u.beyond[s.id]) {
+		u.isUnclear = true
+	} else if blocks {
+		u.blockers[s.name] = true
+	}
+	if s.row != nil {
+		return false
+	}
+	u.beyond[s.id] = true
+	u.isUnclear = u.isUnclear || u.isAlone && (s.role != inCode || s.read != nil)
+	return u.isAlone && !u.isUnclear
+}
+
+// judge returns how a run ends that has stopped before an unknown step. r.mu is held.
+func (r *Run) judge(u *unknownStep) error {
+	var wasHeld, isRenamed, isSameLoop = !u.isUnclear, false, false
+	for name, isReached := range u.blockers {
+		wasHeld = wasHeld && isReached
+		isRenamed = isRenamed || r.steps[name].GetKind() == u.kind
+		isSameLoop = isSameLoop || r.steps[name].GetSite() == u.site
+	}
+	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && r.result == errDone
+	next := r.lessons
+	switch {
+	case wasHeld, isRemoved, isSameLoop && r.reruns > 0 && !slices.Equal(r.unknown, u.all): // the same code has another order: a loop over a map
+		next.isAllowed = true
+	case HasStopped(r.row): // the runs below were made before
+		return u
+	case isSameLoop && r.reruns < maxReruns && (u.isAlone || r.reruns < maxParallelReruns):
+		next.unknown, next.reruns = u.all, r.reruns+1
+	case !u.isAlone && !r.isPatient:
+		next.isPatient = true
+	default:
+		return u
+	}
+	return again{next}
+}
+
+// checkStored returns an error if the stored step with this name had another meaning.
+func (s *step) checkStored() error {
+	switch {
+	case s.row.GetKind() != s.kind:
+		return fmt.Errorf("the process has stopped, because its step %q is stored as %s and is %s now: give the new step another name",
+			s.name, sortOf(s.row.GetKind()), sortOf(s.kind))
+	case s.first != "" && s.row.GetFirst() == s.first && s.row.GetBranch() != s.index:
+		return fmt.Errorf("the process has stopped, because its step %q is stored in branch %d of %q and is in branch %d now: add "+
+			"new branches at the end", s.name, s.row.GetBranch(), s.first, s.index)
+	}
+	return nil
+}
+
+// sortOf returns the function that makes steps of a kind.
+func sortOf(k statev1.Step_Kind) string {
+	return map[statev1.Step_Kind]string{statev1.Step_KIND_STEP: "Step", statev1.Step_KIND_TURN: "Turn", statev1.Step_KIND_WAIT: "Wait",
+		statev1.Step_KIND_SLEEP: "Sleep", statev1.Step_KIND_FIRST: "First", statev1.Step_KIND_MARK: "IsNew"}[k]
+}
+
+// resume makes a step that goes on the latest one again, after new steps were allowed before it. So it stops the next new
+// ones. r.mu is held.
+func (s *step) resume() {
+	if r := s.run; r.isAllowed || placeOf(s.row) <= r.row.GetAllowedNanos() {
+		s.row = proto.CloneOf(s.row)
+		s.row.ResumedNanos = r.tick()
+		r.unsaved[s.name] = s.row
+	}
+}
+
+// markPrefix begins the names of the steps of IsNew, so that the new step behind it can have the same name.
+const markPrefix = "is new: "
+
+// IsNew reports whether the process had not passed this place when it first reached it with code that asks.
+func (b *Branch) IsNew(name string) (isNew bool) {
+	_, _ = b.do(markPrefix+name, statev1.Step_KIND_MARK, func(result []byte) error {
+		isNew = string(result) == "true"
+		return nil
+	}, func(s *step) bool {
+		s.run.mu.Lock()
+		answer := fmt.Append(nil, len(s.run.blockers(s)) == 0)
+		s.run.mu.Unlock()
+		s.save(s.ended(answer, nil))
+		return true
+	})
+	return isNew
+}

@@ -1,0 +1,135 @@
+package process
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"runtime"
+	"slices"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file ends the goroutines of a run that has ended.
+//
+// A step ends its goroutine with runtime.Goexit if nobody can miss it. But another goroutine may wait for a value from this one.
+// Then the step returns an error, and the code ends in the way in which it ends after each error. No further step runs.
+
+// ErrRunEnded is the error of a step that has no result, because its run or its branch has ended.
+var ErrRunEnded = errors.New("the step has no result in this run of the process: return this error, and the next run continues")
+
+const (
+	// releaseTime is how long the method gets to return after one of its goroutines has got an error. The others then exit, because
+	// nobody would receive what they send.
+	releaseTime = 5 * time.Millisecond
+	// maxRefused is the number of steps after the end of a run at which each goroutine exits, because the code may loop forever.
+	maxRefused = 2 * MaxStored
+)
+
+// unwind lets the steps of a run that has ended leave. It reports whether the goroutines that the run has started have ended.
+func (r *Run) unwind() bool {
+	r.mu.Lock()
+	_, isUnknown := r.over.(*unknownStep)
+	goesOn := r.hasPlain || r.hasGroup || isUnknown
+	r.mu.Unlock()
+	if goesOn {
+		r.conditions.Lock()
+		r.isOutdated = true
+		r.conditions.Unlock()
+	}
+	r.mu.Lock()
+	r.unwound = time.Now()
+	steps := slices.SortedFunc(maps.Keys(r.active), func(x, y *step) int { return cmp.Compare(y.role, x.role) })
+	isGradual := r.hasPlain
+	r.mu.Unlock()
+	for i, s := range steps {
+		if close(s.released); isGradual && i&(i+1) == 0 { // after 1, 2, 4, ... of them
+			r.await(releaseTime, func() bool { return r.result != nil })
+		}
+	}
+	if r.await(lateTime, func() bool { return r.own == 0 }) {
+		return true
+	}
+	r.method.needsErrors.Store(true)
+	if r.ctx.Err() == nil {
+		r.process.Logger.Warn("the code of a process does not end with its run: it is slow outside of steps, or it waits for a "+
+			"goroutine that reports nothing after an error", "kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
+	}
+	return false
+}
+
+// await reports whether a condition becomes true within d. It holds r.mu while it asks.
+func (r *Run) await(d time.Duration, holds func() bool) bool {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	for {
+		r.mu.Lock()
+		done := holds()
+		r.mu.Unlock()
+		if done {
+			return true
+		}
+		select {
+		case <-r.nudged:
+		case <-timer.C:
+			return false
+		}
+	}
+}
+
+// leave is the end of a step that cannot return its result in this run. It waits until the run or the branch has ended, because
+// an error could make the code cancel other steps. It may end the goroutine.
+func (s *step) leave() (*statev1.Step, error) {
+	r := s.run
+	r.mu.Lock()
+	s.setWorking(false)
+	waits := r.active[s] && s.role != inStep && s.role != inTurn
+	r.nudge()
+	r.mu.Unlock()
+	if waits {
+		select {
+		case <-s.released:
+		case <-s.lost():
+		}
+	}
+	r.mu.Lock()
+	if s.isLost() {
+		s.drop()
+	}
+	if s.isWaiting && r.over == nil {
+		r.waits--
+	}
+	if r.over == nil {
+		delete(r.active, s)
+		r.nudge()
+	}
+	r.refused++
+	unknown, isUnknown := r.over.(*unknownStep)
+	pretends := isUnknown && unknown.observe(s) && r.refused < maxRefused
+	exits := s.exits()
+	r.mu.Unlock()
+	switch {
+	case pretends:
+		return nil, nil
+	case exits && s.role == inTurn && !s.panics:
+		return nil, ErrRunEnded // the goroutine belongs to the actor
+	case exits && !s.panics:
+		runtime.Goexit()
+	case s.row.GetEndedNanos() != 0 && s.row.GetKind() == s.kind && s.deliver() == nil:
+		return s.row, nil
+	}
+	return nil, ErrRunEnded
+}
+
+// exits reports whether a step that leaves ends its goroutine. r.mu is held.
+func (s *step) exits() bool {
+	r := s.run
+	switch {
+	case r.refused >= maxRefused, r.result != nil, s.role == inStep, s.role == inTurn:
+		return true
+	case s.role == inGroup:
+		return !r.method.needsErrors.Load()
+	}
+	return s.role != inPlain && !r.hasPlain
+}
