@@ -188,7 +188,7 @@ func TestValuesLikePgx(t *testing.T) {
 			}
 		}
 	}
-	if same < 1000 {
+	if same < len(values) { // otherwise, the test has compared only refusals
 		t.Errorf("pgx has stored only %d values", same)
 	}
 }
