@@ -51,6 +51,7 @@ func TestPoison(t *testing.T) {
 	t.Parallel()
 	sorts := map[string]func(context.Context, cajun.Pid) error{
 		"message": func(ctx context.Context, pid cajun.Pid) error { return pass.Send(ctx, pid, wrapperspb.Bool(true)) },
+		"step":    func(ctx context.Context, pid cajun.Pid) error { return render.Send(ctx, pid, wrapperspb.Bool(true)) },
 		"timer": func(ctx context.Context, pid cajun.Pid) error {
 			return cajun.Schedule(ctx, func(ctx context.Context, r *wrapperspb.BoolValue) error { return exit.Send(ctx, pid, r) },
 				wrapperspb.Bool(true), cajun.Timer{Name: "exit", After: time.Millisecond})

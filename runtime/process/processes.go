@@ -99,6 +99,7 @@ func (s *Processes) Start(key string, j *journal.Actor) (next int64, begin func(
 			run := p.run // it may have ended when everything is stored
 			ready = append(ready, func(error) { run.poke() })
 		case s.isDraining():
+		case at <= now && outbox.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && (s.Method(row.GetMessage().GetMethod()) == nil || !s.takePlace(key)):
 			at = now + int64(lookAgain)
 			fallthrough
