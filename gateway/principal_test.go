@@ -72,6 +72,10 @@ func (w *witnesses) lab() *lab.Lab {
 					return run(cajun.WithLevel(ctx, cajun.ExactlyOnce), to, relay("Atomically"))
 				}))
 		},
+		"Step": func(ctx context.Context, _ *lab.Account, path string) error {
+			to := labv1cajun.NewAccountPid(w.node.Load(), "k")
+			return errors.Join(w.note(ctx, nil, "step before "+path), run(ctx, to, relay("call of a step before "+path)))
+		},
 		"all": func(ctx context.Context, a *lab.Account, _ string) error {
 			once := cajun.WithLevel(ctx, cajun.ExactlyOnce)
 			events, err := a.Other("s").Watch(ctx, new(emptypb.Empty))
@@ -129,6 +133,7 @@ func testPrincipal(t *testing.T, option cajun.Option) {
 		c.Kill(i)
 		c.Restart(i)
 	}
+	w.node.Store(c.Node(1))
 	w.isMended.Store(true)
 	resent := 0
 	for letter, err := range c.Node(0).DeadLetters(t.Context(), labv1cajun.AccountKind) {
@@ -140,7 +145,9 @@ func testPrincipal(t *testing.T, option cajun.Option) {
 	want := map[string]string{"hook": "", "for nobody": "", "without a login": "", "timer without a login": "", "for another": "robot"}
 	for _, path := range []string{"call", "call with a header", "transaction", "one-way call", "message", "own message", "dead letter",
 		"timer", "turn of a process", "process of a timer", "events", "call of events", "Atomically"} {
-		want[path] = "ann"
+		if want[path] = "ann"; strings.Contains(path, "process") {
+			want["step before "+path], want["call of a step before "+path] = "ann", "ann"
+		}
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()

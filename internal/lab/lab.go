@@ -32,7 +32,7 @@ func (l *Lab) Host() cajun.Option {
 	account := func(self *cajun.Self, s *labv1.State) (*Account, error) {
 		return &Account{Self: self, State: s, lab: l}, nil
 	}
-	return cajun.Options(labv1cajun.HostAccount(account, shipping{}), labv1cajun.HostLedger(account), l.HostPrinter())
+	return cajun.Options(labv1cajun.HostAccount(account, shipping{l}), labv1cajun.HostLedger(account), l.HostPrinter())
 }
 
 // HostPrinter returns the option that hosts the kind without a state.
@@ -108,9 +108,15 @@ func (a *Account) Watch(ctx context.Context, _ *emptypb.Empty) (iter.Seq2[*labv1
 	return a.Changes.Subscribe(ctx), nil
 }
 
-type shipping struct{}
+type shipping struct{ *Lab }
 
-func (shipping) Ship(p *cajun.Process[*Account], s *labv1.Script) error {
+// Ship implements the kind. A script with the name Step runs in a step first, without an account.
+func (l shipping) Ship(p *cajun.Process[*Account], s *labv1.Script) error {
+	if script := l.Scripts["Step"]; script != nil {
+		if err := p.Step("step", func(ctx context.Context, _ string) error { return script(ctx, nil, s.GetText()) }); err != nil {
+			return err
+		}
+	}
 	return p.Turn("shipped", func(ctx context.Context, a *Account) error { return a.Tell(ctx, s) })
 }
 
