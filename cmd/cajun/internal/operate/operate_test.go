@@ -136,6 +136,7 @@ func TestChanges(t *testing.T) {
 		{"processes cancel Account/acc-1 6 --yes -o json", 0, `"found": true`, []string{"cancel bank.v1.Account/acc-1/6"}},
 		{"processes retry Account/acc-1 Remind", 0, "The process Remind of bank.v1.Account/acc-1 runs again.", []string{"retry bank.v1.Account/acc-1/5"}},
 		{"processes skip Account/acc-1 Fulfil", 0, "has skipped its wait", []string{"skip_wait bank.v1.Account/acc-1/4"}},
+		{"processes allow Account/acc-1 Remind --yes", 0, "runs the new steps", []string{"allow_steps bank.v1.Account/acc-1/5"}},
 		{"processes skip Account/acc-1 Other", 1, "has no process Other", nil},
 	} {
 		before := len(api.Changes())

@@ -80,6 +80,7 @@ const messageColumns = [
 
 const processChanges = {
   RETRY: ["Retry now", "It continues at the step that has failed."],
+  ALLOW_STEPS: ["Allow new steps", "It runs all new steps at places that it has passed, so they run late."],
   SKIP_WAIT: ["Skip wait", "Its next wait ends as if the time were over."],
   CANCEL: ["Cancel", "Its code does not run any more, also not to undo earlier steps. A running step may have had its effect."],
 }
@@ -99,7 +100,12 @@ const changeProcess = (kind, key, process, to) => {
 
 function ProcessActions({ kind, actorKey, process: p, ask }) {
   if (!p || p.ended) return html`<span></span>`
-  const possible = { RETRY: p.status === "STATUS_FAILING" || p.status === "STATUS_DEAD", SKIP_WAIT: p.canSkipWait, CANCEL: true }
+  const possible = {
+    RETRY: p.status === "STATUS_FAILING" || p.status === "STATUS_DEAD",
+    ALLOW_STEPS: p.canAllowSteps,
+    SKIP_WAIT: p.canSkipWait,
+    CANCEL: true,
+  }
   return html`<span class="buttons">
     ${Object.keys(processChanges)
       .filter(to => possible[to])
