@@ -40,9 +40,17 @@ func AttemptFrom(ctx context.Context) Attempt {
 
 // withAttempt returns the context for the function of a step.
 func (s *step) withAttempt(ctx context.Context) context.Context {
+	r, clock := s.run, s.run.process.Clock
 	a := Attempt{Number: int(s.row.GetFailures()) + 1}
 	if a.Number > 1 {
-		a.Elapsed = time.Duration(max(0, s.run.process.Clock.Now()-s.row.GetBeganNanos()))
+		a.Elapsed = time.Duration(max(0, clock.Now()-s.row.GetBeganNanos()))
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	// Only the row of the process counts crashes. The first one is no attempt, because the step may not have begun before it.
+	if retry := r.row.GetRetry(); retry.GetCrashes() > 1 && !r.hasProgressed {
+		a.Number += int(retry.GetCrashes()) - 1
+		a.Elapsed = max(a.Elapsed, clock.Since(retry.GetFirstNanos()))
 	}
 	return context.WithValue(ctx, attemptKey{}, a)
 }

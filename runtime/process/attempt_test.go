@@ -87,3 +87,28 @@ func TestStepCallsActors(t *testing.T) {
 		}
 	})
 }
+
+// TestCrashesAreAttempts kills the node during a step, until the step gives up. The next step begins with its first attempt.
+func TestCrashesAreAttempts(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		begun := make(chan bool)
+		c, pid := startOne(t, func(p *process) error {
+			_ = p.Step("render", func(ctx context.Context, _ string) error {
+				if cajun.AttemptFrom(ctx).Number == 3 {
+					return cajun.Final(errors.New("too large"))
+				}
+				begun <- true
+				<-ctx.Done()
+				return ctx.Err()
+			})
+			return p.Turn("end", func(ctx context.Context, o *order) error { return o.set("end", cajun.AttemptFrom(ctx).Number) })
+		}, mode)
+		for range 3 {
+			<-begun
+			crash(c)
+		}
+		if got := await(t, pid, "end").GetNumberValue(); got != 1 {
+			t.Errorf("the next step has begun with attempt %v", got)
+		}
+	})
+}

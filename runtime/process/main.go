@@ -61,7 +61,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next := newRun(p, r.row, r.allSteps())
 	r.mu.Lock()
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
-	next.recovers = l.recovers || r.recovers
+	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
 	r.mu.Unlock()
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -65,6 +65,8 @@ type Run struct {
 	latest int64
 	// changed is closed when the waits have to look again.
 	changed chan struct{}
+	// hasProgressed is true if a step has stored its result since row was read, so that its failures are outdated.
+	hasProgressed bool
 	// isAsleep is true if the row of the process may say that it only waits.
 	isAsleep bool
 	// over is the reason why the run has ended, and closed is closed then.

@@ -228,7 +228,7 @@ func (s *step) end() bool {
 	defer r.mu.Unlock()
 	if r.unsaved[s.name] != s.row {
 		delete(r.unsaved, s.name)
-		r.steps[s.name] = s.row
+		r.steps[s.name], r.hasProgressed = s.row, true
 	}
 	r.since, r.latest, r.isAsleep = time.Now(), max(r.latest, s.row.GetEndedNanos()), false
 	r.mayLinger = r.mayLinger || s.role == inPlain || s.role == inGroup

@@ -162,7 +162,7 @@ func (r *Run) judge(u *unknownStep) error {
 	switch {
 	case wasHeld, isRemoved, isSameLoop && r.reruns > 0 && !slices.Equal(r.unknown, u.all): // the same code has another order: a loop over a map
 		next.isAllowed = true
-	case HasStopped(r.row): // the runs below were made before
+	case HasStopped(r.row) && !r.hasProgressed: // the runs below were made before
 		return u
 	case isSameLoop && r.reruns < maxReruns && (u.isAlone || r.reruns < maxParallelReruns):
 		next.unknown, next.reruns = u.all, r.reruns+1
