@@ -103,12 +103,12 @@ func (v *views) warn(ctx context.Context, kind, text string, err error) error {
 }
 
 // viewSettings replaces the settings of the role and the database. The rest of the search path stays, for event triggers.
-const viewSettings = `set local lock_timeout = '1s'; set local idle_in_transaction_session_timeout = '5s'; set local statement_timeout = 0;
+const viewSettings = `set local lock_timeout = '800ms'; set local idle_in_transaction_session_timeout = '5s'; set local statement_timeout = 0;
 set local quote_all_identifiers = off; set local jit = off;
 select pg_catalog.set_config('search_path', pg_catalog.concat_ws(', ', 'pg_catalog', nullif(pg_catalog.current_setting('search_path'), '')), true)`
 
-// inTransaction runs do in a transaction that waits for no lock longer than a second. So a long query of a view delays other
-// readers of this view for a second at most.
+// inTransaction runs do in a transaction that waits for each lock less than a second. So a long query of a view hardly delays
+// other readers of this view, and the node gives way before PostgreSQL would end an administrator's statement for a deadlock.
 func (v *views) inTransaction(ctx context.Context, do func(context.Context, pgx.Tx) error) error {
 	return readSlowly(ctx, v.store, func(ctx context.Context, c *pgxpool.Conn) error {
 		return pgx.BeginTxFunc(ctx, c, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
