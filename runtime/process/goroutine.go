@@ -19,8 +19,9 @@ type role uint8
 const (
 	// inPlain is a goroutine that the program has started. Others may wait for a value that it sends.
 	inPlain role = iota
-	// inGroup is a goroutine of sync.WaitGroup.Go or of errgroup. Its group notices when it exits.
-	inGroup
+	// inErrGroup is a goroutine of errgroup, and inWaitGroup one of sync.WaitGroup.Go. Their groups notice when they exit.
+	inErrGroup
+	inWaitGroup
 	// inCode is the goroutine of the process's method, and inBranch that of a branch of First.
 	inCode
 	inBranch
@@ -28,6 +29,9 @@ const (
 	inStep
 	inTurn
 )
+
+// isOfProgram reports whether the program has started the goroutine.
+func (r role) isOfProgram() bool { return r <= inWaitGroup }
 
 // caller is the goroutine that begins a step.
 type caller struct {
@@ -77,8 +81,10 @@ func roleOf(function string) role {
 		return inStep
 	case name == "process.runInTurn":
 		return inTurn
-	case strings.HasPrefix(name, "sync.(*WaitGroup).Go."), strings.HasPrefix(name, "errgroup.(*Group)."):
-		return inGroup
+	case strings.HasPrefix(name, "errgroup.(*Group)."):
+		return inErrGroup
+	case strings.HasPrefix(name, "sync.(*WaitGroup).Go."):
+		return inWaitGroup
 	}
 	return inPlain
 }
@@ -103,8 +109,9 @@ type goroutines struct {
 	result error
 	// strands has the strand of each other goroutine that has begun a step, by its number.
 	strands map[uint64]int64
-	// hasPlain and hasGroup are true if a goroutine with that role has begun a step. hasJoined is true if such a step has returned.
-	hasPlain, hasGroup, hasJoined bool
+	// hasForeign is true if a goroutine of the program has begun a step, and hasPlain if it belongs to no group. hasJoined is true if
+	// a step has returned in another goroutine than that of the method.
+	hasForeign, hasPlain, hasJoined bool
 	// mayHaveSpawned is false while the code certainly has started no goroutine. created is the number of all goroutines of the
 	// program at the time when the code went on.
 	mayHaveSpawned bool
@@ -143,7 +150,7 @@ func (g *goroutines) meet(c caller) {
 	}
 	g.strands[c.id] += 0
 	g.mayHaveSpawned = true
-	g.hasPlain, g.hasGroup = g.hasPlain || c.role == inPlain, g.hasGroup || c.role == inGroup
+	g.hasForeign, g.hasPlain = g.hasForeign || c.role.isOfProgram(), g.hasPlain || c.role == inPlain
 }
 
 // isParallel reports whether other goroutines have begun steps.

@@ -43,6 +43,38 @@ func fanOuts() map[string]func(f func(i int) error) error {
 			}
 			return all.Wait()
 		},
+		"pipeline": func(f func(int) error) error {
+			all, ctx := errgroup.WithContext(context.Background())
+			work := make(chan int)
+			all.Go(func() error {
+				for i := range 3 {
+					select {
+					case work <- i:
+					case <-ctx.Done():
+					}
+				}
+				close(work)
+				return nil
+			})
+			all.Go(func() error {
+				for i := range work {
+					if err := f(i); err != nil {
+						return err
+					}
+				}
+				return nil
+			})
+			return all.Wait()
+		},
+		"Wait, then receive": func(f func(int) error) error {
+			var all sync.WaitGroup
+			results := make(chan error, 3)
+			for i := range 3 {
+				all.Go(func() { results <- f(i) })
+			}
+			all.Wait()
+			return errors.Join(<-results, <-results, <-results)
+		},
 		"Add and Done": func(f func(int) error) error {
 			var all sync.WaitGroup
 			var errs [3]error
@@ -125,6 +157,41 @@ func TestGoroutineOutlivesStep(t *testing.T) {
 		}, mode)
 		sleeps(t, c, pid)
 		c.Advance(day)
+		await(t, pid, "end")
+	})
+}
+
+// TestWaitInTheBackground leaves a wait behind that the process has not needed.
+func TestWaitInTheBackground(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		c, pid := startOne(t, func(p *process) error {
+			go cajun.Wait(p, "cancellation", cajun.NoLimit, approved)
+			p.Sleep("night", time.Hour)
+			return setEnd(p, 1)
+		}, mode)
+		c.Advance(day)
+		until(t, "the end", func() bool { return strings.HasPrefix(shown(t, c, pid), "ENDED") })
+	})
+}
+
+// TestIgnoredError has code that relies on the result of a step which returns no final error.
+func TestIgnoredError(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		_, pid := startOne(t, func(p *process) error {
+			var all sync.WaitGroup
+			var first string
+			all.Go(func() {
+				pages, _ := cajun.Step(p, "list", func(ctx context.Context, _ string) ([]string, error) {
+					if cajun.AttemptFrom(ctx).Number == 1 {
+						return nil, errors.New("away")
+					}
+					return []string{"a"}, nil
+				})
+				first = pages[0]
+			})
+			all.Wait()
+			return setEnd(p, first)
+		}, mode)
 		await(t, pid, "end")
 	})
 }

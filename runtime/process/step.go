@@ -231,7 +231,7 @@ func (s *step) end() bool {
 		r.steps[s.name], r.hasProgressed = s.row, true
 	}
 	r.since, r.latest, r.isAsleep = time.Now(), max(r.latest, s.row.GetEndedNanos()), false
-	r.mayLinger = r.mayLinger || s.role == inPlain || s.role == inGroup
+	r.mayLinger = r.mayLinger || s.role.isOfProgram()
 	s.setWorking(false)
 	if s.role != inCode && s.role != inStep && len(r.active) > 1 {
 		r.enqueue(s, s.row.GetEndedNanos())

@@ -31,7 +31,7 @@ const (
 func (r *Run) unwind() bool {
 	r.mu.Lock()
 	_, isUnknown := r.over.(*unknownStep)
-	goesOn := r.hasPlain || r.hasGroup || isUnknown
+	goesOn := r.hasForeign || isUnknown
 	r.mu.Unlock()
 	if goesOn {
 		r.conditions.Lock()
@@ -41,7 +41,7 @@ func (r *Run) unwind() bool {
 	r.mu.Lock()
 	r.unwound = time.Now()
 	steps := slices.SortedFunc(maps.Keys(r.active), func(x, y *step) int { return cmp.Compare(y.role, x.role) })
-	isGradual := r.hasPlain
+	isGradual := r.hasForeign
 	r.mu.Unlock()
 	for i, s := range steps {
 		if close(s.released); isGradual && i&(i+1) == 0 { // after 1, 2, 4, ... of them
@@ -128,8 +128,9 @@ func (s *step) exits() bool {
 	switch {
 	case r.refused >= maxRefused, r.result != nil, s.role == inStep, s.role == inTurn:
 		return true
-	case s.role == inGroup:
+	case s.role == inWaitGroup && s.read != nil && s.kind != statev1.Step_KIND_WAIT:
+		// Such code may ignore the error, and would crash the program with the missing result.
 		return !r.method.needsErrors.Load()
 	}
-	return s.role != inPlain && !r.hasPlain
+	return !s.role.isOfProgram() && !r.hasPlain
 }

@@ -112,14 +112,11 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 	})
 	t.Log("no goroutines after", time.Since(began))
 	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })
-	c.Kill(0)
-	c.Restart(0)
+	c.Kill(0) // without a restart, because the moves after it would end runs
 	began = time.Now()
-	for node := range 2 {
-		clock := c.Node(node).Runtime().Actors().Clock
-		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(31*day)); err != nil {
-			t.Fatal(err)
-		}
+	clock := c.Node(1).Runtime().Actors().Clock
+	if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(31*day)); err != nil {
+		t.Fatal(err)
 	}
 	for last := int64(0); ended.Load() < int64(n); last = ended.Load() { // the time depends on their number
 		until(t, "more processes end", func() bool { return ended.Load() > last })

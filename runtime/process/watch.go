@@ -80,32 +80,29 @@ func (r *Run) decide() (pause time.Duration, sleeps bool) {
 		}
 		return left <= 0
 	}
-	patience := shortHold
-	if r.isPatient {
-		patience = longHold
-	}
 	isIdle := r.working == 0 && len(r.queue) == 0 && len(r.active) > 0
 	switch {
 	case r.result != nil && r.result != errDone:
 		r.finishLocked(r.result)
-	case r.result != nil && !r.hasJoined && len(r.active) > 0:
+	case r.result != nil && r.hasForgotten():
 		r.finishLocked(errUnwaited)
 	case r.result != nil && r.working+len(r.queue)+len(r.failing) == 0: // goroutines that only wait are not needed any more
 		if hasPassed(r.graded(0, time.Millisecond, time.Millisecond), r.since) {
 			r.finishLocked(errDone)
 		}
-	case len(r.failing) > 0 && hasPassed(r.graded(0, startTime, shortHold), r.failing[0].failedAt):
+	case len(r.failing) > 0 && hasPassed(r.graded(0, startTime, shortHold), r.failing[0].failedAt),
+		len(r.failing) > 0 && isIdle && r.isRoutine() && hasPassed(startTime, r.since):
 		r.finishLocked(r.failing[0].failure)
 	case len(r.failing) == 0 && r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
 		r.finishLocked(errStopped)
-	case len(r.queue) > 0 && pause == 0 && hasPassed(patience, r.since):
+	case len(r.queue) > 0 && pause == 0 && hasPassed(r.patience(), r.since):
 		r.unstall()
 		r.since = time.Now()
 		r.nudge()
 	case r.search != nil:
 		if r.search.isDone || isIdle && hasPassed(r.graded(0, shortHold, shortHold), r.since) {
 			r.search.end()
-			if !r.hasPlain && !r.hasGroup || hasPassed(longHold, r.since) { // its end would outdate the conditions
+			if !r.hasForeign || hasPassed(longHold, r.since) { // its end would outdate the conditions
 				r.finishLocked(errWaits)
 			}
 		}
@@ -117,6 +114,36 @@ func (r *Run) decide() (pause time.Duration, sleeps bool) {
 		return pause, r.isAsleep
 	}
 	return pause, false
+}
+
+// isRoutine reports whether the process has failed so often that this run need not wait for slow goroutines. Some runs still do.
+// So a day of retries passes quickly in a test. r.mu is held.
+func (r *Run) isRoutine() bool {
+	const patientRuns = 16
+	attempts := r.row.GetRetry().GetAttempts()
+	return !r.hasProgressed && attempts > patientRuns && attempts%patientRuns != 0
+}
+
+// patience returns how long the steps of the queue wait for goroutines that reach no step. r.mu is held.
+func (r *Run) patience() time.Duration {
+	switch {
+	case r.isPatient:
+		return longHold
+	case r.isRoutine() && HasStopped(r.row) && r.queue[0].row == nil:
+		return startTime
+	}
+	return shortHold
+}
+
+// hasForgotten reports whether the method has returned without a look at its goroutines. It may leave waits behind that have
+// lasted beside its own steps, such as one for a cancellation. r.mu is held.
+func (r *Run) hasForgotten() bool {
+	for s := range r.active {
+		if !r.hasJoined && (s.row == nil || isAttempted(s.row) || s.row.GetBeganNanos() > s.last) {
+			return true
+		}
+	}
+	return false
 }
 
 // fallAsleep stores the waits of a process that only waits. Its run stays in memory for a while.

@@ -22,7 +22,7 @@ type codeFile struct {
 	aliases map[string]bool   // other names of cajun.Process in this package
 }
 
-// step is a call of Step, Turn, Wait or Sleep in a process.
+// step is a call of Step, Turn, Wait, Sleep or SleepUntil in a process.
 type step struct {
 	kind string
 	name ast.Expr
@@ -120,7 +120,7 @@ func (f codeFile) step(call *ast.CallExpr, above []ast.Node) (s step, ok bool) {
 	} else if !f.isVariableOfProcess(process) {
 		return s, false
 	}
-	if !slices.Contains([]string{"Step", "Turn", "Wait", "Sleep"}, called.Sel.Name) || len(args) < 2 {
+	if !slices.Contains([]string{"Step", "Turn", "Wait", "Sleep", "SleepUntil"}, called.Sel.Name) || len(args) < 2 {
 		return s, false
 	}
 	s = step{kind: called.Sel.Name, name: args[0], call: call, path: append(slices.Clone(above), call)}
