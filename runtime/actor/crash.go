@@ -159,12 +159,12 @@ func markFirstMessages(a *activation) {
 
 // screenProcesses prepares the suspects among the processes that are due, right before they start. It stores their marks, or
 // the crashes that have left their marks behind.
-func screenProcesses(d *durable) {
+func screenProcesses(d *durable, now int64) {
 	if !d.hasProcesses.Load() && d.suspects == nil {
 		return
 	}
 	a := d.activation
-	now, due := a.shard.node.Clock.Now(), make(map[uint64]*statev1.StoredTask)
+	due := make(map[uint64]*statev1.StoredTask)
 	d.participant.Lock()
 	for number, row := range d.journal.NextProcesses {
 		isSuspect := row.GetRetry().GetCrashes() > 0 || d.suspects != nil && d.suspects.processes[number]

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -111,4 +112,25 @@ func TestCrashesAreAttempts(t *testing.T) {
 			t.Errorf("the next step has begun with attempt %v", got)
 		}
 	})
+}
+
+// TestRetriesAfterCrash lets the time jump at any moment between the failures of a process that was running at a crash. It must
+// not miss a retry. The test needs real time for that.
+func TestRetriesAfterCrash(t *testing.T) {
+	t.Parallel()
+	begun := make(chan bool)
+	var isFirst atomic.Bool
+	c, _ := startOne(t, func(p *process) error {
+		return p.Step("a", func(ctx context.Context, _ string) error {
+			if !isFirst.Swap(true) {
+				close(begun)
+				<-ctx.Done()
+			}
+			return errors.New("away")
+		})
+	})
+	<-begun
+	crash(c)
+	c.Advance(day + time.Minute)
+	letter(t, c)
 }

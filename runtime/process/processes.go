@@ -87,8 +87,7 @@ const lookAgain = time.Minute
 // Start starts the processes of an actor that are due. Of each method, one runs at a time. It returns the time at which the
 // next one is due, or 0. The caller holds the lock of j. If begin is not nil, the caller must call it when everything in j
 // is stored, or with the error if that fails. A process must not begin before its start is stored.
-func (s *Processes) Start(key string, j *journal.Actor) (next int64, begin func(error)) {
-	now := s.Clock.Now()
+func (s *Processes) Start(key string, j *journal.Actor, now int64) (next int64, begin func(error)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var ready []func(error)
