@@ -31,8 +31,9 @@ func (c *Cluster) finish(g *gate) cajun.Option {
 	return cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
 		g.given = *cfg
 		if cfg.Link.TLS != nil && cfg.Link.Transport == c.transport {
-			return errors.New("WithTLS has no effect, because the link of the cluster is in memory: leave the option out, " +
-				"or add cajun.WithTransport(connectlink.New())")
+			// Tests may pass all options of their program, so this is no failure.
+			c.t.Log("cajuntest: WithTLS has no effect, because the link of the cluster is in memory: to test it, add " +
+				"cajun.WithTransport(connectlink.New())")
 		}
 		if cfg.Metadata == nil && len(cfg.OpenStores) == 0 {
 			return nil // Start explains the mistake

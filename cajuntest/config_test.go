@@ -122,6 +122,9 @@ func TestOptionsWithoutEffect(t *testing.T) {
 		defer failing.cleanup()
 		own := cajuntest.Start(failing, 2, cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithClock(member.SystemClock()))
 		plain := cajuntest.Start(failing, 1)
+		if got := failing.run(func() { plain.Add(cajun.WithTLS(new(tls.Config))) }); got != "" {
+			t.Errorf("an option of the program fails the test: %s", got)
+		}
 		for want, f := range map[string]func(){
 			"Pause cannot":             func() { own.Pause(0) },
 			"Partition cannot":         func() { own.Partition(0, 1) },
@@ -129,7 +132,6 @@ func TestOptionsWithoutEffect(t *testing.T) {
 			"Refuse cannot":            func() { own.Refuse(0, 1) },
 			"Faults cannot":            func() { own.Faults(link.Faults{Seed: 1}) },
 			"StepClock cannot":         func() { own.StepClock(0, time.Hour) },
-			"WithTLS has no effect":    func() { plain.Add(cajun.WithTLS(new(tls.Config))) },
 			"others that of an option": func() { plain.Add(cajun.WithState(memstate.New())) },
 		} {
 			if got := failing.run(f); !strings.Contains(got, want) {
