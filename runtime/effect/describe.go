@@ -108,12 +108,12 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 	return a, nil
 }
 
-// learn reads what the run has begun with. It returns the hidden values in it.
-func (d *description) learn() (secrets map[string]bool) {
-	secrets, d.clock.isLearning = make(map[string]bool), true
+// learn reads what the run has begun with.
+func (d *description) learn() {
+	d.clock.isLearning = true
 	defer func() { d.clock.isLearning = false }()
 	for _, a := range d.actors {
-		w := &writer{types: a.kind.Types(), clock: d.clock, secrets: secrets}
+		w := &writer{types: a.kind.Types(), clock: d.clock}
 		if d.request != nil {
 			w.message(d.request.ProtoReflect())
 		}
@@ -121,13 +121,28 @@ func (d *description) learn() (secrets map[string]bool) {
 			w.message(a.before)
 		}
 	}
-	return secrets
+}
+
+// secrets returns the hidden values of the request, the states and the messages.
+func (d *description) secrets() secrets {
+	s := secrets{}
+	for _, a := range d.actors {
+		if d.request != nil {
+			s.addMessage(d.request.ProtoReflect(), a.kind.Types(), false)
+		}
+		s.addMessage(a.before, a.kind.Types(), false)
+		s.addMessage(a.after, a.kind.Types(), false)
+		for _, to := range a.receivers {
+			s.addMessage(to.request, a.kind.Types(), false)
+		}
+	}
+	return s
 }
 
 // effects returns the effect with all values, and the one without hidden values.
 func (d *description) effects() (whole, shown *effectv1.Effect) {
-	secrets := d.learn()
-	whole, shown = d.effect(false, secrets), d.effect(true, secrets)
+	d.learn()
+	whole, shown = d.effect(false, nil), d.effect(true, d.secrets())
 	if proto.Size(shown) > maxBytes {
 		whole.Refusal = fmt.Sprintf("they have more than %d KiB: change less in one call", maxBytes>>10)
 	}
@@ -135,16 +150,16 @@ func (d *description) effects() (whole, shown *effectv1.Effect) {
 	return whole, shown
 }
 
-func (d *description) effect(hides bool, secrets map[string]bool) *effectv1.Effect {
+func (d *description) effect(hides bool, secrets secrets) *effectv1.Effect {
 	e := new(effectv1.Effect)
 	for _, a := range d.actors {
-		c := &comparison{writer: &writer{types: a.kind.Types(), clock: d.clock, hides: hides, secrets: secrets}, isDeleted: a.GetIsDeleted()}
+		c := &comparison{writer: &writer{types: a.kind.Types(), clock: d.clock, hides: hides}, isDeleted: a.GetIsDeleted()}
 		if a.before != nil {
 			c.messages("", a.before, a.after)
 		}
 		out := &effectv1.Actor{Kind: nameOf(a.kind), Key: a.key, IsDeleted: a.GetIsDeleted(), Publishes: a.GetPublishes(), Changes: c.changes}
 		for i, task := range a.GetTasks() {
-			out.Tasks = append(out.Tasks, describeTask(c.writer, task, a.receivers[i]))
+			out.Tasks = append(out.Tasks, describeTask(c.writer, task, a.receivers[i], secrets))
 		}
 		if c.isIncomplete {
 			e.Refusal = "those of " + out.Kind + " have fields that this node does not know: try again when all nodes run one version"
@@ -156,10 +171,10 @@ func (d *description) effect(hides bool, secrets map[string]bool) *effectv1.Effe
 	return e
 }
 
-func describeTask(w *writer, shown *linkv1.ShownTask, to receiver) *effectv1.Task {
+func describeTask(w *writer, shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
 	m := shown.GetMessage()
 	if m == nil {
-		return describeStatement(w, shown.GetStatement())
+		return describeStatement(w, shown.GetStatement(), secrets)
 	}
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
 	if link.TaskKind(m.GetTask()) == link.TaskUnschedule {
@@ -192,14 +207,14 @@ func describeTask(w *writer, shown *linkv1.ShownTask, to receiver) *effectv1.Tas
 	return t
 }
 
-// describeStatement hides the arguments that equal the value of a hidden field.
-func describeStatement(w *writer, s *linkv1.Statement) *effectv1.Task {
+// describeStatement hides the arguments that contain a secret.
+func describeStatement(w *writer, s *linkv1.Statement, secrets secrets) *effectv1.Task {
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_STATEMENT, Sql: strings.ToValidUTF8(s.GetSql(), "?")}
 	for _, arg := range s.GetArgs() {
 		text := w.string(string(arg.GetValue()))
 		if arg.GetIsNull() {
 			text = "null"
-		} else if w.hides && w.secrets[string(arg.GetValue())] {
+		} else if secrets.areIn(string(arg.GetValue())) {
 			text = hidden
 		}
 		t.Arguments = append(t.Arguments, text)

@@ -152,7 +152,8 @@ func scripts() map[string]lab.Script {
 		},
 		"sql": func(ctx context.Context, a *lab.Account, _ string) error {
 			a.State.Pin = "4711"
-			return actor.Execute(ctx, state.Statement{SQL: "insert into t\n  values ($1, $2, $3)", Args: [][]byte{[]byte("a"), nil, []byte("4711")}})
+			return actor.Execute(ctx, state.Statement{SQL: "insert into t\n  values ($1, $2, $3, $4)",
+				Args: [][]byte{[]byte("a"), nil, []byte("4711"), []byte(`{"pin":"4711"}`)}})
 		},
 		"OnActivate new": func(ctx context.Context, a *lab.Account, _ string) error {
 			return cajun.Schedule(ctx, a.Other("new").Tell, hello, cajun.Timer{Name: "welcome", After: time.Second})
@@ -199,7 +200,7 @@ func TestEffects(t *testing.T) {
 
 func TestStatementsAndLaterWork(t *testing.T) {
 	inLab(t, scripts(), func(s *site) {
-		if got := s.preview(run("sql")).GetText(); !strings.HasSuffix(got, `runs "insert into t values ($1, $2, $3)" with ["a", null, (hidden)]`+"\n") {
+		if got := s.preview(run("sql")).GetText(); !strings.HasSuffix(got, `runs "insert into t values ($1, $2, $3, $4)" with ["a", null, (hidden), (hidden)]`+"\n") {
 			s.Error(got)
 		}
 		for _, line := range []string{run("calls"), `Account/new Put {}`} {

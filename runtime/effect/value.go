@@ -22,15 +22,14 @@ type writer struct {
 	types column.Types
 	// clock is nil for values that were stored before.
 	clock *clock
-	// hides is true for people. secrets collects the hidden values otherwise.
-	hides   bool
-	secrets map[string]bool
+	// hides is true for people.
+	hides bool
 	// isIncomplete is set if a value has parts that this node does not know.
 	isIncomplete bool
 }
 
 // old returns the writer for the values before a change.
-func (w *writer) old() *writer { return &writer{types: w.types, hides: w.hides, secrets: w.secrets} }
+func (w *writer) old() *writer { return &writer{types: w.types, hides: w.hides} }
 
 // field returns the value of a field, which may be a list or a map.
 func (w *writer) field(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
@@ -66,9 +65,6 @@ func (w *writer) nested(f protoreflect.FieldDescriptor, v protoreflect.Value) st
 
 // one returns one value of a field.
 func (w *writer) one(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
-	if column.IsHidden(f) && !w.hides {
-		w.secrets[v.String()] = true
-	}
 	relative := ""
 	switch x := v.Interface().(type) {
 	case protoreflect.Message:
