@@ -2,6 +2,7 @@ package cajunpg
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -109,15 +110,16 @@ func TestExecValues(t *testing.T) {
 	}
 }
 
-// TestExecWithoutTypes checks a table that only an earlier statement makes visible, and a store without an encoder.
+// TestExecWithoutTypes checks a table that only a function in an earlier statement makes visible, and a store without an encoder.
 func TestExecWithoutTypes(t *testing.T) {
 	t.Parallel()
 	for _, wrap := range []func(state.Store) state.Store{unwrapped, func(s state.Store) state.Store { return noEncoder{s} }} {
 		s := newScripts(t, wrap)
 		s.db.Do("create table hidden (day date, note text)")
+		s.db.Do("create function enter() returns text language sql as $$ select set_config('search_path', '" + s.schema + "', true) $$")
 		insert := func(note any) error {
 			return s.run(t.Context(), "a", func(ctx context.Context) error {
-				if err := Exec(ctx, "select set_config('search_path', $1, true)", s.schema); err != nil {
+				if err := Exec(ctx, "select "+s.schema+".enter()"); err != nil {
 					return err
 				}
 				return Exec(ctx, "insert into hidden values ($1, $2)", newYear(), note)
@@ -129,6 +131,41 @@ func TestExecWithoutTypes(t *testing.T) {
 		if err := insert([]byte("abc")); err == nil || !strings.Contains(err.Error(), "$2, a []uint8, depends on the type") {
 			t.Errorf("bytes: %v", err)
 		}
+	}
+}
+
+// TestExecAfterSearchPath checks that values get the types of the table that their statement finds, and that the setting runs
+// without an effect before the commit.
+func TestExecAfterSearchPath(t *testing.T) {
+	t.Parallel()
+	s := newScripts(t, unwrapped)
+	s.db.Do("create table files (content bytea, note text); create sequence visits")
+	insert := func(setting string, content, note any) error {
+		return s.run(t.Context(), "a", func(ctx context.Context) error {
+			return errors.Join(Exec(ctx, setting, s.schema), Exec(ctx, "insert into files values ($1, $2)", content, note))
+		})
+	}
+	if err := insert("select set_config('search_path', $1, false), pg_advisory_lock(4711)", []byte(`a\b`), []byte("abc")); err != nil ||
+		s.db.Number(`select count(*) from files where content = '\x615c62' and note = 'abc'`) != 1 {
+		t.Errorf("bytes: %v", err)
+	}
+	if n := s.db.Number("select count(*) from pg_locks where locktype = 'advisory' and objid = 4711"); n != 0 {
+		t.Errorf("%d locks are left", n)
+	}
+	if err := insert("select set_config('search_path', $1, true), nextval('"+s.schema+".visits')", nil, true); err != nil ||
+		s.db.Number("select last_value from visits") != 1 {
+		t.Errorf("a setting in a statement that writes: %v", err)
+	}
+}
+
+// TestExecOnUnreadyObject checks that the caller gets the reason of a refusal that no retry ends.
+func TestExecOnUnreadyObject(t *testing.T) {
+	t.Parallel()
+	s := newScripts(t, unwrapped)
+	s.db.Do("create materialized view prices as select 1 with no data")
+	err := s.run(t.Context(), "a", func(ctx context.Context) error { return Exec(ctx, "select * from "+s.schema+".prices") })
+	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "has not been populated") {
+		t.Errorf("the call returned %v", err)
 	}
 }
 

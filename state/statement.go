@@ -24,9 +24,10 @@ func (s Statement) Size() int {
 // An ArgEncoder converts Go values to the Args of a Statement. The text of a value depends on the type of its parameter, which
 // only the database knows.
 type ArgEncoder interface {
-	// EncodeArgs returns the Args for a statement of an actor in the shard. It runs no statement. It returns an *ArgError if a
-	// value does not fit, and a *StatementError if the database refuses the SQL. After other errors, a retry may succeed.
-	EncodeArgs(ctx context.Context, shard Shard, sql string, args []any) ([][]byte, error)
+	// EncodeArgs returns the Args for a statement of an actor in the shard. earlier has the statements that its handler has added
+	// before, because they can decide which table a name means. EncodeArgs changes nothing. It returns an *ArgError if a value
+	// does not fit, and a *StatementError if the database refuses the SQL. After other errors, a retry may succeed.
+	EncodeArgs(ctx context.Context, shard Shard, earlier []Statement, sql string, args []any) ([][]byte, error)
 }
 
 // ArgError is returned if a Go value cannot be a parameter of a statement. Its text does not contain the value.

@@ -53,8 +53,10 @@ func describeStatement(f *rpc.Failure, refused *state.StatementError) {
 	f.InternalText = true
 	f.Message = rpc.CleanText("the turn is undone, because the database has refused its statement: " + refused.Err.Error())
 	switch class := refused.Code[:min(2, len(refused.Code))]; {
-	case refused.Code == "57014": // it has taken too long
+	case refused.Code == "57014", refused.Code == "53400": // it has taken too long, or has reached a configured limit
 		f.Code = connect.CodeResourceExhausted
+	case class == "55" && refused.Code != "55P03": // no lock, but an object that is not ready, such as a published table without a key
+		f.Code = connect.CodeFailedPrecondition
 	case strings.Contains("40 53 55 57 58", class): // conflicts, missing resources, locks, operators, the system
 		f.Code, f.Retryable = connect.CodeUnavailable, true
 	case class == "22": // wrong values

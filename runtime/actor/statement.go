@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"connectrpc.com/connect/v2"
 
@@ -39,8 +40,9 @@ func turnOfStatement(ctx context.Context) (*Turn, *rpc.Failure) {
 // fault never becomes the stored reply of a call.
 func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]any) ([][]byte, error)) ([][]byte, error) {
 	t, fail := turnOfStatement(ctx)
+	var earlier []state.Statement
 	if fail == nil {
-		fail = t.changeStatements(func(*[]state.Statement) *rpc.Failure { return nil }) // checks that the turn may have some
+		fail = t.changeStatements(func(own *[]state.Statement) *rpc.Failure { earlier = slices.Clone(*own); return nil })
 	}
 	if fail != nil {
 		return nil, fail.Err()
@@ -52,7 +54,7 @@ func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]an
 	}
 	ctx, cancel := context.WithTimeout(shard.ctx, loadTimeout) // as for a load: pgx closes the connection of a cancelled request
 	defer cancel()
-	texts, err := encoder.EncodeArgs(ctx, shard.id, sql, args)
+	texts, err := encoder.EncodeArgs(ctx, shard.id, earlier, sql, args)
 	if err == nil {
 		return texts, nil
 	}

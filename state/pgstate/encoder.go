@@ -1,6 +1,7 @@
 package pgstate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,7 +34,7 @@ func newEncoder(cs *pgclient.Connections, maxConns int32) *encoder {
 }
 
 // EncodeArgs implements state.ArgEncoder.
-func (e *encoder) EncodeArgs(ctx context.Context, _ state.Shard, sql string, args []any) (texts [][]byte, err error) {
+func (e *encoder) EncodeArgs(ctx context.Context, _ state.Shard, earlier []state.Statement, sql string, args []any) (texts [][]byte, err error) {
 	if texts, ok := pgclient.PlainArgs(args); ok {
 		return texts, nil
 	}
@@ -50,7 +51,7 @@ func (e *encoder) EncodeArgs(ctx context.Context, _ state.Shard, sql string, arg
 	}
 	var unfit error
 	err = e.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		types, err := parameterTypes(ctx, c.Conn().PgConn(), sql)
+		types, err := typesAfter(ctx, c.Conn().PgConn(), earlier, sql)
 		if err == nil {
 			texts, unfit = pgclient.TypedArgs(c.Conn().TypeMap(), types, args)
 		}
@@ -70,6 +71,50 @@ func (e *encoder) EncodeArgs(ctx context.Context, _ state.Shard, sql string, arg
 		return nil, &state.ArgError{Reason: unfit.Error(), Err: errors.Unwrap(unfit)}
 	}
 	return texts, nil
+}
+
+// setsPath reports whether a statement may be a call of set_config that decides which table a name means.
+func setsPath(s state.Statement) bool {
+	sql := strings.ToLower(s.SQL)
+	if !strings.Contains(sql, "set_config") {
+		return false
+	}
+	all := sql + strings.ToLower(string(slices.Concat(s.Args...)))
+	return strings.Contains(all, "search_path") || strings.Contains(all, "role")
+}
+
+// typesAfter is parameterTypes with the search path and the role that earlier statements set. These run in a transaction that
+// cannot write, and is rolled back. They are left out if they need more, such as the rows of other statements.
+func typesAfter(ctx context.Context, c *pgconn.PgConn, earlier []state.Statement, sql string) (types []uint32, err error) {
+	if !slices.ContainsFunc(earlier, setsPath) {
+		return parameterTypes(ctx, c, sql)
+	}
+	var b statementBatch
+	b.add("begin read only")
+	for _, s := range earlier {
+		if setsPath(s) {
+			b.add(limitStatement)
+			b.add(s.SQL, s.Args...)
+		}
+	}
+	err = c.ExecBatch(ctx, &b.parts).Close()
+	code := pgclient.Code(err)
+	if err == nil {
+		types, err = parameterTypes(ctx, c, sql)
+	}
+	if failure := c.Exec(ctx, "rollback;"+releaseSession).Close(); failure != nil {
+		_ = c.Close(ctx) // the pool opens another one
+		return nil, cmp.Or(err, failure)
+	}
+	if code != "" && !mayPass(code) {
+		return parameterTypes(ctx, c, sql)
+	}
+	return types, err
+}
+
+// mayPass reports whether an error is about a lock, a conflict or the server, and not about the statement.
+func mayPass(code string) bool {
+	return code == lockNotAvailable || slices.Contains([]string{"08", "40", "53", "57", "58"}, code[:min(2, len(code))])
 }
 
 // parameterTypes returns the OIDs of the parameters of a statement, which does not run. The request is one transaction, and
