@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/emptypb"
@@ -37,7 +38,7 @@ func serveExtension(h *handler, t *transfer, r *http.Request) bool {
 			return true
 		}
 	}
-	extension := h.extensions[r.URL.Path]
+	extension := h.extensions[strings.TrimSuffix(r.URL.Path, "/")]
 	if extension == nil {
 		return false
 	}

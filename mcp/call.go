@@ -29,6 +29,8 @@ type toolCall struct {
 	// answer replaces the reply of the actor. note follows it.
 	answer *sdk.CallToolResult
 	note   string
+	// isDone is true if the actor has replied, and its changes are stored.
+	isDone bool
 }
 
 func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
@@ -57,6 +59,8 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 		e.needsLogin.Store(true)
 	}
 	switch {
+	case err != nil && c.isDone && !isTemporary(err): // for example, JSON cannot express the reply
+		return failed("%v. The call is done, and only its reply is missing. Do not repeat it.", err), nil
 	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():
 		return failed("%v. The call may have been executed. Repeat it with the same arguments, because it has its effect once.", err), nil
 	case err != nil:
@@ -112,6 +116,7 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 	if c.answer != nil {
 		return nil, nil
 	}
+	c.isDone = true
 	return result.Reply, nil
 }
 

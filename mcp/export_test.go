@@ -8,6 +8,9 @@ import (
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
+// MaxSessions bounds the sessions of a gateway.
+const MaxSessions = maxSessions
+
 // Described is a tool without an actor.
 type Described struct {
 	*sdk.Tool

@@ -2,6 +2,7 @@ package mcp_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/cajun-go/cajun"
@@ -86,6 +88,69 @@ func TestSessions(t *testing.T) {
 	as(other, 404, "POST", "alice")
 }
 
+func TestNoUserTakesAllSessions(t *testing.T) {
+	h := gateway.NewHandler(start(t).Node(1), gateway.WithAuthorize(login), mcp.Serve())
+	var users, ids []string
+	begin := func(user string) {
+		id := send(t, h, 200, "POST", mcp.Path, initialize, "User", user).Header().Get("Mcp-Session-Id")
+		if users, ids = append(users, user), append(ids, id); id == "" {
+			t.Errorf("%s gets no session", user)
+		}
+	}
+	as := func(i, want int, method string) {
+		t.Helper()
+		send(t, h, want, method, mcp.Path, list, "User", users[i], "Mcp-Session-Id", ids[i])
+	}
+	begin("alice")
+	for range mcp.MaxSessions - 1 {
+		begin("script")
+	}
+	as(1, 200, "POST")
+	begin("bob")    // in place of 2
+	begin("script") // in place of 3
+	for i := range ids {
+		if i == 2 || i == 3 {
+			as(i, 404, "POST")
+		} else {
+			as(i, 204, "DELETE")
+		}
+	}
+}
+
+func TestFaultOfTheLoginCostsNoSession(t *testing.T) {
+	n := start(t).Node(0)
+	for code, want := range map[connect.Code]int{connect.CodeUnavailable: 503, connect.CodeResourceExhausted: 429, connect.CodePermissionDenied: 200} {
+		h := gateway.NewHandler(n, mcp.Serve(), gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) {
+			return "", connect.NewError(code, "no")
+		}))
+		send(t, h, want, "POST", mcp.Path, initialize)
+	}
+}
+
+// mute is a stream that cannot encode replies.
+type mute struct{ connect.ServerStream }
+
+func (mute) Send(any) error { return errors.New("the time is out of range") }
+
+func TestCallWithoutReplyIsNotRepeated(t *testing.T) {
+	s := start(t)
+	h := gateway.NewHandler(s.Node(1), gateway.WithAuthorize(login), mcp.Serve(mcp.Permit(func(gateway.Request, *cajun.Effect) bool { return true })),
+		gateway.WithInterceptors(func(next connect.ServerFunc) connect.ServerFunc {
+			return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
+				if strings.HasSuffix(spec.Procedure, "/Pay") {
+					stream = mute{stream}
+				}
+				return next(ctx, spec, stream)
+			}
+		}))
+	for range 2 {
+		got := send(t, h, 200, "POST", mcp.Path, `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"`+pay+`","arguments":`+payBob+`}}`, "User", "alice")
+		if cents := lab.Get(t, s.Node(0), "alice").GetCents(); !strings.Contains(got.Body.String(), "The call is done") || cents != 400 {
+			t.Errorf("got %s and %d cents", got.Body, cents)
+		}
+	}
+}
+
 func TestOrigins(t *testing.T) {
 	n := start(t).Node(0)
 	closed := gateway.NewHandler(n, mcp.Serve(mcp.SingleUser()))
@@ -94,6 +159,8 @@ func TestOrigins(t *testing.T) {
 	const api = "https://api.example.com"
 	send(t, closed, 200, "POST", api+mcp.Path, list)
 	send(t, closed, 403, "POST", api+mcp.Path, list, "Origin", page)
+	send(t, closed, 200, "POST", api+mcp.Path+"/", list) // as many manuals write it
+	send(t, closed, 403, "POST", api+mcp.Path+"/", list, "Origin", page)
 	send(t, closed, 403, "POST", api+mcp.Path, list, "Origin", api) // DNS rebinding looks like this
 	send(t, closed, 403, "POST", "http://localhost:1/mcp", list, "Origin", "http://localhost:2")
 	send(t, closed, 200, "POST", "http://localhost:1/mcp", list, "Origin", "http://localhost:1")

@@ -47,6 +47,20 @@ func (s *site) stored() (all string) {
 	return all
 }
 
+func TestNoUserTakesAllApprovals(t *testing.T) {
+	s := start(t, mcp.AskOperators())
+	script, alice := &agent{site: s, user: "script"}, &agent{site: s, user: "alice"}
+	again := func(i int) string { return fmt.Sprintf(`{"account":"alice","to":"bob","cents":100,"repeat":%d}`, i+1) }
+	for i := range 1000 {
+		script.wants(pay, again(i), "waits for the approval", 500)
+	}
+	script.wants(pay, again(1000), "cannot be stored for them now", 500)
+	for i := range 10 {
+		alice.wants(pay, again(i), "waits for the approval", 500)
+	}
+	alice.wants(pay, again(10), "cannot be stored for them now", 500)
+}
+
 func TestOperatorsApprove(t *testing.T) {
 	s := start(t, mcp.AskOperators())
 	a := &agent{site: s, user: "alice", spreads: true, answer: yes}

@@ -45,7 +45,7 @@ type server struct {
 }
 
 func newServer(shared *site) *server {
-	s := &server{site: shared, sessions: &sessions{node: shared.node, gateway: rand.Text(), principals: make(map[string]string)}}
+	s := &server{site: shared, sessions: &sessions{node: shared.node, gateway: rand.Text(), byID: make(map[string]*session)}}
 	s.sdk = sdk.NewServer(&sdk.Implementation{Name: "cajun", Version: cajun.Version}, &sdk.ServerOptions{
 		Capabilities: &sdk.ServerCapabilities{Tools: new(sdk.ToolCapabilities)},
 		Instructions: "Each tool calls an actor. A person approves changes before they are stored. It is safe to repeat a call with the " +
@@ -83,6 +83,9 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, why.Error(), status)
 		return
 	}
+	if id := r.Header.Get(sessionHeader); e.hasSession && id != "" {
+		defer s.sessions.leave(id)
+	}
 	s.tools.update(r.Context(), s.site, s.sdk)
 	number := strconv.FormatUint(s.last.Add(1), 10)
 	r.Header.Set(exchangeHeader, number)
@@ -99,7 +102,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // route finds out whether a request belongs to a session of this gateway, or begins one. It returns the status and the reason of a
-// refusal.
+// refusal. A request that has entered a session must leave it.
 func (s *server) route(e *exchange, body []byte) (status int, why error) {
 	var m struct {
 		Method string
@@ -112,19 +115,25 @@ func (s *server) route(e *exchange, body []byte) (status int, why error) {
 	switch {
 	case e.refusal != nil && m.Method == "tools/list":
 		return statusOf(e.refusal), e.refusal
+	case id == "" && (m.Method != "initialize" || m.Params.Capabilities.Elicitation == nil || s.asksOperators):
+	case id == "" && e.refusal == nil:
+		e.hasSession = s.sessions.makeRoom(e.principal)
+	case id == "" && statusOf(e.refusal) == http.StatusForbidden: // it may still call tools
 	case id == "":
-		e.hasSession = m.Method == "initialize" && m.Params.Capabilities.Elicitation != nil && e.refusal == nil && !s.asksOperators &&
-			len(s.sessions.running()) < maxSessions
+		return statusOf(e.refusal), e.refusal // without a session, the client could not ask its user after the fault has ended
 	case e.Header.Get(versionHeader) >= sessionless, s.sessions.isElsewhere(id):
 	case e.refusal != nil:
 		return statusOf(e.refusal), e.refusal // the principal is unknown
-	case !s.sessions.belongsTo(id, e.principal):
+	case !s.sessions.enter(id, e.principal):
 		return http.StatusNotFound, errors.New("nothing was done, because the session has ended or belongs to another user: begin a new one")
 	default:
 		e.hasSession = true
 	}
 	return http.StatusOK, nil
 }
+
+// isTemporary reports whether the same request may succeed later.
+func isTemporary(err error) bool { return statusOf(err) == http.StatusServiceUnavailable }
 
 // statusOf returns the status for an error of the authorizer or of an interceptor.
 func statusOf(refusal error) int {

@@ -1,6 +1,7 @@
 package mcp
 
 import (
+	"cmp"
 	"crypto/rand"
 	"maps"
 	"strings"
@@ -13,7 +14,7 @@ import (
 )
 
 const (
-	// maxSessions bounds the sessions with older clients. Further ones are served without.
+	// maxSessions bounds the sessions with older clients. Further ones replace others, or are served without.
 	maxSessions, sessionTimeout = 1024, 30 * time.Minute
 	sessionHeader               = "Mcp-Session-Id"
 )
@@ -26,38 +27,100 @@ type sessions struct {
 	gateway string
 	server  *sdk.Server
 
-	mu         sync.Mutex
-	principals map[string]string
+	mu   sync.Mutex
+	byID map[string]*session
+	uses uint64
+}
+
+// session has the number of its running requests. used is the value of sessions.uses at the end of the latest one.
+type session struct {
+	principal string
+	requests  int
+	used      uint64
 }
 
 func (s *sessions) newID() string { return s.node.ID() + "." + s.gateway + "." + rand.Text() }
 
-// running returns the IDs of the sessions that have not ended.
-func (s *sessions) running() map[string]bool {
-	ids := make(map[string]bool)
+// running returns the sessions that have not ended, and forgets the others. The caller holds mu.
+func (s *sessions) running() map[string]*sdk.ServerSession {
+	all := make(map[string]*sdk.ServerSession)
 	for session := range s.server.Sessions() {
 		if id := session.ID(); id != "" {
-			ids[id] = true
+			all[id] = session
 		}
 	}
-	return ids
+	maps.DeleteFunc(s.byID, func(id string, _ *session) bool { return all[id] == nil })
+	return all
 }
 
-// bind gives a new session to a principal, and forgets those that have ended.
-func (s *sessions) bind(id, principal string) {
+// makeRoom reports whether a principal may begin a session. It ends others if there are too many, because clients often leave without
+// ending theirs.
+func (s *sessions) makeRoom(principal string) bool {
+	for {
+		spare, isFull := s.takeSpare(principal)
+		if spare == nil {
+			return !isFull
+		}
+		_ = spare.Close() // its client gets the status 404
+	}
+}
+
+// takeSpare returns the session that must end for a new one of a principal, if there are too many. Of the user who has the most, it is
+// the one that has been idle for longest. Nobody loses a session to a user who would then have more.
+func (s *sessions) takeSpare(principal string) (spare *sdk.ServerSession, isFull bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	running := s.running()
-	maps.DeleteFunc(s.principals, func(id, _ string) bool { return !running[id] })
-	s.principals[id] = principal
+	if len(running) < maxSessions {
+		return nil, false
+	}
+	counts := map[string]int{principal: 1}
+	for _, c := range s.byID {
+		counts[c.principal]++
+	}
+	var best *session
+	for id, c := range s.byID {
+		if c.requests > 0 || c.principal != principal && counts[c.principal] <= counts[principal] {
+			continue
+		}
+		if best == nil || cmp.Or(counts[c.principal]-counts[best.principal], cmp.Compare(best.used, c.used)) > 0 {
+			best, spare = c, running[id]
+		}
+	}
+	if spare != nil {
+		delete(s.byID, spare.ID())
+	}
+	return spare, true
 }
 
-// belongsTo reports whether a principal has a running session with this ID here.
-func (s *sessions) belongsTo(id, principal string) bool {
+// bind gives a new session to a principal.
+func (s *sessions) bind(id, principal string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	owner, ok := s.principals[id]
-	return ok && owner == principal && s.running()[id]
+	s.uses++
+	s.byID[id] = &session{principal: principal, used: s.uses}
+}
+
+// enter reports whether a principal has a running session with this ID here. makeRoom then spares it until leave.
+func (s *sessions) enter(id, principal string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.running()
+	c := s.byID[id]
+	if c == nil || c.principal != principal {
+		return false
+	}
+	c.requests++
+	return true
+}
+
+func (s *sessions) leave(id string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if c := s.byID[id]; c != nil {
+		s.uses++
+		c.requests, c.used = c.requests-1, s.uses
+	}
 }
 
 // isElsewhere reports whether an ID is from another gateway whose node still runs.

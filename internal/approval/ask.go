@@ -20,8 +20,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// maxWaiting bounds the calls that wait for operators.
-const maxWaiting = 1000
+// maxWaiting bounds the calls that wait for operators. As many again are kept for users with less than fewWaiting, so that one agent in a
+// loop does not shut out all others.
+const maxWaiting, fewWaiting = 1000, 10
 
 // Answer is what operators have said about a call so far.
 type Answer struct {
@@ -57,12 +58,8 @@ func idOf(c effect.Proposal, day time.Time) (string, error) {
 
 // Ask stores a call for operators, with the result of its preview. It returns the ID of the question.
 func Ask(ctx context.Context, n *cajun.Node, c effect.Proposal, preview effect.TryResult) (string, error) {
-	waiting, err := approvalv1cajun.ApprovalsByStatusAndAsked(n, approvalv1.Status_STATUS_WAITING).Count(ctx)
-	if err != nil {
+	if err := checkRoom(ctx, n, c.Principal); err != nil {
 		return "", err
-	}
-	if waiting >= maxWaiting {
-		return "", rpc.Refuse(connect.CodeResourceExhausted, "%d other calls wait for operators: try again later", waiting).Err()
 	}
 	id, err := idOf(c, time.Now())
 	if err != nil {
@@ -76,6 +73,31 @@ func Ask(ctx context.Context, n *cajun.Node, c effect.Proposal, preview effect.T
 	_, err = approvalv1cajun.NewApprovalPid(n, id).Ask(ctx, &approvalv1.Record{Status: approvalv1.Status_STATUS_WAITING, Asked: timestamppb.Now(),
 		Kind: string(c.Kind.Descriptor().FullName()), Method: c.Method.Spec().Name, Question: q})
 	return id, err
+}
+
+// checkRoom returns an error if no further call of a principal may wait.
+func checkRoom(ctx context.Context, n *cajun.Node, principal string) error {
+	all := approvalv1cajun.ApprovalsByStatusAndAsked(n, approvalv1.Status_STATUS_WAITING)
+	waiting, err := all.Count(ctx)
+	if err != nil || waiting < maxWaiting {
+		return err
+	}
+	full := rpc.Refuse(connect.CodeResourceExhausted, "%d other calls wait for operators: try again later", waiting).Err()
+	if waiting >= 2*maxWaiting {
+		return full
+	}
+	own := 0
+	for a, err := range all.States(ctx) {
+		if err != nil {
+			return err
+		}
+		if a.State.GetQuestion().GetPrincipal() == principal {
+			if own++; own == fewWaiting {
+				return full
+			}
+		}
+	}
+	return nil
 }
 
 func forOperators(preview effect.TryResult) *cajun.Effect {
