@@ -22,6 +22,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -147,7 +148,7 @@ func TestUnexpectedErrors(t *testing.T) {
 		if n := log.count("code=internal") - before; n != 2 {
 			t.Errorf("the log has %d warnings, want one per sort of errors", n)
 		}
-		for script, text := range map[string]string{"go error": "secret", "refused call": "key", "late": "deadline exceeded", "panic": "panicked"} {
+		for script, text := range map[string]string{"go error": "secret", "refused call": "secret: invalid_argument: ", "late": "deadline exceeded", "panic": "panicked"} {
 			a := try(script)
 			_, reference, _ := strings.Cut(strings.TrimSuffix(a.Message, ")"), "the actor failed (log reference ")
 			if line := "reference=" + reference + " "; log.count(line) != 1 || log.count(line, text) != 1 {
@@ -169,14 +170,23 @@ func TestWarningsAreBounded(t *testing.T) {
 		if n := log.count("secret"); n != 3 {
 			t.Errorf("the log has %d warnings, want 3", n)
 		}
-		for i := range 1000 {
-			warn(fmt.Errorf("no such customer: %s", strings.Repeat("x", i%400)))
+		for i := range 50 {
+			warn(fmt.Errorf("the calendar is wrong: %s", strings.Repeat("x", i)))
 		}
-		warn(errors.New("the database is away"))
+		if n := log.count("the calendar is wrong"); n != 50 {
+			t.Errorf("the log has %d of 50 different errors", n)
+		}
+		nested := func(text string) error {
+			return rpc.NewError(connect.CodeFailedPrecondition, guarantee.NotExecuted, "%s", text)
+		}
+		for i := range 1000 {
+			warn(nested("no such customer: " + strings.Repeat("x", i%400)))
+		}
+		warn(nested("the database is away"))
 		for i := range 1000 {
 			warn(fmt.Errorf("%c%c", 'a'+i%26, 'a'+i/26))
 		}
-		if n := log.count("reference="); n > 30 || log.count("the database is away") != 1 {
+		if n := log.count("reference="); n > 210 || log.count("the database is away") != 1 {
 			t.Errorf("after a flood, the log has %d warnings, and %d about the other error", n, log.count("the database is away"))
 		}
 	})

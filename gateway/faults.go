@@ -21,7 +21,7 @@ const (
 	warnEvery = time.Minute
 	// maxSorts is how many sorts of errors of a method are told apart by their whole texts, within warnEvery. As many again are
 	// told apart by their beginnings, because a text with a name in it would otherwise crowd out all others.
-	maxSorts = 10
+	maxSorts = 100
 	// wholeText and beginning are the compared lengths, in bytes.
 	wholeText, beginning = 500, 12
 )
@@ -65,6 +65,8 @@ func (f *faults) log(logger *slog.Logger, method string, public *connect.Error) 
 	if isNew {
 		logger.Warn("a call failed, and its client did not get the text of the error; errors like this one have the same "+
 			"reference for up to a minute", "method", method, "code", public.Code().String(), "reference", reference, "error", text)
+	} else {
+		logger.Debug("a call failed like an earlier one", "method", method, "reference", reference, "error", text)
 	}
 	out := connect.NewError(public.Code(), public.Message()+" (log reference "+reference+")").WithCause(public)
 	for _, d := range public.Details() {
@@ -76,12 +78,16 @@ func (f *faults) log(logger *slog.Logger, method string, public *connect.Error) 
 // reference returns the reference for an error, and whether no line of the log has it yet. It is random, so that it tells nothing
 // about the text.
 func (f *faults) reference(method string, code connect.Code, text string) (reference string, isNew bool) {
+	var own connect.Code
+	if name, rest, _ := strings.Cut(text, ": "); own.UnmarshalText([]byte(name)) == nil {
+		code, text = own, rest // it would fill the beginning
+	}
 	text = strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) {
 			return -1
 		}
 		return r
-	}, strings.TrimPrefix(text, connect.CodeUnknown.String()+": "))
+	}, text)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	w := f.byMethod[method]

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connectproto"
@@ -175,12 +176,19 @@ func (f *Failure) Err() error {
 
 // HandlerError returns the failure for an error that a handler has returned. Its outcome is
 // Answered. A *connect.Error keeps its code, message and details, but not the outcome of another
-// call. The text of every other error is marked as internal. HandlerError shortens and cleans text
-// and details, so that they can be stored and sent.
+// call. The text of every other error is marked as internal. An internal text includes the text
+// around the *connect.Error, because the log of a gateway on another node needs it. HandlerError
+// shortens and cleans text and details, so that they can be stored and sent.
 func HandlerError(err error) *Failure {
 	f := &Failure{Code: connect.CodeUnknown, Outcome: guarantee.Answered, InternalText: true, Cause: err}
 	if e := new(connect.Error); errors.As(err, &e) && e != nil {
 		f.Code, f.Message, f.InternalText = e.Code(), CleanText(e.Message()), isInternalText(statusOf(e))
+		if whole := err.Error(); f.InternalText && whole != e.Error() {
+			if !strings.Contains(whole, e.Message()) {
+				whole += ": " + e.Message()
+			}
+			f.Message = CleanText(whole)
+		}
 		f.addDetails(e.Details())
 		return f
 	}
