@@ -2,6 +2,7 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"sync/atomic"
@@ -110,10 +111,10 @@ func (a *Account) Watch(ctx context.Context, _ *emptypb.Empty) (iter.Seq2[*labv1
 
 type shipping struct{ *Lab }
 
-// Ship implements the kind. A script with the name Step runs in a step first, without an account.
+// Ship implements the kind. A script with the name Step runs in a step first, without an account. Without a text, it gets the step's key.
 func (l shipping) Ship(p *cajun.Process[*Account], s *labv1.Script) error {
 	if script := l.Scripts["Step"]; script != nil {
-		if err := p.Step("step", func(ctx context.Context, _ string) error { return script(ctx, nil, s.GetText()) }); err != nil {
+		if err := p.Step("step", func(ctx context.Context, key string) error { return script(ctx, nil, cmp.Or(s.GetText(), key)) }); err != nil {
 			return err
 		}
 	}
