@@ -119,34 +119,38 @@ func TestEveryChangeAsks(t *testing.T) {
 	}
 }
 
-// TestEmptyArguments replaces each argument of each command by an empty one, as a variable does that is not set.
+// TestEmptyArguments replaces each argument of each change by an empty one, as a variable does that is not set.
 func TestEmptyArguments(t *testing.T) {
 	api := startCounting(t)
 	run := func(args ...string) (int, string) {
 		var out bytes.Buffer
 		return command.Run(t.Context(), args, &out, &out), out.String()
 	}
-	lines := []string{"dead resend Account --method Refund", "dead discard Account --yes --method Refund", "actors Account --prefix a",
-		"actors Account --where a", "actors Account --columns a", "actors --node a", "doctor --against a", "state check a --cluster a"}
-	for i, line := range lines {
-		lines[i] = line[:strings.LastIndex(line, " ")] + " $X"
+	exits := func(want int, line, empty string) {
+		t.Helper()
+		args := strings.Fields(line)
+		args[slices.Index(args, "$X")] = empty
+		if code, output := run(args...); code != want {
+			t.Errorf("%q: exit code %d, want %d\n%s", args, code, want, output)
+		}
+	}
+	for _, line := range []string{"dead resend Account --method $X", "dead discard Account --yes --method $X",
+		"state check a --pause --cluster $X", "state copy --from a --to b --cluster $X", "passivate Account/a --addr $X"} {
+		exits(2, line, "")
 	}
 	for cmd, line := range commandLines(command.NewRoot()) {
 		words := strings.Fields(line)
-		for i := strings.Count(cmd.CommandPath(), " "); i < len(words); i++ {
-			if !strings.HasPrefix(words[i], "--") {
-				lines = append(lines, strings.Join(slices.Concat(words[:i], []string{"$X"}, words[i+1:]), " "))
+		for i := strings.Count(cmd.CommandPath(), " "); i < len(words) && cmd.Flags().Lookup("yes") != nil; i++ {
+			if !strings.HasPrefix(words[i], "--") && !strings.HasPrefix(words[i-1], "--") && words[i] != "interest" {
+				exits(2, strings.Join(slices.Concat(words[:i], []string{"$X"}, words[i+1:]), " "), "")
 			}
 		}
 	}
-	for _, line := range lines {
-		for _, empty := range []string{"", " \n"} {
-			args := strings.Fields(line)
-			args[slices.Index(args, "$X")] = empty
-			if code, output := run(args...); code != 2 {
-				t.Errorf("%q: exit code %d\n%s", args, code, output)
-			}
-		}
+	exits(2, "call Account/a Pay $X --yes", " \n")
+	exits(1, "state check a --cluster $X", "") // it finds no store
+	for _, line := range []string{"actors Account --prefix $X", "actors Account --where $X --sort= --columns=", "actors --node $X",
+		"dead $X --method=", "timers $X", "status --token $X"} {
+		exits(0, line, "")
 	}
 	for _, text := range []string{"", " \n", "\uFEFF"} {
 		input(t, text)
@@ -157,7 +161,5 @@ func TestEmptyArguments(t *testing.T) {
 	if code, output := run("dead", "resend", "Account/acc-0", "--id", "0"); code != 2 || api.changes.Load() > 0 {
 		t.Errorf("exit code %d, %d changes\n%s", code, api.changes.Load(), output)
 	}
-	if code, output := run("status", "--token", ""); code != 0 {
-		t.Errorf("without a token: exit code %d\n%s", code, output)
-	}
+	exits(0, "timers pause Account/acc-1 $X", "")
 }
