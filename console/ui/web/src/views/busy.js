@@ -13,8 +13,8 @@ export const busyColumns = [
     title: "Actor",
     cell: a => html`<${ActorName} kind=${a.kind} actorKey=${a.key} short />
       ${isStuck(a) && html` <${Badge} tone="bad">stuck<//>`}${a.locked && html` <${Badge}>locked<//>`}
-      ${a.blocks > 0 && html`<${Badge} tone="bad">blocks ${plural(a.blocks, "actor")}<//>`}
-      ${a.waitsFor && html`waits for <${ActorName} kind=${a.waitsFor.kind} actorKey=${a.waitsFor.key} short />`}`,
+      ${a.blocks > 0 && html`<div class="detail bad">blocks ${plural(a.blocks, "actor")}</div>`}
+      ${a.waitsFor && html`<div class="detail">waits for <${ActorName} kind=${a.waitsFor.kind} actorKey=${a.waitsFor.key} short /></div>`}`,
   },
   {
     title: "Runs",
