@@ -172,6 +172,17 @@ func TestViewKeepsColumnsForOthers(t *testing.T) {
 	s.wantRest(running, last)
 }
 
+// TestViewKeepsTypesForOthers checks that no value of a wider or another type breaks the views of users.
+func TestViewKeepsTypesForOthers(t *testing.T) {
+	s := newSite(t)
+	s.show(declare(t, "a.Account", "bool tries = 1; uint32 small = 2; uint32 large = 3; string name = 4; string mail = 5; int64 zip = 6; string n = 7;"))
+	s.do("create view {v}.mine as select * from {v}.account")
+	next := declare(t, "a.Account", "int64 tries = 1; uint64 small = 2; uint64 large = 3; bytes name = 4; repeated string mail = 5; string zip = 8; int64 n = 9;")
+	s.putText(next, "a", `tries: 5 small: 2 large: 18446744073709551615 name: "Zoë" mail: "x" mail: "y" zip: "N1" n: 7`)
+	s.show(next)
+	s.want(s.db, "select m::text from {v}.mine m", "(a,t,2,,Zoë,y,,7)")
+}
+
 // TestViewWithRoles has the roles of docs/stores.md, and a node that an administrator starts once.
 func TestViewWithRoles(t *testing.T) {
 	s := newSite(t)

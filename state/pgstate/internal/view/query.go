@@ -25,13 +25,29 @@ func (d Definition) KeptQuery(earlier []Column) string {
 			at = slices.IndexFunc(fields, func(f Column) bool { return f.Name == c.Name })
 		}
 		if at >= 0 {
-			if value = "(" + fields[at].value + ")"; fields[at].Type != c.Type {
-				value += "::text"
-			}
+			value = d.converted(fields[at], c.Type)
 		}
-		columns[i+1].value = value + "::" + c.Type
+		columns[i+1].value = "(" + value + ")::" + c.Type
 	}
 	return d.query("kept", columns)
+}
+
+// converted returns the value of a column so that its cast to an earlier type cannot fail. It is null if that type has no such value.
+func (d Definition) converted(c Column, to string) string {
+	value := "(" + c.value + ")"
+	switch c.Type + " " + to {
+	case "int8 bool", "numeric bool":
+		return value + " <> 0"
+	case "numeric int8":
+		return "case when " + value + " <= 9223372036854775807 then " + value + " end"
+	case "bytea text":
+		return d.toText + value
+	case "jsonb text": // the last element of a list, as an earlier program reads it
+		return value + " ->> -1"
+	case "int8 numeric", "float4 float8", to + " " + to, c.Type + " text":
+		return value
+	}
+	return "null"
 }
 
 // query returns a query that Recognize reads. A column that nobody sees has the ID and the numbers of the fields. So the view

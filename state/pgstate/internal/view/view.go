@@ -47,6 +47,8 @@ type Definition struct {
 	// columns has the key and the fields. from is the subquery from which their values come, without its first column.
 	columns []Column
 	from    string
+	// toText is the name of the function that returns any bytes as text.
+	toText string
 }
 
 // Column is a column of a view.
@@ -100,7 +102,7 @@ func (p Place) Define(kind string, state protoreflect.MessageDescriptor, hasCopy
 	for _, name := range regexp.MustCompile(`(?m)^create .*?\.(_cajun_\{id\}_\w+)`).FindAllStringSubmatch(d.Objects, -1) {
 		d.Names = append(d.Names, placed(name[1]))
 	}
-	d.Objects, d.from = placed(d.Objects), placed(d.from)
+	d.Objects, d.from, d.toText = placed(d.Objects), placed(d.from), placed(function("text"))
 	for i, c := range d.columns {
 		d.columns[i].value = placed(c.value)
 	}
