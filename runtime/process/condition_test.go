@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // TestBriefState sets what a wait is for, and takes it back at once. The wait must see it, wherever its process is.
@@ -77,6 +78,26 @@ func TestLongestWaits(t *testing.T) {
 		answer(t, pid, true)
 		if got := await(t, pid, "end").GetStringValue(); got != "3" {
 			t.Errorf("the wait %s has ended", got)
+		}
+	})
+}
+
+// TestLateAnswer answers after the time of a wait, while its process cannot run.
+func TestLateAnswer(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		c, pid := start(t, waitsForApproval)
+		sleeps(t, c, pid)
+		for node := range 3 {
+			c.Kill(node)
+		}
+		c.Advance(31 * day)
+		c.Add(cajun.WithPause())
+		answer(t, pid, true)
+		if _, err := c.Client().Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
+			t.Fatal(err)
+		}
+		if got := await(t, pid, "end").GetStringValue(); got != "false, false" {
+			t.Errorf("the wait ends with %s", got)
 		}
 	})
 }

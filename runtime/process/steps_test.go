@@ -84,8 +84,13 @@ func TestMistakes(t *testing.T) {
 			<-began
 			return nil
 		},
-		"use 1 to 256 bytes": func(p *process) error { return p.Step(strings.Repeat("n", 257), nothing) },
-		"no luck":            func(*process) error { return cajun.Final(errors.New("no luck")) },
+		"use the one that the branch gets": func(p *process) error {
+			_, err := cajun.First(p, "first", func(*process) error { return p.Step("x", nothing) })
+			return err
+		},
+		"give First at least one": func(p *process) error { _, err := cajun.First(p, "first"); return err },
+		"use 1 to 256 bytes":      func(p *process) error { return p.Step(strings.Repeat("n", 257), nothing) },
+		"no luck":                 func(*process) error { return cajun.Final(errors.New("no luck")) },
 	} {
 		t.Run(want, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {

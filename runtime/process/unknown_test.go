@@ -13,10 +13,14 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // play runs the code that a text describes. Its words are steps. A first letter gives the sort: ~ is a sleep of a day, ? a step with
@@ -90,38 +94,111 @@ func TestDeployments(t *testing.T) {
 		"only for new branches":       {old: "a.~w|b.~v z", new: "a.+fee.~w.+future|b.~v z", ran: "future z"},
 		"the answer stays":            {old: "+fee a ~w z", new: "+fee a ~w +fee2 z", ran: "fee2 z"},
 	} {
-		t.Run(name, func(t *testing.T) {
-			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				var deployed atomic.Bool
-				s := newServices()
-				cluster, pid := startOne(t, func(p *process) error {
-					if deployed.Load() {
-						return play(p, s, c.new)
-					}
-					return play(p, newServices(), c.old)
-				}, mode)
-				time.Sleep(5 * time.Second)
-				cluster.Kill(0)
-				deployed.Store(true)
-				cluster.Restart(0)
-				answer(t, pid, true)
-				if c.stops != "" && strings.Contains(c.old, "!") {
-					until(t, "the stop", func() bool { return strings.Contains(failure(t, cluster, pid), "stopped") })
-				} else {
-					cluster.Advance(day + time.Minute)
+		test := func(t *testing.T, mode cajun.Option) {
+			var deployed atomic.Bool
+			s := newServices()
+			cluster, pid := startOne(t, func(p *process) error {
+				if deployed.Load() {
+					return play(p, s, c.new)
 				}
-				reason := failure(t, cluster, pid)
-				if ran := strings.Join(slices.Sorted(maps.Keys(s.calls)), " "); ran != c.ran || (reason == "") != (c.stops == "") {
-					t.Fatalf("the steps %q have run, and the reason is %q", ran, reason)
+				return play(p, newServices(), c.old)
+			}, mode)
+			time.Sleep(5 * time.Second)
+			cluster.Kill(0)
+			deployed.Store(true)
+			cluster.Restart(0)
+			answer(t, pid, true)
+			if c.stops != "" && strings.Contains(c.old, "!") {
+				until(t, "the stop", func() bool { return strings.Contains(failure(t, cluster, pid), "stopped") })
+			} else {
+				cluster.Advance(day + time.Minute)
+			}
+			reason := failure(t, cluster, pid)
+			if ran := strings.Join(slices.Sorted(maps.Keys(s.calls)), " "); ran != c.ran || (reason == "") != (c.stops == "") {
+				t.Fatalf("the steps %q have run, and the reason is %q", ran, reason)
+			}
+			for want := range strings.FieldsSeq(c.stops) {
+				if !strings.Contains(reason, want) {
+					t.Errorf("the reason lacks %s: %s", want, reason)
 				}
-				for want := range strings.FieldsSeq(c.stops) {
-					if !strings.Contains(reason, want) {
-						t.Errorf("the reason lacks %s: %s", want, reason)
-					}
-				}
+			}
+		}
+		t.Run(name, func(t *testing.T) { inBothModes(t, test) })
+		if !strings.Contains(c.old, "|") { // that release does not tell goroutines apart
+			t.Run(name+", stored by 58024d6", func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) {
+					records := memstate.New()
+					t.Cleanup(func() { records.Close() })
+					test(t, cajun.WithState(format3{records}))
+				})
 			})
-		})
+		}
 	}
+}
+
+// format3 stores steps as release 58024d6 does: without their goroutines, and without those that have only failed.
+type format3 struct{ state.Store }
+
+func (f format3) Commit(ctx context.Context, commits []state.Commit) error {
+	commits = slices.Clone(commits)
+	for i, c := range commits {
+		commits[i].Put = nil
+		for _, row := range c.Put {
+			if task := new(statev1.StoredTask); strings.HasPrefix(row.Name, "s/") && proto.Unmarshal(row.Value, task) == nil {
+				if task.Step.Strand, task.Step.Site = 0, 0; task.Step.Failures > 0 && task.Step.EndedNanos == 0 {
+					continue
+				}
+				row.Value, _ = proto.Marshal(task)
+			}
+			commits[i].Put = append(commits[i].Put, row)
+		}
+	}
+	return f.Store.Commit(ctx, commits)
+}
+
+// TestManySleepsBeforeStep has more sleeps before a step than one commit takes along. A crash must not make them unknown.
+func TestManySleepsBeforeStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, pid := startOne(t, func(p *process) error {
+			for i := range 100 {
+				p.Sleep(fmt.Sprint(i), 0)
+			}
+			return errors.Join(s.note(p, "a"), p.Step("b", func(ctx context.Context, key string) error {
+				if s.call("b", key) == 1 {
+					<-ctx.Done()
+				}
+				return ctx.Err()
+			}), setEnd(p, 1))
+		}, mode)
+		until(t, "the second step", func() bool { return s.count("b") > 0 })
+		crash(c)
+		await(t, pid, "end")
+	})
+}
+
+// TestChangedBranches swaps or removes branches of First after it has chosen one.
+func TestChangedBranches(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		for want, changed := range map[string][]string{"is in branch 1 now": {"a", "~w"}, "not there any more": {"~w"}} {
+			var code atomic.Value
+			code.Store([]string{"~w", "a"})
+			c, pid := startOne(t, func(p *process) error {
+				var branches []func(*process) error
+				for _, branch := range code.Load().([]string) {
+					branches = append(branches, func(p *process) error { return play(p, newServices(), branch) })
+				}
+				_, err := cajun.First(p, "first", branches...)
+				p.Sleep("night", day)
+				return err
+			}, mode)
+			sleeps(t, c, pid)
+			code.Store(changed)
+			if c.Advance(day + time.Second); !strings.Contains(failure(t, c, pid), want) {
+				t.Errorf("the reason is %q, want %q", failure(t, c, pid), want)
+			}
+		}
+	})
 }
 
 // TestAllow lets an operator run the steps of a deployment. That does not hold for the next deployment, and a process that has stopped
