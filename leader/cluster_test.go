@@ -407,7 +407,7 @@ type host struct {
 }
 
 func (h *host) Serve(state.Shard, uint64, bool) {}
-func (h *host) Drop(state.Shard, uint64)  {}
+func (h *host) Drop(state.Shard, uint64)        {}
 
 func (h *host) Drain(ctx context.Context, _ state.Shard, _ uint64) {
 	h.mu.Lock()

@@ -134,7 +134,7 @@ func (s *step) conclude(value []byte, err error) bool {
 		return s.succeeded(errStopped)
 	case errors.As(err, &final) && final.mistake:
 		return s.succeeded(fmt.Errorf("%s: %w", s.name, err))
-	case final.err != nil:
+	case final.err != nil, s.isCancelled(err):
 		failure = storedFailure(err)
 	case err != nil:
 		s.fail(err)
@@ -143,6 +143,14 @@ func (s *step) conclude(value []byte, err error) bool {
 		return s.succeeded(tooLarge(s.name, value))
 	}
 	return s.store(value, failure)
+}
+
+// isCancelled reports whether the code has cancelled the step after the final error of another one, for example with the context of
+// an errgroup. Each further attempt would end in the same way.
+func (s *step) isCancelled(err error) bool {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	return errors.Is(err, context.Canceled) && s.role.isOfProgram() && s.run.hasRefusal
 }
 
 func tooLarge(name string, value []byte) error {

@@ -75,6 +75,9 @@ func TestLongestWaits(t *testing.T) {
 		}, mode)
 		c.Advance(50 * 365 * day)
 		crash(c)
+		if time.Sleep(time.Minute); stateOf(t, pid).GetFields()["end"] != nil {
+			t.Error("a wait has ended by itself")
+		}
 		answer(t, pid, true)
 		if got := await(t, pid, "end").GetStringValue(); got != "3" {
 			t.Errorf("the wait %s has ended", got)

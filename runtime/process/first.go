@@ -24,6 +24,8 @@ type Branch struct {
 	// first is the name of the step that has this branch as its number index, or empty.
 	first string
 	index uint32
+	// isChosen is true if First has chosen the branch in an earlier run.
+	isChosen bool
 	// over ends when First has chosen a branch, here or further outside. It is nil outside of First.
 	over context.Context
 
@@ -98,7 +100,7 @@ func (b *Branch) First(name string, branches []func(*Branch) error) (int, error)
 	case chosen != nil:
 		return index, chosen.result
 	}
-	return index, branches[index](&Branch{run: b.run, ctx: b.ctx, first: name, index: uint32(index), over: b.over})
+	return index, branches[index](&Branch{run: b.run, ctx: b.ctx, first: name, index: uint32(index), isChosen: true, over: b.over})
 }
 
 // choose runs the branches, and returns the first one after the others have ended. It returns nil if the run ends before.
@@ -167,7 +169,7 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 			isClear = isClear && (b.hasReturned || isBusy[b])
 		}
 		isOver := r.over != nil || s.isLost()
-		isChosen := !isOver && chosen != nil && (isClear || time.Since(began) > shortHold)
+		isChosen := !isOver && chosen != nil && (isClear || len(r.queue) == 0 && time.Since(began) > shortHold)
 		s.setWorking(isChosen)
 		r.mu.Unlock()
 		if isChosen {
@@ -204,6 +206,7 @@ func runBranch(b *Branch, f func(*Branch) error, ended chan<- struct{}) {
 		r.nudge()
 		ended <- struct{}{}
 	}()
+	r.enterCode()
 	result = f(b)
 	hasReturned = true
 }

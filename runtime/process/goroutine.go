@@ -2,6 +2,7 @@ package process
 
 import (
 	"bytes"
+	"context"
 	"reflect"
 	"runtime"
 	"runtime/metrics"
@@ -116,8 +117,14 @@ type goroutines struct {
 	// program at the time when the code went on.
 	mayHaveSpawned bool
 	created        uint64
-	// mayLinger is true if other goroutines have run steps, and may not have ended yet.
-	mayLinger bool
+	// label is the value of runLabel, which labelled has. stays is the begin of the idle time in which the run stays in memory.
+	label    string
+	labelled context.Context
+	stays    time.Time
+	// hasRefusal is true if a step has returned a final error to a goroutine of the program.
+	hasRefusal bool
+	// hasForeignResult is true if a goroutine of the program has run a step.
+	hasForeignResult bool
 	// deferred is a step that has not begun because of a panic.
 	deferred *step
 	// From the time unwound on, steps return at once, because the run has ended. refused counts them. isLate is true if one has
@@ -155,21 +162,3 @@ func (g *goroutines) meet(c caller) {
 
 // isParallel reports whether other goroutines have begun steps.
 func (g *goroutines) isParallel() bool { return len(g.strands) > 0 }
-
-// maxTraced is the number of goroutines of a program above which lingers does not look, because that stops all of them.
-const maxTraced = 1000
-
-// lingers reports whether a goroutine that has run a step still exists. It is slow, and only for tests.
-func (g *goroutines) lingers() bool {
-	if !g.mayLinger || runtime.NumGoroutine() > maxTraced {
-		return false
-	}
-	traces := make([]byte, 2<<10*runtime.NumGoroutine()+64<<10)
-	for trace := range bytes.SplitSeq(traces[:runtime.Stack(traces, true)], []byte("\n\n")) {
-		if _, found := g.strands[goroutineID(trace)]; found {
-			return true
-		}
-	}
-	g.mayLinger = false
-	return false
-}

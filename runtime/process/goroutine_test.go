@@ -155,9 +155,93 @@ func TestGoroutineOutlivesStep(t *testing.T) {
 			p.Sleep("night", time.Hour)
 			return errors.Join(s.note(p, "b"), <-results, setEnd(p, 1))
 		}, mode)
-		sleeps(t, c, pid)
 		c.Advance(day)
 		await(t, pid, "end")
+	})
+}
+
+// TestPipelines has goroutines that an error would leave behind at their channels. Sleeps must not do that.
+func TestPipelines(t *testing.T) {
+	t.Parallel()
+	for name, f := range map[string]func(job func(int) error) error{
+		"producer": func(job func(int) error) error {
+			jobs := make(chan int)
+			go func() { jobs <- 0; jobs <- 1; jobs <- 2; close(jobs) }()
+			for i := range jobs {
+				if err := job(i); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
+		"workers": func(job func(int) error) error {
+			var all errgroup.Group
+			jobs := make(chan int)
+			all.Go(func() (err error) {
+				for i := range jobs {
+					if err = job(i); err != nil {
+						break
+					}
+				}
+				return err
+			})
+			for i := range 3 {
+				jobs <- i
+			}
+			close(jobs)
+			return all.Wait()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s := newServices()
+				c, pid := startOne(t, func(p *process) error {
+					return errors.Join(f(func(i int) error { return play(p, s, fmt.Sprintf("~night%d job%d", i, i)) }), setEnd(p, 1))
+				}, mode)
+				c.Advance(4 * day)
+				await(t, pid, "end")
+			})
+		})
+	}
+}
+
+// TestStepWithContextOfGroup has a step that ends with the final error of another one.
+func TestStepWithContextOfGroup(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		_, pid := startOne(t, func(p *process) error {
+			all, ctx := errgroup.WithContext(context.Background())
+			all.Go(func() error {
+				return p.Step("flight", func(context.Context, string) error { return cajun.Final(errors.New("full")) })
+			})
+			all.Go(func() error {
+				return p.Step("hotel", func(context.Context, string) error { <-ctx.Done(); return ctx.Err() })
+			})
+			return setEnd(p, fmt.Sprint(all.Wait()))
+		}, mode)
+		if got := await(t, pid, "end").GetStringValue(); got != "unknown: full" {
+			t.Error(got)
+		}
+	})
+}
+
+// TestSelectThatReturns has a select that returns in some later runs. The process must not end halfway.
+func TestSelectThatReturns(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		var runs atomic.Int32
+		s := newServices()
+		c, pid := startOne(t, func(p *process) error {
+			switch runs.Add(1) % 3 {
+			case 0:
+				return nil
+			case 2:
+				return s.note(p, "cancel")
+			}
+			return errors.Join(play(p, s, "~w ~v"), setEnd(p, 1))
+		}, mode)
+		c.Advance(3 * day)
+		if await(t, pid, "end"); s.count("cancel") > 0 {
+			t.Error("the other branch has run")
+		}
 	})
 }
 

@@ -79,6 +79,10 @@ func (r *Run) conclude(end error) error {
 	if errors.Is(end, errStopped) {
 		return end
 	}
+	if _, isUnknown := end.(*unknownStep); isUnknown && !HasStopped(r.row) {
+		r.process.Logger.Warn(`a process has stopped before an unknown step; "cajun waiting" has the reason`, "kind",
+			r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
+	}
 	var steps map[string]*statev1.Step
 	if end == errDone {
 		steps = r.allSteps()

@@ -14,6 +14,7 @@ const (
 type Places struct {
 	// steps and turns have a value for each one that runs.
 	steps, turns chan struct{}
+	blocked      blockedRuns
 
 	mu sync.Mutex
 	// runs is the number of processes that run, and waiting has a function for each shard's actor that waits for a place.
@@ -36,6 +37,13 @@ func (p *Places) run(free func()) bool {
 	}
 	p.runs++
 	return true
+}
+
+// isCrowded reports whether so many processes run that none may stay in memory while it only waits.
+func (p *Places) isCrowded() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.runs > MaxSteps/2
 }
 
 // end gives the place of a process back.

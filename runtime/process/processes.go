@@ -78,6 +78,8 @@ type process struct {
 	metrics *telemetry.ProcessCounters
 	// conditions has what the process waits for, by the name of the step.
 	conditions map[string]*condition
+	// lingering says for places in the code whether other goroutines have existed there. The lock of the run guards it.
+	lingering map[uint32]bool
 }
 
 // lookAgain is how often a node looks whether it can run a process now. The first owner with its method may come with an
@@ -166,6 +168,9 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 // add puts a process that does not run into memory. s.mu is held.
 func (s *Processes) add(key string, number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step) *process {
 	p := &process{Processes: s, key: key, number: number, conditions: openConditions(steps)}
+	if s.Replay {
+		p.lingering = make(map[uint32]bool)
+	}
 	if m := s.Method(row.GetMessage().GetMethod()); m != nil {
 		p.metrics = m.Metrics
 	}

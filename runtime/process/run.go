@@ -85,6 +85,8 @@ type lessons struct {
 	// unknown has the steps before which the runs before have stopped, and reruns is the number of these runs.
 	unknown []string
 	reruns  int
+	// doubts is the number of the runs before that have not reached the latest stored steps.
+	doubts int
 }
 
 // again ends a run because another one follows at once.
@@ -119,6 +121,7 @@ func (r *Run) execute() error {
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
 	r.own = 1
+	r.label, r.labelled = newLabel()
 	go runCode(&Branch{run: r, ctx: ctx})
 	r.watch()
 	if final, ok := errors.AsType[*Final](r.over); ok && final.mistake { // other steps may wait for the one that cannot begin
@@ -132,6 +135,8 @@ func (r *Run) execute() error {
 	switch unknown, isUnknown := r.over.(*unknownStep); {
 	case r.ctx.Err() != nil:
 		return errStopped
+	case r.over == errDone && r.hasSkipped() && r.doubts < maxDoubts:
+		return r.doubt()
 	case isUnknown:
 		return r.judge(unknown)
 	case !hasEnded && r.over == errWaits && !r.isPatient: // the next run ends its goroutines in another way
@@ -163,6 +168,7 @@ func runCode(b *Branch) {
 		r.own--
 		r.nudge()
 	}()
+	r.enterCode()
 	r.created = goroutinesCreated()
 	req := r.method.Spec.Request().New().Interface()
 	if err := proto.Unmarshal(r.row.GetMessage().GetPayload(), req); err != nil {

@@ -65,6 +65,10 @@ func (b *Branch) do(name string, kind statev1.Step_Kind, read Read, work func(*s
 	}
 	// 3. It runs, unless it has a result. The results of several goroutines return in the order of their ends.
 	ran := s.row.GetEndedNanos() == 0
+	if ran && s.role != inStep {
+		leaveCode()
+		defer b.run.enterCode()
+	}
 	if ran && !(s.start() && work(s) && s.end() && s.awaitOrder()) {
 		return s.leave()
 	}
@@ -138,7 +142,7 @@ func (s *step) check() error {
 			"next process", MaxStored)
 	case s.row != nil:
 		return s.checkStored()
-	case s.role == inCode && r.mayLinger && r.restarts(0):
+	case s.role == inCode && r.hasForeignResult && s.restarts(0):
 		return again{} // the goroutines have ended, so their results must come from the store
 	}
 	return nil
@@ -146,8 +150,9 @@ func (s *step) check() error {
 
 // restarts reports whether a test cluster runs the process again now, while so many steps are active. Other goroutines must have
 // ended, because they may wait for this one. r.mu is held.
-func (r *Run) restarts(active int) bool {
-	if !r.process.Replay || r.search != nil || len(r.active) > active || r.lingers() {
+func (s *step) restarts(active int) bool {
+	r := s.run
+	if !r.process.Replay || r.search != nil || len(r.active) > active || r.lingers(s.site) {
 		return false
 	}
 	r.hasPlain = false // no goroutine needs an error to end
@@ -161,7 +166,7 @@ func (s *step) start() bool {
 		return true // the search wants its condition
 	}
 	r.mu.Lock()
-	if r.process.isDraining() && r.search == nil {
+	if r.process.isDraining() && r.search == nil && s.kind != statev1.Step_KIND_MARK {
 		r.finishLocked(errStopped)
 	}
 	if r.over != nil || s.isLost() || r.search != nil && s.kind != statev1.Step_KIND_MARK && s.kind != statev1.Step_KIND_FIRST {
@@ -170,8 +175,10 @@ func (s *step) start() bool {
 	}
 	isNew := s.row == nil
 	if s.began = r.tick(); isNew {
-		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Strand: r.strandOf(s.caller, s.began), Site: s.site, First: s.first,
-			Branch: s.index}
+		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.site, First: s.first, Branch: s.index}
+		if s.kind != statev1.Step_KIND_MARK { // it does not tell which stored steps are those of its goroutine
+			s.row.Strand = r.strandOf(s.caller, s.began)
+		}
 	}
 	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
 	announces := isNew && isAttempted(s.row) && r.waits > 0
@@ -226,12 +233,12 @@ func (s *step) end() bool {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.unsaved[s.name] != s.row {
+	if r.unsaved[s.name] != s.row && s.kind != statev1.Step_KIND_MARK {
 		delete(r.unsaved, s.name)
 		r.steps[s.name], r.hasProgressed = s.row, true
 	}
 	r.since, r.latest, r.isAsleep = time.Now(), max(r.latest, s.row.GetEndedNanos()), false
-	r.mayLinger = r.mayLinger || s.role.isOfProgram()
+	r.hasForeignResult = r.hasForeignResult || s.role.isOfProgram()
 	s.setWorking(false)
 	if s.role != inCode && s.role != inStep && len(r.active) > 1 {
 		r.enqueue(s, s.row.GetEndedNanos())
@@ -254,10 +261,11 @@ func (s *step) exit(ran bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s.Branch.pass(s.row)
+	r.hasRefusal = r.hasRefusal || s.row.GetFailure() != nil && s.role.isOfProgram()
 	if !r.active[s] {
 		return true
 	}
-	if ran && s.role == inCode && s.kind != statev1.Step_KIND_MARK && r.over == nil && r.restarts(1) {
+	if ran && s.role == inCode && s.kind != statev1.Step_KIND_MARK && r.over == nil && s.restarts(1) {
 		r.finishLocked(again{})
 	}
 	if r.over != nil && s.role == inCode {

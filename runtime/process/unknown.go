@@ -29,6 +29,25 @@ func HasStopped(row *statev1.StoredTask) bool {
 // several goroutines take longer to stop, and have fewer.
 const maxReruns, maxParallelReruns = 64, 3
 
+// maxDoubts is how many runs must miss the latest stored steps before these count as removed. A select between two ready channels
+// misses them in every second run.
+const maxDoubts = 32
+
+// doubt returns the end of a run that has missed the latest stored steps, perhaps by chance. r.mu is held.
+func (r *Run) doubt() error {
+	next := r.lessons
+	next.doubts++
+	return again{next}
+}
+
+// hasSkipped reports whether the method has returned before the latest of its stored steps. r.mu is held.
+func (r *Run) hasSkipped() bool {
+	return r.search == nil && slices.ContainsFunc(r.blockers(&step{caller: caller{role: inCode}}), r.isOfCode)
+}
+
+// isOfCode reports whether the method's goroutine has stored a step. r.mu is held.
+func (r *Run) isOfCode(name string) bool { return r.steps[name].GetStrand() == codeStrand }
+
 // unknownStep ends a run whose code has reached an unknown step, and not the stored ones.
 type unknownStep struct {
 	*step
@@ -68,6 +87,9 @@ func (r *Run) blocks(stored *statev1.Step, s *step) bool {
 
 // blockers returns the stored steps that keep an unknown one from running, in their order. r.mu is held.
 func (r *Run) blockers(s *step) (names []string) {
+	if s.isBehindChoice() {
+		return []string{s.first}
+	}
 	r.frontier()
 	for _, name := range r.ahead {
 		if r.isAhead(name) && r.blocks(r.steps[name], s) {
@@ -77,8 +99,22 @@ func (r *Run) blockers(s *step) (names []string) {
 	return names
 }
 
+// isBehindChoice reports whether an unknown step is in the branch that First has chosen, and must not run. The process has passed
+// all places of that branch. r.mu is held.
+func (s *step) isBehindChoice() bool {
+	if s.Branch == nil || !s.isChosen {
+		return false
+	}
+	r := s.run
+	return s.kind == statev1.Step_KIND_MARK || !r.isAllowed && r.steps[s.first].GetBeganNanos() > r.row.GetAllowedNanos()
+}
+
 // orderUnknown puts an unknown step into the queue, or ends the run if waiting cannot help. r.mu is held.
 func (r *Run) orderUnknown(s *step) {
+	if s.isBehindChoice() && s.kind != statev1.Step_KIND_MARK && r.search == nil && !s.role.isOfProgram() {
+		r.stopAt(s, r.blockers(s))
+		return
+	}
 	if r.frontier() == nanos.Never || s.kind != statev1.Step_KIND_MARK && (r.isAllowed || r.search != nil) {
 		return
 	}
@@ -87,11 +123,10 @@ func (r *Run) orderUnknown(s *step) {
 		return
 	}
 	blockers := r.blockers(s)
-	isOwn := func(name string) bool { return r.steps[name].GetStrand() == codeStrand }
 	switch {
 	case len(blockers) == 0:
-	case s.kind == statev1.Step_KIND_MARK && (!r.mayHaveSpawned || slices.ContainsFunc(blockers, isOwn)):
-	case !r.mayHaveSpawned || len(r.active) == 1 && slices.ContainsFunc(blockers, isOwn):
+	case s.kind == statev1.Step_KIND_MARK && (!r.mayHaveSpawned || slices.ContainsFunc(blockers, r.isOfCode)):
+	case !r.mayHaveSpawned || len(r.active) == 1 && slices.ContainsFunc(blockers, r.isOfCode):
 		r.stopAt(s, blockers)
 	default:
 		r.enqueue(s, nanos.Never)
@@ -121,7 +156,7 @@ func (r *Run) unstall() {
 // stopAt ends the run before an unknown step. r.mu is held.
 func (r *Run) stopAt(s *step, blockers []string) {
 	u := &unknownStep{step: s, blockers: make(map[string]bool), latest: blockers[len(blockers)-1], beyond: make(map[uint64]bool),
-		isAlone: s.role == inCode && len(r.active) == 1}
+		isAlone: s.role == inCode && len(r.active) == 1, isUnclear: s.isBehindChoice()}
 	for _, name := range blockers {
 		u.blockers[name] = false
 	}
@@ -160,6 +195,8 @@ func (r *Run) judge(u *unknownStep) error {
 	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && r.result == errDone
 	next := r.lessons
 	switch {
+	case isRemoved && r.doubts < maxDoubts:
+		return r.doubt()
 	case wasHeld, isRemoved, isSameLoop && r.reruns > 0 && !slices.Equal(r.unknown, u.all): // the same code has another order: a loop over a map
 		next.isAllowed = true
 	case HasStopped(r.row) && !r.hasProgressed: // the runs below were made before
@@ -212,11 +249,13 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		isNew = string(result) == "true"
 		return nil
 	}, func(s *step) bool {
-		s.run.mu.Lock()
-		answer := fmt.Append(nil, len(s.run.blockers(s)) == 0)
-		s.run.mu.Unlock()
-		s.save(s.ended(answer, nil))
-		return true
+		r := s.run
+		r.mu.Lock()
+		// After a crash, nobody knows whether the next step of the old code has begun.
+		mayHavePassed := len(r.blockers(s)) > 0 || r.row.GetRetry().GetCrashes() > 0 && !r.hasProgressed
+		r.mu.Unlock()
+		s.save(s.ended(fmt.Append(nil, !mayHavePassed), nil))
+		return mayHavePassed || r.search != nil || s.succeeded(r.commit("", r.awake)) // so the answer stays after such a crash
 	})
 	return isNew
 }

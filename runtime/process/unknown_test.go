@@ -24,7 +24,8 @@ import (
 )
 
 // play runs the code that a text describes. Its words are steps. A first letter gives the sort: ~ is a sleep of a day, ? a step with
-// a result on which the process returns, ! a step that fails, = a turn, and + a step behind IsNew. a.b|c has two goroutines.
+// a result on which the process returns, ! a step that fails, = a turn, and + a step behind IsNew. a.b|c has two goroutines,
+// and a.b/c two branches of First.
 func play(p *process, s *services, code string) error {
 	for word := range strings.FieldsSeq(code) {
 		var err error
@@ -38,6 +39,9 @@ func play(p *process, s *services, code string) error {
 			for range branches {
 				err = errors.Join(err, <-results)
 			}
+		case strings.Contains(word, "/"):
+			x, y, _ := strings.Cut(strings.ReplaceAll(word, ".", " "), "/")
+			_, err = cajun.First(p, "first", func(p *process) error { return play(p, s, x) }, func(p *process) error { return play(p, s, y) })
 		case word[0] == '~':
 			p.Sleep(name, day)
 		case word[0] == '?':
@@ -92,6 +96,12 @@ func TestDeployments(t *testing.T) {
 		"swapped":                     {old: "a b ~w z", new: "b a ~w z", ran: "z"},
 		"only for new processes":      {old: "a ~w z", new: "+past a +fee ~w +future z", ran: "future z"},
 		"only for new branches":       {old: "a.~w|b.~v z", new: "a.+fee.~w.+future|b.~v z", ran: "future z"},
+		"only for new goroutines":     {old: "a.~w|b.~v z", new: "+fee.a.~w|b.~v z", ran: "z"},
+		"added to the chosen branch":  {old: "a/~v !z", new: "a.fee/~v z", stops: `"fee" "first"`},
+		"only for new choices":        {old: "a/~v !z", new: "+fee.a.+more/~v z", ran: "z"},
+		"added to an open choice":     {old: "~w/~v z", new: "fee.~w/~v z", stops: `"fee"`},
+		"only for new open choices":   {old: "~w/~v z", new: "+fee.~w/~v z", ran: "z"},
+		"removed end":                 {old: "a ~w z", new: "a"},
 		"the answer stays":            {old: "+fee a ~w z", new: "+fee a ~w +fee2 z", ran: "fee2 z"},
 	} {
 		test := func(t *testing.T, mode cajun.Option) {
@@ -124,7 +134,7 @@ func TestDeployments(t *testing.T) {
 			}
 		}
 		t.Run(name, func(t *testing.T) { inBothModes(t, test) })
-		if !strings.Contains(c.old, "|") { // that release does not tell goroutines apart
+		if !strings.ContainsAny(c.old, "|/") { // that release does not tell goroutines apart
 			t.Run(name+", stored by 58024d6", func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
 					records := memstate.New()
@@ -154,6 +164,41 @@ func (f format3) Commit(ctx context.Context, commits []state.Commit) error {
 		}
 	}
 	return f.Store.Commit(ctx, commits)
+}
+
+// TestReplacedStepWasRunning replaces a step behind IsNew while it runs. It may have had its effect, so the process is an old one.
+// A process that has got the answer before stays a new one.
+func TestReplacedStepWasRunning(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		for _, drains := range []bool{false, true} {
+			for asked, want := range map[bool]string{false: "map[old:2]", true: "map[new:2]"} {
+				var deployed atomic.Bool
+				s := newServices()
+				c, pid := startOne(t, func(p *process) error {
+					name := "old"
+					if (asked || deployed.Load()) && p.IsNew("bank") {
+						name = "new"
+					}
+					return errors.Join(p.Step(name, func(ctx context.Context, key string) error {
+						if s.call(name, key); !deployed.Load() {
+							<-ctx.Done()
+						}
+						return ctx.Err()
+					}), setEnd(p, 1))
+				}, mode)
+				time.Sleep(time.Second)
+				if deployed.Store(true); drains {
+					c.Add()
+					_ = c.Node(0).Drain(t.Context())
+				} else {
+					crash(c)
+				}
+				if await(t, pid, "end"); fmt.Sprint(s.calls) != want {
+					t.Errorf("drain %v: the steps are %v, want %s", drains, s.calls, want)
+				}
+			}
+		}
+	})
 }
 
 // TestManySleepsBeforeStep has more sleeps before a step than one commit takes along. A crash must not make them unknown.

@@ -128,7 +128,7 @@ func (s *step) exits() bool {
 	switch {
 	case r.refused >= maxRefused, r.result != nil, s.role == inStep, s.role == inTurn:
 		return true
-	case s.role == inWaitGroup && s.read != nil && s.kind != statev1.Step_KIND_WAIT:
+	case s.role == inWaitGroup && s.read != nil && isAttempted(&statev1.Step{Kind: s.kind}) && s.row.GetEndedNanos() == 0:
 		// Such code may ignore the error, and would crash the program with the missing result.
 		return !r.method.needsErrors.Load()
 	}

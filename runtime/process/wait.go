@@ -164,7 +164,7 @@ func (r *Run) sleeps(a Actor, row *statev1.StoredTask, isIdle bool) ([]journal.C
 	if isIdle {
 		next.WaitsNanos = r.nextDue()
 	}
-	if r.over != nil || !r.mayHaveSpawned { // no goroutine can fail any more
+	if r.isSurelyIdle() { // no goroutine can fail any more
 		next.Retry = nil
 	}
 	for s := range r.active {

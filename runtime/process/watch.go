@@ -33,11 +33,12 @@ func (r *Run) watch() {
 	draining := r.process.draining
 	for {
 		r.mu.Lock()
-		pause, sleeps := r.decide()
+		pause, act := r.decide()
 		r.mu.Unlock()
-		if sleeps {
-			r.fallAsleep()
-			continue
+		if act != nil {
+			if pause = act(); pause == 0 {
+				continue
+			}
 		}
 		if timer.Stop(); pause > 0 {
 			timer.Reset(pause)
@@ -49,6 +50,7 @@ func (r *Run) watch() {
 			r.finish(errStopped)
 		case <-draining:
 			draining = nil
+			r.announce()
 		case <-r.nudged:
 		case <-timer.C:
 		}
@@ -66,11 +68,11 @@ func (r *Run) graded(alone, unsure, parallel time.Duration) time.Duration {
 	return alone
 }
 
-// decide ends the run if its time has come. Otherwise it returns when it has to look again, or 0. sleeps is true if the run
-// should store that it only waits. r.mu is held.
-func (r *Run) decide() (pause time.Duration, sleeps bool) {
+// decide ends the run if its time has come. Otherwise it returns when it has to look again, or 0. If act is not nil, the
+// caller runs it without the lock, and it returns that time. r.mu is held.
+func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 	if r.over != nil {
-		return 0, false
+		return 0, nil
 	}
 	pause = r.dequeue()
 	hasPassed := func(d time.Duration, since time.Time) bool {
@@ -106,14 +108,15 @@ func (r *Run) decide() (pause time.Duration, sleeps bool) {
 				r.finishLocked(errWaits)
 			}
 		}
-	case !isIdle || len(r.failing) > 0 || r.waits == 0:
+	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
 	case hasPassed(r.graded(shortHold, longHold, longHold), r.since):
-		r.finishLocked(errWaits)
+		return pause, r.endIdle
 	case !r.isAsleep && hasPassed(r.graded(0, startTime, settleTime), r.since):
-		r.isAsleep = r.nextDue() > r.process.Clock.Now()+int64(shortHold)
-		return pause, r.isAsleep
+		if r.isAsleep = r.nextDue() > r.process.Clock.Now()+int64(shortHold); r.isAsleep {
+			return pause, r.fallAsleep
+		}
 	}
-	return pause, false
+	return pause, nil
 }
 
 // isRoutine reports whether the process has failed so often that this run need not wait for slow goroutines. Some runs still do.
@@ -139,7 +142,7 @@ func (r *Run) patience() time.Duration {
 // lasted beside its own steps, such as one for a cancellation. r.mu is held.
 func (r *Run) hasForgotten() bool {
 	for s := range r.active {
-		if !r.hasJoined && (s.row == nil || isAttempted(s.row) || s.row.GetBeganNanos() > s.last) {
+		if !r.hasJoined && s.row.GetEndedNanos() == 0 && (s.row == nil || isAttempted(s.row) || s.row.GetBeganNanos() > s.last) {
 			return true
 		}
 	}
@@ -147,21 +150,66 @@ func (r *Run) hasForgotten() bool {
 }
 
 // fallAsleep stores the waits of a process that only waits. Its run stays in memory for a while.
-func (r *Run) fallAsleep() {
+func (r *Run) fallAsleep() time.Duration {
 	err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		r.mu.Lock()
-		isAsleep, isAlone := r.isAsleep, !r.mayHaveSpawned
+		isAsleep, isIdle := r.isAsleep, r.isSurelyIdle()
 		r.mu.Unlock()
 		if !isAsleep { // a step has begun meanwhile
 			return nil, nil
 		}
 		// A goroutine may only be slow, and nothing would wake it after a crash. But the time of a test cluster must go on.
-		return r.sleeps(a, row, isAlone || r.process.SkipsWaits)
+		return r.sleeps(a, row, isIdle || r.process.SkipsWaits)
 	})
 	if errors.As(err, new(again)) {
 		r.poke()
 	} else if err != nil {
 		r.finish(err)
+	}
+	return 0
+}
+
+// isSurelyIdle reports whether no goroutine of a run that only waits will begin another step. r.mu is held.
+func (r *Run) isSurelyIdle() bool {
+	return r.over != nil || !r.mayHaveSpawned || r.stays.Equal(r.since)
+}
+
+// endIdle ends a run that has only waited for some time, unless it has to stay. It returns the time until it can tell, or 0.
+func (r *Run) endIdle() (wait time.Duration) {
+	r.mu.Lock()
+	since, mayStay, stays := r.since, r.mayHaveSpawned, false
+	r.mu.Unlock()
+	if places := r.process.Places; mayStay && !places.isCrowded() {
+		if stays, wait = places.blocked.has(r.label, since.Add(shortHold)); wait > 0 {
+			return wait
+		}
+	}
+	r.mu.Lock()
+	isIdle := r.since.Equal(since) && r.working == 0
+	if isIdle && stays {
+		r.stays, r.isAsleep = since, true
+	} else if isIdle {
+		r.finishLocked(errWaits)
+	}
+	r.mu.Unlock()
+	if isIdle && stays {
+		return r.fallAsleep()
+	}
+	return 0
+}
+
+// announce stores that the steps which run have begun, because the move of the shard may end them, and new code may follow.
+func (r *Run) announce() {
+	r.mu.Lock()
+	found := false
+	for s := range r.active {
+		if s.isWorking && s.kind == statev1.Step_KIND_STEP && s.row.GetEndedNanos() == 0 && r.steps[s.name] == nil && r.unsaved[s.name] == nil {
+			r.unsaved[s.name], found = s.row, true
+		}
+	}
+	r.mu.Unlock()
+	if found {
+		_ = r.commit("", r.awake) // the step meets the same error
 	}
 }
 

@@ -66,11 +66,13 @@ type hooks struct {
 	second func(context.Context, *pgx.Conn) error
 }
 
-func hooksOf(cfg *pgxpool.Config) hooks { return hooks{cfg.ConnConfig.AfterConnect, cfg.AfterConnect} }
+func hooksOf(cfg *pgxpool.Config) *hooks {
+	return &hooks{cfg.ConnConfig.AfterConnect, cfg.AfterConnect}
+}
 
-func (h hooks) exist() bool { return h.first != nil || h.second != nil }
+func (h *hooks) exist() bool { return h.first != nil || h.second != nil }
 
-func (h hooks) run(ctx context.Context, c *pgx.Conn) (err error) {
+func (h *hooks) run(ctx context.Context, c *pgx.Conn) (err error) {
 	if h.first != nil {
 		err = h.first(ctx, c.PgConn())
 	}

@@ -54,7 +54,7 @@ type Store struct {
 	connections *pgclient.Connections
 	oldest      *oldest
 	encoder     *encoder
-	hooks       hooks
+	hooks       *hooks
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
 }

@@ -12,7 +12,7 @@ func checkProcesses(p *project) (found, hints []Finding) {
 	for _, f := range parseCode(p) {
 		steps := f.steps()
 		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps))
-		hints = append(hints, checkKeys(f, steps)...)
+		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f))
 	}
 	return found, hints
 }
@@ -45,6 +45,42 @@ func checkNames(f codeFile, steps []step) (found []Finding) {
 		}
 	}
 	return found
+}
+
+// checkSelects finds a select among the statements of a process. Those in function literals mostly belong to steps, or stop
+// goroutines.
+func checkSelects(f codeFile) (hints []Finding) {
+	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
+		if s, ok := n.(*ast.SelectStmt); ok && len(s.Body.List) > 1 && f.isInProcess(above) {
+			hints = append(hints, Finding{
+				f.at(s),
+				"hint: has a select in a process: its choice is not stored, so a later run may take another branch",
+				"use cajun.First, or one cajun.Wait for several conditions",
+			})
+		}
+		return true
+	})
+	return hints
+}
+
+// isInProcess reports whether the innermost function of a path has a process as a parameter.
+func (f codeFile) isInProcess(path []ast.Node) bool {
+	for _, n := range slices.Backward(path) {
+		var signature *ast.FuncType
+		switch n := n.(type) {
+		case *ast.FuncDecl:
+			signature = n.Type
+		case *ast.FuncLit:
+			signature = n.Type
+		default:
+			continue
+		}
+		return slices.ContainsFunc(signature.Params.List, func(field *ast.Field) bool {
+			pointer, ok := field.Type.(*ast.StarExpr)
+			return ok && f.isProcess(pointer.X)
+		})
+	}
+	return false
 }
 
 // checkKeys finds steps that call something and do not use their key.

@@ -39,6 +39,9 @@ var mistakes = map[string]struct{ code, where, wrong string }{
 		_ = p.Step("tell", f.mail)
 	}
 	return p.Step("tell", f.call)`, "order.go:4", `the name "tell"`},
+	"a name of First and SleepUntil": {`p.SleepUntil("due", r.GetDue().AsTime())
+	_, err := cajun.First(p, "due", f.paid, f.late)
+	return err`, "order.go:2", `the name "due"`},
 	"a name in a loop": {`for _, item := range r.GetItems() {
 		if err := p.Step("reserve", f.reserve(item)); err != nil {
 			return err
@@ -253,5 +256,16 @@ func TestProcessesInDocs(t *testing.T) {
 		if len(found) > 0 || len(hints) > 0 {
 			t.Errorf("found %q and %q in %s", found, hints, example[1])
 		}
+	}
+}
+
+// TestSelect has a select in a process, and one in a step, where it is harmless.
+func TestSelect(t *testing.T) {
+	const choice = "select {\ncase <-f.paid:\ncase <-f.late:\n}\nreturn nil"
+	if _, hints := checkCode(choice); len(hints) != 1 {
+		t.Errorf("the hints for a process are %v", hints)
+	}
+	if _, hints := checkCode(`return p.Step("pay", func(context.Context, string) error { ` + choice + "})"); len(hints) != 0 {
+		t.Errorf("the hints for a step are %v", hints)
 	}
 }

@@ -22,7 +22,7 @@ type codeFile struct {
 	aliases map[string]bool   // other names of cajun.Process in this package
 }
 
-// step is a call of Step, Turn, Wait, Sleep or SleepUntil in a process.
+// step is a call of Step, Turn, Wait, Sleep, SleepUntil or First in a process.
 type step struct {
 	kind string
 	name ast.Expr
@@ -120,11 +120,13 @@ func (f codeFile) step(call *ast.CallExpr, above []ast.Node) (s step, ok bool) {
 	} else if !f.isVariableOfProcess(process) {
 		return s, false
 	}
-	if !slices.Contains([]string{"Step", "Turn", "Wait", "Sleep", "SleepUntil"}, called.Sel.Name) || len(args) < 2 {
+	if !slices.Contains([]string{"Step", "Turn", "Wait", "Sleep", "SleepUntil", "First"}, called.Sel.Name) || len(args) < 2 {
 		return s, false
 	}
 	s = step{kind: called.Sel.Name, name: args[0], call: call, path: append(slices.Clone(above), call)}
-	s.signature, s.body = function(args[len(args)-1])
+	if s.kind != "First" { // its branches are code of the process, which runs again
+		s.signature, s.body = function(args[len(args)-1])
+	}
 	s.path = s.path[owner(process, s.path):]
 	return s, true
 }
