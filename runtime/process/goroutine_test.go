@@ -245,6 +245,28 @@ func TestSelectThatReturns(t *testing.T) {
 	})
 }
 
+// TestSelectBetweenReadyChannels has a select whose channels are both ready. A later run must be able to take the second one again.
+func TestSelectBetweenReadyChannels(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, pid := startOne(t, func(p *process) error {
+			a, b := make(chan error, 1), make(chan error, 1)
+			go func() { a <- s.note(p, "a") }()
+			go func() { p.Sleep("pause", 10*time.Millisecond); b <- s.note(p, "b") }()
+			if err := p.Step("slow", func(context.Context, string) error { time.Sleep(time.Second); return nil }); err != nil {
+				return err
+			}
+			if s.count("pay") > 0 && len(b) == 0 { // so the first run takes b, and later ones take a unless b is ready
+				return <-a
+			}
+			return errors.Join(<-b, play(p, s, "pay ~w"), setEnd(p, 1))
+		}, mode)
+		time.Sleep(time.Minute)
+		c.Advance(2 * day)
+		await(t, pid, "end")
+	})
+}
+
 // TestWaitInTheBackground leaves a wait behind that the process has not needed.
 func TestWaitInTheBackground(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {

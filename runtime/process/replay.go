@@ -128,7 +128,7 @@ func (r *Run) order(s *step) {
 	case s.role == inStep:
 	case s.row == nil:
 		r.orderUnknown(s)
-	case s.role == inCode, isAttempted(s.row) && s.row.GetEndedNanos() == 0, s.kind == statev1.Step_KIND_FIRST && s.row.GetEndedNanos() == 0:
+	case s.role == inCode && !r.queuesCode(s), isAttempted(s.row) && s.row.GetEndedNanos() == 0, s.kind == statev1.Step_KIND_FIRST && s.row.GetEndedNanos() == 0:
 	case s.row.GetEndedNanos() != 0:
 		r.enqueue(s, s.row.GetEndedNanos())
 	case s.row.GetDueNanos() <= r.process.Clock.Now(): // its time has ended while the process did not run
@@ -139,16 +139,25 @@ func (r *Run) order(s *step) {
 	}
 }
 
+// queuesCode reports whether a stored result of the method's goroutine waits for the earlier ones of other goroutines. That takes time,
+// so it is only done after a run has missed stored steps. A select then finds the same channels ready as at first. r.mu is held.
+func (r *Run) queuesCode(s *step) bool {
+	return s.row.GetEndedNanos() != 0 && r.mayHaveSpawned && (r.doubts > 0 || HasStopped(r.row) && !r.isRoutine())
+}
+
 // enqueue lets a step wait until the code has reached the stored steps that began before this time. r.mu is held.
 func (r *Run) enqueue(s *step, until int64) {
 	s.until, s.ready = until, make(chan struct{})
-	if len(r.queue) == 0 && s.row != nil && r.gaps < maxGaps {
+	if len(r.queue) == 0 && s.row != nil && r.hasGaps() {
 		r.next = time.Now().Add(gap) // an earlier result may be on its way from the same commit
 	}
 	i, _ := slices.BinarySearchFunc(r.queue, until, func(other *step, until int64) int { return cmp.Or(cmp.Compare(other.until, until), -1) })
 	r.queue = slices.Insert(r.queue, i, s)
 	r.nudge()
 }
+
+// hasGaps reports whether the run still leaves gaps between results. r.mu is held.
+func (r *Run) hasGaps() bool { return r.gaps < maxGaps*(1+r.doubts) }
 
 // dequeue lets the steps of the queue go on that are in order now. It returns the time until the next one is, or 0. r.mu is held.
 func (r *Run) dequeue() time.Duration {
@@ -161,7 +170,7 @@ func (r *Run) dequeue() time.Duration {
 			return left
 		}
 		r.queue, r.since = r.queue[1:], time.Now()
-		if close(s.ready); s.row != nil && r.gaps < maxGaps {
+		if close(s.ready); s.row != nil && r.hasGaps() {
 			r.gaps, r.next = r.gaps+1, r.since.Add(gap)
 		}
 	}

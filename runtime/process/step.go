@@ -109,9 +109,12 @@ func (s *step) enter() error {
 	if r.over == nil {
 		r.reach(s)
 	}
-	if s.role != inCode || s.row.GetEndedNanos() == 0 || r.over != nil {
-		r.active[s], r.since, s.released = true, time.Now(), make(chan struct{})
+	isSkipped := s.role == inCode && s.row.GetEndedNanos() != 0 && r.over == nil
+	if !isSkipped || r.doubts > 0 || HasStopped(r.row) {
 		r.noteSpawned()
+	}
+	if !isSkipped || r.queuesCode(s) {
+		r.active[s], r.since, s.released = true, time.Now(), make(chan struct{})
 	}
 	if r.over == nil {
 		r.order(s)

@@ -54,6 +54,7 @@ type unknownStep struct {
 	// blockers are the stored steps that keep it from running. Those that are true were reached afterwards, by another
 	// goroutine with the same function.
 	blockers map[string]bool
+	reached  int
 	// latest is the last of them. all has the names of all unknown steps that waited.
 	latest string
 	all    []string
@@ -173,8 +174,9 @@ func (r *Run) stopAt(s *step, blockers []string) {
 func (u *unknownStep) observe(s *step) (pretends bool) {
 	if _, blocks := u.blockers[s.name]; blocks && (s.entry != u.entry || s.role == inCode || u.beyond[s.id]) {
 		u.isUnclear = true
-	} else if blocks {
+	} else if blocks && !u.blockers[s.name] {
 		u.blockers[s.name] = true
+		u.reached++
 	}
 	if s.row != nil {
 		return false
@@ -184,11 +186,13 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 	return u.isAlone && !u.isUnclear
 }
 
+// isDecided reports whether the rest of the code can show nothing more. r.mu is held.
+func (u *unknownStep) isDecided() bool { return u.isUnclear || u.reached == len(u.blockers) }
+
 // judge returns how a run ends that has stopped before an unknown step. r.mu is held.
 func (r *Run) judge(u *unknownStep) error {
-	var wasHeld, isRenamed, isSameLoop = !u.isUnclear, false, false
-	for name, isReached := range u.blockers {
-		wasHeld = wasHeld && isReached
+	wasHeld, isRenamed, isSameLoop := !u.isUnclear && u.reached == len(u.blockers), false, false
+	for name := range u.blockers {
 		isRenamed = isRenamed || r.steps[name].GetKind() == u.kind
 		isSameLoop = isSameLoop || r.steps[name].GetSite() == u.site
 	}

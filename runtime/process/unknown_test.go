@@ -312,6 +312,20 @@ func TestOtherOrderIsNoDeployment(t *testing.T) {
 			}
 			all.Wait()
 		},
+		"semaphore and channel": func(do func(string)) {
+			places, results := make(chan bool, 2), make(chan bool, len(items))
+			for item := range items {
+				go func() {
+					places <- true
+					defer func() { <-places }()
+					do(item)
+					results <- true
+				}()
+			}
+			for range items {
+				<-results
+			}
+		},
 		"workers": func(do func(string)) {
 			work, done := make(chan string, len(items)), make(chan bool, 3)
 			for item := range items {

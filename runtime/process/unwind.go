@@ -30,7 +30,8 @@ const (
 // unwind lets the steps of a run that has ended leave. It reports whether the goroutines that the run has started have ended.
 func (r *Run) unwind() bool {
 	r.mu.Lock()
-	_, isUnknown := r.over.(*unknownStep)
+	unknown, isUnknown := r.over.(*unknownStep)
+	patience := r.patience()
 	goesOn := r.hasForeign || isUnknown
 	r.mu.Unlock()
 	if goesOn {
@@ -47,6 +48,9 @@ func (r *Run) unwind() bool {
 		if close(s.released); isGradual && i&(i+1) == 0 { // after 1, 2, 4, ... of them
 			r.await(releaseTime, func() bool { return r.result != nil })
 		}
+	}
+	if isUnknown && !unknown.isAlone { // the method may return before the goroutines that were held up reach their steps
+		r.await(patience, unknown.isDecided)
 	}
 	if r.await(lateTime, func() bool { return r.own == 0 }) {
 		return true
@@ -107,7 +111,8 @@ func (s *step) leave() (*statev1.Step, error) {
 	r.refused++
 	unknown, isUnknown := r.over.(*unknownStep)
 	pretends := isUnknown && unknown.observe(s) && r.refused < maxRefused
-	exits := s.exits()
+	exits := s.exits() && !(isUnknown && s.role.isOfProgram() && s.row.GetEndedNanos() != 0 && r.refused < maxRefused)
+	r.nudge()
 	r.mu.Unlock()
 	switch {
 	case pretends:
