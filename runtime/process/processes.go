@@ -10,7 +10,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
-	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 )
 
@@ -290,7 +289,7 @@ func (s *Processes) Drain(ctx context.Context) {
 		half = time.Until(end) / 2
 	}
 	if !s.awaitIdle(ctx, half) {
-		s.eachRun(func(r *Run) { r.cancel(rpc.ErrMoved) })
+		s.eachRun(func(r *Run) { s.Go(r.interrupt) })
 		s.awaitIdle(ctx, lateTime)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file decides when a run ends. Go does not show whether a goroutine is blocked or only between two steps. So a run with
@@ -50,7 +51,6 @@ func (r *Run) watch() {
 			r.finish(errStopped)
 		case <-draining:
 			draining = nil
-			r.announce()
 		case <-r.nudged:
 		case <-timer.C:
 		}
@@ -198,8 +198,10 @@ func (r *Run) endIdle() (wait time.Duration) {
 	return 0
 }
 
-// announce stores that the steps which run have begun, because the move of the shard may end them, and new code may follow.
-func (r *Run) announce() {
+// interrupt ends a run whose shard has to move. It first stores that its steps have begun, because new code may follow.
+func (r *Run) interrupt() {
+	defer r.cancel(rpc.ErrMoved)
+	defer time.AfterFunc(lateTime/2, func() { r.cancel(rpc.ErrMoved) }).Stop()
 	r.mu.Lock()
 	found := false
 	for s := range r.active {
@@ -209,7 +211,7 @@ func (r *Run) announce() {
 	}
 	r.mu.Unlock()
 	if found {
-		_ = r.commit("", r.awake) // the step meets the same error
+		_ = r.commit("", r.awake) // the move must not fail because of that
 	}
 }
 
