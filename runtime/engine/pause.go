@@ -57,20 +57,28 @@ func joinPause(ctx context.Context, n *Node) (paused bool, err error) {
 		}
 	}
 	paused = status == pause.Paused
-	if paused != n.session.Member().Paused {
-		err = n.session.Update(ctx, func(m *member.Member) { m.Paused = paused })
+	if paused == n.session.Member().Paused {
+		return paused, nil
 	}
-	return paused, err
+	if err := n.session.Update(ctx, func(m *member.Member) { m.Paused = paused }); err != nil {
+		return false, err
+	}
+	return paused, syncView(ctx, n) // operators read the pause from the view
+}
+
+// syncView waits until the node's view of the members has everything that is stored now.
+func syncView(ctx context.Context, n *Node) error {
+	now, err := n.config.Metadata.List(ctx, n.space.Member(n.ID()))
+	if err == nil {
+		_, err = n.view.Sync(ctx, now.Revision)
+	}
+	return err
 }
 
 // findUnpaused returns the name of another node that runs timers and stored messages, or "". It waits for the end of
 // nodes that may have been killed, because a restored metadata store still contains them.
 func findUnpaused(ctx context.Context, n *Node) (name string, err error) {
-	now, err := n.config.Metadata.List(ctx, n.space.Member(n.ID()))
-	if err != nil {
-		return "", err
-	}
-	if _, err := n.view.Sync(ctx, now.Revision); err != nil {
+	if err := syncView(ctx, n); err != nil {
 		return "", err
 	}
 	waiting, cancel := context.WithTimeout(ctx, n.config.LeaseTTL+leaveMargin)
