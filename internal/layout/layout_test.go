@@ -79,7 +79,7 @@ var rules = []struct {
 	{"runtime/circle", []string{"gen"}},
 	{"runtime/timer", []string{"internal/calendar", "journal", "link", "gen"}},
 	{"runtime/stepresult", nil},
-	{"runtime/process", []string{"clustertime", "internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
+	{"runtime/process", []string{"internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
 	{"runtime/actor", []string{"runtime/alias", "runtime/circle", "runtime/process", "internal/deadline", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
 	{"runtime/peer", []string{"internal/deadline", "internal/tasks", "guarantee", "link", "member", "detector", "transaction", "runtime/rpc", "runtime/stream", "gen"}},
 	{"runtime/dispatch", []string{"clustertime", "runtime/actor", "internal/calendar", "internal/protocol", "internal/deadline", "internal/tasks", "guarantee", "metadata", "state", "link", "member", "placement", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "runtime/peer", "gen"}},

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/clustertime"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/rpc"
@@ -61,11 +60,6 @@ func (b *Branch) Step(name string, f func(ctx context.Context, key string) ([]by
 	return cmp.Or(err, errorOf(name, row))
 }
 
-func errorOf(name string, row *statev1.Step) error {
-	_, err := resultOf(name, row)
-	return err
-}
-
 // outcome is what the function of a step has returned.
 type outcome struct {
 	value []byte
@@ -83,7 +77,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	}
 	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
 	timeout := cmp.Or(time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
-	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(clustertime.With(s.ctx, p.Clock), headers)), timeout)
+	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(s.ctx, headers)), timeout)
 	defer cancel()
 	began, key := time.Now(), p.Identify(p.key, p.number, s.name)
 	ctx, span := p.Trace.StartTurn(ctx, telemetry.Subject{Kind: m.Kind.Name, Method: m.Name, Key: p.key, ID: key, Step: s.name,

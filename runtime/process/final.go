@@ -101,15 +101,15 @@ func failureOf(err error) *rpc.Failure {
 	return f
 }
 
-// resultOf returns the result of a stored step. The first run gets the same error as all later ones.
-func resultOf(name string, s *statev1.Step) ([]byte, error) {
+// errorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones.
+func errorOf(name string, s *statev1.Step) error {
 	f := s.GetFailure()
 	if f == nil {
-		return s.GetValue(), nil
+		return nil
 	}
 	err := connect.NewError(connect.Code(f.GetCode()), f.GetMessage())
 	for _, d := range f.GetDetails() {
 		err = err.WithDetail(&connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
 	}
-	return nil, &Final{err: err, step: name}
+	return &Final{err: err, step: name}
 }

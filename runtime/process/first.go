@@ -158,7 +158,7 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 		r.mu.Lock()
 		isBusy := make(map[*Branch]bool)
 		for other := range r.active {
-			isBusy[other.Branch] = isBusy[other.Branch] || other.isWaiting || other.failure != nil || other.isWorking && isAttempted(other.row) ||
+			isBusy[other.Branch] = isBusy[other.Branch] || other.isWaiting || other.failure != nil || other.isWorking && isAttempted(other.row.GetKind()) ||
 				other.kind == statev1.Step_KIND_FIRST
 		}
 		isClear := true

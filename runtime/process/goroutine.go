@@ -110,9 +110,10 @@ type goroutines struct {
 	result error
 	// strands has the strand of each other goroutine that has begun a step, by its number.
 	strands map[uint64]int64
-	// hasForeign is true if a goroutine of the program has begun a step, and hasPlain if it belongs to no group. hasJoined is true if
-	// a step has returned in another goroutine than that of the method.
-	hasForeign, hasPlain, hasJoined bool
+	// hasForeign is true if a goroutine of the program has begun a step. hasPlain is true if such a goroutine belongs to no group.
+	hasForeign, hasPlain bool
+	// hasJoined is true if a step has returned outside of the method's goroutine.
+	hasJoined bool
 	// mayHaveSpawned is false while the code certainly has started no goroutine. created is the number of all goroutines of the
 	// program at the time when the code went on.
 	mayHaveSpawned bool

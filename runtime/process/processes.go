@@ -339,7 +339,7 @@ func (s *Processes) Slow(d time.Duration) (all []SlowStep) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		for step := range r.active {
-			if step.isWorking && isAttempted(step.row) && step.began < before {
+			if step.isWorking && isAttempted(step.row.GetKind()) && step.began < before {
 				all = append(all, SlowStep{r.process.key, r.method.Spec.Name, step.name, step.began})
 			}
 		}

@@ -128,7 +128,7 @@ func (r *Run) order(s *step) {
 	case s.role == inStep:
 	case s.row == nil:
 		r.orderUnknown(s)
-	case s.role == inCode && !r.queuesCode(s), isAttempted(s.row) && s.row.GetEndedNanos() == 0, s.kind == statev1.Step_KIND_FIRST && s.row.GetEndedNanos() == 0:
+	case s.role == inCode && !r.queuesCode(s), isAttempted(s.row.GetKind()) && s.row.GetEndedNanos() == 0, s.kind == statev1.Step_KIND_FIRST && s.row.GetEndedNanos() == 0:
 	case s.row.GetEndedNanos() != 0:
 		r.enqueue(s, s.row.GetEndedNanos())
 	case s.row.GetDueNanos() <= r.process.Clock.Now(): // its time has ended while the process did not run

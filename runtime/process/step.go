@@ -184,7 +184,7 @@ func (s *step) start() bool {
 		}
 	}
 	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
-	announces := isNew && isAttempted(s.row) && r.waits > 0
+	announces := isNew && isAttempted(s.row.GetKind()) && r.waits > 0
 	if announces {
 		r.unsaved[s.name] = s.row
 	}
@@ -195,9 +195,9 @@ func (s *step) start() bool {
 	return !announces && !wakes || s.succeeded(r.commit("", r.awake))
 }
 
-// isAttempted reports whether a step runs a function that can fail.
-func isAttempted(s *statev1.Step) bool {
-	return s.GetKind() == statev1.Step_KIND_STEP || s.GetKind() == statev1.Step_KIND_TURN
+// isAttempted reports whether steps of a kind run a function that can fail.
+func isAttempted(k statev1.Step_Kind) bool {
+	return k == statev1.Step_KIND_STEP || k == statev1.Step_KIND_TURN
 }
 
 // succeeded ends the run after an error, and reports whether there was none.

@@ -76,7 +76,7 @@ func (u *unknownStep) Error() string {
 func (r *Run) blocks(stored *statev1.Step, s *step) bool {
 	place, strand := placeOf(stored), stored.GetStrand()
 	if s.kind != statev1.Step_KIND_MARK {
-		if r.isAllowed || place <= r.row.GetAllowedNanos() || isAttempted(stored) && stored.GetEndedNanos() == 0 {
+		if r.isAllowed || place <= r.row.GetAllowedNanos() || isAttempted(stored.GetKind()) && stored.GetEndedNanos() == 0 {
 			return false // the code may also repair a step that fails
 		}
 	}

@@ -106,7 +106,6 @@ func (s *step) leave() (*statev1.Step, error) {
 	}
 	if r.over == nil {
 		delete(r.active, s)
-		r.nudge()
 	}
 	r.refused++
 	unknown, isUnknown := r.over.(*unknownStep)
@@ -133,7 +132,7 @@ func (s *step) exits() bool {
 	switch {
 	case r.refused >= maxRefused, r.result != nil, s.role == inStep, s.role == inTurn:
 		return true
-	case s.role == inWaitGroup && s.read != nil && isAttempted(&statev1.Step{Kind: s.kind}) && s.row.GetEndedNanos() == 0:
+	case s.role == inWaitGroup && s.read != nil && isAttempted(s.kind) && s.row.GetEndedNanos() == 0:
 		// Such code may ignore the error, and would crash the program with the missing result.
 		return !r.method.needsErrors.Load()
 	}

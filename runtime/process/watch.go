@@ -142,7 +142,7 @@ func (r *Run) patience() time.Duration {
 // lasted beside its own steps, such as one for a cancellation. r.mu is held.
 func (r *Run) hasForgotten() bool {
 	for s := range r.active {
-		if !r.hasJoined && s.row.GetEndedNanos() == 0 && (s.row == nil || isAttempted(s.row) || s.row.GetBeganNanos() > s.last) {
+		if !r.hasJoined && s.row.GetEndedNanos() == 0 && (s.row == nil || isAttempted(s.row.GetKind()) || s.row.GetBeganNanos() > s.last) {
 			return true
 		}
 	}
