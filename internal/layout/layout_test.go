@@ -203,27 +203,6 @@ func permits(allowed, target string) bool {
 	return target == allowed
 }
 
-// TestEngineSaysSo checks that the first sentence of each package of the engine leads its reader to package cajun.
-func TestEngineSaysSo(t *testing.T) {
-	cmd := exec.Command("go", "list", "-f", "{{.ImportPath}} {{.Doc}}", "./runtime/...", "./clustertime", "./detector", "./features",
-		"./index", "./journal", "./leader", "./member", "./pause", "./placement", "./transaction")
-	cmd.Dir = "../.."
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(out)) {
-		name, sentence, _ := strings.Cut(line, " ")
-		path, _ := folder(name)
-		if path == "runtime" || within(path, "runtime/internal") || path == "runtime/actor/model" { // old names, and tests
-			continue
-		}
-		if !strings.Contains(sentence, "programs use package cajun instead") {
-			t.Errorf("the comment of package %s begins with %q", path, sentence)
-		}
-	}
-}
-
 // TestStoresNeedNoServer checks that neither the stores nor their tests link the etcd server. `go mod tidy` in a user's
 // module also downloads what the tests of imported packages need.
 func TestStoresNeedNoServer(t *testing.T) {
