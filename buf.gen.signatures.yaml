@@ -1,16 +1,20 @@
-# The actor for the tests of queries. runtime/query/query_test.go is a file of release v0.2, so it needs the signatures of that
-# release. The other tests use the present signatures, in package probev1states.
+# The actor for runtime/internal/released/query_test.go. That file is a test of v0.2.0 and may not change, so it needs the import
+# paths and the signatures of that release.
 version: v2
 plugins:
   - local: ["go", "tool", "protoc-gen-go"]
     out: .
-    opt: module=github.com/cajun-go/cajun
+    opt:
+      - module=github.com/cajun-go/cajun
+      - Mprobe/v1/auction.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
+      - Mprobe/v1/probe.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
   - local: ["go", "tool", "protoc-gen-cajun"]
     out: .
-    opt: module=github.com/cajun-go/cajun,signatures=v0.2
-  - local: ["go", "tool", "protoc-gen-cajun"]
-    out: .
-    opt: module=github.com/cajun-go/cajun,package_suffix=states
+    opt:
+      - module=github.com/cajun-go/cajun
+      - Mprobe/v1/auction.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
+      - Mprobe/v1/probe.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
+      - signatures=v0.2
 inputs:
-  - directory: runtime/internal/proto
-    paths: [runtime/internal/proto/probe/v1/auction.proto]
+  - directory: internal/test/proto
+    types: [probe.v1.Auction]

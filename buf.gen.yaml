@@ -10,10 +10,8 @@ inputs:
   - directory: proto
   - directory: examples/proto
   - directory: bench/proto
-  - directory: runtime/internal/proto
-    exclude_paths: [runtime/internal/proto/probe/v1/auction.proto] # see buf.gen.signatures.yaml
-  - directory: crashtest/proto
+  - directory: internal/test/proto
+  - directory: internal/test/crashtest/proto
   - directory: gateway/internal/proto
-
-  - directory: internal/lab/proto
-  - directory: internal/histories/proto
+  - directory: internal/test/lab/proto
+  - directory: internal/test/histories/proto

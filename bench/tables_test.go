@@ -19,7 +19,7 @@ import (
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
 	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
 	"github.com/cajun-go/cajun/cajunpg"
-	"github.com/cajun-go/cajun/internal/pgserver"
+	"github.com/cajun-go/cajun/internal/test/pgserver"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 )

@@ -15,7 +15,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/nobody"
+	"github.com/cajun-go/cajun/internal/test/nobody"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/clustertime"
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"

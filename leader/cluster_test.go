@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/detector"
-	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"

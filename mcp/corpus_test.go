@@ -21,8 +21,8 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	shapesv1 "github.com/cajun-go/cajun/internal/lab/gen/shapes/v1"
 	"github.com/cajun-go/cajun/internal/protofile"
+	shapesv1 "github.com/cajun-go/cajun/internal/test/lab/gen/shapes/v1"
 	"github.com/cajun-go/cajun/mcp"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/lab"
+	"github.com/cajun-go/cajun/internal/test/lab"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )

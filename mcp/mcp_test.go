@@ -22,9 +22,9 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/lab"
-	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/lab"
+	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )

@@ -3,7 +3,7 @@ package member
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 // TestBootID checks that processes of one machine have the same ID, and that a synctest bubble has none.

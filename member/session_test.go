@@ -9,8 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/bubble"
 	"github.com/cajun-go/cajun/internal/onekey"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/metadata"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func nodes(n int) []Candidate {

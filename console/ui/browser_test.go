@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // browser controls a headless Chromium over two pipes. Each message is JSON and ends with a zero byte.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 var desktop = view{width: 1280, height: 900, scheme: "light"}

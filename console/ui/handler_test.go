@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/console/ui"
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func get(t *testing.T, path string, header ...string) *http.Response {

@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun/console/ui"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/adminfake"
+	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
 
 // hostile is a key that runs a script in pages that insert it as HTML.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func TestMain(m *testing.M) {

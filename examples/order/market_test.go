@@ -12,7 +12,7 @@ import (
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
 	"github.com/cajun-go/cajun/examples/internal/wait"
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 // RoundTrip calls the services without a network, so that tests can use fake time.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/usermodule"
+	"github.com/cajun-go/cajun/internal/test/usermodule"
 	cajunproto "github.com/cajun-go/cajun/proto"
 )
 

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/thorough"
-	"github.com/cajun-go/cajun/internal/usermodule"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/usermodule"
 )
 
 // root is the root of this repository, relative to the tests.

@@ -4,9 +4,9 @@ import (
 	"net"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/testserver/servertest"
-	"github.com/cajun-go/cajun/internal/thorough"
 )
 
 // TestRestart kills each server, and starts it again on the same port.

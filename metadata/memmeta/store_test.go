@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/bubble"
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/metadata/metatest"

@@ -19,7 +19,7 @@ import (
 	"crypto/rand"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/metadata"
 )
 

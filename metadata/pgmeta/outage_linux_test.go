@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata"
 )
 

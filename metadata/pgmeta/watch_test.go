@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/pgclient"
-	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata"
 )
 

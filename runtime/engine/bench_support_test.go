@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 )
 
 // quickEcho replies at once and stores nothing.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cajuntest"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 )
 
 // BenchmarkPingPong measures the minimum cost of passing a message to another goroutine and back, with two channels.

@@ -11,11 +11,11 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/lab"
-	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/lab/gen/v1/labv1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/lab"
+	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/link"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
 )
 
 // readingOutside returns a body that reads a counter at AT_MOST_ONCE.

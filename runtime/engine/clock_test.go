@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/member"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
 )
 
 const twoDays = 48 * time.Hour

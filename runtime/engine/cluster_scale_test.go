@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 )
 
 // manyKinds holds ten kinds whose actors return their requests, and a method of each kind.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 )
 
 // turnsCampaign calls a few actors from many goroutines. The handlers call, send, panic, hang or passivate, and the

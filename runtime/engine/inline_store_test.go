@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 )
 
 // TestHandlersThatUseStoreDoNotRunInline checks that callers do not run a handler that has used the state store

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 )
 
 // TestLimitsHaveErrors checks that errors.Is recognizes each exceeded limit, on the same and on another node. If a

@@ -13,7 +13,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 )
 
 // This file has the longest durations, and the first and last dates.

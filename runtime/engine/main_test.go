@@ -4,8 +4,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/bubble"
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func TestMain(m *testing.M) {

@@ -14,10 +14,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/link"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
 )
 
 // TestRepeatsGetStoredReply drops the first two responses to an EXACTLY_ONCE call. Each retry must get a response

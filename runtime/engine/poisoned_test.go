@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/bubble"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 )
 
 // TestFailingMessagesBecomeDeadLetters checks messages whose handler always fails, panics or times out. Each becomes

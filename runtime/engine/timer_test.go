@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 )
 
 // TestManyTimers checks that waiting timers need no goroutines, and that all timers call after their node was killed.

@@ -16,8 +16,8 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/bubble"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 )
 
 // spans is the output of a tracer provider.

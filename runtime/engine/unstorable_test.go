@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 )
 
 // latin1 is text that is not valid UTF-8. cleanText is the same text after the runtime has replaced the invalid

@@ -13,7 +13,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/cajun-go/cajun/internal/bubble"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/group"
 	"github.com/cajun-go/cajun/state"

@@ -12,14 +12,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/bubble"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1states"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-type states = cajun.StateQuery[probev1states.AuctionPid, string, *probev1.AuctionState]
+type states = cajun.StateQuery[probev1cajun.AuctionPid, string, *probev1.AuctionState]
 
 // prices returns the keys and prices of a query, or its error.
 func prices(ctx context.Context, q states) (all []string) {
@@ -45,7 +45,7 @@ func TestStates(t *testing.T) {
 	}
 	put(t, c.Node(0), "no state", new(probev1.AuctionState))
 	for name, node := range readers(c) {
-		sellers, keys := probev1states.AuctionsBySeller(node), probev1states.AuctionsByKey(node)
+		sellers, keys := probev1cajun.AuctionsBySeller(node), probev1cajun.AuctionsByKey(node)
 		for want, q := range map[string]states{
 			"[a=0 c=2 b=1]": sellers.Prefix("Mei"), "[b=1 c=2]": sellers.Prefix("Mei").Descending().Limit(2), "[c=2]": sellers.Prefix("Mei\x00"),
 			"[e=4 a=0 c=2 b=1 d=3 f=5]": sellers.Prefix(""), "[a=0 b=1 c=2 d=3 e=4 f=5]": keys, "[c=2 d=3]": keys.After("b").UpTo("d"),
@@ -70,7 +70,7 @@ func TestStates(t *testing.T) {
 		if fmt.Sprint(paged) != "[4 0 2 1 3 5]" {
 			t.Errorf("%s: the pages have %v", name, paged)
 		}
-		_, number := probev1states.AuctionsByPrice(node).Prefix(1).Count(t.Context())
+		_, number := probev1cajun.AuctionsByPrice(node).Prefix(1).Count(t.Context())
 		_, long := sellers.Prefix(strings.Repeat("m", 5000)).Count(t.Context())
 		if connect.CodeOf(number) != connect.CodeInvalidArgument || connect.CodeOf(long) != connect.CodeInvalidArgument {
 			t.Errorf("%s: prefixes that the index cannot find: %v; %v", name, number, long)
@@ -90,11 +90,11 @@ func TestStatesSeeOneMoment(t *testing.T) {
 	c.Add(host())
 	for name, node := range readers(c) {
 		putLarge(t, node)
-		if page, next, err := probev1states.AuctionsByKey(node).StatesPage(t.Context(), ""); len(page) != 31 || next == "" {
+		if page, next, err := probev1cajun.AuctionsByKey(node).StatesPage(t.Context(), ""); len(page) != 31 || next == "" {
 			t.Errorf("%s: a page has %d large states, %v", name, len(page), err)
 		}
 		for range 70 { // more loops than a node serves at once
-			for _, err := range probev1states.AuctionsByKey(node).States(t.Context()) {
+			for _, err := range probev1cajun.AuctionsByKey(node).States(t.Context()) {
 				if err != nil {
 					t.Fatal(name, err)
 				}
@@ -102,7 +102,7 @@ func TestStatesSeeOneMoment(t *testing.T) {
 			}
 		}
 		sum := int64(0)
-		for a, err := range probev1states.AuctionsByKey(node).States(t.Context()) {
+		for a, err := range probev1cajun.AuctionsByKey(node).States(t.Context()) {
 			if sum += a.State.GetPrice(); err != nil {
 				t.Fatal(name, err)
 			}
@@ -121,7 +121,7 @@ func TestStatesEnd(t *testing.T) {
 		putLarge(t, c.Node(0))
 		last := func(node *cajun.Node, during func()) (err error) {
 			during = sync.OnceFunc(during)
-			for _, err = range probev1states.AuctionsByKey(node).States(t.Context()) {
+			for _, err = range probev1cajun.AuctionsByKey(node).States(t.Context()) {
 				during()
 			}
 			return err
@@ -145,8 +145,8 @@ func TestStatesInTransaction(t *testing.T) {
 		put(t, c.Node(0), fmt.Sprint(i), &probev1.AuctionState{Price: 1})
 	}
 	err := cajun.Atomically(t.Context(), c.Node(0), func(ctx context.Context) error {
-		_, err := probev1states.NewAuctionPid(c.Node(0), "0").Put(ctx, &probev1.PutRequest{State: &probev1.AuctionState{Price: 2}})
-		if got := prices(ctx, probev1states.AuctionsByKey(c.Node(0))); len(got) != 300 || got[0] != "0=1" {
+		_, err := probev1cajun.NewAuctionPid(c.Node(0), "0").Put(ctx, &probev1.PutRequest{State: &probev1.AuctionState{Price: 2}})
+		if got := prices(ctx, probev1cajun.AuctionsByKey(c.Node(0))); len(got) != 300 || got[0] != "0=1" {
 			t.Errorf("got %d states, the first one %s", len(got), got[0])
 		}
 		return err

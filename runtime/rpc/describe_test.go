@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 

@@ -5,7 +5,7 @@ import (
 	"compress/gzip"
 	"testing"
 
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 

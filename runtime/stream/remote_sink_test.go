@@ -8,8 +8,8 @@ import (
 	"time"
 	"weak"
 
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/link"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
 )
 
 // noPeer is a peer that gets no frames.

@@ -12,9 +12,9 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/nobody"
 	"github.com/cajun-go/cajun/internal/pgclient"
-	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/nobody"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 )
 

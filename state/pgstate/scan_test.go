@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 

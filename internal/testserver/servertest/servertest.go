@@ -5,8 +5,8 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
-	"github.com/cajun-go/cajun/internal/thorough"
 )
 
 // Start starts a server that ends with the test. It handles errors like Check.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // These scenes show what has gone wrong before an actor followed the latest call, and before circles of waits were broken.

@@ -6,7 +6,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 )
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }

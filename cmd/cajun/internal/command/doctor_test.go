@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/adminfake"
+	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
 
 // TestDoctorComparesStates compares this repository with a cluster whose accounts have other states.

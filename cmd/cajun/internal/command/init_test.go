@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/scaffold"
-	"github.com/cajun-go/cajun/internal/thorough"
-	"github.com/cajun-go/cajun/internal/usermodule"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/usermodule"
 )
 
 // cajun builds the command and adds it to the user's PATH.

@@ -11,8 +11,8 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/lab"
-	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/lab"
+	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/runtime/effect"
 )
 

@@ -16,9 +16,9 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/lab"
-	labv1 "github.com/cajun-go/cajun/internal/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/lab"
+	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
 )
 
 // awaitLines runs a command until its output has one line for each pattern, in this order.

@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
-	"github.com/cajun-go/cajun/internal/adminfake"
+	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
 
 // counting is a cluster that counts the requests for changes.

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/adminfake"
+	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
 
 // earlier is a cluster whose nodes run the version before fields and requests were added.

@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/adminfake"
+	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
 
 // replies is an API with the replies of a test.

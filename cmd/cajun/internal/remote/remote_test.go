@@ -15,8 +15,8 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/adminfake"
-	"github.com/cajun-go/cajun/internal/nobody"
+	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/nobody"
 )
 
 func TestEndpoint(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
-	"github.com/cajun-go/cajun/internal/pgserver"
-	"github.com/cajun-go/cajun/internal/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/pause"
 )
 

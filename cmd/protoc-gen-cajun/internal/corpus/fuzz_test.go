@@ -11,7 +11,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/prototext"
 
-	"github.com/cajun-go/cajun/internal/thorough"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // fuzzCompiler is shared, because a process runs one input at a time.

@@ -318,7 +318,7 @@ const file_probe_v1_auction_proto_rawDesc = "" +
 	"PHASE_SOLD\x10\x022\x86\x01\n" +
 	"\aAuction\x122\n" +
 	"\x03Put\x12\x14.probe.v1.PutRequest\x1a\x15.probe.v1.PutResponse\x1aG\xaa\xfd\x1bC\n" +
-	"\x15probe.v1.AuctionState\x10\x03(\x10B\vphase, endsB\x19seller, item.color, priceBAZ?github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1b\x06proto3"
+	"\x15probe.v1.AuctionState\x10\x03(\x10B\vphase, endsB\x19seller, item.color, priceB>Z<github.com/cajun-go/cajun/internal/test/gen/probe/v1;probev1b\x06proto3"
 
 var (
 	file_probe_v1_auction_proto_rawDescOnce sync.Once

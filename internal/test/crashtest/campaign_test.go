@@ -1,0 +1,95 @@
+//go:build unix
+
+package crashtest
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// TestCampaign kills, stops and restarts random nodes under load. Afterwards it checks the delivery
+// guarantee of every call.
+func TestCampaign(t *testing.T) {
+	t.Parallel()
+	thorough.Only(t, "random faults take half a minute")
+	const nodes, ttl = 4, 2 * time.Second
+	length := 5 * time.Second
+	if *long > 0 {
+		length = *long
+	}
+	choices := *seed
+	if choices == 0 {
+		choices = rand.Uint64()
+	}
+	t.Logf("to repeat these faults: -crashtest.seed %d", choices)
+	rnd := rand.New(rand.NewPCG(choices, 0))
+
+	c := start(t, nodes, ttl)
+	load := begin(c, 12, 60)
+	for end := time.Now().Add(length); time.Now().Before(end) && !t.Failed(); {
+		c.injectFault(rnd)
+		before := load.made()
+		c.eventually("calls are answered again", func() bool { return load.made() > before+100 })
+	}
+	load.end()
+	load.checkAnswered(t, false)
+	load.audit(t)
+}
+
+// injectFault kills or stops one or two nodes. All nodes are running again when it returns.
+func (c *cluster) injectFault(rnd *rand.Rand) {
+	c.t.Helper()
+	hit := rnd.Perm(len(c.nodes))[:1+rnd.IntN(2)]
+	switch what := rnd.IntN(5); what {
+	case 0: // stopped, sometimes for longer than the lease
+		for _, i := range hit {
+			c.nodes[i].Stop()
+		}
+		pause(time.Duration(rnd.Int64N(int64(3 * c.ttl / 2))))
+		for _, i := range hit {
+			c.nodes[i].Resume()
+		}
+		c.t.Logf("stopped %v for a while", hit)
+		// A node that has lost its session ends by itself. Other nodes continue.
+		for _, i := range hit {
+			session := c.session(i)
+			if gone := c.hasEnded(i, session); gone {
+				c.restart(i)
+			}
+		}
+	default:
+		for _, i := range hit {
+			c.nodes[i].Kill()
+		}
+		if what == 1 { // restarted at once
+			pause(time.Duration(rnd.Int64N(int64(500 * time.Millisecond))))
+		}
+		for _, i := range hit {
+			c.restart(i)
+		}
+		c.t.Logf("killed %v", hit)
+	}
+}
+
+// hasEnded waits until a node that was stopped has either ended or renewed its lease. It returns
+// true if the node has ended.
+func (c *cluster) hasEnded(i int, session string) bool {
+	c.t.Helper()
+	if c.isMember(session) {
+		// The lease may have expired although the caller does not know it yet. A renewal takes a
+		// quarter of the TTL.
+		pause(c.ttl / 2)
+	}
+	if c.isMember(session) {
+		return false
+	}
+	c.nodes[i].Await("ended lost")
+	c.nodes[i].Wait(c.t.Context())
+	return true
+}
+
+// pause waits for d. Some tests need real time to pass.
+func pause(d time.Duration) { <-time.After(d) }

@@ -1,0 +1,184 @@
+//go:build unix
+
+package crashtest
+
+import (
+	"net"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// TestRestartOfTheOnlyNode checks that a node that was killed and restarted does not wait for its
+// old lease, also if there is no other node.
+func TestRestartOfTheOnlyNode(t *testing.T) {
+	c := start(t, 1, 20*time.Second)
+	for life := range 3 {
+		if _, err := c.greet(t.Context(), guarantee.ExactlyOnce, "me", "1"); err != nil {
+			t.Fatal(err)
+		}
+		c.nodes[0].Kill()
+		began := time.Now()
+		c.restart(0)
+		up := time.Since(began)
+		if got := c.tally("me").GetExactlyOnce(); got != uint64(life+1) {
+			t.Errorf("the actor remembers %d calls, want %d", got, life+1)
+		}
+		took := time.Since(began)
+		t.Logf("up %v after the restart, the actor back after %v", up, took)
+		if limit := process.Limit(3 * time.Second); took > limit {
+			t.Errorf("the actor was back after %v, want %v", took, limit)
+		}
+	}
+}
+
+// TestRestartWithoutOtherMembers checks a node that is alone in its cluster. No other member can
+// report the death of the old process, so the node must ask the kernel.
+func TestRestartWithoutOtherMembers(t *testing.T) {
+	thorough.Only(t, "TestRestartOfTheOnlyNode is similar")
+	s := settings{Name: "alone", Cluster: "alone", Store: startEtcd(t), TTL: time.Minute}
+	for range 2 {
+		began := time.Now()
+		node := process.Spawn(t, roleNode, s.Name, s)
+		node.Tell("greet 1 %v me 1", guarantee.ExactlyOnce)
+		if result := node.Await("result 1 "); result != "ok alone" {
+			t.Error(result)
+		}
+		took := time.Since(began)
+		t.Logf("the first reply came after %v", took)
+		if limit := process.Limit(5 * time.Second); took > limit {
+			t.Errorf("the first reply came after %v, want at most %v", took, limit)
+		}
+		node.Kill()
+	}
+}
+
+// TestFullRestart kills all nodes at once. After the restart, the state must be there, and all
+// shards must have an owner again.
+func TestFullRestart(t *testing.T) {
+	thorough.Only(t, "a cluster of real nodes takes long")
+	c := start(t, 3, 20*time.Second)
+	load := begin(c, 8, 60)
+	c.eventually("calls", func() bool { return load.made() > 500 })
+	for _, n := range c.nodes {
+		n.Kill()
+	}
+	began := time.Now()
+	claimed := len(c.caller.Cluster().Shards)
+	for i := range c.nodes {
+		c.nodes[i] = process.Launch(t, roleNode, nodeName(i), c.settings(i))
+	}
+	for _, n := range c.nodes {
+		n.Ready()
+	}
+	load.end()
+	took := time.Since(began)
+	load.checkAnswered(t, false)
+	load.audit(t)
+	t.Logf("%d shards had owners; the last call under way was answered %v after the kill", claimed, took)
+	if limit := process.Limit(5 * time.Second); took > limit {
+		t.Errorf("calls waited %v for the restarted nodes, want at most %v", took, limit)
+	}
+}
+
+// TestOrphanedShardsAreClaimed restarts all nodes while there are no calls.
+func TestOrphanedShardsAreClaimed(t *testing.T) {
+	thorough.Only(t, "a cluster of real nodes takes long")
+	c := start(t, 3, 20*time.Second)
+	for i := range c.nodes {
+		c.place(i, 20)
+	}
+	for _, n := range c.nodes {
+		n.Kill()
+	}
+	began := time.Now()
+	claimed := len(c.caller.Cluster().Shards)
+	for i := range c.nodes {
+		c.nodes[i] = process.Launch(t, roleNode, nodeName(i), c.settings(i))
+	}
+	for _, n := range c.nodes {
+		n.Ready()
+	}
+	c.eventually("every shard has an owner among the new nodes", func() bool { return c.orphans() == 0 })
+	took := time.Since(began)
+	t.Logf("%d shards were claimed unasked, %v after the kill", claimed, took)
+	if limit := process.Limit(5 * time.Second); took > limit {
+		t.Errorf("orphans were claimed %v after the kill, want at most %v", took, limit)
+	}
+}
+
+// orphans counts the shards whose owner is not a live node.
+func (c *cluster) orphans() int {
+	live := make(map[string]bool)
+	for i := range c.nodes {
+		live[c.session(i)] = true
+	}
+	n := 0
+	for _, s := range c.caller.Cluster().Shards {
+		if !live[s.Owner] {
+			n++
+		}
+	}
+	return n
+}
+
+// TestStoreRestart kills the store of running nodes and restarts it with its data: at once, and after the TTL of the
+// leases. No lease can be renewed in the meantime. After its start, the store grants every lease its full TTL again. So
+// nodes suspend and resume, and no node loses its session.
+func TestStoreRestart(t *testing.T) {
+	t.Parallel()
+	onEachStore(t, testStoreRestart)
+}
+
+func testStoreRestart(t *testing.T, s mortal) {
+	const ttl = 2 * time.Second
+	c := startOn(t, s.store, 3, ttl)
+	load := begin(c, 8, 60)
+	for _, suspended := range []bool{false, true} {
+		before := load.made()
+		c.eventually("calls", func() bool { return load.made() > before+300 })
+		s.kill()
+		began := time.Now()
+		if suspended {
+			c.eventually("nodes without their store are suspended", func() bool { return c.caller.Ready() != nil })
+			t.Logf("suspended %v after the store died", time.Since(began))
+		}
+		s.start()
+		up := time.Now()
+		c.eventually("nodes resume", func() bool { return c.caller.Ready() == nil })
+		if _, err := c.greet(t.Context(), guarantee.ExactlyOnce, "after", "1"); err != nil {
+			t.Fatal(err)
+		}
+		took := time.Since(up)
+		t.Logf("the store was away for %v; calls succeeded %v after its restart", up.Sub(began), took)
+		if limit := process.Limit(time.Second); took > limit {
+			t.Errorf("calls succeeded only %v after the restart of the store", took)
+		}
+	}
+	began := time.Now()
+	load.end()
+	if took := time.Since(began); took > process.Limit(5*time.Second) {
+		t.Errorf("calls waited %v longer than the store was away", took)
+	}
+	load.checkAnswered(t, false)
+	load.audit(t)
+	for i, n := range c.nodes {
+		if !c.isMember(n.Ready()) {
+			t.Errorf("node %d lost its session; its events were %q", i, n.Said())
+		}
+	}
+}
+
+// freeAddress returns a free loopback address.
+func freeAddress(t *testing.T) string {
+	t.Helper()
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer listener.Close()
+	return listener.Addr().String()
+}

@@ -1,0 +1,413 @@
+package docs
+
+import (
+	"fmt"
+	"go/ast"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/usermodule"
+	cajunproto "github.com/cajun-go/cajun/proto"
+)
+
+// assumed contains the declarations that the Go blocks of each page need, besides imports.
+var assumed = map[string]string{
+	"../README.md": `
+var (
+	ctx       context.Context
+	node      *cajun.Node
+	endpoints []string
+)
+
+func newAccount(*cajun.Self, *bankv1.AccountState) (bankv1cajun.Account, error) { return nil, nil }
+
+type account struct {
+	self  *cajun.Self
+	state *bankv1.AccountState
+}
+`,
+	"guide.md": `
+var (
+	ctx  context.Context
+	node *cajun.Node
+	c    *cajuntest.Cluster
+)
+
+type transfer struct {
+	self  *cajun.Self
+	state *bankv1.TransferState
+}
+`,
+	"delivery.md": `
+const day = 24 * time.Hour
+
+var (
+	ctx   context.Context
+	node  *cajun.Node
+	alice *bankv1cajun.AccountPid
+	bob   *bankv1cajun.AccountPid
+	req   *bankv1.DepositRequest
+)
+
+type account struct {
+	self   *cajun.Self
+	state  *bankv1.AccountState
+	ledger interface {
+		InsertOnce(ctx context.Context, id string, cents int64) error
+	}
+}
+`,
+	"data.md": `
+type account struct {
+	self  *cajun.Self
+	state *bankv1.AccountState
+}
+`,
+	"stores.md": `
+var (
+	ctx           context.Context
+	first, second state.Store
+	options       cajun.Option
+)
+
+type account struct{ bankv1cajun.UnimplementedAccount }
+
+func newAccount(*cajun.Self, *bankv1.AccountState) (*account, error) { return nil, nil }
+`,
+	"gateway.md": `
+var (
+	ctx       context.Context
+	node      *cajun.Node
+	etcd      clientv3.Config
+	tlsConfig *tls.Config
+	tracing   connect.ServerInterceptor
+)
+
+func verify(authorization string) (user struct{ ID, Account string }, err error) { return }
+`,
+	"operations.md": `
+var (
+	ctx    context.Context
+	stores cajun.Option
+	config *tls.Config
+)
+`,
+	"backup.md": `
+var (
+	ctx    context.Context
+	stores cajun.Option
+)
+`,
+	"processes.md": `
+const day = 24 * time.Hour
+
+type order struct{ state *shopv1.OrderState }
+
+func (o *order) DecideRefund(context.Context, *shopv1.DecideRefundRequest) (*shopv1.DecideRefundResponse, error) {
+	return nil, nil
+}
+
+func newOrder(*cajun.Self, *shopv1.OrderState) (*order, error) { return nil, nil }
+
+type Receipt struct{ ID string }
+
+type Card interface {
+	Charge(ctx context.Context, key, card string, cents int64) (Receipt, error)
+	Refund(ctx context.Context, key, receipt string) error
+}
+
+type service struct{ ID string }
+
+func (service) Send(context.Context, string) error           { return nil }
+func (service) Charge(context.Context, string) error         { return nil }
+func (service) Void(context.Context, string) error           { return nil }
+func (service) Book(context.Context, string) error           { return nil }
+func (service) Cancel(context.Context, string) error         { return nil }
+func (service) IsPaid(context.Context, string) (bool, error) { return false, nil }
+
+var (
+	p                   *cajun.Process[*order]
+	hotel, flight, bank service
+	parcels             []service
+)
+`,
+	"preview.md": `
+var (
+	ctx    context.Context
+	stores cajun.Option
+	login  gateway.Authorizer
+)
+`,
+	"queries.md": `
+var (
+	ctx  context.Context
+	node *cajun.Node
+)
+`,
+	"tables.md": "\nvar ctx context.Context\n", // see also TestTables
+	"telemetry.md": `
+var (
+	ctx    context.Context
+	stores cajun.Option
+)
+`,
+	"tls.md": `
+var (
+	ctx  context.Context
+	etcd clientv3.Config
+)
+`,
+}
+
+// generated contains the packages with generated code for pages whose Account differs from the one
+// in examples/bank.
+var generated = map[string]string{
+	"../README.md": "example.com/bank/gen/readme/v1",
+	"delivery.md":  "example.com/bank/gen/more/v1",
+	"guide.md":     "example.com/bank/gen/more/v1",
+}
+
+// readmeHead is the beginning of the proto file for the service in the README.
+const readmeHead = `syntax = "proto3";
+package bank.v1;
+import "cajun/v1/options.proto";
+option go_package = "example.com/bank/gen/readme/v1;bankv1";
+message DepositRequest { int64 cents = 1; }
+message DepositResponse {}
+message PayRequest { string to = 1; int64 cents = 2; }
+message PayResponse {}
+`
+
+// more adds methods and messages for guide.md and delivery.md to the proto file of the guide.
+var more = strings.NewReplacer(
+	"package bank.v1;", "package more.v1;",
+	"gen/bank/v1;bankv1", "gen/more/v1;bankv1",
+	`"bank.v1.AccountState"`, `"more.v1.AccountState"`,
+	`import "cajun/v1/options.proto";`, `import "cajun/v1/options.proto";
+import "google/protobuf/empty.proto";
+message WithdrawRequest { int64 cents = 1; }
+message WithdrawResponse {}
+message PayRequest { string to = 1; int64 cents = 2; }
+message PayResponse {}
+message NotifyRequest {}
+message TransferState { bool done = 1; }
+message RunRequest { string from = 1; string to = 2; int64 cents = 3; }
+message RunResponse { bool refused = 1; }`,
+	"service Account {", `service Account {
+  rpc Withdraw(WithdrawRequest) returns (WithdrawResponse);
+  rpc Notify(NotifyRequest) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }
+  rpc PayInterest(DepositRequest) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }`,
+)
+
+// imports contains the import paths for package names that a block can use.
+var imports = map[string]string{
+	"auctionv1":        "example.com/bank/gen/auction/v1",
+	"auctionv1cajun":   "example.com/bank/gen/auction/v1/auctionv1cajun",
+	"bankv1":           "github.com/cajun-go/cajun/examples/gen/bank/v1",
+	"bankv1cajun":      "github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun",
+	"cajun":            "github.com/cajun-go/cajun",
+	"cajunpg":          "github.com/cajun-go/cajun/cajunpg",
+	"cajunetcd":        "github.com/cajun-go/cajun/cajunetcd",
+	"cajuntest":        "github.com/cajun-go/cajun/cajuntest",
+	"certificates":     "github.com/cajun-go/cajun/examples/certificates",
+	"kafkalink":        "github.com/cajun-go/cajun/link/brokerlink/kafkalink",
+	"natslink":         "github.com/cajun-go/cajun/link/brokerlink/natslink",
+	"rabbitlink":       "github.com/cajun-go/cajun/link/brokerlink/rabbitlink",
+	"redismeta":        "github.com/cajun-go/cajun/metadata/redismeta",
+	"zkmeta":           "github.com/cajun-go/cajun/metadata/zkmeta",
+	"clientv3":         "go.etcd.io/etcd/client/v3",
+	"connect":          "connectrpc.com/connect/v2",
+	"connecthttp":      "connectrpc.com/connect/v2/connecthttp",
+	"console":          "github.com/cajun-go/cajun/console",
+	"context":          "context",
+	"embedetcd":        "github.com/cajun-go/cajun/metadata/embedetcd",
+	"errors":           "errors",
+	"etcdmeta":         "github.com/cajun-go/cajun/metadata/etcdmeta",
+	"fmt":              "fmt",
+	"gateway":          "github.com/cajun-go/cajun/gateway",
+	"greeterv1":        "github.com/cajun-go/cajun/examples/gen/greeter/v1",
+	"greeterv1cajun":   "github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun",
+	"greeterv1connect": "example.com/bank/gen/greeter/v1/greeterv1connect",
+	"http":             "net/http",
+	"httptest":         "net/http/httptest",
+	"iter":             "iter",
+	"mcp":              "github.com/cajun-go/cajun/mcp",
+	"os":               "os",
+	"otlptracegrpc":    "go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc",
+	"pgmeta":           "github.com/cajun-go/cajun/metadata/pgmeta",
+	"pgstate":          "github.com/cajun-go/cajun/state/pgstate",
+	"shopv1":           "example.com/bank/gen/shop/v1",
+	"shopv1cajun":      "example.com/bank/gen/shop/v1/shopv1cajun",
+	"spread":           "github.com/cajun-go/cajun/state/spread",
+	"state":            "github.com/cajun-go/cajun/state",
+	"pgx":              "github.com/jackc/pgx/v5",
+	"pgxpool":          "github.com/jackc/pgx/v5/pgxpool",
+	"sdktrace":         "go.opentelemetry.io/otel/sdk/trace",
+	"strings":          "strings",
+	"testing":          "testing",
+	"userv1":           "example.com/bank/gen/user/v1",
+	"time":             "time",
+	"tls":              "crypto/tls",
+}
+
+// TestSnippets compiles the Go blocks of pages with parts of programs, each block in a package of
+// its own. A block contains declarations, or the body of a function that returns an error. With the
+// mark "method" it contains methods of an interface. With the name of a file as the mark it is this
+// file. A line with only "..." stands for omitted code. The proto file of the module comes from
+// guide.md.
+func TestSnippets(t *testing.T) {
+	f, checkout := bankModule(t)
+	bin := t.TempDir()
+	f.Run("go -C '" + checkout + "' build -buildvcs=false -o '" + bin + "/' connectrpc.com/connect/v2/cmd/protoc-gen-connect-go")
+	f.WithPath(bin)
+	for _, b := range blocks(t, read(t, "../README.md")) {
+		if b.language == "proto" {
+			f.Write("proto/readme/v1/readme.proto", strings.ReplaceAll(readmeHead+b.text, "bank.v1", "readme.v1"))
+		}
+	}
+	for _, b := range blocks(t, read(t, "queries.md")) {
+		if b.language == "proto" {
+			f.Write("proto/auction/v1/auction.proto", b.text)
+		}
+	}
+	for _, b := range blocks(t, read(t, "processes.md")) {
+		if b.language == "proto" {
+			f.Write("proto/shop/v1/shop.proto", b.text)
+		}
+	}
+	for _, b := range blocks(t, read(t, "tables.md")) {
+		if b.language == "proto" {
+			f.Write("proto/user/v1/user.proto", b.text)
+		}
+	}
+	for _, b := range blocks(t, read(t, "guide.md")) {
+		if b.language == "proto" {
+			f.Write("proto/bank/v1/bank.proto", b.text)
+			f.Write("proto/more/v1/more.proto", more.Replace(b.text))
+		}
+	}
+	f.Write("connect.yaml", "version: v2\nplugins: [{local: protoc-gen-connect-go, out: ., opt: module=github.com/cajun-go/cajun/examples}]\n")
+	f.Run("buf generate && buf generate '" + checkout + "' --template connect.yaml --path '" + filepath.Join(checkout, "examples", "proto", "greeter") + "'")
+	for _, page := range slices.Sorted(maps.Keys(assumed)) {
+		name := strings.TrimSuffix(path.Base(page), ".md")
+		compiled := 0
+		for _, b := range blocks(t, read(t, page)) {
+			if b.language != "go" || strings.HasPrefix(b.mark, "release") { // TestMovingFields runs the releases
+				continue
+			}
+			compiled++
+			folder, file := fmt.Sprintf("%s_%d", name, b.line), "snippet.go"
+			if strings.HasSuffix(b.mark, ".go") {
+				folder, file = name, b.mark
+			}
+			f.Write(folder+"/"+file, program(t, page, b))
+		}
+		if compiled == 0 {
+			t.Errorf("%s has no Go", page)
+		}
+	}
+	f.Run("go vet -unreachable=false ./...")
+	f.Run("go test ./guide")
+}
+
+// TestSnippetsAreAllCompiled checks that a test covers every page with Go blocks.
+func TestSnippetsAreAllCompiled(t *testing.T) {
+	documents, err := os.ReadDir(filepath.Join("..", "..", "..", "docs"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, document := range documents {
+		page := document.Name()
+		if _, ok := assumed[page]; ok || filepath.Ext(page) != ".md" {
+			continue
+		}
+		for _, b := range blocks(t, read(t, page)) {
+			if b.language == "go" {
+				t.Errorf("%s:%d: nothing compiles this block: add the page to assumed", page, b.line)
+			}
+		}
+	}
+}
+
+// program returns a Go file with the block.
+func program(t *testing.T, page string, b block) string {
+	t.Helper()
+	text := regexp.MustCompile(`(?m)^\s*\.\.\.$`).ReplaceAllString(b.text, "")
+	where := fmt.Sprintf("//line %s:%d\n", path.Join("docs", page), b.line+1)
+	if formatted, err := format.Source([]byte(b.text)); b.mark != "method" && err == nil && string(formatted) != b.text {
+		t.Errorf("%s:%d: gofmt would write\n%s", page, b.line, formatted)
+	}
+	if strings.HasSuffix(b.mark, ".go") {
+		return where + text
+	}
+	code := "\n" + where + text
+	if b.mark == "method" {
+		code = "type _ interface {" + code + "}\n"
+	} else if _, err := parser.ParseFile(token.NewFileSet(), "", "package p\n"+text, 0); err != nil {
+		code = "func _() (_ error) {" + code + used(t, page, b, text) + "\nreturn nil\n}\n"
+	}
+	code += assumed[page]
+	bare := regexp.MustCompile(`(?m)//.*$`).ReplaceAllString(code, "") // a comment needs no imports
+	var head strings.Builder
+	head.WriteString("package snippet\n\n")
+	for _, name := range slices.Sorted(maps.Keys(imports)) {
+		if regexp.MustCompile(`(^|[^.\w])` + name + `\.[A-Z]`).MatchString(bare) {
+			from := imports[name]
+			if own, ok := generated[page]; ok {
+				from = strings.Replace(from, "github.com/cajun-go/cajun/examples/gen/bank/v1", own, 1)
+			}
+			fmt.Fprintf(&head, "import %s %q\n", name, from)
+		}
+	}
+	return head.String() + code
+}
+
+// used returns statements that use the variables of a block, because Go does not allow unused
+// variables.
+func used(t *testing.T, page string, b block, text string) string {
+	t.Helper()
+	file, err := parser.ParseFile(token.NewFileSet(), "", "package p\nfunc _() {\n"+text+"\n}", 0)
+	if err != nil {
+		t.Fatalf("%s, the block of line %d is neither declarations nor statements: %v", page, b.line, err)
+	}
+	uses := ""
+	for _, statement := range file.Decls[0].(*ast.FuncDecl).Body.List {
+		if assign, ok := statement.(*ast.AssignStmt); ok && assign.Tok == token.DEFINE {
+			for _, left := range assign.Lhs {
+				if name := left.(*ast.Ident).Name; name != "_" {
+					uses += "\n_ = " + name
+				}
+			}
+		}
+	}
+	return uses
+}
+
+// bankModule returns a module with the settings for buf that cajun init writes, and the path of this checkout. The module needs
+// only modules from this checkout's go.mod, which are in the module cache.
+func bankModule(t *testing.T) (f *usermodule.Folder, checkout string) {
+	t.Helper()
+	f, checkout = usermodule.New(t), usermodule.Checkout(t)
+	f.WithBuf()
+	f.SetFlags("-mod=mod")
+	for _, name := range []string{"buf.yaml", "buf.gen.yaml"} {
+		template, err := os.ReadFile(filepath.Join(checkout, "cmd", "cajun", "internal", "scaffold", "templates", name+".tmpl"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		f.Write(name, strings.ReplaceAll(string(template), "{{.Module}}", "example.com/bank"))
+	}
+	f.Write("third_party/"+cajunproto.OptionsPath, cajunproto.Options())
+	f.Run("cp '" + checkout + "/go.mod' '" + checkout + "/go.sum' . && go mod edit -module=example.com/bank " + usermodule.Use(t) +
+		" -tool=google.golang.org/protobuf/cmd/protoc-gen-go -tool=github.com/cajun-go/cajun/cmd/protoc-gen-cajun")
+	return f, checkout
+}

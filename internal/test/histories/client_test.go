@@ -1,0 +1,144 @@
+package histories
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	historiesv1 "github.com/cajun-go/cajun/internal/test/histories/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/histories/gen/v1/historiesv1cajun"
+)
+
+// maxAttempts is how often a client makes a call with an idempotency key.
+const maxAttempts = 3
+
+// perform runs an operation on random nodes, and records it.
+func (w *world) perform(op operation, r *rand.Rand) *entry {
+	e := w.recorder.add(op)
+	for i := range maxAttempts {
+		a := w.attempt(e, w.liveNode(r), i == 0)
+		if op.IdempotencyKey == "" || a.isFinal() && (i > 0 || !op.Repeat) {
+			break
+		}
+	}
+	return e
+}
+
+// attempt makes one call. Only the first attempt of an operation can have a short deadline.
+func (w *world) attempt(e *entry, node int, first bool) *attempt {
+	ctx, giveUp := context.WithTimeout(context.Background(), longDeadline)
+	defer giveUp()
+	if first {
+		var cancel context.CancelFunc
+		ctx, cancel = limit(ctx, e.Root)
+		defer cancel()
+	}
+	if e.IdempotencyKey != "" {
+		ctx = cajun.WithIdempotencyKey(ctx, e.IdempotencyKey)
+	}
+	a := w.recorder.begin(e, node, giveUp)
+	w.recorder.end(a, w.execute(ctx, node, e.operation))
+	return a
+}
+
+func (w *world) execute(ctx context.Context, node int, op operation) result {
+	// All attempts with one idempotency key must have the same request. Inner calls have positive numbers.
+	from, r := w.cluster.Node(node), &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID}
+	var reply *historiesv1.Reply
+	var err error
+	switch {
+	case op.Way == wayStates:
+		v, err := snapshot(ctx, from, op.Root)
+		if err != nil {
+			return resultOf(nil, err, false)
+		}
+		return resultOf([]view{v}, nil, false)
+	case op.Root.Key == "":
+		return w.atomically(ctx, &actor{workload: w.workload, node: node, self: from}, r)
+	case op.Way == wayLoose:
+		reply, err = historiesv1cajun.NewChainPid(from, op.Root.Key).RunLoose(ctx, r)
+	case op.Way == wayMessage:
+		err = historiesv1cajun.NewChainPid(from, op.Root.Key).Tell(ctx, r)
+	case op.Way == wayTimer:
+		timer := cajun.Timer{Name: fmt.Sprint("timer", op.Root.ID), After: 3 * w.Commit}
+		err = cajun.Schedule(ctx, historiesv1cajun.NewChainPid(from, op.Root.Key).Tell, r, timer)
+	default:
+		reply, err = send(ctx, from, op.Root, r)
+	}
+	return resultOf(w.workload.viewsOf(r, reply, err), err, false)
+}
+
+// atomically runs a plan as the function of Atomically. A panic of the function counts like its error.
+func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request) (res result) {
+	defer func() {
+		if p := recover(); p != nil {
+			planned, ok := p.(plannedPanic)
+			if !ok {
+				panic(p)
+			}
+			err := connect.NewError(connect.CodeDataLoss, strconv.Itoa(planned.run))
+			res = resultOf(a.viewsOf(r, nil, err), err, true)
+		}
+	}()
+	var reply *historiesv1.Reply
+	var own error
+	err := cajun.Atomically(ctx, a.self, func(ctx context.Context) error {
+		reply, own = a.Run(ctx, r)
+		return own
+	})
+	if err != nil {
+		reply = nil
+	}
+	return resultOf(a.viewsOf(r, reply, err), err, err == own)
+}
+
+// resultOf classifies the end of a call. isOwn says that the error comes from the function of Atomically.
+func resultOf(views []view, err error, isOwn bool) result {
+	if err == nil {
+		return result{Status: statusOK, Views: views}
+	}
+	outcome := cajun.OutcomeOf(err)
+	r := result{Status: statusFailed, Error: fmt.Sprint(outcome, ": ", err), Views: views}
+	switch {
+	case isOwn || outcome == guarantee.Answered:
+		r.Status = statusAnswered
+	case outcome == guarantee.MaybeExecuted:
+		r.Status = statusUnknown
+	}
+	return r
+}
+
+// snapshot makes the reads of a plan with one query.
+func snapshot(ctx context.Context, from *cajun.Node, root *step) (view, error) {
+	var keys []string
+	for _, s := range root.Steps {
+		keys = append(keys, s.Key)
+	}
+	lists, err := collect(historiesv1cajun.ChainsByKey(from).From(slices.Min(keys)).UpTo(slices.Max(keys)).States(ctx))
+	v := view{}
+	for s := range root.all() {
+		if v[s.ID] = (sight{}); s.Do == doRead {
+			v[s.ID] = sight{List: lists[s.Key]}
+		}
+	}
+	return v, err
+}
+
+// collect returns the lists that a query finds, by their keys.
+func collect[P interface{ Key() string }](states iter.Seq2[cajun.Stored[P, *historiesv1.State], error]) (map[string][]int64, error) {
+	lists := map[string][]int64{}
+	for a, err := range states {
+		if err != nil {
+			return nil, err
+		}
+		lists[a.Pid.Key()] = a.State.GetValues()
+	}
+	return lists, nil
+}

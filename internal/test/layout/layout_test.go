@@ -1,0 +1,249 @@
+// Package layout checks which packages import each other. It contains only tests.
+package layout
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const module = "github.com/cajun-go/cajun"
+
+// front is the package at the root of the module.
+const front = "."
+
+// folder returns the path of a package within the module. It returns false for other modules.
+func folder(importPath string) (path string, ours bool) {
+	if importPath == module {
+		return front, true
+	}
+	return strings.CutPrefix(importPath, module+"/")
+}
+
+// rules lists the folders that the packages of each folder may import. A package may always import
+// subfolders of its own folder. A folder imports only folders above it in this list.
+var rules = []struct {
+	folder  string
+	imports []string
+}{
+	{"proto", nil},
+	{"gen", nil},
+	{"internal/nanos", nil}, // all folders may import it
+	{"guarantee", nil},
+	{"internal/etcdonce", []string{"internal/sleep"}},
+	{"internal/etcdclient", []string{"internal/sleep"}},
+	{"internal/test/bubble", nil},
+	{"internal/protocol", nil},
+	{"internal/calendar", nil},
+	{"internal/servertls", nil},
+	{"internal/hosts", nil},
+	{"internal/errorsort", nil},
+	{"internal/column", nil},
+	{"internal/protofile", nil},
+	{"internal/ended", nil},
+	{"internal/sleep", nil},
+	{"internal/calls", []string{"internal/ended"}},
+	{"internal/testserver", []string{"internal/test/thorough"}},
+	{"internal/test/pgserver", []string{"internal/testserver", "internal/test/thorough"}},
+	{"internal/pgclient", []string{"internal/calls", "guarantee", "internal/sleep"}},
+	{"metadata", []string{"internal/calls", "gen", "internal/ended", "internal/etcdonce", "internal/etcdclient", "internal/pgclient", "internal/sleep", "internal/test/bubble"}},
+	{"state", []string{"internal/column", "gen", "guarantee", "internal/etcdonce", "internal/pgclient", "internal/sleep"}},
+	{"index", []string{"state"}},
+	{"link", []string{"internal/calls", "guarantee", "gen", "internal/hosts", "internal/protocol", "internal/servertls", "internal/sleep"}},
+	{"internal/onekey", []string{"metadata"}},
+	{"member", []string{"internal/onekey", "internal/sleep", "internal/ended", "internal/protocol", "metadata", "gen"}},
+	{"detector", []string{"internal/sleep", "member", "metadata"}},
+	{"features", []string{"internal/sleep", "state", "gen"}},
+	{"pause", []string{"state", "gen"}},
+	{"placement", []string{"internal/sleep", "internal/ended", "member", "metadata", "state", "features", "pause", "gen"}},
+	{"leader", []string{"internal/onekey", "internal/sleep", "member", "placement", "metadata"}},
+	{"clustertime", []string{"internal/sleep", "internal/onekey", "member", "metadata", "gen"}},
+	{"transaction", []string{"state", "gen"}},
+	{"journal", []string{"internal/nanos", "internal/sleep", "guarantee", "state", "gen", "state/format1"}},
+	{"internal/tasks", nil},
+	{"internal/deadline", nil},
+	{"runtime/rpc", []string{"internal/ended", "guarantee", "link", "state", "transaction", "gen"}},
+	{"runtime/telemetry", []string{"guarantee", "gen"}},
+	{"runtime/outbox", []string{"guarantee", "runtime/rpc", "state", "journal", "runtime/telemetry", "gen"}},
+	{"runtime/stream", []string{"internal/sleep", "guarantee", "link", "runtime/rpc", "gen"}},
+	{"runtime/alias", []string{"runtime/stream"}},
+	{"runtime/group", []string{"guarantee", "journal", "state"}},
+	{"runtime/circle", []string{"gen"}},
+	{"runtime/timer", []string{"internal/calendar", "journal", "link", "gen"}},
+	{"runtime/stepresult", nil},
+	{"runtime/process", []string{"internal/sleep", "guarantee", "journal", "runtime/outbox", "runtime/rpc", "runtime/telemetry", "gen"}},
+	{"runtime/actor", []string{"runtime/alias", "runtime/circle", "runtime/process", "internal/deadline", "runtime/group", "runtime/timer", "internal/protocol", "internal/sleep", "internal/tasks", "guarantee", "state", "state/stateschema", "link", "member", "placement", "clustertime", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "gen", "index", "features"}},
+	{"runtime/peer", []string{"internal/deadline", "internal/tasks", "guarantee", "link", "member", "detector", "transaction", "runtime/rpc", "runtime/stream", "gen"}},
+	{"runtime/dispatch", []string{"clustertime", "runtime/actor", "internal/calendar", "internal/protocol", "internal/deadline", "internal/tasks", "guarantee", "metadata", "state", "link", "member", "placement", "journal", "transaction", "runtime/rpc", "runtime/telemetry", "runtime/outbox", "runtime/stream", "runtime/peer", "gen"}},
+	{"runtime/query", []string{"state", "index", "journal", "runtime/rpc", "runtime/dispatch"}},
+	{"runtime/table", []string{"internal/column", "runtime/query", "runtime/rpc", "gen"}},
+	{"runtime/schema", []string{"internal/protofile", "index", "internal/column", "internal/sleep", "internal/tasks", "guarantee", "metadata", "link", "member", "placement", "runtime/rpc", "runtime/peer", "runtime/dispatch", "gen"}},
+	{"runtime/effect", []string{"clustertime", "guarantee", "internal/column", "journal", "link", "metadata", "state", "transaction", "runtime/actor", "runtime/dispatch", "runtime/rpc", "runtime/schema", "gen"}},
+	{"runtime/refresh", []string{"internal/sleep", "gen", "member", "placement", "state", "features", "runtime/actor"}},
+	{"runtime/inspect", []string{"runtime/process", "internal/errorsort", "internal/sleep", "runtime/schema", "runtime/table", "runtime/timer", "internal/tasks", "link", "member", "placement", "leader", "state", "state/stateschema", "journal", "runtime/rpc", "runtime/telemetry", "runtime/actor", "runtime/dispatch", "runtime/peer", "gen", "runtime/refresh", "runtime/query", "pause"}},
+	{"runtime/engine", []string{"runtime/effect", "pause", "internal/sleep", "runtime/actor", "runtime/process", "runtime/dispatch", "runtime/inspect", "runtime/outbox", "runtime/peer", "runtime/refresh", "runtime/rpc", "runtime/schema", "runtime/stream", "runtime/telemetry", "internal/protocol", "internal/tasks", "guarantee", "metadata", "state", "state/stateschema", "link", "link/connectlink", "member", "detector", "placement", "leader", "clustertime", "transaction", "gen", "features"}},
+	{"internal/test/gen", []string{front, "guarantee", "gen"}}, // for tests
+	{front, []string{"clustertime", "internal/sleep", "runtime/stream", "placement", "runtime/effect", "gen", "runtime/engine", "runtime/process", "runtime/stepresult", "runtime/rpc", "runtime/actor", "runtime/dispatch", "runtime/query", "runtime/schema", "runtime/peer", "guarantee", "metadata", "state", "link", "member"}},
+	{"runtime", []string{front, "guarantee", "metadata", "state", "link"}}, // deprecated names of front
+	{"internal/approval", []string{front, "guarantee", "state", "internal/column", "runtime/effect", "runtime/rpc", "gen"}},
+	{"internal/test/lab", []string{front, "guarantee", "gen"}}, // for tests
+	{"gateway", []string{"internal/protofile", front, "runtime/effect", "internal/column", "runtime/query", "runtime/engine", "runtime/rpc", "runtime/telemetry", "runtime/dispatch", "runtime/schema", "guarantee", "gen", "internal/servertls", "internal/hosts"}},
+	{"mcp", []string{front, "gateway", "guarantee", "internal/approval", "internal/column", "internal/hosts", "runtime/effect", "runtime/schema"}},
+	{"internal/test/adminfake", []string{"gen"}}, // for tests
+	{"console/ui", []string{"internal/test/adminfake"}},
+	{"console", []string{front, "internal/column", "internal/approval", "runtime/engine", "runtime/telemetry", "internal/servertls", "internal/hosts", "gen"}},
+	{"cajunetcd", []string{"internal/etcdclient", front, "metadata", "metadata/etcdmeta", "state", "state/etcdstate"}},
+	{"cajunpg", []string{"internal/pgclient", "internal/sleep", front, "runtime/actor", "metadata", "metadata/pgmeta", "state", "state/pgstate"}},
+	{"cajuntest", []string{front, "internal/nanos", "runtime/engine", "internal/sleep", "journal", "member", "metadata", "metadata/memmeta", "state", "state/memstate", "link", "link/memlink"}},
+	{"cmd/protoc-gen-cajun", []string{"internal/protofile", "proto", "gen", "guarantee", front, "index"}},
+	{"cmd/cajun/internal/storecopy", []string{"gen", "cmd/cajun/internal/remote", "internal/sleep", "internal/etcdclient", "internal/pgclient", "metadata", "metadata/etcdmeta", "metadata/pgmeta", "state", "state/etcdstate", "state/pgstate", "state/format1"}},
+	{"cmd/cajun", []string{"internal/errorsort", "internal/protofile", "proto", "gen", "internal/hosts", "internal/test/adminfake", "internal/sleep", "features", "state/stateschema", "pause"}},
+	{"deploy", nil},
+	{"examples", []string{"mcp", "gen", front, "console", "metadata/memmeta", "state/memstate", "gateway", "guarantee", "cajunetcd", "cajunpg", "cajuntest", "link", "member", "metadata", "metadata/embedetcd", "state"}},
+	{"internal/test/crashtest", []string{"gen", front, "link", "link/connectlink", "metadata", "metadata/etcdmeta", "placement", "state", "state/etcdstate", "internal/test/gen", "guarantee", "member", "cajunetcd", "cajunpg", "metadata/embedetcd", "examples/gen"}},
+	{"internal/test/histories", []string{front, "guarantee", "gen"}}, // for tests
+	{"internal/test/nobody", nil},
+	{"internal/test/thorough", nil},
+	{"internal/test/usermodule", []string{"internal/test/thorough"}},
+	{"internal/test/released", []string{front, "gen", "internal/test/crashtest/gen", "examples/gen", "guarantee", "gateway", "journal", "state", "state/etcdstate", "state/pgstate", "cajunetcd", "cajunpg", "metadata/embedetcd", "internal/test/pgserver"}},
+	{"internal/test/docs", nil},
+	{"internal/test/layout", nil},
+	{"internal/test/platforms", nil},
+}
+
+// pkg is the output of `go list -json` for a package.
+type pkg struct {
+	ImportPath string
+	Imports    []string
+	Deps       []string
+}
+
+func list(t *testing.T, args ...string) []pkg {
+	t.Helper()
+	cmd := exec.Command("go", append([]string{"list", "-json=ImportPath,Imports,Deps"}, args...)...)
+	cmd.Dir = "../../.."
+	out, err := cmd.Output()
+	if err != nil {
+		if exit := new(exec.ExitError); errors.As(err, &exit) {
+			t.Fatalf("go list: %v\n%s", err, exit.Stderr)
+		}
+		t.Fatal(err)
+	}
+	var all []pkg
+	for d := json.NewDecoder(strings.NewReader(string(out))); ; {
+		var p pkg
+		if err := d.Decode(&p); errors.Is(err, io.EOF) {
+			return all
+		} else if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, p)
+	}
+}
+
+// within reports whether a package is in the folder or in a subfolder.
+func within(path, folder string) bool {
+	return path == folder || strings.HasPrefix(path, folder+"/")
+}
+
+// folderOf returns the index of the most specific rule for a package.
+func folderOf(path string) int {
+	best := -1
+	for i, r := range rules {
+		if within(path, r.folder) && (best < 0 || len(r.folder) > len(rules[best].folder)) {
+			best = i
+		}
+	}
+	return best
+}
+
+// TestAllowedImports checks the imports of all packages. Programs with other stores must not link etcd.
+func TestAllowedImports(t *testing.T) {
+	for _, p := range list(t, "./...") {
+		path, _ := folder(p.ImportPath)
+		if path == front || path == "gateway" || path == "cajuntest" || within(path, "gen") {
+			if i := slices.IndexFunc(p.Deps, func(dep string) bool { return strings.HasPrefix(dep, "go.etcd.io/") }); i >= 0 {
+				t.Errorf("%s depends on %s", p.ImportPath, p.Deps[i])
+			}
+		}
+		if path != "mcp" && path != "examples/agent" && slices.Contains(p.Deps, "github.com/modelcontextprotocol/go-sdk/mcp") {
+			t.Errorf("%s depends on the SDK for MCP", p.ImportPath)
+		}
+		i := folderOf(path)
+		if i < 0 {
+			t.Errorf("no rule covers %s: add it to the rules, and to the table in docs/architecture.md", path)
+			continue
+		}
+		for _, imported := range p.Imports {
+			target, ours := folder(imported)
+			if !ours || within(target, rules[i].folder) || target == "internal/nanos" {
+				continue
+			}
+			if !slices.ContainsFunc(rules[i].imports, func(allowed string) bool { return permits(allowed, target) }) {
+				t.Errorf("%s imports %s, which the rules for %s do not allow", path, target, rules[i].folder)
+			}
+		}
+	}
+}
+
+// permits reports whether an entry of a rule allows the import of a package. The entry gen includes
+// its subfolders. All other entries cover only the package itself.
+func permits(allowed, target string) bool {
+	if allowed == "gen" || strings.HasSuffix(allowed, "/gen") {
+		return within(target, allowed)
+	}
+	return target == allowed
+}
+
+// TestStoresNeedNoServer checks that neither the stores nor their tests link the etcd server. `go mod tidy` in a user's
+// module also downloads what the tests of imported packages need.
+func TestStoresNeedNoServer(t *testing.T) {
+	for _, p := range list(t, "-test", "./cajunetcd", "./metadata/etcdmeta", "./state/etcdstate", "./cajunpg", "./metadata/pgmeta", "./state/pgstate") {
+		for _, dep := range p.Deps {
+			if strings.HasPrefix(dep, "go.etcd.io/etcd/server/") {
+				t.Errorf("%s depends on %s", p.ImportPath, dep)
+			}
+		}
+	}
+}
+
+// TestToolsLinkNoEngine checks that installing the tools does not compile the engine. A newcomer waits for that.
+func TestToolsLinkNoEngine(t *testing.T) {
+	for _, p := range list(t, "./cmd/...") {
+		for _, dep := range p.Deps {
+			if path, ours := folder(dep); ours && path == "runtime/engine" {
+				t.Errorf("%s depends on %s", p.ImportPath, dep)
+			}
+		}
+	}
+}
+
+// TestTestsUsePackageBubble checks that all tests use package bubble instead of synctest.
+// Package bubble describes the reason.
+func TestTestsUsePackageBubble(t *testing.T) {
+	err := filepath.WalkDir("../../..", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(path) != ".go" {
+			return err
+		}
+		source, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		direct := []byte("synctest." + "Test(t")
+		if folder := filepath.Base(filepath.Dir(path)); folder != "bubble" && bytes.Contains(source, direct) {
+			t.Errorf("%s: call bubble.Test instead of %s", path, direct)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,128 @@
+// Package programs compiles and runs programs of earlier releases with this version of the framework. Each folder of
+// testdata is a program of a user, with the code that the generator of that release has written. .ci/unchanged refuses changes
+// of these folders.
+package programs
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/usermodule"
+)
+
+// TestMain starts PostgreSQL, if it is installed. The programs find it in the variable CAJUN_POSTGRES.
+func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
+
+// TestPrograms runs the tests of the programs in a module of their own, first with their old generated code.
+func TestPrograms(t *testing.T) {
+	f := usermodule.New(t)
+	if err := os.CopyFS(f.Dir, os.DirFS("testdata")); err != nil {
+		t.Fatal(err)
+	}
+	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t) + " && go mod tidy && go test ./...")
+}
+
+// TestProgramsGeneratedAgain runs the tests of the programs with the code of the present generator.
+func TestProgramsGeneratedAgain(t *testing.T) {
+	f := withGenerators(t)
+	pgtest.Server(t) // without it, the programs would skip tests
+	if err := os.CopyFS(f.Dir, os.DirFS("testdata")); err != nil {
+		t.Fatal(err)
+	}
+	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t) + `
+for release in */proto; do (
+	cd "$release/.."
+	rm -r gen
+	cajun generate
+) done
+go mod tidy
+go vet ./...
+go test ./...`)
+
+	// The flag leaves buf.gen.yaml of the program as it is.
+	f.Write("a5b0225/query.go", namesQuery)
+	f.Run("(cd a5b0225 && rm -r gen && cajun generate --signatures v0.2)\ngo vet ./a5b0225/...\ngo test ./a5b0225/...")
+}
+
+// namesQuery is code for the program of a5b0225 that compiles only with the signatures of that release.
+const namesQuery = `package bank
+
+import (
+	"github.com/cajun-go/cajun"
+
+	"example.com/programs/a5b0225/gen/bank/v1/bankv1cajun"
+)
+
+func byOwner(from cajun.Caller) cajun.Query[bankv1cajun.AccountPid, string] {
+	return bankv1cajun.AccountsByOwner(from).Limit(5)
+}
+`
+
+// TestDoctorNamesSignatures updates the program of a5b0225 as a user does, and asks cajun doctor after each step.
+func TestDoctorNamesSignatures(t *testing.T) {
+	f := withGenerators(t)
+	if err := os.CopyFS(f.Dir, os.DirFS("testdata/a5b0225")); err != nil {
+		t.Fatal(err)
+	}
+	f.Run("go mod init example.com/programs/a5b0225 && go mod edit " + usermodule.Use(t) + ` && go mod tidy
+protoc-gen-cajun -options third_party`)
+	const nothing, hint, problem = "nothing", "a hint", "a problem"
+	check := func(step, file, want string) {
+		t.Helper()
+		out, err := f.Try("cajun doctor")
+		got := map[bool]string{true: hint, false: problem}[err == nil]
+		if !strings.Contains(out, "signatures=v0.2") && err == nil {
+			got = nothing
+		}
+		if got != want || want != nothing && !(strings.HasPrefix(out, file+":10:") && strings.Contains(out, "signatures=v0.2")) {
+			t.Errorf("%s: the doctor finds %s, want %s about the option:\n%s", step, got, want, out)
+		}
+	}
+	check("without the type", "", nothing)
+	f.Write("query.go", namesQuery)
+	check("with the old code", "query.go", hint)
+	f.Run("cajun generate")
+	check("with the new code", "query.go", problem)
+	f.Run("mv query.go query_test.go")
+	check("in a test", "query_test.go", problem)
+
+	f.Write("other.go", "package bank\n\nvar _ int = \"a mistake\"\n")
+	check("beside another mistake", "query_test.go", problem)
+	f.Write("query_test.go", strings.Replace(namesQuery, "Limit(5)", "Limit(5).Query", 1))
+	check("with the field Query, beside another mistake", "", nothing)
+	f.Run("rm other.go")
+	check("with the field Query", "", nothing)
+	f.Write("query_test.go", namesQuery+"\nvar _ = bankv1cajun.AccountsByKey\n")
+	check("with a function that the option removes", "", nothing)
+
+	f.Write("query_test.go", namesQuery)
+	settings, err := os.ReadFile(filepath.Join(f.Dir, "buf.gen.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.Write("buf.gen.yaml", strings.Replace(string(settings), "\ninputs:", ",signatures=v0.2\ninputs:", 1))
+	f.Run("cajun generate && go vet .")
+	check("with the option", "", nothing)
+
+	for _, value := range []string{"v0.1", "v0.2,paths=import"} {
+		if out, err := f.Try("cajun generate --signatures " + value); err == nil || !strings.Contains(out, `"`+value+`"`) {
+			t.Errorf("the value %s gives %v:\n%s", value, err, out)
+		}
+	}
+}
+
+// withGenerators returns an empty folder of a user who has installed the commands of this version.
+func withGenerators(t *testing.T) *usermodule.Folder {
+	t.Helper()
+	thorough.Only(t, "this test compiles the generators")
+	f, bin := usermodule.New(t), t.TempDir()
+	f.Set("CHECKOUT", usermodule.Checkout(t))
+	f.Set("BIN", bin)
+	f.Run(`go -C "$CHECKOUT" build -o "$BIN/" ./cmd/cajun ./cmd/protoc-gen-cajun google.golang.org/protobuf/cmd/protoc-gen-go`)
+	f.WithPath(bin)
+	return f
+}

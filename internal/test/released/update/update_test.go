@@ -1,0 +1,181 @@
+//go:build unix
+
+// Package update updates a cluster of the newest release to this version, node by node.
+package update
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajunetcd"
+	"github.com/cajun-go/cajun/cajunpg"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
+)
+
+// TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns two of them to the
+// released version, and updates them again. Clients of both versions make calls all the time. No call may fail, and
+// each one must have its effect once.
+func TestRollingUpdate(t *testing.T) {
+	t.Parallel()
+	thorough.Only(t, "it compiles the newest release, and updates two clusters for half a minute each")
+	released, current := compile(t, newest(t)), compile(t, "")
+	t.Run("etcd", func(t *testing.T) {
+		etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(slog.New(slog.DiscardHandler)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { etcd.Close() })
+		endpoints := etcd.Config().Endpoints
+		c := &cluster{t: t, args: []string{"-etcd", endpoints[0]}, store: cajunetcd.With(clientv3.Config{Endpoints: endpoints})}
+		c.update(released, current)
+	})
+	t.Run("postgres", func(t *testing.T) {
+		server := pgtest.New(t, "fsync = off\n")
+		c := &cluster{t: t, args: []string{"-postgres", server.Conn}, store: cajunpg.With(server.Conn)}
+		c.update(released, current)
+	})
+}
+
+// update starts a cluster of the released version, and updates it under load.
+func (c *cluster) update(released, current string) {
+	c.gateways = make(map[string]bool)
+	nodes := make([]*process, 3)
+	for i := range nodes {
+		nodes[i] = c.start(released, fmt.Sprint("released-", i))
+	}
+	clients := []*process{c.start(released, "released-client", "-client"), c.start(current, "current-client", "-client")}
+	stopWeb := c.callGateways()
+	c.await(100)
+	for step, next := range []struct {
+		node   int
+		binary string
+	}{{0, current}, {1, current}, {2, current}, {0, released}, {1, released}, {0, current}, {1, current}} {
+		old := nodes[next.node]
+		nodes[next.node] = c.start(next.binary, fmt.Sprintf("node-%d-%d", next.node, step))
+		c.stop(old)
+		c.await(50)
+	}
+	stopWeb()
+	var orders []uint64
+	for _, p := range clients {
+		orders = append(orders, p.report().Orders...)
+	}
+	c.audit(orders)
+	for _, p := range nodes {
+		c.stop(p)
+	}
+}
+
+// pause waits for d. It returns false if ctx ends first.
+func pause(ctx context.Context, d time.Duration) bool {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// cluster is the nodes and the clients of a test.
+type cluster struct {
+	t *testing.T
+	// args are the flags for the store of the cluster, and store is the same as an option.
+	args  []string
+	store cajun.Option
+
+	mu       sync.RWMutex
+	gateways map[string]bool
+	calls    atomic.Int64 // through the gateways
+}
+
+// start starts a node or a client, and waits until it is ready.
+func (c *cluster) start(binary, name string, args ...string) *process {
+	c.t.Helper()
+	p := launch(c.t, binary, name, append(slices.Concat(args, c.args), "-name", name)...)
+	if len(args) == 0 {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.gateways[p.ready] = true
+	}
+	return p
+}
+
+// stop sends no more requests to a node, and ends it.
+func (c *cluster) stop(p *process) {
+	c.t.Helper()
+	c.mu.Lock() // waits for the requests
+	delete(c.gateways, p.ready)
+	c.mu.Unlock()
+	p.terminate()
+}
+
+// callGateways makes calls through all gateways until the returned function is called.
+func (c *cluster) callGateways() (stop func()) {
+	ctx, cancel := context.WithCancel(c.t.Context())
+	var calls sync.WaitGroup
+	for i := range 2 {
+		calls.Go(func() {
+			for n := 1; pause(ctx, 10*time.Millisecond); n++ {
+				if got, err := c.greet(fmt.Sprint("web-", i), n); err != nil || got != fmt.Sprint(n) {
+					c.t.Errorf("call %d through a gateway: count %q, %v", n, got, err)
+					return
+				}
+				c.calls.Add(1)
+			}
+		})
+	}
+	return func() { cancel(); calls.Wait() }
+}
+
+// await waits until the gateways have answered n more calls.
+func (c *cluster) await(n int64) {
+	c.t.Helper()
+	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
+	defer cancel()
+	for want := c.calls.Load() + n; c.calls.Load() < want; {
+		if !pause(ctx, time.Millisecond) {
+			c.t.Fatalf("the gateways have answered only %d calls", c.calls.Load())
+		}
+	}
+}
+
+// greet calls a greeter through the n-th gateway, and returns the number of its calls.
+func (c *cluster) greet(key string, n int) (string, error) {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	all := slices.Sorted(maps.Keys(c.gateways))
+	response, err := http.Post("http://"+all[n%len(all)]+"/actors/"+key+"/greeter.v1.Greeter/Greet", "application/json",
+		strings.NewReader("{}"))
+	if err != nil {
+		return "", err
+	}
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	if err == nil && response.StatusCode != http.StatusOK {
+		err = fmt.Errorf("%s: %s", response.Status, text)
+	}
+	var reply struct{ Greetings string }
+	if err == nil {
+		err = json.NewDecoder(bytes.NewReader(text)).Decode(&reply)
+	}
+	return reply.Greetings, err
+}
