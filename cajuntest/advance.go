@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/nanos"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/state"
 )
 

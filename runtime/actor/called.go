@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/cajun-go/cajun/runtime/group"
-	"github.com/cajun-go/cajun/transaction"
+	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
 // calledActor is the part of an actor in a transaction whose handlers run on the same node. The root hands the actor

@@ -5,9 +5,9 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/transaction"
 )
 
 // This file answers the questions of package circle: who holds an actor, and what does a transaction wait for.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/cajun-go/cajun/clustertime"
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	"github.com/cajun-go/cajun/journal"
-	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
 	"github.com/cajun-go/cajun/runtime/process"
 	"github.com/cajun-go/cajun/runtime/rpc"

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protodesc"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/features"
+	"github.com/cajun-go/cajun/internal/commit/features"
 )
 
 // expiry is the name under which the time of the latest use is a feature, like an index. So actors that were stored

@@ -2,7 +2,7 @@ package actor
 
 import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 

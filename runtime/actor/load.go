@@ -6,8 +6,8 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/journal"
-	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/stream"
 	"github.com/cajun-go/cajun/runtime/telemetry"

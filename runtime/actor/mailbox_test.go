@@ -3,7 +3,7 @@ package actor
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/transaction"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
 // TestRepeatStaysInItsTransaction checks calls with one idempotency key. A call must not get the result of another

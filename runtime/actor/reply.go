@@ -8,7 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/telemetry"
 )

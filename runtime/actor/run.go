@@ -3,7 +3,7 @@ package actor
 import (
 	"runtime"
 
-	"github.com/cajun-go/cajun/runtime/group"
+	"github.com/cajun-go/cajun/internal/commit/group"
 )
 
 // runTurns runs the turns of the actor, and passes them on. A commit has these stages:

@@ -8,11 +8,11 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/deadline"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/transaction"
 )
 
 // This file contains transactions that the node of a busy actor stores, and not the node of the root. The busy actor is

@@ -22,11 +22,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/schema"
-	"github.com/cajun-go/cajun/transaction"
 )
 
 // Runner runs the calls of a node whose effects people see. Set the exported fields before its first use.

@@ -5,7 +5,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file applies the rules of crash.go to the messages in a queue. A message needs a mark only for a receiver on the same

@@ -1,7 +1,7 @@
 package outbox
 
 import (
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 

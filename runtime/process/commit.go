@@ -11,8 +11,8 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/journal"
 )
 
 // This file stores steps and the row of the process in turns of the actor.

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file checks the conditions of waits in each turn that changes the state of the actor.

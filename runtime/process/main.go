@@ -8,8 +8,8 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/runtime/outbox"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/cajun-go/cajun/features"
+	"github.com/cajun-go/cajun/internal/commit/features"
 )
 
 // ErrNoStore is returned by nodes without a state store.

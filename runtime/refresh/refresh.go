@@ -13,8 +13,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cajun-go/cajun/features"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/features"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/placement"

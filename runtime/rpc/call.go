@@ -9,9 +9,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/transaction"
 )
 
 // ActorID identifies an actor by its key and the identity of its kind, which does not change when the kind is renamed.

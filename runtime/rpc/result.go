@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/transaction"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
 // Result is the result of a call.

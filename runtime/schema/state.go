@@ -8,8 +8,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/index"
 	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/runtime/rpc"
 )
 

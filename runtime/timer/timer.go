@@ -12,8 +12,8 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/calendar"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/nanos"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/link"
 )
 

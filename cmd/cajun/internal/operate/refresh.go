@@ -10,8 +10,8 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
-	"github.com/cajun-go/cajun/features"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/commit/features"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 

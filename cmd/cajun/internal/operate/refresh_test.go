@@ -3,8 +3,8 @@ package operate
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/features"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/commit/features"
 )
 
 // TestIsStuck checks the end of cajun refresh --wait, also with more failed shards than a pass describes.

@@ -12,9 +12,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/transaction"
 )
 
 // These protections can be removed from a node, to check that the audit notices violations.

@@ -35,9 +35,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // TestTimersSetAgain checks that memory does not grow with the number of times that timers are replaced.

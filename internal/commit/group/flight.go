@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // CallerSwitches is the number of goroutine switches between the reply to a call and the next call of the same caller.

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
 )

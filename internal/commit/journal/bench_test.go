@@ -10,8 +10,8 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
-	"github.com/cajun-go/cajun/index"
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/index"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

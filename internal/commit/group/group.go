@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cajun-go/cajun/journal"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // maxGathering is how long staged turns wait at most for further turns that share their commit. The commit usually starts

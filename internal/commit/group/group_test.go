@@ -13,9 +13,9 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/journal"
-	"github.com/cajun-go/cajun/runtime/group"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

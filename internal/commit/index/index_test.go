@@ -19,7 +19,7 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
-	"github.com/cajun-go/cajun/index"
+	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/state"
 )
 
