@@ -8,11 +8,11 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/runtime/query"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file is for generated code. Programs rarely use it directly.

@@ -1,8 +1,8 @@
 package cajun
 
 import (
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/runtime/actor"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 const (

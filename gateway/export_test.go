@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // CallKey returns the key under which an actor remembers a call.

@@ -20,9 +20,9 @@ import (
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/runtime/effect"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Admin adds calls and approvals to the API for operators.

@@ -6,7 +6,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // TestFullReceiverIsTransient checks that a refusal because of a full mailbox does not count as a run of the handler.

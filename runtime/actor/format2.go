@@ -3,7 +3,7 @@ package actor
 import (
 	"context"
 
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // This file has what only nodes of release a5b0225 need. They know neither processes nor unique fields, and do not compare

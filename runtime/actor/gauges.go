@@ -5,7 +5,7 @@ import (
 
 	"go.opentelemetry.io/otel/attribute"
 
-	"github.com/cajun-go/cajun/runtime/telemetry"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
 
 // This file counts what the actors of a node do now.

@@ -6,11 +6,11 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/stream"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/rpc"
-	"github.com/cajun-go/cajun/runtime/stream"
-	"github.com/cajun-go/cajun/runtime/telemetry"
 	"github.com/cajun-go/cajun/state"
 )
 

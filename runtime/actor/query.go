@@ -3,8 +3,8 @@ package actor
 import (
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file makes a query of a handler see the earlier turns of its actor, with all that their calls have changed.

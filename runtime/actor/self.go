@@ -4,7 +4,7 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // Self gives an actor access to its own identity and ownership.

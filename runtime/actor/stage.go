@@ -3,8 +3,8 @@ package actor
 import (
 	"cmp"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file ends a turn after its handler has returned.

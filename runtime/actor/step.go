@@ -12,8 +12,8 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/runtime/process"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file runs the steps of processes as turns.

@@ -3,8 +3,8 @@ package actor
 import (
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file ends the lock of an actor when its transaction is decided.

@@ -5,7 +5,7 @@ import (
 	"runtime"
 	"sync"
 
-	"github.com/cajun-go/cajun/runtime/stream"
+	"github.com/cajun-go/cajun/internal/call/stream"
 )
 
 // Carried is the result of Carry.

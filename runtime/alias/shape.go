@@ -11,7 +11,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/runtime/stream"
+	"github.com/cajun-go/cajun/internal/call/stream"
 )
 
 // Finder inspects the instances of one kind. It is safe for concurrent use.

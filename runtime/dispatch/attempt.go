@@ -9,9 +9,9 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/peer"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/peer"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // sender sends calls to the owners of their actors.

@@ -7,11 +7,11 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/peer"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
-	"github.com/cajun-go/cajun/runtime/peer"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // claimHere claims the shard for this node.

@@ -8,9 +8,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/rpc"
-	"github.com/cajun-go/cajun/runtime/stream"
 )
 
 // Open calls a method of an actor that replies with a stream, and returns the events.

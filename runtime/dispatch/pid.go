@@ -3,7 +3,7 @@ package dispatch
 import (
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // Pid is the address of an actor, together with the node that makes the calls.

@@ -17,9 +17,9 @@ import (
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/schema"
 )
 

@@ -18,8 +18,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/metadata"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // secret is the same on all nodes of a cluster.

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Drain moves all shards to other nodes and then stops the node. Calls wait for the new owners, and

@@ -7,9 +7,9 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/runtime/inspect"
-	"github.com/cajun-go/cajun/runtime/telemetry"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -13,6 +13,9 @@ import (
 	"github.com/cajun-go/cajun/detector"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/call/peer"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/leader"
 	"github.com/cajun-go/cajun/member"
@@ -22,11 +25,8 @@ import (
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/effect"
 	"github.com/cajun-go/cajun/runtime/inspect"
-	"github.com/cajun-go/cajun/runtime/peer"
 	"github.com/cajun-go/cajun/runtime/refresh"
-	"github.com/cajun-go/cajun/runtime/rpc"
 	"github.com/cajun-go/cajun/runtime/schema"
-	"github.com/cajun-go/cajun/runtime/telemetry"
 )
 
 // Version is the version of the framework. Members publish it.

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // Sequencer numbers the calls and messages of one caller, and knows which of them each actor may still receive.

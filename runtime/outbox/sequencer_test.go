@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // TestWatermarkPassesDeadLetters checks that dead letters neither hold back the watermark nor take the room of

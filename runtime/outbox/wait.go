@@ -1,8 +1,8 @@
 package outbox
 
 import (
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Wait is the wait of a call until earlier messages from its caller to its receiver are handled.

@@ -9,7 +9,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // Final is an error that a retry cannot change.

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/runtime/rpc"
-	"github.com/cajun-go/cajun/runtime/telemetry"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
 
 // Method is the code of a process.

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Shard is the shard whose actors have the processes. Package actor implements it.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // This file decides when a run ends. Go does not show whether a goroutine is blocked or only between two steps. So a run with

@@ -5,8 +5,8 @@ import (
 	"compress/gzip"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // TestSchemaContainsImports checks that an encoded schema also contains the imported files.

@@ -12,9 +12,9 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/runtime/dispatch"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Kind is a kind that is known by its descriptor. Gateways and other programs without its

@@ -20,10 +20,10 @@ import (
 	_ "google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/peer"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
-	"github.com/cajun-go/cajun/runtime/peer"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 const (

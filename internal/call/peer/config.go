@@ -6,10 +6,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Handler handles the requests of other nodes.

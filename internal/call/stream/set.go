@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Set holds the open streams between this node and another one. The ID of a stream is the ID of the request that has

@@ -3,9 +3,9 @@ package peer
 import (
 	"time"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/rpc"
-	"github.com/cajun-go/cajun/runtime/stream"
 )
 
 // receiveRequest handles a request that has arrived now, which may be zero. It never blocks.

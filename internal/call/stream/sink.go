@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/runtime/rpc"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // sink passes the events of a stream to its reader.

@@ -13,10 +13,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/deadline"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // response holds the memory that a node needs to send a response. Peers reuses it.

@@ -9,8 +9,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Topic has the subscribers of a cajun.Topic. The zero value is ready to use. The methods are safe for concurrent use.

@@ -11,11 +11,11 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/deadline"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/rpc"
-	"github.com/cajun-go/cajun/runtime/stream"
 )
 
 // connectWait is how long an attempt of a call waits for a connection. Then the call looks up the

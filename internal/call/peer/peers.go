@@ -5,9 +5,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/member"
-	"github.com/cajun-go/cajun/runtime/rpc"
 )
 
 // Peers holds the other nodes that this node has exchanged frames with.
