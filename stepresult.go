@@ -3,8 +3,8 @@ package cajun
 import (
 	"reflect"
 
-	"github.com/cajun-go/cajun/runtime/process"
-	"github.com/cajun-go/cajun/runtime/stepresult"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/stepresult"
 )
 
 // encodeResult encodes the result of a step. A result that would not come back as it is ends the process, because another

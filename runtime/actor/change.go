@@ -9,10 +9,10 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/outbox"
-	"github.com/cajun-go/cajun/runtime/process"
-	"github.com/cajun-go/cajun/runtime/timer"
 )
 
 // This file answers requests about the messages, timers, dead letters and processes of an actor.

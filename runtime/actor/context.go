@@ -15,8 +15,8 @@ import (
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/outbox"
-	"github.com/cajun-go/cajun/runtime/process"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // This file encodes what a turn has changed.

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // maxFailing is how many actors with failing tasks a shard remembers for operators.

@@ -12,9 +12,9 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/outbox"
-	"github.com/cajun-go/cajun/runtime/timer"
 )
 
 // This file ends the turns that release dd38a1a has begun and not ended, because their nodes were killed.

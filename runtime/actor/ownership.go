@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/state"
 )
 

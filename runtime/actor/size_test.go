@@ -4,7 +4,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // TestActivationSize checks that an idle activation stays in its size class of Go's allocator. The next class would

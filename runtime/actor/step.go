@@ -13,7 +13,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/runtime/process"
+	"github.com/cajun-go/cajun/internal/task/process"
 )
 
 // This file runs the steps of processes as turns.

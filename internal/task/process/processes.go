@@ -10,7 +10,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // Config describes a shard to its processes.

@@ -73,7 +73,7 @@ func TestWakeUpSurvivesKill(t *testing.T) {
 // TestWaitingProcessesNeedNoMemory starts many processes that wait for a month. They need no goroutines, and their actors
 // leave memory. Then half of the actors move. All processes continue at their common deadline. For 100,000 of them:
 //
-//	CAJUN_TESTS=all CAJUN_ROUNDS=50 go test ./runtime/process -run NeedNoMemory -v -timeout 1h
+//	CAJUN_TESTS=all CAJUN_ROUNDS=50 go test ./internal/task/process -run NeedNoMemory -v -timeout 1h
 func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 	n := thorough.Rounds(500, 2000)
 	kind := &cajun.Kind{Name: "shop.v1.Order", Delivery: orders.Delivery, IdleTimeout: 500 * time.Millisecond}
@@ -108,7 +108,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 		if err := pprof.Lookup("goroutine").WriteTo(&stacks, 1); err != nil {
 			t.Fatal(err)
 		}
-		return !strings.Contains(stacks.String(), "runtime/process.(*")
+		return !strings.Contains(stacks.String(), "internal/task/process.(*")
 	})
 	t.Log("no goroutines after", time.Since(began))
 	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })

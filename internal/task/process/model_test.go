@@ -154,7 +154,7 @@ var processes = flag.Int("model.processes", 30, "number of processes at the same
 // the store loses and repeats commits. Each turn counts once, no result and no key changes, and all processes end. For 10,000
 // processes:
 //
-//	go test ./runtime/process -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
+//	go test ./internal/task/process -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(thorough.Rounds(2, 15)) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 func TestPoisonedProcessIsGivenUp(t *testing.T) { forEach(t, processSorts(), testPoisonIsGivenUp) }

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/calendar"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/internal/task/calendar"
+	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/timer"
 )
 
 // set returns the row of a new timer.

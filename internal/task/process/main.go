@@ -10,7 +10,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/runtime/outbox"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // main runs the process until it ends, fails, or only waits, and stores which of them.

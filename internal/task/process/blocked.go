@@ -55,7 +55,7 @@ func (r *Run) lingers(site uint32) bool {
 	}
 	found := false
 	for label, record := range labelledGoroutines {
-		found = found || label == r.label && !strings.Contains(record, "/runtime/process.runCode")
+		found = found || label == r.label && !strings.Contains(record, "/internal/task/process.runCode")
 	}
 	r.process.lingering[site] = had || found
 	return found
@@ -99,7 +99,7 @@ func isAtChannel(record string) bool {
 	case "runtime.chansend":
 		return true
 	case "runtime.chanrecv":
-		return !strings.Contains(record, "/runtime/process.")
+		return !strings.Contains(record, "/internal/task/process.")
 	}
 	return false
 }
