@@ -3,7 +3,7 @@ package cajun
 import (
 	"context"
 
-	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/internal/dispatch"
 )
 
 // Atomically runs fn and stores together what its calls change, or nothing if fn returns an

@@ -3,7 +3,7 @@ package cajun
 import (
 	"time"
 
-	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/internal/actor"
 )
 
 // RetryPeriod is how long a stored one-way call, or a call of a timer, is retried while its

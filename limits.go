@@ -1,8 +1,8 @@
 package cajun
 
 import (
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 const (

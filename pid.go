@@ -2,7 +2,7 @@ package cajun
 
 import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/internal/dispatch"
 )
 
 // MaxKey is the maximum length of an actor's key, in bytes.

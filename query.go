@@ -4,7 +4,7 @@ import (
 	"context"
 	"iter"
 
-	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/runtime/query"
 )
 

@@ -3,7 +3,7 @@ package cajun
 import (
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/internal/dispatch"
 )
 
 const (

@@ -3,7 +3,7 @@ package cajun
 import (
 	"context"
 
-	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/internal/actor"
 )
 
 // Undoer is implemented by actors that derive fields from their state, such as a sum or a set of names. An undo restores only the

@@ -15,7 +15,7 @@ import (
 	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/runtime/query"
 	"github.com/cajun-go/cajun/runtime/schema"
 )

@@ -17,11 +17,11 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/effect"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"

@@ -22,10 +22,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/runtime/actor"
-	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/runtime/schema"
 )
 

@@ -14,9 +14,9 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/internal/actor"
 )
 
 // maxEvents is how many events a node remembers.

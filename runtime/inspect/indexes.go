@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/runtime/refresh"
+	"github.com/cajun-go/cajun/internal/refresh"
 )
 
 // describePass returns the latest pass over the actors of a kind, or nil without one.

@@ -5,13 +5,13 @@ import (
 	"log/slog"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // TestCachedRoutesExpire checks that a cached route is no longer used after the owner of a shard or the members have

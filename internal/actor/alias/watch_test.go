@@ -18,7 +18,7 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/runtime/alias"
+	"github.com/cajun-go/cajun/internal/actor/alias"
 )
 
 type (

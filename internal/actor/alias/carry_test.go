@@ -10,7 +10,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/runtime/alias"
+	"github.com/cajun-go/cajun/internal/actor/alias"
 )
 
 type (

@@ -4,9 +4,9 @@ import (
 	"context"
 	"maps"
 
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // startSpan gives a call a span if its trace is sampled. The returned context and the headers of the call then name the span.

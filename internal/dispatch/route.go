@@ -9,12 +9,12 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // router finds the owners of actors.

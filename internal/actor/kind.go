@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/cajun-go/cajun/internal/actor/alias"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/features"
@@ -17,7 +18,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/alias"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/stateschema"
 )

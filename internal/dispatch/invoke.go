@@ -9,9 +9,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // Invoke calls a method of an actor. All generated code uses it. The reply is nil for one-way methods.

@@ -14,11 +14,11 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/commit/features"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/actor/alias"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
-	"github.com/cajun-go/cajun/runtime/alias"
 )
 
 // This file makes the instance of an actor fit its state again after an undo.

@@ -221,8 +221,8 @@ func formOf(t reflect.Type) form {
 	case t == reflect.TypeFor[atomic.Value]():
 		return formAtomic
 	case path == module && !strings.HasPrefix(t.Name(), "Topic[") && t.Kind() == reflect.Struct,
-		path == module+"/runtime/actor", // the context of a handler
-		path == "internal/abi",          // the types in values of package reflect
+		path == module+"/internal/actor", // the context of a handler
+		path == "internal/abi",           // the types in values of package reflect
 		strings.HasPrefix(path, protobufModule+"internal/") && t.Name() != "mapReflect" && t.Name() != "listReflect":
 		return formOpaque
 	}
