@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // DynamicKind is a kind that is known by its descriptor. Programs without its generated code, such as gateways, use it

@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/runtime/engine"
-	"github.com/cajun-go/cajun/runtime/query"
 )
 
 // This file is for generated code. Programs rarely use it directly.

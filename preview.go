@@ -4,7 +4,7 @@ import (
 	"context"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
-	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // Effect is what a transaction changes. Its field Text is for people. The page docs/preview.md describes it.

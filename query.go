@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/runtime/query"
+	"github.com/cajun-go/cajun/internal/view/query"
 )
 
 // Query finds stored actors by an index over fields of their state. Generated functions, such as AccountsByOwner,

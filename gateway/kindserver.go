@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // compressMin is the minimum size of a compressed reply, in bytes.

@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // These begin the paths of previews. A header would not do, because an old gateway or a proxy could drop it, and so execute the call.

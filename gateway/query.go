@@ -16,8 +16,8 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/runtime/query"
-	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/internal/view/query"
+	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // ReadState is the Method of a Request that reads stored states. The Key is empty for a query, which can read all actors of the

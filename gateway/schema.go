@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/protofile"
-	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // isInternal reports whether the gateway hides a service or a method. The option internal can be

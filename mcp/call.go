@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // question is the name of the one question that a user gets, and of its one field.

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 const (

@@ -22,7 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // Admin adds calls and approvals to the API for operators.

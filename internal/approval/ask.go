@@ -16,7 +16,7 @@ import (
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/state"
 )
 

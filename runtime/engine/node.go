@@ -20,13 +20,13 @@ import (
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/refresh"
 	"github.com/cajun-go/cajun/internal/tasks"
+	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/internal/view/inspect"
+	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/leader"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/effect"
-	"github.com/cajun-go/cajun/runtime/inspect"
-	"github.com/cajun-go/cajun/runtime/schema"
 )
 
 // Version is the version of the framework. Members publish it.

@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/runtime/effect"
+	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // typing makes the answers the input of a terminal.

@@ -5,8 +5,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/runtime/query"
-	"github.com/cajun-go/cajun/runtime/table"
+	"github.com/cajun-go/cajun/internal/view/query"
+	"github.com/cajun-go/cajun/internal/view/table"
 )
 
 // tables implements the part of the API that reads states.

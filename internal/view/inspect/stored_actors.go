@@ -11,8 +11,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/query"
 )
 
 // storedActors returns the first stored actors of kinds that fit, with one more than the page has. After a failure it returns

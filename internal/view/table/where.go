@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/runtime/query"
+	"github.com/cajun-go/cajun/internal/view/query"
 )
 
 // maxWhere bounds the length of a condition, and so its depth.

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/runtime/query"
+	"github.com/cajun-go/cajun/internal/view/query"
 )
 
 const source = `syntax = "proto2"; import "google/protobuf/any.proto"; import "google/protobuf/duration.proto";

@@ -26,7 +26,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/runtime/schema"
+	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // Runner runs the calls of a node whose effects people see. Set the exported fields before its first use.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/query"
+	"github.com/cajun-go/cajun/internal/view/query"
 )
 
 // FuzzWhere checks that each text is a condition or an error.

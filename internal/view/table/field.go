@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/runtime/query"
+	"github.com/cajun-go/cajun/internal/view/query"
 )
 
 // field is a column of the table. Without a path, it is the actor's key.

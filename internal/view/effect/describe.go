@@ -19,8 +19,8 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/schema"
 )
 
 // maxBytes bounds an effect that can be approved, because an approval for operators is stored.
