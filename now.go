@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/cajun-go/cajun/clustertime"
+	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 )
 
 // Now returns the cluster's time, which timers and processes use. Call it in place of time.Now where code stores or compares

@@ -3,7 +3,7 @@ package placement
 import (
 	"slices"
 
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
 // peers tells which members can own shards, according to the view of this node.

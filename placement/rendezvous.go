@@ -8,7 +8,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
 // Candidate is a live member that hosts a kind.

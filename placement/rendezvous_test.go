@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
 // TestShardOfIsFixed checks that ShardOf does not change, because stored actors would be lost.

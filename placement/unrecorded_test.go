@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/member"
 )
 
 // Drain moves all shards to other nodes and then stops the node. Calls wait for the new owners, and

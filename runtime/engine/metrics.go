@@ -8,8 +8,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/view/inspect"
-	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/member"
-	"github.com/cajun-go/cajun/pause"
 )
 
 // resumeInterval is how often a paused node looks for the end of the pause.

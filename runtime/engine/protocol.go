@@ -5,8 +5,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/protocol"
-	"github.com/cajun-go/cajun/member"
 )
 
 // leaveMargin is how much longer than the lease of a killed node the start waits for its end.

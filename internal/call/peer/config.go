@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
 )
 
 // Handler handles the requests of other nodes.

@@ -15,8 +15,8 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
 )
 
 // ErrUnreachable means that most other nodes cannot reach this node, or that this node cannot reach

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/call/stream"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
 )
 
 // Peer holds the requests, responses and streams between this node and the session of another node.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
 )
 
 // Peers holds the other nodes that this node has exchanged frames with.

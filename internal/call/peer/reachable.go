@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/detector"
+	"github.com/cajun-go/cajun/internal/cluster/detector"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
 )
 
 // isolated returns an error if this node cannot reach any of the nodes that host actors. It ignores

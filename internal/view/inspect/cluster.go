@@ -15,12 +15,12 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/refresh"
 	"github.com/cajun-go/cajun/leader"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/member"
-	"github.com/cajun-go/cajun/pause"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
 

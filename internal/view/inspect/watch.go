@@ -11,8 +11,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/state"
 )
 

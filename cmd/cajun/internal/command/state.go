@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
-	"github.com/cajun-go/cajun/pause"
+	"github.com/cajun-go/cajun/internal/cluster/pause"
 )
 
 func newState() *cobra.Command {

@@ -11,10 +11,10 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
+	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/internal/test/pgserver"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/pause"
 )
 
 // TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md, with the roles of docs/stores.md and without a

@@ -17,9 +17,9 @@ import (
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	record "github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
-	record "github.com/cajun-go/cajun/pause"
 )
 
 // unchecked is the last release whose nodes do not compare protocols. They would start with the stores of later releases, so

@@ -19,10 +19,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/cluster/onekey"
 	"github.com/cajun-go/cajun/internal/nanos"
-	"github.com/cajun-go/cajun/internal/onekey"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 )
 

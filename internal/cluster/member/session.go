@@ -12,18 +12,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/onekey"
+	"github.com/cajun-go/cajun/internal/cluster/onekey"
 	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
-)
-
-// Values for Config.TTL.
-const (
-	// DefaultTTL is the default.
-	DefaultTTL = 5 * time.Second
-	// MinTTL is the minimum. With a shorter TTL, short delays of the store or the scheduler would suspend nodes.
-	MinTTL = time.Second
 )
 
 // marginShare defines the safety margin: the session ends its grant a fifth of the TTL before the lease expires, which

@@ -7,16 +7,8 @@ import (
 	"time"
 )
 
-var (
-	// ErrSuspended is returned while the session's lease may have expired. The node must not admit or answer calls
-	// until the lease and the member key are confirmed.
-	ErrSuspended = errors.New("member: the session is suspended: the metadata store did not confirm its lease in time")
-	// ErrLost is returned after the session has ended because its member key or its lease is gone. Drop all state of
-	// the session and join again.
-	ErrLost = errors.New("member: the session is lost")
-	// ErrClosed is returned after Close.
-	ErrClosed = errors.New("member: the session is closed")
-)
+// ErrClosed is returned after Close.
+var ErrClosed = errors.New("member: the session is closed")
 
 // keyDeleted is the reason for a lost session, with advice for the operator.
 const keyDeleted = "its member key was deleted: the lease ran out, or other nodes found that the address it " +

@@ -3,7 +3,7 @@ package pause_test
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/pause"
+	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

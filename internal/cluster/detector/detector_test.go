@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
 // TestADeadMemberIsRemoved checks that a member whose process is gone is removed long before its lease expires.

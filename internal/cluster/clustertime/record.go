@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/member"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
 // maxRank limits the rank of a keeper. A keeper with a higher rank waits longer for others to write the record.
