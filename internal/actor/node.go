@@ -18,9 +18,9 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -30,7 +30,7 @@ import (
 type Config struct {
 	// Context ends when the node stops. Tasks runs the goroutines that the node waits for.
 	Context context.Context
-	Tasks   *tasks.Group
+	Tasks   *goroutines.Group
 	// Opened is closed when the node can make calls. The system runs no handler before.
 	Opened <-chan struct{}
 	// Node is the name of the node.

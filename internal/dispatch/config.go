@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/tasks"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 )
@@ -28,7 +28,7 @@ type Indexes interface {
 type Config struct {
 	// Context ends when the node stops. Tasks runs the goroutines that the node waits for.
 	Context context.Context
-	Tasks   *tasks.Group
+	Tasks   *goroutines.Group
 	// Cluster and Node are the names of the cluster and of the node.
 	Cluster, Node string
 	Session       *member.Session

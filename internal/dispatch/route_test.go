@@ -8,7 +8,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/tasks"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
@@ -42,7 +42,7 @@ func TestCachedRoutesExpire(t *testing.T) {
 	}
 	defer table.Close()
 	d := &router{Config: Config{View: view, Table: table, Actors: actor.New(actor.Config{Context: t.Context(),
-		Session: new(member.Session), Tasks: new(tasks.Group)})}}
+		Session: new(member.Session), Tasks: new(goroutines.Group)})}}
 	method := &rpc.Method{Kind: &rpc.Kind{Name: "test.Echo"}, Name: "Echo"}
 	to := d.target(method)
 	const shard = 1

@@ -13,7 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/calls"
+	"github.com/cajun-go/cajun/internal/inflight"
 )
 
 const (
@@ -30,7 +30,7 @@ type Connections struct {
 	// Pooled reports that there is a pooler such as pgbouncer in front of the server. Then a session has no state.
 	Pooled bool
 	// Group contains the calls and goroutines of the store.
-	*calls.Group
+	*inflight.Group
 
 	mu sync.Mutex
 	// alive ends when the currently open connections are found dead.
@@ -61,7 +61,7 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 		return nil, err
 	}
 	cs := &Connections{
-		Pooled: pooled, Group: calls.NewGroup(closed), checking: make(chan struct{}, 1), comparing: make(chan struct{}, 1),
+		Pooled: pooled, Group: inflight.NewGroup(closed), checking: make(chan struct{}, 1), comparing: make(chan struct{}, 1),
 	}
 	cs.alive, cs.end = context.WithCancel(context.Background())
 	if cs.Pool, err = pgxpool.NewWithConfig(ctx, cs.watched(cfg)); err != nil {

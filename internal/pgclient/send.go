@@ -13,7 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/calls"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -161,8 +161,8 @@ func explain(ctx context.Context, err error) error {
 	if ended == nil {
 		return err
 	}
-	if context.Cause(ctx) == calls.ErrEnding {
-		return fmt.Errorf("%w: %w", calls.ErrEnding, err)
+	if context.Cause(ctx) == inflight.ErrEnding {
+		return fmt.Errorf("%w: %w", inflight.ErrEnding, err)
 	}
 	if !errors.Is(err, ended) {
 		return fmt.Errorf("%w: %w", ended, err)

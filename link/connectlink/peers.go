@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/calls"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -27,7 +27,7 @@ type peers struct {
 	life context.Context
 	stop context.CancelFunc
 	// running has the dials and the calls from peers. Its Life ends when nothing new may start.
-	running *calls.Group
+	running *inflight.Group
 
 	mu sync.Mutex // guards the users of peers
 }
@@ -38,7 +38,7 @@ type traffic struct{ sent, received, opened, broken atomic.Uint64 }
 // newPeers returns the peers of a node. The parameter address is the address of the node for other nodes, if it has
 // one.
 func newPeers(t *transport, cfg link.Config, address string) *peers {
-	ps := &peers{transport: t, cfg: cfg, running: calls.NewGroup(link.ErrClosed)}
+	ps := &peers{transport: t, cfg: cfg, running: inflight.NewGroup(link.ErrClosed)}
 	ps.life, ps.stop = context.WithCancel(context.Background())
 	ps.dialer = dialer{
 		cfg: &ps.cfg, network: t.network(&ps.cfg), address: address, timeout: t.dialTimeout, grpc: t.grpc, life: ps.life,

@@ -13,10 +13,10 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 
-	"github.com/cajun-go/cajun/internal/calls"
 	"github.com/cajun-go/cajun/internal/ended"
 	"github.com/cajun-go/cajun/internal/etcdclient"
 	"github.com/cajun-go/cajun/internal/etcdonce"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -30,7 +30,7 @@ type Store struct {
 	once     clientv3.KV           // for requests that must not be sent twice
 	owned    *etcdclient.Client    // nil if the caller owns the client
 	renewals *renewals
-	calls    *calls.Group
+	calls    *inflight.Group
 }
 
 var _ metadata.Store = (*Store)(nil)
@@ -41,7 +41,7 @@ var _ metadata.Store = (*Store)(nil)
 // connections, and avoid etcd members that do not answer. A client of clientv3.New does none of this without additional
 // configuration.
 func New(client *clientv3.Client) *Store {
-	running := calls.NewGroup(metadata.ErrClosed)
+	running := inflight.NewGroup(metadata.ErrClosed)
 	return &Store{
 		client:   client,
 		reads:    clientv3.RetryKVClient(client),
@@ -158,7 +158,7 @@ func (s *Store) failed(ctx context.Context, what string, err error) error {
 	switch {
 	case ctx.Err() != nil:
 		cause := context.Cause(ctx)
-		if !errors.Is(cause, calls.ErrEnding) {
+		if !errors.Is(cause, inflight.ErrEnding) {
 			cause = ended.Why(ctx)
 		}
 		if errors.Is(err, cause) {

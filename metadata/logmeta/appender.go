@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/calls"
 	"github.com/cajun-go/cajun/internal/ended"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -31,7 +31,7 @@ var errWentBack = errors.New("logmeta: the database has lost changes that were a
 type appender struct {
 	log     Log
 	replica *replica
-	calls   *calls.Group
+	calls   *inflight.Group
 	// turn is full while a call uses the log.
 	turn chan struct{}
 	// started counts the reads of the log.
@@ -42,7 +42,7 @@ type appender struct {
 }
 
 func newAppender(log Log) *appender {
-	return &appender{log: log, replica: newReplica(), calls: calls.NewGroup(metadata.ErrClosed), turn: make(chan struct{}, 1)}
+	return &appender{log: log, replica: newReplica(), calls: inflight.NewGroup(metadata.ErrClosed), turn: make(chan struct{}, 1)}
 }
 
 // enter begins a call and waits for its turn. leave ends the call. The replica is current for this call after a read

@@ -19,8 +19,8 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/detector"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/internal/refresh"
-	"github.com/cajun-go/cajun/internal/tasks"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/internal/view/inspect"
 	"github.com/cajun-go/cajun/internal/view/schema"
@@ -74,7 +74,7 @@ type lifecycle struct {
 	// ctx ends when the node stops. stop waits for all goroutines of tasks.
 	ctx    context.Context
 	cancel context.CancelCauseFunc
-	tasks  tasks.Group
+	tasks  goroutines.Group
 
 	services []Service
 	// closeStores close the stores that the node has opened.

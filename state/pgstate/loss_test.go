@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/cajun-go/cajun/internal/calls"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 )
@@ -133,7 +133,7 @@ func TestCloseCutsCalls(t *testing.T) {
 	}
 	err := <-h.done
 	wantUnknown(t, err)
-	if !errors.Is(err, calls.ErrEnding) {
+	if !errors.Is(err, inflight.ErrEnding) {
 		t.Errorf("Commit = %v", err)
 	}
 	until(t, "the connections are gone", func() bool {

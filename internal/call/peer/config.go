@@ -8,7 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/tasks"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -23,7 +23,7 @@ type Handler interface {
 type Config struct {
 	// Context ends when the node stops. Tasks runs the goroutines that the node waits for.
 	Context  context.Context
-	Tasks    *tasks.Group
+	Tasks    *goroutines.Group
 	Session  *member.Session
 	View     *member.View
 	Endpoint *Endpoint

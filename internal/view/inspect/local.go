@@ -25,7 +25,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/tasks"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
@@ -45,7 +45,7 @@ const (
 type Config struct {
 	// Context ends when the node stops. Tasks runs the goroutines that the node waits for.
 	Context context.Context
-	Tasks   *tasks.Group
+	Tasks   *goroutines.Group
 	// Cluster and Node are the names of the cluster and of the node.
 	Cluster, Node string
 	Session       *member.Session

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/tasks"
+	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
 )
@@ -40,7 +40,7 @@ type Hosted interface {
 type Config struct {
 	// Context ends when the node stops. Tasks runs the goroutines that the node waits for.
 	Context context.Context
-	Tasks   *tasks.Group
+	Tasks   *goroutines.Group
 	// Cluster and Node are the names of the cluster and of the node.
 	Cluster, Node string
 	Store         metadata.Store

@@ -1,5 +1,5 @@
-// Package calls lets the method Close of a store or a link cancel the running calls, and wait for them.
-package calls
+// Package inflight lets the method Close of a store or a link cancel the running calls, and wait for them.
+package inflight
 
 import (
 	"context"

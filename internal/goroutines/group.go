@@ -1,5 +1,5 @@
-// Package tasks runs the goroutines of an owner that waits for them.
-package tasks
+// Package goroutines runs the goroutines of an owner that waits for them.
+package goroutines
 
 import "sync"
 
