@@ -1,7 +1,5 @@
-// Package leader is a part of the engine, and programs use package cajun instead.
-//
-// It implements the work that only one node of a cluster does at a time. The leader moves shards when
-// members join, leave, drain or become unreachable.
+// Package leader implements the work that only one node of a cluster does at a time. The leader moves shards when members
+// join, leave, drain or become unreachable.
 //
 // The cluster also works without a leader, because any node may claim a shard that has no owner. The leader only keeps
 // the shards evenly distributed. Each of its writes is conditional on its own election. So a leader that was replaced

@@ -1,6 +1,4 @@
-// Package placement is a part of the engine, and programs use package cajun instead.
-//
-// It decides which node owns which shard, and implements the decision.
+// Package placement decides which node owns which shard, and implements the decision.
 //
 // Rendezvous hashing proposes an owner (Order, Plan). One record per shard in the metadata store decides (Record,
 // Table), and a fence in the state store enforces the decision. Each node has a Manager, which claims, seals, hands

@@ -1,7 +1,5 @@
-// Package actor is a part of the engine, and programs use package cajun instead.
-//
-// It runs the actors of one node. The System owns the shards of the node. A Shard has the activations of its actors in memory.
-// Begin to read at call.runStages in turn.go.
+// Package actor runs the actors of one node. The System owns the shards of the node. A Shard has the activations of its
+// actors in memory. Begin to read at call.runStages in turn.go.
 //
 // # A call
 //

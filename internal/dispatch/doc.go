@@ -1,6 +1,4 @@
-// Package dispatch is a part of the engine, and programs use package cajun instead.
-//
-// It brings a call to the owner of its actor, and the answer back.
+// Package dispatch brings a call to the owner of its actor, and the answer back.
 //
 // Invoke prepares a call, and the interceptors run around it. The Dispatcher finds the owner of the actor's shard,
 // sends the call to it, and retries failed attempts as far as the delivery level allows. The owner can be this node.

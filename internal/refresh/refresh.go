@@ -1,6 +1,4 @@
-// Package refresh is a part of the engine, and programs use package cajun instead.
-//
-// It gives new features to the stored actors of the kinds that a node hosts. It builds new indexes, and
+// Package refresh gives new features to the stored actors of the kinds that a node hosts. It builds new indexes, and
 // activates all actors of a kind if an operator asks for that. Package features describes the rules for the nodes.
 package refresh
 

@@ -1,7 +1,5 @@
-// Package engine is the center of the engine, and programs use package cajun instead.
-//
-// It joins the parts of a node, and starts and stops them. Packages that extend the framework, such as gateways, also
-// use this one.
+// Package engine joins the parts of a node, and starts and stops them. Packages that extend the framework, such as gateways,
+// also use this one.
 //
 // A call passes these packages:
 //

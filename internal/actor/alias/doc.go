@@ -1,7 +1,5 @@
-// Package alias is a part of the engine, and programs use package cajun instead.
-//
-// It finds out whether the instance of an actor refers to its state by more than the root pointer. An undo decodes the state
-// into new memory, so writes through such an alias would be lost.
+// Package alias finds out whether the instance of an actor refers to its state by more than the root pointer. An undo
+// decodes the state into new memory, so writes through such an alias would be lost.
 //
 //   - layout.go describes the Go types of a state, and searches its memory for addresses.
 //   - shape.go describes the Go types of an instance, so that a walk skips what cannot lead to the state.

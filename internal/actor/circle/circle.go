@@ -1,6 +1,4 @@
-// Package circle is a part of the engine, and programs use package cajun instead.
-//
-// It finds calls that wait for each other in a circle, and breaks the circle.
+// Package circle finds calls that wait for each other in a circle, and breaks the circle.
 //
 // Transactions avoid most circles by their age, because the younger one is undone (wound-wait). That rule does not see calls
 // outside of transactions, and cannot undo a transaction whose handlers have returned. So each call that has waited for a while

@@ -1,5 +1,3 @@
-// Package rpc is a part of the engine, and programs use package cajun instead.
-//
-// It describes a call as one value: its kind, method, actor and deadline, and its result or failure. The caller's node and the
-// actor's node share these types.
+// Package rpc describes a call as one value: its kind, method, actor and deadline, and its result or failure. The caller's
+// node and the actor's node share these types.
 package rpc

@@ -1,7 +1,5 @@
-// Package clustertime is a part of the engine, and programs use package cajun instead.
-//
-// It provides a time that is the same on all nodes of a cluster. Stored times, such as the due time of
-// a timer, are times of this clock.
+// Package clustertime provides a time that is the same on all nodes of a cluster. Stored times, such as the due time of a
+// timer, are times of this clock.
 //
 // A wall clock can be wrong, and it jumps when it is corrected. So the nodes use wall clocks only if there is no other
 // source: at the first start of a cluster, and after all nodes and their machines were off. After that, each node

@@ -1,8 +1,6 @@
-// Package detector is a part of the engine, and programs use package cajun instead.
-//
-// It is the failure detector of the cluster. Each node watches a few other members: it checks whether it
-// can connect to them. It stores in the metadata store which of them it cannot reach. All decisions are based on the
-// reports of several nodes, because a single node cannot know whether its own network has the fault:
+// Package detector is the failure detector of the cluster. Each node watches a few other members: it checks whether it can
+// connect to them. It stores in the metadata store which of them it cannot reach. All decisions are based on the reports of
+// several nodes, because a single node cannot know whether its own network has the fault:
 //
 //   - A member whose process is gone is removed before its lease expires. This needs two watchers that report that its
 //     address refuses connections, and the member must not prove that it is alive. One watcher is enough if it runs on

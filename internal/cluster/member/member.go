@@ -1,10 +1,7 @@
-// Package member is a part of the engine, and programs use package cajun instead, except for clocks, the limits of leases,
-// and errors.
-//
-// It manages the membership of a cluster. A node joins with a Session, which is bound to a lease in the
-// metadata store. A node that restarts gets a new session. The Session tells on every call whether the node may still
-// act. A View contains the sessions of all members, and the members that others cannot reach. RemoveDead removes the
-// session of a dead process.
+// Package member manages the membership of a cluster. A node joins with a Session, which is bound to a lease in the metadata
+// store. A node that restarts gets a new session. The Session tells on every call whether the node may still act. A View
+// contains the sessions of all members, and the members that others cannot reach. RemoveDead removes the session of a dead
+// process.
 package member
 
 import (

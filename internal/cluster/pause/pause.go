@@ -1,7 +1,5 @@
-// Package pause is a part of the engine, and programs use package cajun instead.
-//
-// It remembers in the state store that the timers and stored messages of a cluster are paused. Calls still
-// run. So a restored backup can be tried without effects that have happened already, such as payments.
+// Package pause remembers in the state store that the timers and stored messages of a cluster are paused. Calls still run.
+// So a restored backup can be tried without effects that have happened already, such as payments.
 package pause
 
 import (

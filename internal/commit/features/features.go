@@ -1,8 +1,6 @@
-// Package features is a part of the engine, and programs use package cajun instead.
-//
-// It remembers which features all stored actors of a kind have. A feature is an index that lists the
-// actors, or the schema with which their states were written. A query of an index is complete only if every stored
-// actor has this feature.
+// Package features remembers which features all stored actors of a kind have. A feature is an index that lists the actors,
+// or the schema with which their states were written. A query of an index is complete only if every stored actor has this
+// feature.
 //
 // # Why a complete index misses no actor
 //

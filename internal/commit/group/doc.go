@@ -1,6 +1,4 @@
-// Package group is a part of the engine, and programs use package cajun instead.
-//
-// It stores the turns of actors, while the actors go on.
+// Package group stores the turns of actors, while the actors go on.
 //
 // A commit passes these stages:
 //

@@ -1,7 +1,5 @@
-// Package index is a part of the engine, and programs use package cajun instead.
-//
-// It computes the entries of actors in the indexes over fields of their state. The bytes of an entry have
-// the order of the fields' values.
+// Package index computes the entries of actors in the indexes over fields of their state. The bytes of an entry have the
+// order of the fields' values.
 //
 // The name of an index defines it: the numbers and encodings of its fields, such as "2:int,5.1:bytes". So a field with
 // another type makes another index, and a renamed field keeps its index. The name of a unique index begins with

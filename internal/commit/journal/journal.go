@@ -1,7 +1,5 @@
-// Package journal is a part of the engine, and programs use package cajun instead.
-//
-// It commits the turns of actors. One atomic commit to the state store contains everything that a turn
-// changes: the actor's state, the reply to an EXACTLY_ONCE call, messages, dead letters and timers.
+// Package journal commits the turns of actors. One atomic commit to the state store contains everything that a turn changes:
+// the actor's state, the reply to an EXACTLY_ONCE call, messages, dead letters and timers.
 //
 // A Journal writes the commits of many actors in few store transactions (group commit). An Actor is the durable part of
 // one activation. It knows which calls were answered, and writes the turns in order. If the store leaves open whether a

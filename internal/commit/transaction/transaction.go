@@ -1,7 +1,5 @@
-// Package transaction is a part of the engine, and programs use package cajun instead.
-//
-// It defines the data of transactions across actors: their IDs and ages, the versions of actors that a
-// call depends on, and the prepared commits of the participants.
+// Package transaction defines the data of transactions across actors: their IDs and ages, the versions of actors that a call
+// depends on, and the prepared commits of the participants.
 //
 // A transaction consists of the outermost handler, which is the root, and of all calls that joined it. The root's node
 // writes the commits of all participants in one atomic transaction of the state store.

@@ -1,6 +1,4 @@
-// Package outbox is a part of the engine, and programs use package cajun instead.
-//
-// It delivers the durable messages of actors to other actors.
+// Package outbox delivers the durable messages of actors to other actors.
 //
 // The commit of a turn stores the messages that its handler has sent. Then the Outbox of the sender's shard
 // delivers each message until the receiver has handled it, and removes the stored row. The messages of one

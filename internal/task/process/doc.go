@@ -1,6 +1,4 @@
-// Package process is a part of the engine, and programs use package cajun instead.
-//
-// It runs processes: one-way methods that may take months.
+// Package process runs processes: one-way methods that may take months.
 //
 // The code of a process runs beside its actor. It consists of steps, whose results are stored under their names. A run
 // begins at the top, and skips the steps that have a result. It ends when the code returns, when a step fails, or when the

@@ -1,6 +1,4 @@
-// Package stepresult is a part of the engine, and programs use package cajun instead.
-//
-// It encodes the results of the steps of processes, so that they come back as they were returned.
+// Package stepresult encodes the results of the steps of processes, so that they come back as they were returned.
 //
 // The plain form is the encoding of a proto message, or JSON. All versions read it, so Encode prefers it. But it loses much:
 // nil messages, oneofs inside of structs, the types in an interface, unexported fields. So Encode reads it back, and uses the

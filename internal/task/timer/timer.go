@@ -1,6 +1,4 @@
-// Package timer is a part of the engine, and programs use package cajun instead.
-//
-// It has the rules of stored timers: when the next call is due, and for how many due times a call stands. It only
+// Package timer has the rules of stored timers: when the next call is due, and for how many due times a call stands. It only
 // computes rows. Package actor makes the calls and stores the rows.
 package timer
 

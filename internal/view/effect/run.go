@@ -1,6 +1,4 @@
-// Package effect is a part of the engine, and programs use package cajun instead.
-//
-// It shows what a call would change, and stores the call only with the changes that somebody has approved:
+// Package effect shows what a call would change, and stores the call only with the changes that somebody has approved:
 //
 //  1. Runner.Try makes the call in a transaction that is shown (package actor). Its actors stay locked.
 //  2. describe compares their states, and lists their messages, timers and statements. A time that derives from the present

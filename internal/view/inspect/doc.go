@@ -1,6 +1,4 @@
-// Package inspect is a part of the engine, and programs use package cajun instead.
-//
-// It shows a running cluster to operators. It implements cajun.admin.v1.AdminService.
+// Package inspect shows a running cluster to operators. It implements cajun.admin.v1.AdminService.
 //
 // Each node has a Local, which answers what only that node knows. A Cluster asks the Local of every node, and joins the
 // answers. No answer waits for a handler, so that an operator can look at an actor that is stuck.

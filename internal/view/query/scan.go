@@ -1,6 +1,4 @@
-// Package query is a part of the engine, and programs use package cajun instead.
-//
-// It finds stored actors by the indexes of their kind.
+// Package query finds stored actors by the indexes of their kind.
 package query
 
 import (

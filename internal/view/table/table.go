@@ -1,6 +1,5 @@
-// Package table is a part of the engine, and programs use package cajun instead.
-//
-// It shows the stored states of a kind to operators as rows, which it filters and sorts. It works with every state store.
+// Package table shows the stored states of a kind to operators as rows, which it filters and sorts. It works with every
+// state store.
 package table
 
 import (
