@@ -137,7 +137,7 @@ func mayDiffer(column, got, want string) bool {
 }
 
 // TestValuesLikePgx gives each Go value to each type of column, with pgx and as the text that Exec sends. The server must get the
-// same value, also with unusual settings. If pgx cannot convert a value, Exec sends its usual text, as the release 58024d6 did.
+// same value, also with unusual settings. If pgx cannot convert a value, Exec sends its usual text, as release v0.3.0 did.
 func TestValuesLikePgx(t *testing.T) {
 	t.Parallel()
 	server := pgtest.New(t, "fsync = off\ntimezone = 'America/St_Johns'\ndatestyle = 'SQL, DMY'\nintervalstyle = sql_standard\nlog_min_messages = fatal\n")

@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file has what only nodes of release a5b0225 need.
+// This file has what only nodes of release v0.2.0 need.
 
 // newerHostsOnly replaces HashName in the record of a kind whose actors have processes or unique fields. Nodes of releases before
 // protocol 3 cannot load the former, and would not free the values of the latter. They refuse to host a kind with another hash

@@ -108,7 +108,7 @@ type callExtras struct {
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
 	storedTask storedTask
-	// unfinished is set if the call runs again after an update from release dd38a1a.
+	// unfinished is set if the call runs again after an update from release v0.1.0.
 	unfinished *unfinishedTurn
 
 	// transaction is set if the call belongs to the transaction of another actor.
@@ -253,7 +253,7 @@ func (c *call) Cancel() {
 }
 
 // callerLeft cancels the running turn of a call whose caller has stopped waiting. The turn of a stored message
-// continues, because the next owner of the sender's shard waits for the same turn. Nodes of release a5b0225 send a
+// continues, because the next owner of the sender's shard waits for the same turn. Nodes of release v0.2.0 send a
 // cancel when they hand the shard over.
 func (c *call) callerLeft(cause error) {
 	if !c.isMessage {

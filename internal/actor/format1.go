@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file ends the turns that release dd38a1a has begun and not ended, because their nodes were killed.
+// This file ends the turns that release v0.1.0 has begun and not ended, because their nodes were killed.
 //
 // That release stored the effects of each call to another actor at once, and ran the turn again until it had ended. So
 // these turns run again here. A call that has an effect already gets its stored reply, and the other calls belong to the
@@ -86,7 +86,7 @@ func (u *unfinishedTurn) isRemembered() bool {
 
 // waitsFor reports whether the turn must run again because a call has failed in this way. Its handler would take the
 // failure for an answer, although other calls had their effect. An actor whose data cannot be read may be on a node of
-// release a5b0225, which cannot end the actor's own unfinished turn.
+// release v0.2.0, which cannot end the actor's own unfinished turn.
 func (u *unfinishedTurn) waitsFor(fail *rpc.Failure) bool {
 	return u != nil && (isTransient(fail) || fail.Code == connect.CodeDataLoss)
 }
@@ -109,7 +109,7 @@ func (u *unfinishedTurn) changes(d *durable, task storedTask, fail *rpc.Failure)
 	case inbox != nil:
 		changes = append(changes, journal.RemoveInbox(task.inbox))
 	case tick != nil && tick.GetDueNanos() == task.due:
-		_, task.next, _ = timer.Ticks(tick, d.activation.shard.node.Clock.Now()) // release dd38a1a has no calendars
+		_, task.next, _ = timer.Ticks(tick, d.activation.shard.node.Clock.Now()) // release v0.1.0 has no calendars
 		changes = append(changes, d.afterTick(task, tick))
 		dead.Message, dead.Sender, sequence = tick.GetMessage(), task.callID, d.activation.shard.outbox.Sequencer.Next()
 	default:

@@ -6,7 +6,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// This file has what only nodes of release a5b0225 need. They know neither processes nor unique fields, and do not compare
+// This file has what only nodes of release v0.2.0 need. They know neither processes nor unique fields, and do not compare
 // protocols. So they would start with the stores of a later release.
 
 // These texts begin the failures of what older nodes do not know.

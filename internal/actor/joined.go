@@ -125,7 +125,7 @@ func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
 	return hex.EncodeToString(hash[:16])
 }
 
-// EarlierResult returns the result of a call that had its effect before an update from release dd38a1a. Otherwise known is
+// EarlierResult returns the result of a call that had its effect before an update from release v0.1.0. Otherwise known is
 // false, and the call must be made.
 func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool) {
 	if s.turn == nil || s.turn.call.unfinished == nil {

@@ -18,12 +18,12 @@ import "fmt"
 type Version uint32
 
 const (
-	// V1 is the protocol of commit dd38a1a. Two nodes share one HTTP/2 stream.
+	// V1 is the protocol of release v0.1.0. Two nodes share one HTTP/2 stream.
 	V1 Version = 1 + iota
-	// V2 is the protocol of commit a5b0225. A handler and its calls are one transaction, and stored messages, timers and
+	// V2 is the protocol of release v0.2.0. A handler and its calls are one transaction, and stored messages, timers and
 	// dead letters have one form.
 	V2
-	// V3 is the protocol of commit 58024d6. It adds the number itself to the member record and to Hello.
+	// V3 is the protocol of release v0.3.0. It adds the number itself to the member record and to Hello.
 	V3
 	// V4 adds optional fields and a task for nodes to the frames of transactions.
 	V4

@@ -18,7 +18,7 @@ import (
 const without = `select count(*) from pg_class c where c.relnamespace = $1::regnamespace and c.relkind = 'r'
 and not exists (select from pg_index i where i.indrelid = c.oid and i.indisprimary)`
 
-// released prepares a schema like release a5b0225, and returns how its nodes open it.
+// released prepares a schema like release v0.2.0, and returns how its nodes open it.
 func released(t *testing.T, schema string) func() {
 	t.Helper()
 	tables := pgclient.Tables{Schema: schema, Meta: "metadata_meta", Steps: []string{schema1}}

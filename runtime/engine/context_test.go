@@ -60,7 +60,7 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 				receive(t, "the handler of the message", p.entered)
 				wire.watch(func(_ string, f link.Frame) bool {
 					if f.Cancel != nil {
-						t.Error("a node has sent a cancel, which nodes of release a5b0225 obey")
+						t.Error("a node has sent a cancel, which nodes of release v0.2.0 obey")
 					}
 					return true
 				})
@@ -178,7 +178,7 @@ func TestStuckHandlerDelaysDrain(t *testing.T) {
 	})
 }
 
-// TestCancelOfStoredMessage sends a cancel for a stored message, as nodes of release a5b0225 do when they drain.
+// TestCancelOfStoredMessage sends a cancel for a stored message, as nodes of release v0.2.0 do when they drain.
 func TestCancelOfStoredMessage(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {

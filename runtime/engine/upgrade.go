@@ -39,7 +39,7 @@ func upgradeState(ctx context.Context, records state.Store, logger *slog.Logger)
 	return nil
 }
 
-// isFormat1 reports whether release dd38a1a has created the cluster. Then some shards are older than the cluster's time,
+// isFormat1 reports whether release v0.1.0 has created the cluster. Then some shards are older than the cluster's time,
 // which that release did not have.
 func isFormat1(ctx context.Context, c *Config, space metadata.Space) (bool, error) {
 	if _, ok := c.State.(state.Upgrader); !ok {

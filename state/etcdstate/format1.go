@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/state/format1"
 )
 
-// This file converts the data of release dd38a1a. That release wrote the keys of agendas without leading zeros, as
+// This file converts the data of release v0.1.0. That release wrote the keys of agendas without leading zeros, as
 // agendas/<kind>/3/<key>. So etcd did not list them in the order of the shards' numbers. An actor whose rows have an
 // old format always has such an agenda.
 
@@ -29,7 +29,7 @@ const (
 	upgradeWrites, upgradeBytes = 100, 512 << 10
 )
 
-// format1Data reads and converts the data of release dd38a1a in a store.
+// format1Data reads and converts the data of release v0.1.0 in a store.
 type format1Data struct{ *Store }
 
 // upgrade converts the timers and dead letters of each actor, and then the key of its agenda. Each transaction checks that
@@ -43,7 +43,7 @@ func (s format1Data) upgrade(ctx context.Context, converted func(actors int)) er
 		}
 		for _, r := range s.keys.oldAgendas(kind) {
 			if err := s.upgradeRange(ctx, kind, r, converted); err != nil {
-				return fmt.Errorf("state: the actors of %s that release dd38a1a has stored cannot be converted: %w", kind, err)
+				return fmt.Errorf("state: the actors of %s that release v0.1.0 has stored cannot be converted: %w", kind, err)
 			}
 		}
 	}
@@ -191,7 +191,7 @@ func (s format1Data) upgradeRows(ctx context.Context, ranges []keyRange) (rest [
 	return rest, flush()
 }
 
-// withOld adds the agendas of release dd38a1a to a page of a shard's agendas. Nodes convert them when they start. The
+// withOld adds the agendas of release v0.1.0 to a page of a shard's agendas. Nodes convert them when they start. The
 // tools for stopped clusters also read stores that no later node has opened, and change nothing there.
 func (s format1Data) withOld(ctx context.Context, page []state.Entry, shard state.Shard, after string, limit int) (
 	[]state.Entry, error) {

@@ -1,4 +1,4 @@
-// Package format1 reads the rows of release dd38a1a that have another format today: timers, dead letters, and turns that
+// Package format1 reads the rows of release v0.1.0 that have another format today: timers, dead letters, and turns that
 // had not ended. The rows of later releases have the present format.
 //
 // A store rewrites timers and dead letters when the first node of a later release starts, see state.Upgrader. Unfinished
@@ -37,7 +37,7 @@ func Convert(row state.Row) (value []byte, changed bool, err error) {
 		value, err = proto.MarshalOptions{Deterministic: true}.Marshal(task)
 	}
 	if err != nil {
-		return nil, false, fmt.Errorf("the row %q of release dd38a1a cannot be read: %w", row.Name[:len(TimerPrefix)], err)
+		return nil, false, fmt.Errorf("the row %q of release v0.1.0 cannot be read: %w", row.Name[:len(TimerPrefix)], err)
 	}
 	return value, true, nil
 }
@@ -66,7 +66,7 @@ func convertTimer(value []byte) (*statev1.StoredTask, error) {
 		EveryNanos: old.GetEveryNanos(), Sequence: old.GetSequence()}, err
 }
 
-// convertDead returns a dead letter without a time for the next attempt, because release dd38a1a never sent it again by
+// convertDead returns a dead letter without a time for the next attempt, because release v0.1.0 never sent it again by
 // itself. The row has the time that was planned before the last attempt.
 func convertDead(value []byte) (*statev1.StoredTask, error) {
 	old := new(statev1.DeadRow)
@@ -79,7 +79,7 @@ func convertDead(value []byte) (*statev1.StoredTask, error) {
 }
 
 // Agenda returns the present form of an agenda. An odd due time shows today that an actor is only due for its removal.
-// Release dd38a1a did not remove actors.
+// Release v0.1.0 did not remove actors.
 func Agenda(a state.Agenda) state.Agenda {
 	if a.Due > 1 {
 		a.Due &^= 1

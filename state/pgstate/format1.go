@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/state/format1"
 )
 
-// This file converts the data of release dd38a1a.
+// This file converts the data of release v0.1.0.
 
 // upgradePage is the number of rows that Upgrade reads at a time. A row can have 112 KiB.
 const upgradePage = 500
@@ -43,7 +43,7 @@ from (select distinct kind, shard, key from unnest($1::bytea[], $2::bigint[], $3
 where a.kind = u.kind and a.shard = u.shard and a.key = u.key and a.due > 1 and a.due % 2 = 1`
 )
 
-// format1Data converts the data of release dd38a1a in a store.
+// format1Data converts the data of release v0.1.0 in a store.
 type format1Data struct{ *Store }
 
 // upgrade reads the timers and dead letters of all actors once in the life of the store. An update changes only rows that

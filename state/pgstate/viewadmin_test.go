@@ -287,7 +287,7 @@ create event trigger audit on ddl_command_end execute function public.audit()`)
 	s.want(s.db, account, `{"key": "a", "total": 6}`)
 }
 
-// TestViewOfRelease starts with the objects that release 58024d6 has created.
+// TestViewOfRelease starts with the objects that release v0.3.0 has created.
 func TestViewOfRelease(t *testing.T) {
 	released, err := os.ReadFile("testdata/view_58024d6.sql")
 	if err != nil {

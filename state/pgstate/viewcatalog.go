@@ -40,7 +40,7 @@ type relation struct {
 
 func (r relation) String() string { return view.Quote(r.Schema) + "." + view.Quote(r.Name) }
 
-// isOld reports whether a view is from release 58024d6.
+// isOld reports whether a view is from release v0.3.0.
 func (r relation) isOld() bool { return r.origin.Numbers == nil }
 
 // object is a function or a copy.
@@ -175,7 +175,7 @@ func (c *catalog) leftovers() (statements []string) {
 	if c.lacksComment {
 		statements = append(statements, "comment on schema "+view.Quote(c.Schema)+" is "+view.Literal(schemaComment(c.Store)))
 	}
-	used := []string{"v1"} // the functions that all views of release 58024d6 share
+	used := []string{"v1"} // the functions that all views of release v0.3.0 share
 	for _, r := range c.relations {
 		used = append(used, r.origin.ID)
 		switch m := c.marks[r.origin.Kind]; {

@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
 
-// mark is what the nodes remember about the views of a kind. It is in the table meta, as JSON. Nodes of release 58024d6 read and
+// mark is what the nodes remember about the views of a kind. It is in the table meta, as JSON. Nodes of release v0.3.0 read and
 // write its first fields in the comment of a view.
 type mark struct {
 	// Kind is the identity of the kind.
@@ -49,7 +49,7 @@ func (m mark) String() string {
 	return string(text)
 }
 
-// comment returns the comment of a view. It tells nodes of release 58024d6 which programs are outdated, and which functions
+// comment returns the comment of a view. It tells nodes of release v0.3.0 which programs are outdated, and which functions
 // they must not drop.
 func (m mark) comment() string {
 	return mark{Kind: m.Kind, Definitions: withNewest(m.Definitions, m.Used), Shown: m.Shown, HasCopy: m.HasCopy}.String()
@@ -109,7 +109,7 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	return &viewChange{mark: m, definition: d}
 }
 
-// markOf returns the mark of a kind. isOld is true if a node of release 58024d6 has written one of its views. The mark then has
+// markOf returns the mark of a kind. isOld is true if a node of release v0.3.0 has written one of its views. The mark then has
 // what that node has noted.
 func (c *catalog) markOf(kind string) (m mark, isOld bool) {
 	m = c.marks[kind]

@@ -196,7 +196,7 @@ func (r *replacement) keptName(v relation) string {
 	}
 }
 
-// columns returns the columns of a view with the numbers of their fields. For release 58024d6, these are in the comment.
+// columns returns the columns of a view with the numbers of their fields. For release v0.3.0, these are in the comment.
 func (r *replacement) columns(v relation, names, types []string) (columns []view.Column) {
 	numbers := v.origin.Numbers
 	if v.isOld() {

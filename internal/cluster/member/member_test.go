@@ -69,7 +69,7 @@ func TestDecodeRefuses(t *testing.T) {
 	}
 }
 
-// TestProtocolOfOlderRecords checks the protocols of records that do not contain one. Nodes of dd38a1a and a5b0225 have
+// TestProtocolOfOlderRecords checks the protocols of records that do not contain one. Nodes of v0.1.0 and v0.2.0 have
 // written these bytes.
 func TestProtocolOfOlderRecords(t *testing.T) {
 	const (
@@ -81,11 +81,11 @@ func TestProtocolOfOlderRecords(t *testing.T) {
 		name, record string
 		want         protocol.Version
 	}{
-		{"host of dd38a1a", "\n\x01s\x12\x04old1\x1a\x0f127.0.0.1:42989*/" + greeter + up, protocol.V1},
-		{"client of dd38a1a", "\n\x01s\x12\x06caller" + up + "H\x01", 0},
-		{"host of a5b0225", "\n\x01s\x12\x02a5\x1a\x0f127.0.0.1:41591\"\x0f127.0.0.1:46471*\x83\x01" + greeter +
+		{"host of v0.1.0", "\n\x01s\x12\x04old1\x1a\x0f127.0.0.1:42989*/" + greeter + up, protocol.V1},
+		{"client of v0.1.0", "\n\x01s\x12\x06caller" + up + "H\x01", 0},
+		{"host of v0.2.0", "\n\x01s\x12\x02a5\x1a\x0f127.0.0.1:41591\"\x0f127.0.0.1:46471*\x83\x01" + greeter +
 			"\x1a 74170e75af615cc557c8d9f88bd60a65\"\aindex/*\"'schema/2f9ff6fb3263f42efd44a72a99b305bb" + up + process, protocol.V2},
-		{"client of a5b0225", "\n\x01s\x12\ba5client" + up + "H\x01" + process, protocol.V2},
+		{"client of v0.2.0", "\n\x01s\x12\ba5client" + up + "H\x01" + process, protocol.V2},
 	} {
 		m, err := Decode("s", metadata.Entry{Value: []byte(test.record)})
 		if err != nil || m.Protocol != test.want {

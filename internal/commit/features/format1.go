@@ -8,7 +8,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// CheckOld makes the nodes check all actors of a kind that release dd38a1a may have stored. That release had no
+// CheckOld makes the nodes check all actors of a kind that release v0.1.0 may have stored. That release had no
 // features and no copy of the kinds. So such a kind looks new to the first later node, and all its features look
 // complete. Call CheckOld after Join. It keeps the features that a pass has completed.
 func CheckOld(ctx context.Context, records state.Store, identity string) error {

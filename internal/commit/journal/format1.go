@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file reads the turns that release dd38a1a has begun and not ended. An actor with such a turn runs it again before
+// This file reads the turns that release v0.1.0 has begun and not ended. An actor with such a turn runs it again before
 // it does anything else. See statev1.IntentRow.
 
 const (
@@ -33,7 +33,7 @@ func RemoveUnfinished() Change { return Change{name: unfinishedRow} }
 // Unfinished returns the turn that the actor must run first, or nil.
 func (it *items) Unfinished() *statev1.IntentRow { return it.unfinished }
 
-// loadFormat1 reads a row that only release dd38a1a has written. known is false for other rows.
+// loadFormat1 reads a row that only release v0.1.0 has written. known is false for other rows.
 func (it *items) loadFormat1(row state.Row) (known bool, err error) {
 	if row.Name == unfinishedRow {
 		it.unfinished = new(statev1.IntentRow)
@@ -65,7 +65,7 @@ func NewTurnCall(from state.Shard, turn *statev1.IntentRow, method string, n uin
 		Part: uint64(h.Sum32())<<32 | uint64(n)}
 }
 
-// String returns the ID as release dd38a1a has shown it to handlers. Replies to calls that were unfinished themselves are
+// String returns the ID as release v0.1.0 has shown it to handlers. Replies to calls that were unfinished themselves are
 // stored with this idempotency key.
 func (c TurnCall) String() string { return fmt.Sprintf("%s#%d.%x", c.Caller, c.Sequence, c.Part) }
 

@@ -36,7 +36,7 @@ type items struct {
 	failing  map[string]*statev1.StoredTask
 	// paused is the number of paused timers.
 	paused int
-	// unfinished is a turn of release dd38a1a that must run again, or nil.
+	// unfinished is a turn of release v0.1.0 that must run again, or nil.
 	unfinished *statev1.IntentRow
 	// bytes is the total size of the items.
 	bytes int

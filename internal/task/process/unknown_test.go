@@ -135,7 +135,7 @@ func TestDeployments(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) { inBothModes(t, test) })
 		if !strings.ContainsAny(c.old, "|/") { // that release does not tell goroutines apart
-			t.Run(name+", stored by 58024d6", func(t *testing.T) {
+			t.Run(name+", stored by v0.3.0", func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
 					records := memstate.New()
 					t.Cleanup(func() { records.Close() })
@@ -146,7 +146,7 @@ func TestDeployments(t *testing.T) {
 	}
 }
 
-// format3 stores steps as release 58024d6 does: without their goroutines, and without those that have only failed.
+// format3 stores steps as release v0.3.0 does: without their goroutines, and without those that have only failed.
 type format3 struct{ state.Store }
 
 func (f format3) Commit(ctx context.Context, commits []state.Commit) error {

@@ -23,7 +23,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// TestStartExcludesOlderHosts starts a process. Nodes of release a5b0225 cannot load its actor, so the records of the kind
+// TestStartExcludesOlderHosts starts a process. Nodes of release v0.2.0 cannot load its actor, so the records of the kind
 // must keep them from hosting it, also after all newer nodes have stopped.
 func TestStartExcludesOlderHosts(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
@@ -46,7 +46,7 @@ func TestStartExcludesOlderHosts(t *testing.T) {
 		await(t, pid, "end")
 		for _, k := range storedKinds(t, meta, space, records) {
 			if !strings.HasPrefix(k.GetHash(), "xxhash64 and with processes") {
-				t.Errorf("a node of release a5b0225 would host the kind %v", k)
+				t.Errorf("a node of release v0.2.0 would host the kind %v", k)
 			}
 		}
 	})

@@ -98,7 +98,7 @@ func (m *maker) fill(v reflect.Value, depth int) {
 }
 
 // TestRandomResults checks for random types and values that they come back equal, or are refused for a reason. If they came back
-// equal with 58024d6, their bytes are the same. Otherwise, that version cannot read them.
+// equal with v0.3.0, their bytes are the same. Otherwise, that version cannot read them.
 func TestRandomResults(t *testing.T) {
 	samples := []any{true, false, "", "a<b", "\xff\x00", 1, int8(-128), int64(math.MaxInt64), int64(7), uint8(200), uint64(math.MaxUint64),
 		float32(0.1), 1.5, 1e300, math.NaN(), math.Inf(-1), math.Copysign(0, -1), 1 + 2i, []byte{}, []byte{0, 255}, point{1, 2},

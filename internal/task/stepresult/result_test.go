@@ -121,7 +121,7 @@ func through[T any](t *testing.T, value T) (back T, b []byte) {
 	return back, b
 }
 
-// exact checks that a value comes back, and that 58024d6 refuses its bytes.
+// exact checks that a value comes back, and that v0.3.0 refuses its bytes.
 func exact[T any](t *testing.T, value T) {
 	t.Helper()
 	back, b := through(t, value)
@@ -133,7 +133,7 @@ func exact[T any](t *testing.T, value T) {
 	}
 }
 
-// plain checks that a value is stored and read as by 58024d6.
+// plain checks that a value is stored and read as by v0.3.0.
 func plain[T any](t *testing.T, value T) {
 	t.Helper()
 	back, b := through(t, value)

@@ -51,7 +51,7 @@ func dump(v reflect.Value) string {
 	return "{" + strings.Join(parts, " ") + "}"
 }
 
-// oldEncode is how 58024d6 encodes results.
+// oldEncode is how v0.3.0 encodes results.
 func oldEncode(v reflect.Value) ([]byte, error) {
 	if m, ok := v.Interface().(proto.Message); ok {
 		return proto.Marshal(m)
@@ -59,7 +59,7 @@ func oldEncode(v reflect.Value) ([]byte, error) {
 	return json.Marshal(v.Interface())
 }
 
-// oldDecode is how 58024d6 decodes them.
+// oldDecode is how v0.3.0 decodes them.
 func oldDecode(t reflect.Type, b []byte) (v reflect.Value, err error) {
 	defer catch(&err)
 	v = reflect.New(t).Elem()

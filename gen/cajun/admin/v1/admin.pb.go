@@ -4875,7 +4875,7 @@ type ReadTableResponse struct {
 	Csv string `protobuf:"bytes,3,opt,name=csv,proto3" json:"csv,omitempty"`
 	// The number of all actors that fit.
 	Total uint64 `protobuf:"varint,4,opt,name=total,proto3" json:"total,omitempty"`
-	// True if the csv is exact. Nodes of release 58024d6 ignore that wish.
+	// True if the csv is exact. Nodes of release v0.3.0 ignore that wish.
 	IsExact       bool `protobuf:"varint,5,opt,name=is_exact,json=isExact,proto3" json:"is_exact,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: cajun/state/v1/format1.proto
 
-// This file defines the rows of release dd38a1a that have another format today. Package state/format1 reads them. No
+// This file defines the rows of release v0.1.0 that have another format today. Package state/format1 reads them. No
 // present version writes them.
 
 package statev1
@@ -102,7 +102,7 @@ func (x *TimerRow) GetSequence() uint64 {
 	return 0
 }
 
-// DeadRow is a dead letter, under d/<number>. The row contains a StoredTask today. Release dd38a1a never retried a dead
+// DeadRow is a dead letter, under d/<number>. The row contains a StoredTask today. Release v0.1.0 never retried a dead
 // letter by itself.
 type DeadRow struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -189,7 +189,7 @@ func (x *DeadRow) GetCallId() string {
 	return ""
 }
 
-// IntentRow is a turn that has called other actors and has not ended, under n/. Release dd38a1a stored the effects of
+// IntentRow is a turn that has called other actors and has not ended, under n/. Release v0.1.0 stored the effects of
 // each call at once, and ran the turn again until it had ended. A called actor stored its replies to the turn in a
 // TurnsRow.
 type IntentRow struct {

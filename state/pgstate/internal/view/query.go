@@ -65,7 +65,7 @@ func (d Definition) query(sort string, columns []Column) string {
 type Origin struct {
 	// Kind is the identity of the kind, and ID that of the Definition.
 	Kind, ID string
-	// Numbers has Column.Number for each column. It is nil for a view of release 58024d6.
+	// Numbers has Column.Number for each column. It is nil for a view of release v0.3.0.
 	Numbers []int
 	// IsKept is true for the result of KeptQuery.
 	IsKept bool

@@ -65,7 +65,7 @@ const ownID, ownStore, ownSchema = "{id}", "{store}", "{schema}"
 // function returns the name of a function of the Definition.
 func function(name string) string { return ownSchema + "." + Prefix + ownID + "_" + name }
 
-// guard keeps nodes of release 58024d6 from replacing a view, because theirs shows the hidden fields in an Any. Such a node drops
+// guard keeps nodes of release v0.3.0 from replacing a view, because theirs shows the hidden fields in an Any. Such a node drops
 // the functions of the view that it has replaced. That fails for a procedure, which undoes its transaction.
 const guard = "create or replace procedure %s() language sql as 'select';\n"
 
@@ -173,7 +173,7 @@ func (g *generator) keyText(raw string) string {
 
 // fillFunction updates the copies of the next actors behind a position, and returns the position of the last one. That is null
 // at the end. With only_delete, it only deletes the copies that are out of date. It locks no row that a commit needs. Nodes of
-// release 58024d6 call it with two arguments.
+// release v0.3.0 call it with two arguments.
 //
 // A state whose columns are too large for one jsonb has null as its copy, so the view decodes it.
 const fillFunction = `

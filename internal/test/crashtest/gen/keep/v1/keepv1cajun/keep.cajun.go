@@ -350,7 +350,7 @@ var (
 // ClerkKind is the full name of the service Clerk.
 const ClerkKind = "keep.v1.Clerk"
 
-// Clerk stores what release 58024d6 has added: processes, a unique field, and timers with calendars.
+// Clerk stores what release v0.3.0 has added: processes, a unique field, and timers with calendars.
 //
 // Implement [ClerkHandlers] and [ClerkProcesses], and register both types with
 // [HostClerk]. Call actors with [ClerkPid]. The runtime runs one call of an
@@ -534,7 +534,7 @@ var (
 		Delivery: guarantee.ExactlyOnce,
 		Shards:   2,
 		Comments: map[string]string{
-			"keep.v1.Clerk":        "Clerk stores what release 58024d6 has added: processes, a unique field, and timers with calendars.",
+			"keep.v1.Clerk":        "Clerk stores what release v0.3.0 has added: processes, a unique field, and timers with calendars.",
 			"keep.v1.Clerk.Order":  "Order adds a number in a process, which then waits for Approve. It fails for good with a negative number.",
 			"keep.v1.Clerk.Rename": "Rename sets the name.",
 			"keep.v1.Clerk.Ring":   "Ring logs the call of a timer.",
