@@ -338,9 +338,9 @@ func (a *activation) endStreams(cause error) {
 	}
 }
 
-// about returns the attributes of log lines about an actor, followed by others. They contain the actor's key only if
+// logFields returns the attributes of log lines about an actor, followed by others. They contain the actor's key only if
 // the node is told to log keys, because keys can be personal data.
-func about(a *activation, others ...any) []any {
+func (a *activation) logFields(others ...any) []any {
 	all := []any{"kind", a.self.Kind(), "shard", a.shard.id.Number, "epoch", a.shard.epoch}
 	if a.shard.node.LogsKeys {
 		all = append(all, "key", a.self.key)

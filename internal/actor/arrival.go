@@ -37,7 +37,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.setTask(o.Task)
 		c.awaited = o.Awaited
 	}
-	if fail := takeRequest(c, o); fail != nil {
+	if fail := c.takeRequest(o); fail != nil {
 		return rpc.Failed(fail)
 	}
 	c.turn.deadline = o.Deadline
@@ -52,7 +52,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		s.node.transactions.calls(o.Transaction.ID, s.node.id)
 	}
 	if o.IsOneWay() {
-		return rpc.Failed(deliver(s, o.Key, c))
+		return rpc.Failed(s.deliver(o.Key, c))
 	}
 	if events == nil && !c.isMessage { // see callerLeft
 		c.turn.caller = ctx // the reader of a stream watches ctx itself
@@ -62,7 +62,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 
 // takeRequest gives the call a request that it may keep. That is a copy, unless the method is
 // immutable. If the caller uses other message types than the host, the request is converted.
-func takeRequest(c *call, o *rpc.Call) *rpc.Failure {
+func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 	spec, req := c.method.spec, o.Request
 	c.req, c.copyReply = req, !o.Method.Options.Immutable
 	if !o.Task.Kind.NamesMethod() {
@@ -94,7 +94,7 @@ func takeRequest(c *call, o *rpc.Call) *rpc.Failure {
 func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 	w := s.node.waiters.Get().(*rpc.Waiter)
 	c.waiter, c.inline = w, o.Transaction == nil
-	if fail := deliver(s, o.Key, c); fail != nil {
+	if fail := s.deliver(o.Key, c); fail != nil {
 		s.node.waiters.Put(w)
 		return rpc.Failed(fail)
 	}
@@ -108,7 +108,7 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 			timeout = o.Remaining()
 		}
 		if cause := w.Wait(ctx, timeout); cause != nil {
-			return rpc.Failed(abandon(c, cause)) // the turn may still deliver its result to w
+			return rpc.Failed(c.abandon(cause)) // the turn may still deliver its result to w
 		}
 	}
 	r := w.Take()
@@ -118,7 +118,7 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 }
 
 // abandon withdraws a call whose caller has stopped waiting, or cancels its turn.
-func abandon(c *call, cause error) *rpc.Failure {
+func (c *call) abandon(cause error) *rpc.Failure {
 	if c.original.Load() == nil && c.withdraw() {
 		return rpc.Interrupted(cause, guarantee.NotExecuted, "before the handler ran")
 	}
@@ -142,7 +142,7 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 		return fail
 	}
 	if c.task.Apart {
-		if from, fail = acceptApart(s, from, c); fail != nil {
+		if from, fail = s.acceptApart(from, c); fail != nil {
 			return fail
 		}
 	}
@@ -150,7 +150,7 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 		c.peer, c.requestID = from, r.ID
 		from.Register(r.ID, c)
 	}
-	return deliver(s, r.Key, c)
+	return s.deliver(r.Key, c)
 }
 
 // call decodes a request of the node with this session.

@@ -28,17 +28,17 @@ import (
 // Handlers do not need Atomically, because each turn is a transaction. Atomically refuses their
 // contexts.
 func (sys *System) Atomically(ctx context.Context, fn func(ctx context.Context) error) error {
-	return transact(ctx, sys, transaction.NotShown, "", fn)
+	return sys.transact(ctx, transaction.NotShown, "", fn)
 }
 
 // Show is Atomically for a transaction that is shown. fn finds the changes so far with ShownParts, and returns an error unless
 // they are to be stored. The handlers get the same call IDs in all transactions with this name.
-func Show(ctx context.Context, sys *System, name string, showing transaction.Showing, fn func(ctx context.Context) error) error {
-	return transact(ctx, sys, showing, "shown/"+name, fn)
+func (sys *System) Show(ctx context.Context, name string, showing transaction.Showing, fn func(ctx context.Context) error) error {
+	return sys.transact(ctx, showing, "shown/"+name, fn)
 }
 
 // transact implements Atomically and Show.
-func transact(ctx context.Context, sys *System, showing transaction.Showing, name string, fn func(context.Context) error) error {
+func (sys *System) transact(ctx context.Context, showing transaction.Showing, name string, fn func(context.Context) error) error {
 	if IsInside(ctx) {
 		return rpc.FailedPrecondition("Atomically was called within a transaction: " +
 			"make the calls directly, because a transaction stores them together already").Err()
@@ -136,7 +136,7 @@ func (run *functionRun) store(ctx context.Context, err error) (retry *rpc.Failur
 	if err != nil && s.IsShown() {
 		return s.aborted(), err // even a check of the versions would store a reply, so the reads are locked instead
 	}
-	statements, refusal := takeStatements(s, err, parts)
+	statements, refusal := s.takeStatements(err, parts)
 	if refusal != nil {
 		return nil, refusal.Err()
 	}

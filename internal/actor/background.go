@@ -12,16 +12,16 @@ import (
 // This file runs the work of an actor that no caller waits for, between its calls.
 
 // runBackground loads the actor if necessary, does its chores, stores the pending updates, and runs one stored task.
-func runBackground(a *activation) {
+func (a *activation) runBackground() {
 	if !a.shard.node.Session.UntilActive(a.shard.ctx) {
 		return
 	}
 	a.inBackground = true
 	defer func() { a.inBackground = false }()
-	fail := loadAgain(a)
-	for do := takeChore(a); do != nil; do = takeChore(a) {
+	fail := a.loadAgain()
+	for do := a.takeChore(); do != nil; do = a.takeChore() {
 		if do(a, fail); fail == nil {
-			fail = load(a) // the chore may have dropped the actor
+			fail = a.load() // the chore may have dropped the actor
 		}
 	}
 	if fail != nil {
@@ -33,25 +33,25 @@ func runBackground(a *activation) {
 		a.retryBackground()
 		return
 	}
-	stageUpdates(a)
+	a.stageUpdates()
 	a.mu.Lock()
 	w := a.background.work()
 	failed, mustPause := w.failed, a.background.hasFailedAgain
 	w.failed = nil
 	a.mu.Unlock()
 	for _, f := range failed {
-		taskFailed(a, f.call, f.fail)
+		a.taskFailed(f.call, f.fail)
 	}
 	if a.durable == nil { // it could not be loaded after a failed commit
 		a.retryBackground()
 	} else if !mustPause {
-		runNextTask(a)
+		a.runNextTask()
 	}
 }
 
 // runNextTask runs the next stored task that is due. If none can run, it starts the processes that are due, and tells the
 // shard's agenda when the actor has more to do.
-func runNextTask(a *activation) {
+func (a *activation) runNextTask() {
 	d := a.durable
 	if a.shard.IsPaused() {
 		a.shard.agenda.set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
@@ -59,7 +59,7 @@ func runNextTask(a *activation) {
 	}
 	c, next := d.nextTask()
 	if c != nil {
-		switch screenTask(a, c, false) {
+		switch a.screenTask(c, false) {
 		case taskChanged:
 			a.wakeBackground()
 			return
@@ -70,15 +70,15 @@ func runNextTask(a *activation) {
 		}
 	}
 	now := a.shard.node.Clock.Now() // a suspect that became due between the two would wait for its mark for ever
-	screenProcesses(d, now)
+	d.screenProcesses(now)
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.set(a.self.key, earliest(next, startProcesses(d, now)))
+	a.shard.agenda.set(a.self.key, earliest(next, d.startProcesses(now)))
 }
 
 // takeChore removes the next chore and returns it, or nil.
-func takeChore(a *activation) (next chore) {
+func (a *activation) takeChore() (next chore) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if w := a.background.work(); len(w.chores) > 0 {
@@ -89,7 +89,7 @@ func takeChore(a *activation) (next chore) {
 
 // runTask runs the turn of a stored task. It returns false if the task has to run again without a change, because of
 // a failure that may pass.
-func runTask(a *activation, c *call) (done bool) {
+func (a *activation) runTask(c *call) (done bool) {
 	c.start()
 	a.mu.Lock()
 	a.current = c
@@ -100,8 +100,8 @@ func runTask(a *activation, c *call) (done bool) {
 			return
 		}
 		fail := c.abandonTurn() // the handler has called runtime.Goexit
-		if taskFailed(a, c, fail) {
-			_ = flush(a.durable)
+		if a.taskFailed(c, fail) {
+			_ = a.durable.flush()
 		}
 		c.finish(rpc.Failed(fail))
 		a.retryBackground()
@@ -111,14 +111,14 @@ func runTask(a *activation, c *call) (done bool) {
 		r = c.execute()
 	}
 	returned = true
-	done = r.Fail == nil || taskFailed(a, c, r.Fail)
+	done = r.Fail == nil || a.taskFailed(c, r.Fail)
 	c.finish(r)
 	return done
 }
 
 // taskFailed stores that the turn of a stored task has failed. It does nothing and returns false if the failure does
 // not depend on the task.
-func taskFailed(a *activation, c *call, fail *rpc.Failure) bool {
+func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if c.unfinished != nil {
 		return c.unfinished.failed(c, fail)
 	}
@@ -128,23 +128,23 @@ func taskFailed(a *activation, c *call, fail *rpc.Failure) bool {
 		}
 		return false
 	}
-	if loadAgain(a) != nil {
+	if a.loadAgain() != nil {
 		return false
 	}
-	stageUpdate(a, outbox.Update{Changes: a.durable.changesAfterFailure(c, storedFailure(fail, 0))})
+	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, storedFailure(fail, 0))})
 	return true
 }
 
 // messageBefore returns the number of an accepted message that is handled before a call from the
 // mailbox, or 0.
-func messageBefore(a *activation, c *call) uint64 {
+func (a *activation) messageBefore(c *call) uint64 {
 	if c.skipsHandler || a.lock != nil {
 		return 0 // no handler runs, or the actor is locked by the transaction of the call
 	}
 	if a.durable == nil && c.needsStore() && c.admit(time.Now()) == nil {
-		c.loadFailure = load(a)
+		c.loadFailure = a.load()
 	}
-	if markFirstMessages(a); a.durable == nil || a.durable.accepted.Load() == 0 {
+	if a.markFirstMessages(); a.durable == nil || a.durable.accepted.Load() == 0 {
 		return 0
 	}
 	first, paused := a.durable.accepted.Load(), a.shard.IsPaused()
@@ -163,20 +163,20 @@ func messageBefore(a *activation, c *call) uint64 {
 
 // handleAccepted runs an accepted message before a call from the mailbox, and puts the call back.
 // If the message cannot be handled now, calls do not wait for it until its retry.
-func handleAccepted(a *activation, first uint64, before *call) {
-	putBack(a, before)
+func (a *activation) handleAccepted(first uint64, before *call) {
+	a.putBack(before)
 	d := a.durable
 	if d.err() != nil {
-		dropFailed(a) // the call loads the actor again
+		a.dropFailed() // the call loads the actor again
 		return
 	}
 	d.participant.Lock()
-	c, row := unfinishedCall(d), d.journal.InboxRow(first)
+	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
 	if c == nil && row != nil {
 		c = d.taskCall(originMessage, taskOf(first, row), row)
 	}
 	d.participant.Unlock()
-	if c != nil && screenTask(a, c, true) == taskChanged {
+	if c != nil && a.screenTask(c, true) == taskChanged {
 		return
 	}
 	a.deferredMessage = first

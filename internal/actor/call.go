@@ -329,17 +329,17 @@ func (c *call) transactionInfo() *transaction.Info {
 	return nil
 }
 
-// aboutCall is about for a call. The ID and the trace lead to the other log lines about the call.
-func aboutCall(c *call, others ...any) []any {
-	all := about(c.activation, "method", c.method.spec.Name, "call_id", c.logID())
+// logFields is activation.logFields for a call. The ID and the trace lead to the other log lines about the call.
+func (c *call) logFields(others ...any) []any {
+	all := c.activation.logFields("method", c.method.spec.Name, "call_id", c.logID())
 	if trace := telemetry.TraceID(c.Headers); trace != "" {
 		all = append(all, "trace_id", trace)
 	}
 	return append(all, others...)
 }
 
-// subject describes a call in its span.
-func subject(c *call) telemetry.Subject {
+// spanSubject describes a call in its span.
+func (c *call) spanSubject() telemetry.Subject {
 	return telemetry.Subject{Kind: c.method.spec.Kind.Name, Method: c.method.spec.Name, Key: c.activation.self.key,
 		ID: c.logID(), OneWay: c.method.spec.OneWay, Step: c.storedTask.step}
 }

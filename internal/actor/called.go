@@ -96,13 +96,13 @@ func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write 
 // readParts returns the version of an actor that the call has read and not changed. It returns nil
 // if the caller knows the version already, or if the actor has no stored state. It locks the actor if the transaction locks what
 // it reads, also after an error of the handler.
-func readParts(c *call) []transaction.Part {
+func (c *call) readParts() []transaction.Part {
 	a := c.activation
 	if _, known := c.transaction.Version(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
 		return nil
 	}
 	if c.transaction.LockReads {
-		lockFor(a, c.transaction.Info, c.transaction.Place)
+		a.lockFor(c.transaction.Info, c.transaction.Place)
 	}
 	d := a.durable
 	d.participant.Lock()

@@ -19,7 +19,7 @@ import (
 
 // changeTasks answers a request about the actor's stored tasks. The actor itself is not needed. The changes and the
 // reply are stored together.
-func changeTasks(d *durable, c *call) rpc.Result {
+func (d *durable) changeTasks(c *call) rpc.Result {
 	a := d.activation
 	if c.task.Kind == link.TaskListDead {
 		d.participant.Lock()
@@ -30,12 +30,12 @@ func changeTasks(d *durable, c *call) rpc.Result {
 		return c.storeTransaction()
 	}
 	turn := journal.Delta{State: d.base, UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess()}
-	addReply(&turn, c, rpc.Result{})
+	c.addReply(&turn, rpc.Result{})
 	if c.task.Kind == link.TaskDelete {
-		return deleteFor(d, c, turn)
+		return d.deleteFor(c, turn)
 	}
 	d.participant.Lock()
-	changes, after, fail := requestedChanges(d, c, d.journal)
+	changes, after, fail := d.requestedChanges(c, d.journal)
 	d.participant.Unlock()
 	if fail != nil {
 		return rpc.Failed(fail)
@@ -63,7 +63,7 @@ func changeTasks(d *durable, c *call) rpc.Result {
 
 // changeProcess returns the changes of a process that an operator asks for, and a function for the result of their commit.
 // There are none if the actor has no such process.
-func changeProcess(d *durable, c *call, j *journal.Actor) (changes []journal.Change, then func(error), fail *rpc.Failure) {
+func (d *durable) changeProcess(c *call, j *journal.Actor) (changes []journal.Change, then func(error), fail *rpc.Failure) {
 	all, number := d.activation.shard.processes, c.task.Sequence
 	row, dead := j.Process(number), j.Dead(number)
 	switch {
@@ -71,14 +71,14 @@ func changeProcess(d *durable, c *call, j *journal.Actor) (changes []journal.Cha
 	case c.task.Kind == link.TaskAllowSteps:
 		changes, fail = all.Allow(number, cmp.Or(row, dead), j)
 	case row == nil && c.task.Kind == link.TaskCancelProcess:
-		changes, then = cancelProcess(d, number, dead)
+		changes, then = d.cancelProcess(number, dead)
 		changes = append(changes, journal.RemoveDead(number))
 	case row == nil && c.task.Kind == link.TaskRetryProcess:
 		changes = append(process.Continue(number, dead, j), journal.RemoveDead(number))
 	case row == nil:
 		fail = rpc.FailedPrecondition("the process %d does not wait, because it is a dead letter", number)
 	case c.task.Kind == link.TaskCancelProcess:
-		changes, then = cancelProcess(d, number, row)
+		changes, then = d.cancelProcess(number, row)
 	case c.task.Kind == link.TaskRetryProcess:
 		changes, fail = all.Retry(number, row)
 	default:
@@ -88,7 +88,7 @@ func changeProcess(d *durable, c *call, j *journal.Actor) (changes []journal.Cha
 }
 
 // cancelProcess returns the changes that end a process or its dead letter, and a function for the result of their commit.
-func cancelProcess(d *durable, number uint64, row *statev1.StoredTask) ([]journal.Change, func(error)) {
+func (d *durable) cancelProcess(number uint64, row *statev1.StoredTask) ([]journal.Change, func(error)) {
 	changes, stored := d.activation.shard.processes.Cancel(d.activation.self.key, number, row, d.journal)
 	return changes, ifStored(stored)
 }
@@ -103,10 +103,10 @@ func ifStored(do func()) func(error) {
 }
 
 // deleteFor deletes the actor for an operator. The turn contains the reply.
-func deleteFor(d *durable, c *call, turn journal.Delta) rpc.Result {
+func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	e := &effects{deletion: deletion{wanted: true}}
-	clearActor(d, &turn, &e.deletion)
-	turn.Reply.Payload = foundReply(hasStoredState(d) || turn.Clear)
+	d.clearActor(&turn, &e.deletion)
+	turn.Reply.Payload = foundReply(d.hasStoredState() || turn.Clear)
 	if fail := d.checkSize(turn); fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -119,7 +119,7 @@ func deleteFor(d *durable, c *call, turn journal.Delta) rpc.Result {
 }
 
 // hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
-func hasStoredState(d *durable) bool {
+func (d *durable) hasStoredState() bool {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	if d.journal.Waiting() > 0 {
@@ -140,7 +140,7 @@ func foundReply(found bool) []byte {
 
 // requestedChanges returns the changes that a request makes to the actor's stored tasks. The function after is nil, or
 // called with the result of the commit.
-func requestedChanges(d *durable, c *call, j *journal.Actor) (
+func (d *durable) requestedChanges(c *call, j *journal.Actor) (
 	changes []journal.Change, after func(error), fail *rpc.Failure,
 ) {
 	a := d.activation
@@ -178,7 +178,7 @@ func requestedChanges(d *durable, c *call, j *journal.Actor) (
 		timer.Describe(m, c.task, now)
 		row, err := timer.New(m, old, now, a.shard.outbox.Sequencer.Next())
 		if err != nil {
-			return nil, nil, unreadableTimer(a.shard, m.GetTimer(), err)
+			return nil, nil, a.shard.unreadableTimer(m.GetTimer(), err)
 		}
 		return []journal.Change{journal.PutTimer(m.GetTimer(), row)}, nil, nil
 	case link.TaskUnschedule:
@@ -189,16 +189,16 @@ func requestedChanges(d *durable, c *call, j *journal.Actor) (
 	}
 	switch {
 	case c.task.Kind.ChangesTimer():
-		changes, fail = changeTimer(d, c, j)
+		changes, fail = d.changeTimer(c, j)
 		return changes, nil, fail
 	case c.task.Kind.ChangesProcess():
-		return changeProcess(d, c, j)
+		return d.changeProcess(c, j)
 	}
-	return deadChanges(d, c, j)
+	return d.deadChanges(c, j)
 }
 
 // changeTimer returns the changes of a timer that an operator asks for. There are none if the actor has no such timer.
-func changeTimer(d *durable, c *call, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
+func (d *durable) changeTimer(c *call, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
 	s, name := d.activation.shard, c.task.Name
 	row, now := j.TimerNamed(name), s.node.Clock.Now()
 	if row == nil {
@@ -207,7 +207,7 @@ func changeTimer(d *durable, c *call, j *journal.Actor) ([]journal.Change, *rpc.
 	if c.task.Kind != link.TaskRunTimer {
 		next, err := timer.Change(row, c.task.Kind, now, s.outbox.Sequencer.Next())
 		if err != nil {
-			return nil, unreadableTimer(s, name, err)
+			return nil, s.unreadableTimer(name, err)
 		}
 		return []journal.Change{journal.PutTimer(name, next)}, nil
 	}
@@ -242,7 +242,7 @@ func listDead(j *journal.Actor) *statev1.DeadList {
 
 // deadChanges returns the changes that resend or delete a dead letter. The function then gets the result of their
 // commit.
-func deadChanges(d *durable, c *call, j *journal.Actor) (changes []journal.Change, then func(error),
+func (d *durable) deadChanges(c *call, j *journal.Actor) (changes []journal.Change, then func(error),
 	fail *rpc.Failure) {
 	a := d.activation
 	sequence := c.task.Sequence
@@ -259,7 +259,7 @@ func deadChanges(d *durable, c *call, j *journal.Actor) (changes []journal.Chang
 	case c.task.Kind == link.TaskDiscard && keepsNumber:
 		return changes, ifStored(func() { out.Sequencer.Finish(to, sequence) }), nil
 	case row.GetStartedNanos() != 0 && c.task.Kind == link.TaskDiscard:
-		more, then := cancelProcess(d, sequence, row)
+		more, then := d.cancelProcess(sequence, row)
 		return append(changes, more...), then, nil
 	case row.GetStartedNanos() != 0:
 		changes = append(changes, process.Continue(sequence, row, j)...)

@@ -115,7 +115,7 @@ func (a *activation) giveUpLock(id transaction.ID) {
 // refuseQueued fails a call that waits in the mailbox and in this circle.
 func (a *activation) refuseQueued(w *linkv1.Wait, circle string) {
 	a.mu.Lock()
-	refused := removeQueued(a, math.MaxInt, func(c *call) bool { return c.isCallOf(w) })
+	refused := a.removeQueued(math.MaxInt, func(c *call) bool { return c.isCallOf(w) })
 	a.mu.Unlock()
 	rejectAll(refused, rpc.FailedPrecondition("%s", rpc.CleanText("the call was not executed, because it waits in a circle: "+circle+
 		": calls at AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the level of "+

@@ -26,7 +26,7 @@ type suspects struct {
 }
 
 // findSuspects returns the suspects of an actor that has just been loaded, or nil.
-func findSuspects(s *Shard, j *journal.Actor) *suspects {
+func (s *Shard) findSuspects(j *journal.Actor) *suspects {
 	if have := j.Counts(); !s.outbox.AfterCrash || have.Processes+have.Outbox == 0 {
 		return nil
 	}
@@ -51,8 +51,8 @@ func (a *activation) suspectID(number uint64) outbox.SuspectID {
 }
 
 // stageChange hands over one change of a stored task. It calls stored after the commit, unless that is nil.
-func stageChange(a *activation, change journal.Change, stored func()) {
-	stageUpdate(a, outbox.Update{Changes: []journal.Change{change}, Stored: stored})
+func (a *activation) stageChange(change journal.Change, stored func()) {
+	a.stageUpdate(outbox.Update{Changes: []journal.Change{change}, Stored: stored})
 }
 
 // taskRow returns the row of a stored task with its number, and a function that replaces the row.
@@ -80,60 +80,60 @@ const (
 
 // screenTask runs the turn of a stored task. A suspect stores a mark before, or the crash that has left its mark behind. If a call
 // waits for the task, the task does not wait in the line.
-func screenTask(a *activation, c *call, awaited bool) taskResult {
+func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	d, out := a.durable, a.shard.outbox
 	row, number, put := d.taskRow(c.storedTask)
 	t := row.GetRetry()
 	switch {
 	case c.unfinished != nil || c.loadFailure != nil:
 	case out.HasCrashed(t):
-		logCrash(a, row)
-		stageUpdate(a, outbox.Update{Changes: d.changesAfterFailure(c, outbox.Crash(t))})
-		return settled(d)
+		a.logCrash(row)
+		a.stageUpdate(outbox.Update{Changes: d.changesAfterFailure(c, outbox.Crash(t))})
+		return d.settled()
 	case t.GetCrashes() > 0 || out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos())):
 		if t.GetCrashes() >= outbox.ApartCrashes && !awaited {
 			if !out.Line.Ask(a.suspect(0, row)) {
 				if outbox.IsMarked(t) {
-					stageChange(a, put(outbox.WithRetry(row, outbox.Unmarked(t))), nil)
+					a.stageChange(put(outbox.WithRetry(row, outbox.Unmarked(t))), nil)
 				}
 				return taskInTheLine
 			}
 			defer func() {
-				_ = flush(a.durable) // the next suspect may crash the node, so the mark must be gone
+				_ = a.durable.flush() // the next suspect may crash the node, so the mark must be gone
 				out.Line.Leave(a.suspectID(0))
 			}()
 		}
 		if !outbox.IsMarked(t) {
-			stageChange(a, put(outbox.WithRetry(row, out.Marked(t))), nil)
+			a.stageChange(put(outbox.WithRetry(row, out.Marked(t))), nil)
 		}
-		if settled(d) == taskDelayed {
+		if d.settled() == taskDelayed {
 			return taskDelayed
 		}
 		c.turn.deadline = time.Now().Add(timeoutOf(row.GetMessage(), a.shard.node.CallTimeout))
 	}
-	if markFirstMessages(a); a.durable == d && runTask(a, c) {
+	if a.markFirstMessages(); a.durable == d && a.runTask(c) {
 		return taskChanged
 	}
 	return taskDelayed
 }
 
 // settled waits until the turns of an actor are stored.
-func settled(d *durable) taskResult {
+func (d *durable) settled() taskResult {
 	d.activation.shard.node.workers.yield(d.activation)
-	if flush(d) != nil {
+	if d.flush() != nil {
 		return taskDelayed
 	}
 	return taskChanged
 }
 
-func logCrash(a *activation, row *statev1.StoredTask) {
+func (a *activation) logCrash(row *statev1.StoredTask) {
 	a.shard.node.Logger.Warn("a node crashed while it ran a message, timer or process; this counts as a failed attempt",
-		about(a, "method", row.GetMessage().GetMethod(), "crashes", row.GetRetry().GetCrashes()+1)...)
+		a.logFields("method", row.GetMessage().GetMethod(), "crashes", row.GetRetry().GetCrashes()+1)...)
 }
 
 // markFirstMessages marks the suspects among the messages of an actor that its next turns may wait for. The actor cannot do
 // that during these turns.
-func markFirstMessages(a *activation) {
+func (a *activation) markFirstMessages() {
 	d := a.durable
 	if d == nil || d.suspects == nil || d.suspects.markedMessages || a.lock != nil {
 		return
@@ -141,7 +141,7 @@ func markFirstMessages(a *activation) {
 	if d.suspects.markedMessages = true; !d.sends.Load() || !a.shard.outbox.AfterCrash {
 		return
 	}
-	stageUpdates(a)
+	a.stageUpdates()
 	d.participant.Lock()
 	messages := d.journal.Outbox()
 	d.participant.Unlock()
@@ -150,16 +150,16 @@ func markFirstMessages(a *activation) {
 		if to := [2]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}; !seen[to] {
 			seen[to] = true
 			if row := a.shard.outbox.MarkedForCall(m); row != nil {
-				stageChange(a, journal.PutOutbox(m.Sequence, row), nil)
+				a.stageChange(journal.PutOutbox(m.Sequence, row), nil)
 			}
 		}
 	}
-	settled(d)
+	d.settled()
 }
 
 // screenProcesses prepares the suspects among the processes that are due, right before they start. It stores their marks, or
 // the crashes that have left their marks behind.
-func screenProcesses(d *durable, now int64) {
+func (d *durable) screenProcesses(now int64) {
 	if !d.hasProcesses.Load() && d.suspects == nil {
 		return
 	}
@@ -188,17 +188,17 @@ func screenProcesses(d *durable, now int64) {
 	for number, row := range due {
 		delete(d.suspects.processes, number)
 		if _, runs := running[number]; !runs {
-			screenProcess(d, number, row)
+			d.screenProcess(number, row)
 		}
 	}
 }
 
 // screenProcess is screenProcesses for one suspect that does not run.
-func screenProcess(d *durable, number uint64, row *statev1.StoredTask) {
+func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 	a, t := d.activation, row.GetRetry()
 	out := a.shard.outbox
 	if out.HasCrashed(t) {
-		logCrash(a, row)
+		a.logCrash(row)
 		a.shard.kind.process(row.GetMessage().GetMethod()).Metrics.Failed()
 		next := outbox.AddTaskFailure(out.Clock, row, outbox.Crash(t))
 		next.WaitsNanos = 0
@@ -206,13 +206,13 @@ func screenProcess(d *durable, number uint64, row *statev1.StoredTask) {
 		if outbox.IsGivenUp(next.GetRetry()) {
 			changes = []journal.Change{journal.RemoveProcess(number), d.newDeadLetter(number, next)}
 		}
-		stageUpdate(a, outbox.Update{Changes: changes, Stored: a.wakeBackground})
+		a.stageUpdate(outbox.Update{Changes: changes, Stored: a.wakeBackground})
 		return
 	}
 	next := out.Marked(t)
 	if t.GetCrashes() >= outbox.ApartCrashes {
 		s, shard, key := a.suspect(number, row), a.shard, a.self.key
-		s.Unmark = func() { unmarkProcess(shard, key, number) }
+		s.Unmark = func() { shard.unmarkProcess(key, number) }
 		if out.Line.Ask(s) {
 			d.suspects.apart = number
 		} else {
@@ -220,12 +220,12 @@ func screenProcess(d *durable, number uint64, row *statev1.StoredTask) {
 		}
 	}
 	if outbox.IsMarked(next) != outbox.IsMarked(t) {
-		stageChange(a, journal.PutProcess(number, outbox.WithRetry(row, next)), nil)
+		a.stageChange(journal.PutProcess(number, outbox.WithRetry(row, next)), nil)
 	}
 }
 
 // unmarkProcess removes the mark of a process that has outlasted its time at the front of the line. The process goes on.
-func unmarkProcess(s *Shard, key string, number uint64) {
+func (s *Shard) unmarkProcess(key string, number uint64) {
 	s.addWork(key, func(a *activation) {
 		w := a.background.work()
 		w.chores = append(w.chores, func(a *activation, fail *rpc.Failure) {
@@ -241,7 +241,7 @@ func unmarkProcess(s *Shard, key string, number uint64) {
 			}
 			next := outbox.Unmarked(row.GetRetry())
 			next.Outlasted++
-			stageChange(a, journal.PutProcess(number, outbox.WithRetry(row, next)), leave)
+			a.stageChange(journal.PutProcess(number, outbox.WithRetry(row, next)), leave)
 		})
 	})
 }
@@ -253,7 +253,7 @@ const codeBehind, codeAtFront = connect.CodeResourceExhausted, connect.CodeAlrea
 // acceptApart lets the message of another node run alone. It returns the peer that gets the result, or a failure after which the
 // sender tries again. The first attempt at the front of the line fails, too. Otherwise the sender could not know after a crash
 // whether the message ran or waited.
-func acceptApart(s *Shard, from Peer, c *call) (Peer, *rpc.Failure) {
+func (s *Shard) acceptApart(from Peer, c *call) (Peer, *rpc.Failure) {
 	line, id := s.outbox.Line, outbox.SuspectID{Caller: c.CallID.Session, Number: c.CallID.Sequence}
 	known := line.IsFront(id)
 	waits := rpc.Unavailable("the message ran at several crashes of nodes, and waits until it can run alone")

@@ -137,7 +137,7 @@ func (w *attempts) Failed(f *rpc.Failure) {
 // renewDeadline gives the handler of a stored message its whole time. The message may have waited for the actor, or for
 // an owner of the actor's shard. If the sender stops waiting meanwhile, it sends the message again, and waits for the
 // same run.
-func renewDeadline(c *call, began time.Time) {
+func (c *call) renewDeadline(began time.Time) {
 	a := c.activation
 	a.mu.Lock() // for latestDeadline
 	defer a.mu.Unlock()

@@ -15,7 +15,7 @@ import (
 
 // encodeTurn returns what a turn changes at its actor, with a reply that must be stored. The result changes is false if there is
 // nothing to store. The state and the effects of a turn that has failed are undone already.
-func encodeTurn(d *durable, c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
+func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
 	fail := r.Fail
 	deletes := fail == nil && e.deletes()
 	delta = journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.step == ""}
@@ -29,19 +29,19 @@ func encodeTurn(d *durable, c *call, r rpc.Result, e *effects) (delta journal.De
 		delta.Changes = append(delta.Changes, e.changes...)
 	}
 	if deletes {
-		clearActor(d, &delta, &e.deletion)
+		d.clearActor(&delta, &e.deletion)
 		changes = len(d.base) > 0
 	} else if fail == nil && d.state != nil {
-		if delta.State, changes, unstorable = stateAfter(d, c); unstorable != nil {
+		if delta.State, changes, unstorable = d.stateAfter(c); unstorable != nil {
 			return delta, false, unstorable
 		}
 		if changes && d.hasProcesses.Load() {
-			ended := checkWaits(d, c, delta.State)
+			ended := d.checkWaits(c, delta.State)
 			delta.Changes, delta.UseReserve = append(delta.Changes, ended...), delta.UseReserve || len(ended) > 0
 		}
 	}
-	if isRemembered(c) {
-		addReply(&delta, c, r)
+	if c.isRemembered() {
+		c.addReply(&delta, r)
 		return delta, true, nil
 	}
 	return delta, changes || len(delta.Changes) > 0 || delta.Clear || d.mustStoreUse(), nil
@@ -49,7 +49,7 @@ func encodeTurn(d *durable, c *call, r rpc.Result, e *effects) (delta journal.De
 
 // stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must
 // not change it.
-func stateAfter(d *durable, c *call) (encoded []byte, changed bool, unstorable *rpc.Failure) {
+func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable *rpc.Failure) {
 	a := d.activation
 	after, err := encodeState(d.state)
 	if err == nil && bytes.Equal(after, d.base) {
@@ -64,7 +64,7 @@ func stateAfter(d *durable, c *call) (encoded []byte, changed bool, unstorable *
 	case !c.method.spec.Options.NoSideEffects:
 		return after, true, nil
 	}
-	a.shard.node.Logger.Error("a NO_SIDE_EFFECTS method changed the actor's state; the change is undone", aboutCall(c)...)
+	a.shard.node.Logger.Error("a NO_SIDE_EFFECTS method changed the actor's state; the change is undone", c.logFields()...)
 	if err := d.rollback(); err != nil {
 		return nil, false, rpc.Unstorable(connect.CodeDataLoss, "the actor's state before the turn cannot be restored: %v", err)
 	}
@@ -72,7 +72,7 @@ func stateAfter(d *durable, c *call) (encoded []byte, changed bool, unstorable *
 }
 
 // clearActor makes a turn remove what is stored for the actor besides its state. The messages of the turn stay.
-func clearActor(d *durable, turn *journal.Delta, del *deletion) {
+func (d *durable) clearActor(turn *journal.Delta, del *deletion) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	have := d.journal.Counts()

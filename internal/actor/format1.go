@@ -38,8 +38,8 @@ type unfinishedTurn struct {
 	calls map[methodOf]uint32
 }
 
-// unfinishedCall returns the call of an actor's unfinished turn, or nil if there is none. The caller holds d.member.
-func unfinishedCall(d *durable) *call {
+// unfinishedCall returns the call of an actor's unfinished turn, or nil if there is none. The caller holds d.participant.
+func (d *durable) unfinishedCall() *call {
 	row := d.journal.Unfinished()
 	if row == nil {
 		return nil
@@ -126,7 +126,7 @@ func (u *unfinishedTurn) changes(d *durable, task storedTask, fail *rpc.Failure)
 // failed is taskFailed for the call of an unfinished turn. After several runs, the failure becomes the turn's result.
 func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	a := c.activation
-	if loadAgain(a) != nil {
+	if a.loadAgain() != nil {
 		return false
 	}
 	d := a.durable
@@ -147,12 +147,12 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 		return false
 	}
 	a.shard.node.Logger.Error("a call that was running when its node was killed cannot be ended; it is given up, and "+
-		"what it has changed at other actors stays", about(a, "method", u.GetMethod(), "error", fail.Message)...)
+		"what it has changed at other actors stays", a.logFields("method", u.GetMethod(), "error", fail.Message)...)
 	answer := *fail
 	answer.Outcome = guarantee.Answered
 	turn := journal.Delta{State: d.base, UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
-	if isRemembered(c) {
-		addReply(&turn, c, rpc.Failed(&answer))
+	if c.isRemembered() {
+		c.addReply(&turn, rpc.Failed(&answer))
 		turn.Method = u.GetMethod()
 	}
 	return d.stageDelta(turn, a.whenStored(nil)) == nil

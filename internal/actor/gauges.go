@@ -50,7 +50,7 @@ func (h *Hosted) count() (l Load) {
 		scheduled, late := s.agenda.count()
 		l.scheduled, l.overdue = l.scheduled+scheduled, max(l.overdue, late)
 		for _, a := range s.all() {
-			l.add(statusOf(a), now)
+			l.add(a.status(), now)
 		}
 	}
 	return l
@@ -68,8 +68,8 @@ func (l *Load) add(a Status, now time.Time) {
 	}
 }
 
-// statusOf returns what an actor does now.
-func statusOf(a *activation) Status {
+// status returns what an actor does now.
+func (a *activation) status() Status {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	s := Status{Kind: a.shard.id.Kind, Key: a.self.key, Shard: a.shard.id.Number, Queued: int(a.queued),
@@ -102,8 +102,8 @@ var (
 		Help: "Open streams that actors of this node send."}
 )
 
-// observe registers the values that are read from the actors.
-func observe(n *node) {
+// observeGauges registers the values that are read from the actors.
+func (n *node) observeGauges() {
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
 		&scheduled, &overdue, &streamsSent}, func(yield func(telemetry.Sample)) {
 		for _, h := range n.Kinds {

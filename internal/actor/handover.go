@@ -27,7 +27,7 @@ func (d *durable) stageDelta(t journal.Delta, after func(error)) *rpc.Failure {
 // If the store may refuse the turn because of its contents, stageResult also waits until it is stored or refused, and so do the
 // called actors. The earlier turns of the actors are stored first.
 func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), s *Scope, parts []transaction.Part) rpc.Result {
-	if t.Alone = mayBeRefused(d, t, parts); t.Alone {
+	if t.Alone = d.mayBeRefused(t, parts); t.Alone {
 		d.activation.shard.node.workers.yield(d.activation)
 		_ = d.participant.Settle() // the hand-over returns the error
 		for _, p := range parts {
@@ -117,19 +117,19 @@ func (d *durable) Failed(err error) {
 }
 
 // stageUpdates hands over the pending updates of the actor's messages.
-func stageUpdates(a *activation) {
+func (a *activation) stageUpdates() {
 	a.mu.Lock()
 	w := a.background.work()
 	updates := w.updates
 	w.updates = nil
 	a.mu.Unlock()
 	for _, u := range updates {
-		stageUpdate(a, u)
+		a.stageUpdate(u)
 	}
 }
 
 // stageUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
-func stageUpdate(a *activation, u outbox.Update) {
+func (a *activation) stageUpdate(u outbox.Update) {
 	if len(u.Changes) > 0 && (u.DeadLetter == 0 || a.durable.deadLetter(u.DeadLetter) != nil) {
 		a.durable.stageDelta(journal.Delta{State: a.durable.base, Changes: u.Changes, UseReserve: true, Unused: true}, a.whenStored(u.Stored))
 	}
@@ -178,7 +178,7 @@ func (d *durable) afterTurn(c *call, delta journal.Delta, e *effects, succeeded 
 
 // mayBeRefused reports whether the store may refuse a turn with these parts because of its contents. The store may
 // refuse statements and new values of unique fields. It may also refuse a turn again after it has refused a shared commit.
-func mayBeRefused(d *durable, t journal.Delta, parts []transaction.Part) bool {
+func (d *durable) mayBeRefused(t journal.Delta, parts []transaction.Part) bool {
 	takes := func(of *durable, isTaken func(*journal.Actor) bool) bool {
 		if of.activation.shard.kind.unique == 0 {
 			return false

@@ -26,9 +26,9 @@ func (in Inspector) Actors(identity string) func(yield func(Status) bool) {
 				continue
 			}
 			for _, a := range s.all() {
-				status := statusOf(a)
+				status := a.status()
 				if status.Running != "" || status.Queued > 0 {
-					status.WaitsFor = awaitedBy(a)
+					status.WaitsFor = a.waitsFor()
 				}
 				if !yield(status) {
 					return
@@ -45,8 +45,8 @@ type Awaited struct {
 	IsLock    bool
 }
 
-// awaitedBy returns the actor of the oldest call that an actor waits for, or else the root of the transaction that locks it.
-func awaitedBy(a *activation) (w Awaited) {
+// waitsFor returns the actor of the oldest call that an actor waits for, or else the root of the transaction that locks it.
+func (a *activation) waitsFor() (w Awaited) {
 	ws := &a.shard.node.waits
 	ws.mu.Lock()
 	if calls := ws.of[waiter{actor: a}]; len(calls) > 0 {
@@ -151,7 +151,7 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	}
 	found := Inspection{Status: Status{Kind: id.Shard.Kind, Key: id.Key, Shard: id.Shard.Number}}
 	if a := in.find(id); a != nil {
-		found.Status, found.InMemory = statusOf(a), true
+		found.Status, found.InMemory = a.status(), true
 	}
 	found.Steps, found.SkipsWaits = s.processes.Running(id.Key), s.kind.processes.SkipsWaits
 	if in.journal == nil {

@@ -25,7 +25,7 @@ import (
 // transaction.
 func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 	if s.IsShown() {
-		if fail := joinShown(s, o); fail != nil {
+		if fail := s.joinShown(o); fail != nil {
 			return nil, fail
 		}
 	}

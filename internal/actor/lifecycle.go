@@ -56,8 +56,8 @@ func (a *activation) runHook(hook func(context.Context) error, keep hookEffects,
 		returned = true
 		return nil
 	}
-	if returned = keep == joinTurn || needs != nil && isShown(needs); returned {
-		adoptHook(needs, e, keep == joinTurn)
+	if returned = keep == joinTurn || needs != nil && needs.isShown(); returned {
+		needs.adoptHook(e, keep == joinTurn)
 		return nil
 	}
 	if a.lock != nil { // after a deletion in the same transaction
@@ -84,7 +84,7 @@ func (a *activation) activate(c *call) (fail *rpc.Failure) {
 	host := a.shard.kind
 	var state proto.Message
 	if host.newState != nil {
-		if fail := load(a); fail != nil {
+		if fail := a.load(); fail != nil {
 			return fail
 		}
 		state = a.durable.state
@@ -108,13 +108,13 @@ func (a *activation) construct(state proto.Message, keep hookEffects, c *call) *
 		err = errors.New("the function that creates it returned nil")
 	}
 	if err != nil {
-		forget(a)
+		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
 	a.actor = actor
 	if hook, ok := actor.(activator); ok {
 		if err := a.runHook(hook.OnActivate, keep, c); err != nil {
-			forget(a)
+			a.dropMemory()
 			if a.shard.ctx.Err() != nil {
 				return a.shard.notOwner() // the next owner activates the actor
 			}
@@ -127,15 +127,15 @@ func (a *activation) construct(state proto.Message, keep hookEffects, c *call) *
 // activationPanicked drops an actor whose constructor or hook has panicked with p, and returns the failure for its call.
 func (a *activation) activationPanicked(p any) *rpc.Failure {
 	a.shard.notify(NoticePanic, a.self.key, "the actor panicked while it was activated", fmt.Sprint(p))
-	a.shard.node.Logger.Error("an actor panicked while it was activated", about(a, "panic", p, "stack", string(debug.Stack()))...)
-	forget(a)
+	a.shard.node.Logger.Error("an actor panicked while it was activated", a.logFields("panic", p, "stack", string(debug.Stack()))...)
+	a.dropMemory()
 	return rpc.Refuse(connect.CodeInternal, "%s panicked while it was activated; its stack is in the log of node %s",
 		a.self.Kind(), a.shard.node.Node)
 }
 
 // deactivate runs OnPassivate and removes the instance of the actor.
 func (a *activation) deactivate() {
-	defer forget(a)
+	defer a.dropMemory()
 	a.runPassivator(storeEffects, nil)
 }
 
@@ -147,14 +147,14 @@ func (a *activation) runPassivator(keep hookEffects, needs *call) {
 	}
 	defer func() {
 		if p := recover(); p != nil {
-			a.shard.node.Logger.Error("OnPassivate panicked", about(a, "panic", p, "stack", string(debug.Stack()))...)
+			a.shard.node.Logger.Error("OnPassivate panicked", a.logFields("panic", p, "stack", string(debug.Stack()))...)
 		}
 	}()
 	if a.durable != nil && a.durable.isUndone {
 		a.tryOnUndo() // the hook must not report derived values that were undone
 	}
 	if err := a.runHook(hook.OnPassivate, keep, needs); err != nil {
-		a.shard.node.Logger.Warn("OnPassivate failed", about(a, "error", err)...)
+		a.shard.node.Logger.Warn("OnPassivate failed", a.logFields("error", err)...)
 	}
 }
 
@@ -182,7 +182,7 @@ func (a *activation) retire() {
 	if a.durable != nil {
 		a.durable.deletes = true
 	}
-	dropInstance(a)
+	a.dropInstance()
 }
 
 // passivateIfIdle passivates the actor if it was last used before the given time of the coarse

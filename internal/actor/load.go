@@ -18,7 +18,7 @@ import (
 
 // load reads the actor's stored data, unless they are in memory. Actors without state need them only for stored
 // replies, messages and timers.
-func load(a *activation) *rpc.Failure {
+func (a *activation) load() *rpc.Failure {
 	if a.durable != nil {
 		return nil
 	}
@@ -35,7 +35,7 @@ func load(a *activation) *rpc.Failure {
 		if fenced := new(state.FencedError); errors.As(err, &fenced) {
 			n.Fenced(a.shard.id, a.shard.epoch)
 		}
-		n.Logger.Error("an actor cannot be read from the state store", about(a, "error", err)...)
+		n.Logger.Error("an actor cannot be read from the state store", a.logFields("error", err)...)
 		if errors.Is(err, journal.ErrCorrupt) {
 			return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
 		}
@@ -52,7 +52,7 @@ func load(a *activation) *rpc.Failure {
 		j.ExpireAfter(ttl)
 	}
 	j.KeepPast(a.shard.kind.processes.KeepsPast)
-	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true, suspects: findSuspects(a.shard, j)}
+	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true, suspects: a.shard.findSuspects(j)}
 	d.participant = group.New(j, d)
 	if a.shard.kind.newState != nil {
 		if d.state, err = a.shard.kind.decodeState(d.base); err != nil {
@@ -74,11 +74,11 @@ func load(a *activation) *rpc.Failure {
 }
 
 // loadAgain is load for an actor whose commit may have failed. Then its data in memory are dropped first.
-func loadAgain(a *activation) *rpc.Failure {
+func (a *activation) loadAgain() *rpc.Failure {
 	if a.durable != nil && a.durable.err() != nil {
-		dropFailed(a)
+		a.dropFailed()
 	}
-	return load(a)
+	return a.load()
 }
 
 // change calls f with the effects of a handler that is running, while they are locked. The actor's stored part is loaded then.
@@ -93,7 +93,7 @@ func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
 			return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: remove the option "+
 				"from the method", c.method.spec.Path(), what)
 		case e.durable == nil:
-			if fail := load(c.activation); fail != nil {
+			if fail := c.activation.load(); fail != nil {
 				return fail
 			}
 			e.durable = c.activation.durable
@@ -103,31 +103,31 @@ func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
 }
 
 // flush stores the turns of the actor, and waits for them. It returns the error if the actor's memory was dropped because
-// they cannot be stored. Only the activation's own goroutine calls it, and no handler runs.
-func flush(d *durable) error {
+// they cannot be stored. Only the activation's own goroutine calls it, and no handler runs. d may be nil.
+func (d *durable) flush() error {
 	if d == nil {
 		return nil
 	}
 	err := d.participant.Settle()
 	if err != nil {
-		dropFailed(d.activation)
+		d.activation.dropFailed()
 	}
 	return err
 }
 
 // discardInstance drops the instance of an actor, because a handler may still run in part after a
 // panic. Changes that are prepared for a transaction stay.
-func discardInstance(a *activation) {
+func (a *activation) discardInstance() {
 	if a.lock == nil || a.durable == nil {
-		forget(a)
+		a.dropMemory()
 	} else {
-		dropInstance(a)
+		a.dropInstance()
 	}
 }
 
 // dropInstance drops the instance of an actor, and keeps its stored part. The next instance gets another message with
 // the state before the turn, because the old instance and its reply may still use the old message.
-func dropInstance(a *activation) {
+func (a *activation) dropInstance() {
 	a.actor = nil
 	a.endStreams(stream.ErrPassivated)
 	d := a.durable
@@ -136,39 +136,39 @@ func dropInstance(a *activation) {
 	}
 	d.state = a.shard.kind.newState()
 	if d.rollback() != nil {
-		forget(a)
+		a.dropMemory()
 	}
 }
 
 // dropFailed drops the actor's memory after a commit has failed. The instance stays if other actors
 // are the reason, or what the turn wanted to store, unless a turn has deleted the actor. Then the instance began with an empty state.
-func dropFailed(a *activation) {
+func (a *activation) dropFailed() {
 	d := a.durable
 	if err := d.participant.Settle(); (isOutdated(err) || isRefused(err)) && !d.deletes {
-		reload(a)
+		a.reload()
 	} else {
-		forget(a)
+		a.dropMemory()
 	}
 }
 
 // reload reads the stored state into the instance, because the state in memory was not stored.
-func reload(a *activation) {
+func (a *activation) reload() {
 	old := a.durable
 	a.durable = nil
-	if a.actor == nil || load(a) != nil {
-		forget(a)
+	if a.actor == nil || a.load() != nil {
+		a.dropMemory()
 		return
 	}
 	d := a.durable
 	d.state, d.activated, d.fitting = old.state, old.activated, old.fitting
 	if d.base = d.storedState(); d.rollback() != nil {
-		forget(a)
+		a.dropMemory()
 	}
 }
 
-// forget drops the actor from memory, after the changes of earlier turns are stored or have failed. The next call
+// dropMemory drops the actor from memory, after the changes of earlier turns are stored or have failed. The next call
 // activates it again.
-func forget(a *activation) {
+func (a *activation) dropMemory() {
 	if a.durable != nil {
 		a.durable.participant.Leave()
 	}
@@ -184,13 +184,13 @@ func forget(a *activation) {
 }
 
 // undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
-func undoTurn(a *activation, e *effects) {
+func (a *activation) undoTurn(e *effects) {
 	e.cancel(a.shard.outbox)
 	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
 		_ = a.lock.show(a.lock.present) // the activation's change of the state goes with its messages
 	} else if a.durable != nil && a.durable.rollback() != nil {
-		forget(a)
+		a.dropMemory()
 	} else if e != nil && e.hasActivated {
-		discardInstance(a) // OnActivate has to set its timers again
+		a.discardInstance() // OnActivate has to set its timers again
 	}
 }

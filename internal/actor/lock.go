@@ -106,7 +106,7 @@ func (l *actorLock) numberOf(ids ...transaction.CommitID) int {
 }
 
 // lockFor locks the actor for the call of a transaction at this place, unless it is locked already.
-func lockFor(a *activation, info transaction.Info, place transaction.Place) *actorLock {
+func (a *activation) lockFor(info transaction.Info, place transaction.Place) *actorLock {
 	if a.lock != nil {
 		return a.lock
 	}
@@ -134,7 +134,7 @@ func lockFor(a *activation, info transaction.Info, place transaction.Place) *act
 
 // lockWith locks the actor for a transaction that makes this change, and returns its part. after is for the result of the
 // commit.
-func lockWith(d *durable, info transaction.Info, place transaction.Place, delta journal.Delta, e *effects, after func(error)) (
+func (d *durable) lockWith(info transaction.Info, place transaction.Place, delta journal.Delta, e *effects, after func(error)) (
 	*actorLock, transaction.Part, error,
 ) {
 	d.participant.Lock()
@@ -143,7 +143,7 @@ func lockWith(d *durable, info transaction.Info, place transaction.Place, delta 
 	if err != nil {
 		return nil, transaction.Part{}, err
 	}
-	l, id := lockFor(d.activation, info, place), transaction.CommitID(p.ID)
+	l, id := d.activation.lockFor(info, place), transaction.CommitID(p.ID)
 	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, of: d, effect: e, state: delta.State, after: after})
 	l.present, d.base = len(l.writes), delta.State
 	l.hasWrites.Store(true)
@@ -185,7 +185,7 @@ func (l *actorLock) inquire() {
 		defer cancel()
 		d, err := n.inquire(ctx, l.ID, contended)
 		if err == nil && d.Open && a.shard.phase.Load() == shardServing {
-			n.Logger.Debug("an actor is locked by a transaction that is not decided", about(a, "root", l.Root)...)
+			n.Logger.Debug("an actor is locked by a transaction that is not decided", a.logFields("root", l.Root)...)
 			a.mu.Lock()
 			l.timer.Reset(inquireAfter)
 			a.mu.Unlock()

@@ -21,7 +21,7 @@ import (
 
 // deliver puts a call into the mailbox of its actor. A failure means that the call has not run and
 // will not run.
-func deliver(s *Shard, key string, c *call) *rpc.Failure {
+func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 	spec := c.method.spec
 	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams &&
 		(s.kind.newState == nil || spec.Options.NoSideEffects)
@@ -30,7 +30,7 @@ func deliver(s *Shard, key string, c *call) *rpc.Failure {
 	}
 	if c.Level == guarantee.ExactlyOnce {
 		var err error
-		if c.extras().hash, err = journal.RequestHash(hashedName(c), c.req); err != nil {
+		if c.extras().hash, err = journal.RequestHash(c.hashedName(), c.req); err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
 		}
 	}
@@ -39,18 +39,18 @@ func deliver(s *Shard, key string, c *call) *rpc.Failure {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the transaction that is to be stored cannot be read")
 		}
 	}
-	if needsRequestCopy(c) {
+	if c.needsRequestCopy() {
 		c.extras().requestCopy = proto.Clone(c.req)
 	}
 	for {
-		a, fail := s.activation(key, mayPassDrain(c))
+		a, fail := s.activation(key, c.mayPassDrain())
 		if fail != nil {
 			return fail
 		}
 		// The activation may have left memory meanwhile. Then the next loop creates another one.
-		gone, fail := enqueue(a, c)
+		gone, fail := a.enqueue(c)
 		if fail == nil && (c.transaction != nil || c.stores != nil) {
-			woundYounger(a, c)
+			a.woundYounger(c)
 		}
 		if !gone {
 			return fail
@@ -61,7 +61,7 @@ func deliver(s *Shard, key string, c *call) *rpc.Failure {
 // enqueue appends a call to the mailbox and wakes a worker. A repeat of a call that is still here
 // joins that call and gets the same result. The result gone is true if the activation has left
 // memory.
-func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
+func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	c.activation = a
 	c.turn.call = c
 	inline := c.inline
@@ -74,11 +74,11 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 	}
 	// The phase is checked again while a.mu is held, as in rejectQueued. So no call arrives after a
 	// draining shard has emptied the mailbox.
-	if !a.shard.admits(mayPassDrain(c)) {
+	if !a.shard.admits(c.mayPassDrain()) {
 		return false, a.shard.notOwner()
 	}
 	if c.repeat {
-		if original := findOriginal(a, c); original != nil {
+		if original := a.findOriginal(c); original != nil {
 			c.original.Store(original)
 			c.next, original.joined = original.joined, c
 			a.shard.kind.metrics.Count(telemetry.Repeat)
@@ -93,14 +93,14 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 	}
 	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
 	if int(a.queued) >= limit {
-		removeQueued(a, maxDropped, func(c *call) bool { return c.isWithdrawn() && c.joined == nil }) // a repeat may have a caller
+		a.removeQueued(maxDropped, func(c *call) bool { return c.isWithdrawn() && c.joined == nil }) // a repeat may have a caller
 	}
 	if int(a.queued) >= limit && !isAwaited {
 		return false, rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX,
 			"the mailbox of %s is full (%d messages): "+
 				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
 	}
-	quick := c.storesNothing && c.method.inline.isQuick() && isReady(a)
+	quick := c.storesNothing && c.method.inline.isQuick() && a.isReady()
 	if quick && inline && c.method.inline.begin(c.began) {
 		c.inline = true
 		a.phase = phaseRunning
@@ -121,7 +121,7 @@ func enqueue(a *activation, c *call) (gone bool, fail *rpc.Failure) {
 	return false, nil
 }
 
-// The results of pop: what the activation does next.
+// The results of nextWork: what the activation does next.
 const (
 	nextTurn = iota
 	// nextBackground runs background work.
@@ -135,7 +135,7 @@ const (
 )
 
 // cancelTurn cancels the context of the running turn.
-func cancelTurn(a *activation, cause error) {
+func (a *activation) cancelTurn(cause error) {
 	a.mu.Lock()
 	c := a.current
 	a.mu.Unlock()
@@ -145,34 +145,34 @@ func cancelTurn(a *activation, cause error) {
 }
 
 // isReady reports whether a turn can begin at once, without the state store. The caller holds a.mu.
-func isReady(a *activation) bool {
+func (a *activation) isReady() bool {
 	return a.phase == phaseIdle && a.departure != departWhenEmpty && a.lock == nil && a.actor != nil &&
 		a.unsharedTurns.Load() == 0 &&
-		!mayNeedStore(a)
+		!a.mayNeedStore()
 }
 
 // findOriginal returns the call that c repeats, if that call is running or queued. The caller holds
 // a.mu.
-func findOriginal(a *activation, c *call) *call {
-	if a.current != nil && isRepeat(c, a.current) && a.current.state.Load() != callDone {
+func (a *activation) findOriginal(c *call) *call {
+	if a.current != nil && c.isRepeatOf(a.current) && a.current.state.Load() != callDone {
 		return a.current
 	}
 	for q := a.head; q != nil; q = q.next {
-		if isRepeat(c, q) && q.state.Load() == callQueued {
+		if c.isRepeatOf(q) && q.state.Load() == callQueued {
 			return q
 		}
 	}
 	return nil
 }
 
-// pop returns what the activation does next, and the next call if that is a turn.
-func pop(a *activation) (c *call, next int) {
+// nextWork returns what the activation does next, and the next call if that is a turn.
+func (a *activation) nextWork() (c *call, next int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.lock != nil {
-		return popLocked(a)
+		return a.nextWorkWhileLocked()
 	}
-	if a.background.wanted && takeBackground(a) {
+	if a.background.wanted && a.takeBackground() {
 		return nil, nextBackground
 	}
 	if a.head != nil {
@@ -204,13 +204,13 @@ func (a *activation) takeNext() *call {
 			}
 		}
 	}
-	unlink(a, next, before)
+	a.unlink(next, before)
 	return next
 }
 
-// popLocked is pop for a locked actor, which only runs calls of the transaction that has locked it.
+// nextWorkWhileLocked is nextWork for a locked actor, which only runs calls of the transaction that has locked it.
 // The caller holds a.mu.
-func popLocked(a *activation) (c *call, next int) {
+func (a *activation) nextWorkWhileLocked() (c *call, next int) {
 	if a.lock.decision != nil {
 		return nil, nextDecision
 	}
@@ -222,17 +222,17 @@ func popLocked(a *activation) (c *call, next int) {
 		a.markIdle()
 		return nil, nextNothing
 	}
-	unlink(a, c, before)
+	a.unlink(c, before)
 	a.current = c
 	return c, nextTurn
 }
 
 // rejectQueued fails the queued calls with why. While the shard drains, it keeps the calls that
 // running turns wait for.
-func rejectQueued(a *activation, why *rpc.Failure) {
+func (a *activation) rejectQueued(why *rpc.Failure) {
 	a.mu.Lock()
 	gone := a.shard.phase.Load() == shardGone
-	away := removeQueued(a, math.MaxInt, func(c *call) bool { return gone || !mayPassDrain(c) })
+	away := a.removeQueued(math.MaxInt, func(c *call) bool { return gone || !c.mayPassDrain() })
 	a.mu.Unlock()
 	rejectAll(away, why)
 }
@@ -249,7 +249,7 @@ func rejectAll(calls []*call, why *rpc.Failure) {
 }
 
 // putBack puts a call that has not started back to the front of the mailbox.
-func putBack(a *activation, c *call) {
+func (a *activation) putBack(c *call) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.current = nil
@@ -265,12 +265,12 @@ func putBack(a *activation, c *call) {
 const maxDropped = 64
 
 // removeQueued checks the oldest n calls in the mailbox. It removes those that match, and returns them. The caller holds a.mu.
-func removeQueued(a *activation, n int, matches func(*call) bool) (removed []*call) {
+func (a *activation) removeQueued(n int, matches func(*call) bool) (removed []*call) {
 	var kept *call
 	for c := a.head; c != nil && n > 0; n-- {
 		next := c.next
 		if matches(c) {
-			unlink(a, c, kept)
+			a.unlink(c, kept)
 			removed = append(removed, c)
 		} else {
 			kept = c
@@ -282,7 +282,7 @@ func removeQueued(a *activation, n int, matches func(*call) bool) (removed []*ca
 
 // unlink removes a call from the mailbox. before is the previous call, or nil. The caller holds
 // a.mu.
-func unlink(a *activation, c, before *call) {
+func (a *activation) unlink(c, before *call) {
 	if before == nil {
 		a.head = c.next
 	} else {
@@ -298,7 +298,7 @@ func unlink(a *activation, c, before *call) {
 // woundYounger lets a new call of an older transaction run first. A younger transaction that has
 // locked the actor, or whose turn runs, is undone and retried. This rule is called wound-wait, and
 // prevents deadlocks between transactions. The handler of a call that the same transaction has given up is interrupted, too.
-func woundYounger(a *activation, c *call) {
+func (a *activation) woundYounger(c *call) {
 	older := c.transactionInfo()
 	a.mu.Lock()
 	if a.lock != nil && !a.lock.admits(c) && older.Age.Before(a.lock.Age) {
@@ -326,11 +326,11 @@ func (c *call) overtakes(other *call) bool {
 	case mine.ID != theirs.ID:
 		return mine.ID.Number > theirs.ID.Number
 	}
-	return c.stores != nil || theirs.Place.Before(c.transaction.Place) && !isRepeat(c, other)
+	return c.stores != nil || theirs.Place.Before(c.transaction.Place) && !c.isRepeatOf(other)
 }
 
 // takeBackground reports whether background work is next. It alternates with the calls in the mailbox. a.mu is held.
-func takeBackground(a *activation) bool {
+func (a *activation) takeBackground() bool {
 	if !a.wantsBackground() {
 		return false
 	}
@@ -344,13 +344,13 @@ func takeBackground(a *activation) bool {
 
 // isAwaitedBy reports whether a turn of the named actor waits for a call in this mailbox, directly
 // or through other actors. It ignores repeats of the call of the present turn.
-func isAwaitedBy(a *activation, actor string, present *Turn) bool {
+func (a *activation) isAwaitedBy(actor string, present *Turn) bool {
 	return a.hasQueued(func(c *call) bool { return c.CallID != present.call.CallID && slices.Contains(c.Chain, actor) })
 }
 
 // isAwaited reports whether any turn may wait for a call or message in this mailbox, or for space
 // in it. Repeats of the call of the present turn do not count.
-func isAwaited(a *activation, present *Turn) bool {
+func (a *activation) isAwaited(present *Turn) bool {
 	return a.hasQueued(func(c *call) bool {
 		full := int(a.queued) >= a.shard.kind.capacity
 		return full || c.CallID != present.call.CallID && (len(c.Chain) > 0 || c.isMessage)
@@ -359,7 +359,7 @@ func isAwaited(a *activation, present *Turn) bool {
 
 // mayNeedStore reports whether the next turn may have to wait for the state store: for a running
 // commit, or for accepted messages that come first. The caller holds a.mu, and no turn runs.
-func mayNeedStore(a *activation) bool {
+func (a *activation) mayNeedStore() bool {
 	if d := a.durable; d != nil {
 		return d.accepted.Load() != 0 || d.participant.IsPending()
 	}
@@ -367,11 +367,11 @@ func mayNeedStore(a *activation) bool {
 }
 
 // mayPassDrain reports whether a draining shard admits the call.
-func mayPassDrain(c *call) bool { return c.nested || c.awaited }
+func (c *call) mayPassDrain() bool { return c.nested || c.awaited }
 
-// isRepeat reports whether c is another attempt of the same call. It compares the hashes, because a
+// isRepeatOf reports whether c is another attempt of the same call. It compares the hashes, because a
 // caller may use its idempotency key for another request by mistake. That request gets an error.
-func isRepeat(c *call, other *call) bool {
+func (c *call) isRepeatOf(other *call) bool {
 	if mine, theirs := c.transactionInfo(), other.transactionInfo(); (mine == nil) != (theirs == nil) || mine != nil && mine.ID != theirs.ID {
 		return false // calls with one idempotency key, whose changes belong to different transactions
 	}
@@ -379,7 +379,7 @@ func isRepeat(c *call, other *call) bool {
 }
 
 // hashedName returns the text that the call's hash covers besides the request.
-func hashedName(c *call) string {
+func (c *call) hashedName() string {
 	if e := c.task; c.skipsHandler {
 		return fmt.Sprintf("%s\x00%d %q %d", c.method.spec.Name, e.Kind, e.Name, e.Sequence)
 	}
@@ -388,7 +388,7 @@ func hashedName(c *call) string {
 
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The
 // handler may change the request, call other actors, and then have to run again.
-func needsRequestCopy(c *call) bool {
+func (c *call) needsRequestCopy() bool {
 	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && !c.method.spec.Options.Immutable &&
 		(c.method.inline.excluded.Load() || !c.storesNothing)
 }

@@ -18,7 +18,7 @@ func TestRepeatStaysInItsTransaction(t *testing.T) {
 	}
 	for mine := range uint64(3) {
 		for theirs := range uint64(3) {
-			if got := isRepeat(in(mine), in(theirs)); got != (mine == theirs) {
+			if got := in(mine).isRepeatOf(in(theirs)); got != (mine == theirs) {
 				t.Errorf("a call in transaction %d repeats one in transaction %d (0 is none): %v", mine, theirs, got)
 			}
 		}

@@ -35,8 +35,8 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters, or delete other actors: use another " +
 			"context than the handler's")
 	}
-	if isShown(t.call) {
-		if fail := joinShown(t.scope(), o); fail != nil {
+	if t.call.isShown() {
+		if fail := t.scope().joinShown(o); fail != nil {
 			return nil, fail
 		}
 	}
@@ -108,7 +108,7 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 		}
 		fail := e.add(t.call, o, m)
 		if fail == nil {
-			noteTask(t.call, e, m, o.Task)
+			t.call.noteTask(e, m, o.Task)
 		}
 		return fail
 	})
@@ -146,7 +146,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		}
 		row, err := timer.New(m, old, a.shard.node.Clock.Now(), out.Sequencer.Next())
 		if err != nil {
-			return unreadableTimer(a.shard, m.GetTimer(), err)
+			return a.shard.unreadableTimer(m.GetTimer(), err)
 		}
 		e.changes = append(e.changes, journal.PutTimer(m.GetTimer(), row))
 	case own:
@@ -203,7 +203,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		}
 		select {
 		case <-changed:
-			storeUpdates(a, t)
+			a.storeUpdates(t)
 		case <-look.C:
 			// The handler of the message may wait for this actor, which then has to let it pass.
 			late := time.Now().After(suspicious)
@@ -215,7 +215,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 			case late && t.call.isMessage:
 				retry.Retryable = true // by the sender of the message, whose calls then stop waiting: see IsDeadlockRetry
 				t.retry(retry)
-			case isAwaitedBy(a, o.Path(), t), late && (isAwaited(a, t) || t.scope() != nil && hasUpdates(a)):
+			case a.isAwaitedBy(o.Path(), t), late && (a.isAwaited(t) || t.scope() != nil && a.hasUpdates()):
 				t.retry(retry)
 			}
 		case <-ctx.Done():
@@ -298,7 +298,7 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 // openScope begins the transaction of a turn. If earlier turns have changed actors on other nodes and are not on their way
 // to the store, the turn shares their transaction. The caller holds e.mu.
 func (t *Turn) openScope(e *effects) *rpc.Failure {
-	info := newTransaction(t.call)
+	info := t.call.newTransaction()
 	root := &rootTransaction{Info: info, began: time.Now(), view: new(transaction.View)}
 	d, callers := e.durable, []*durable{}
 	if d != nil {
@@ -319,7 +319,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 	s := newScope(root.Info, t.call.activation.shard.node, t, root.view.Versions())
 	root.turns++
 	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
-	s.mayBeKept = root.view.IsEmpty() && mayBeKept(t.call)
+	s.mayBeKept = root.view.IsEmpty() && t.call.mayBeKept()
 	t.call.activation.shard.node.transactions.open(root.ID, s)
 	e.scope.Store(s)
 	return nil
@@ -328,17 +328,17 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 // storeUpdates stores the updates of the actor's messages while its turn waits for other actors. A
 // receiver has space for more messages only after that. A turn with a transaction stores nothing
 // before its end.
-func storeUpdates(a *activation, turn *Turn) {
+func (a *activation) storeUpdates(turn *Turn) {
 	_ = turn.withEffects(func(e *effects) *rpc.Failure {
-		if !e.closed && e.scope.Load() == nil && load(a) == nil {
-			stageUpdates(a)
+		if !e.closed && e.scope.Load() == nil && a.load() == nil {
+			a.stageUpdates()
 		}
 		return nil
 	})
 }
 
 // hasUpdates reports whether updates of the actor's messages are not stored yet.
-func hasUpdates(a *activation) bool {
+func (a *activation) hasUpdates() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.background.pending != nil && len(a.background.pending.updates) > 0

@@ -35,7 +35,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 
 // takeOver continues the work of earlier owners. It puts their timers into the shard's agenda, and loads every
 // actor with messages. Then it starts the outbox.
-func takeOver(s *Shard) {
+func (s *Shard) takeOver() {
 	var loading sync.WaitGroup
 	attempts := 0
 	for e, err := range s.storedAgenda {
@@ -67,7 +67,7 @@ func takeOver(s *Shard) {
 // drain prepares the shard for its next owner. It refuses new calls, waits for running turns and
 // passivates every actor. If ctx ends first, drain cancels the contexts of running handlers.
 // Handlers that ignore their contexts are left behind, and the fence rejects their commits.
-func drain(s *Shard, ctx context.Context) {
+func (s *Shard) drain(ctx context.Context) {
 	s.processes.Drain(ctx)
 	s.mu.Lock()
 	if s.phase.Load() == shardServing {
@@ -75,17 +75,17 @@ func drain(s *Shard, ctx context.Context) {
 	}
 	s.mu.Unlock()
 	for _, a := range s.all() {
-		rejectQueued(a, s.notOwner())
+		a.rejectQueued(s.notOwner())
 		a.endStreams(rpc.ErrMoved)
 	}
 	time.AfterFunc(admitTime, s.stopTransactions)
-	if waitForTurns(s, ctx) {
+	if s.waitForTurns(ctx) {
 		for _, a := range s.all() {
 			a.requestPassivation()
 		}
-		waitForTurns(s, ctx)
+		s.waitForTurns(ctx)
 	}
-	drop(s, rpc.ErrMoved)
+	s.drop(rpc.ErrMoved)
 }
 
 // admitTime is how long a draining shard takes the calls of all transactions at least.
@@ -97,7 +97,7 @@ func (s *Shard) stopTransactions() {
 	runsOwnTurn := func(a *activation) bool {
 		a.mu.Lock()
 		defer a.mu.Unlock()
-		return a.current != nil && !mayPassDrain(a.current)
+		return a.current != nil && !a.current.mayPassDrain()
 	}
 	if s.ctx.Err() == nil && slices.ContainsFunc(s.all(), runsOwnTurn) {
 		time.AfterFunc(admitTime, s.stopTransactions)
@@ -108,7 +108,7 @@ func (s *Shard) stopTransactions() {
 
 // drop ends the ownership at once. It refuses queued calls and cancels the contexts of running
 // turns with cause. No more replies are sent.
-func drop(s *Shard, cause error) {
+func (s *Shard) drop(cause error) {
 	s.mu.Lock()
 	s.phase.Store(shardGone)
 	s.mu.Unlock()
@@ -116,17 +116,17 @@ func drop(s *Shard, cause error) {
 	s.agenda.stop()
 	all := s.all()
 	for _, a := range all {
-		cancelTurn(a, cause)
-		abandonLock(a)
+		a.cancelTurn(cause)
+		a.abandonLock()
 	}
 	for _, a := range all {
-		rejectQueued(a, s.notOwner())
+		a.rejectQueued(s.notOwner())
 	}
 }
 
 // abandonLock ends the lock of an actor whose shard this node has lost. The next owner does not
 // need the decision, because it reads the state store.
-func abandonLock(a *activation) {
+func (a *activation) abandonLock() {
 	a.mu.Lock()
 	l := a.lock
 	a.mu.Unlock()
@@ -140,12 +140,12 @@ const lateTime = 5 * time.Second
 
 // waitForTurns returns true when no activation is running. It returns false if ctx ends first, or if a handler does not
 // return within lateTime after the deadline of its call.
-func waitForTurns(s *Shard, ctx context.Context) bool {
+func (s *Shard) waitForTurns(ctx context.Context) bool {
 	for end := time.Now(); ; {
 		limited, cancel := context.WithDeadline(ctx, end.Add(lateTime))
 		idle := s.waitIdle(limited)
 		cancel()
-		latest := latestDeadline(s)
+		latest := s.latestDeadline()
 		if idle || ctx.Err() != nil || !latest.After(end) {
 			return idle
 		}
@@ -154,7 +154,7 @@ func waitForTurns(s *Shard, ctx context.Context) bool {
 }
 
 // latestDeadline returns the latest deadline of the running turns, or zero.
-func latestDeadline(s *Shard) (latest time.Time) {
+func (s *Shard) latestDeadline() (latest time.Time) {
 	for _, a := range s.all() {
 		a.mu.Lock()
 		if c := a.current; c != nil && c.turn.deadline.After(latest) {

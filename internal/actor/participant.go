@@ -21,7 +21,7 @@ func (c *call) join() *rpc.Failure {
 	if fail := a.follow(c.transaction.Place, relied.Commit); fail != nil {
 		return fail
 	}
-	if c.keeps = c.mustBeKept(); !c.keeps && !c.isLocal() && flush(a.durable) != nil {
+	if c.keeps = c.mustBeKept(); !c.keeps && !c.isLocal() && a.durable.flush() != nil {
 		return rpc.Unavailable("an earlier turn of the actor could not be stored")
 	}
 	if isKnown && relied.Commit == (transaction.CommitID{}) && !a.durable.hasStill(relied) {
@@ -85,8 +85,8 @@ func (c *call) prepare(r rpc.Result) rpc.Result {
 		}
 	}
 	parts := s.close(true)
-	if undoTurn(a, e); !fail.RetryTransaction {
-		parts = append(parts, readParts(c)...)
+	if a.undoTurn(e); !fail.RetryTransaction {
+		parts = append(parts, c.readParts()...)
 	}
 	return rpc.Result{Fail: fail, Changes: &transaction.Changes{Parts: parts}}
 }
@@ -96,29 +96,29 @@ func (c *call) prepare(r rpc.Result) rpc.Result {
 func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]transaction.Part, *rpc.Failure) {
 	// The next turn of the actor may read what these turns have written elsewhere, so it has to wait for them as for a change.
 	isAwaited := len(e.statements) > 0 || e.hasQueried && c.canBeStoredWith(called)
-	if isAwaited && load(c.activation) != nil {
+	if isAwaited && c.activation.load() != nil {
 		return nil, retryTransaction("%s cannot be loaded", c.activation.self.Kind())
 	}
 	d, publishes := c.activation.durable, len(c.turn.afterCommit) > 0
 	if d == nil {
 		if publishes && c.transaction.Showing != transaction.Shown { // nothing of an actor without a state is undone
-			runAfterCommit(c)
+			c.runAfterCommit()
 		}
 		return nil, nil
 	}
-	delta, changes, unstorable := encodeTurn(d, c, r, e)
+	delta, changes, unstorable := d.encodeTurn(c, r, e)
 	if unstorable != nil {
 		return nil, unstorable
 	}
-	if !changes && !publishes && !isAwaited && (!isShown(c) || len(e.shown) == 0) {
-		return readParts(c), nil
+	if !changes && !publishes && !isAwaited && (!c.isShown() || len(e.shown) == 0) {
+		return c.readParts(), nil
 	}
-	l, part, err := lockWith(d, c.transaction.Info, c.transaction.Place, delta, e, d.afterTurn(c, delta, e, true))
+	l, part, err := d.lockWith(c.transaction.Info, c.transaction.Place, delta, e, d.afterTurn(c, delta, e, true))
 	if err != nil {
 		return nil, notCommitted(err)
 	}
-	if isShown(c) {
-		part.Shown = describeWrite(c, l, publishes)
+	if c.isShown() {
+		part.Shown = c.describeWrite(l, publishes)
 	}
 	switch l.writes[l.present-1].isKept = c.keeps; {
 	case c.isLocal():
@@ -142,12 +142,12 @@ func (c *call) mustBeKept() bool {
 
 // storeRead stores the changes that a kept call has seen, unless the call has changed the actor itself. The root's node
 // must check the version that is stored.
-func storeRead(c *call, r rpc.Result) rpc.Result {
+func (c *call) storeRead(r rpc.Result) rpc.Result {
 	a := c.activation
 	if a.lock.hasKeptChange() || r.Fail != nil && r.Fail.RetryTransaction {
 		return r
 	}
-	if flush(a.durable) != nil {
+	if a.durable.flush() != nil {
 		return rpc.Result{Fail: retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())}
 	}
 	for i := 0; r.Changes != nil && i < len(r.Changes.Parts); i++ {
@@ -165,8 +165,8 @@ func storeRead(c *call, r rpc.Result) rpc.Result {
 func (c *call) storeTransaction() rpc.Result {
 	a := c.activation
 	c.stores.isNew = true
-	if refused := refusalOf(c); refused != nil && a.durable != nil {
-		return stageTurn(a.durable, c, rpc.Failed(refused), nil)
+	if refused := c.earlierRefusal(); refused != nil && a.durable != nil {
+		return a.durable.stageTurn(c, rpc.Failed(refused), nil)
 	}
 	own, parts := c.stores.parts[0], c.stores.parts[1:]
 	if fail := a.follow("", own.ID); fail != nil {
@@ -176,7 +176,7 @@ func (c *call) storeTransaction() rpc.Result {
 	if !own.IsKept() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
 		return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
 	}
-	if !own.IsKept() && flush(d) != nil || d == nil {
+	if !own.IsKept() && d.flush() != nil || d == nil {
 		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
 	}
 	if a.lock != nil { // also without a change, because the hand-over ends the lock
@@ -184,11 +184,11 @@ func (c *call) storeTransaction() rpc.Result {
 	}
 	turn := journal.Delta{State: d.base, Statements: c.stores.statements}
 	if c.isDeduplicated {
-		addReply(&turn, c, rpc.Result{})
+		c.addReply(&turn, rpc.Result{})
 	}
 	s := newScope(c.stores.Info, a.shard.node, &c.turn, nil)
 	s.root = &rootTransaction{Info: c.stores.Info, began: time.Now(), view: new(transaction.View), complete: true}
-	turn.Others = commitsWith(d, s, parts)
+	turn.Others = d.commitsWith(s, parts)
 	if unstorable := d.checkSize(turn); unstorable != nil {
 		return rpc.Failed(unstorable)
 	}

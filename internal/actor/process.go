@@ -28,13 +28,13 @@ func NewProcess(m *rpc.Method, f func(b *process.Branch, req proto.Message) erro
 		if fail := s.node.excludeOlderHosts(ctx, s.id.Kind, aProcess); fail != nil {
 			return nil, fail.Err()
 		}
-		return nil, t.change("a process", func(e *effects) *rpc.Failure { return startProcess(t.call, e, req) }).Err()
+		return nil, t.change("a process", func(e *effects) *rpc.Failure { return t.call.startProcess(e, req) }).Err()
 	}
 	return Handler{spec: m, run: start, process: &process.Method{Spec: m, Run: f}}
 }
 
 // startProcess adds a process to the effects of its call.
-func startProcess(c *call, e *effects, req proto.Message) *rpc.Failure {
+func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	a := c.activation
 	m, err := newMessage(a.id(), c.method.spec, link.TaskDeliver, c.Envelope, req)
 	if err != nil {
@@ -59,7 +59,7 @@ func startProcess(c *call, e *effects, req proto.Message) *rpc.Failure {
 		return fail
 	}
 	e.changes = append(e.changes, journal.PutProcess(a.shard.outbox.Sequencer.Next(), row))
-	noteTask(c, e, m, link.Task{})
+	c.noteTask(e, m, link.Task{})
 	return nil
 }
 
@@ -141,7 +141,7 @@ func (a *processActor) Store(changes ...journal.Change) error {
 
 // checkWaits returns the changes of the actor's processes that wait for its state. The turn of c has changed it to this
 // encoded state.
-func checkWaits(d *durable, c *call, encoded []byte) []journal.Change {
+func (d *durable) checkWaits(c *call, encoded []byte) []journal.Change {
 	a := d.activation
 	var next []uint64
 	d.participant.Lock()
@@ -160,7 +160,7 @@ func checkWaits(d *durable, c *call, encoded []byte) []journal.Change {
 
 // startProcesses starts the actor's processes that are due, and returns the time of the next one, or 0. The caller holds
 // d.participant.
-func startProcesses(d *durable, now int64) (next int64) {
+func (d *durable) startProcesses(now int64) (next int64) {
 	if d.journal.Counts().Processes == 0 {
 		return 0
 	}

@@ -18,12 +18,12 @@ import (
 
 // recall returns the stored reply to a call, or a failure if the call must not run. If the call has
 // to run, done is false.
-func recall(c *call) (r rpc.Result, done bool) {
-	if fail := load(c.activation); fail != nil { // the data were dropped after a failed commit
+func (c *call) recall() (r rpc.Result, done bool) {
+	if fail := c.activation.load(); fail != nil { // the data were dropped after a failed commit
 		return rpc.Failed(fail), true
 	}
 	d := c.activation.durable
-	if fail := admitCaller(d, c); fail != nil {
+	if fail := d.admitCaller(c); fail != nil {
 		return rpc.Failed(fail), true
 	}
 	d.participant.Lock()
@@ -35,8 +35,8 @@ func recall(c *call) (r rpc.Result, done bool) {
 	switch verdict {
 	case guarantee.Known:
 		d.activation.shard.kind.metrics.Count(telemetry.Repeat)
-		if r = replay(c, reply); c.transaction != nil {
-			r.Changes = &transaction.Changes{Parts: readParts(c)}
+		if r = c.replay(reply); c.transaction != nil {
+			r.Changes = &transaction.Changes{Parts: c.readParts()}
 		}
 		return r, true
 	case guarantee.Forgotten:
@@ -56,7 +56,7 @@ func recall(c *call) (r rpc.Result, done bool) {
 }
 
 // replay returns the stored reply to a repeated call.
-func replay(c *call, stored *statev1.Reply) rpc.Result {
+func (c *call) replay(stored *statev1.Reply) rpc.Result {
 	if !bytes.Equal(c.hash, stored.GetRequestHash()) {
 		return rpc.Result{Fail: rpc.Refuse(connect.CodeInvalidArgument,
 			"call %s was made before with another request: use a new key for a new call", c.CallID)}
@@ -73,7 +73,7 @@ func replay(c *call, stored *statev1.Reply) rpc.Result {
 // raised. They did so only if they knew that the session had ended. So a list of members that was
 // read after the fence shows the end of that session, too. A session that has just joined may be
 // missing in the list. Then its node retries the call.
-func admitCaller(d *durable, c *call) *rpc.Failure {
+func (d *durable) admitCaller(c *call) *rpc.Failure {
 	a := d.activation
 	n, session := a.shard.node, c.CallID.Session
 	if c.CallID.Key != "" || session == n.id {
@@ -106,7 +106,7 @@ func admitCaller(d *durable, c *call) *rpc.Failure {
 // isRemembered reports whether the reply is stored under the call's ID. A stored task is removed by the commit of its turn
 // instead. The reply to a message is stored at every level if the turn has called other actors, because a repeat must not call
 // them again.
-func isRemembered(c *call) bool {
+func (c *call) isRemembered() bool {
 	if c.unfinished != nil {
 		return c.unfinished.isRemembered()
 	}
@@ -114,7 +114,7 @@ func isRemembered(c *call) bool {
 }
 
 // addReply adds the result of a call to a turn that must be deduplicated. The reply is encoded.
-func addReply(turn *journal.Delta, c *call, r rpc.Result) {
+func (c *call) addReply(turn *journal.Delta, r rpc.Result) {
 	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.spec.Name, c.watermark, c.open
 	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, Payload: r.Payload}
 	if fail := r.Fail; fail != nil {
@@ -144,13 +144,13 @@ func storedResult(stored *statev1.Reply) rpc.Result {
 // maxRefused bounds how many refused calls an activation remembers.
 const maxRefused = 256
 
-func asRefused(c *call) refusedCall {
+func (c *call) asRefused() refusedCall {
 	return refusedCall{c.CallID, c.method.spec.Name, string(c.hash)}
 }
 
 // rememberRefusal makes f the result of the call when it is repeated. The handler does not run
 // again, because the state store will never accept its result.
-func rememberRefusal(c *call, f *rpc.Failure) {
+func (c *call) rememberRefusal(f *rpc.Failure) {
 	a := c.activation
 	last := *f
 	last.Final = true
@@ -159,11 +159,11 @@ func rememberRefusal(c *call, f *rpc.Failure) {
 	if known := a.refused.Load(); known == nil || len(*known) >= maxRefused {
 		a.refused.Store(&refusals{})
 	}
-	(*a.refused.Load())[asRefused(c)] = &last
+	(*a.refused.Load())[c.asRefused()] = &last
 }
 
-// refusalOf returns the failure of a call that was refused before, or nil.
-func refusalOf(c *call) *rpc.Failure {
+// earlierRefusal returns the failure of a call that was refused before, or nil.
+func (c *call) earlierRefusal() *rpc.Failure {
 	a := c.activation
 	if c.Level == guarantee.AtMostOnce || c.isStoredTask() {
 		return nil
@@ -174,8 +174,8 @@ func refusalOf(c *call) *rpc.Failure {
 	if known == nil {
 		return nil
 	}
-	f := (*known)[asRefused(c)]
-	if delete(*known, asRefused(c)); len(*known) == 0 {
+	f := (*known)[c.asRefused()]
+	if delete(*known, c.asRefused()); len(*known) == 0 {
 		a.refused.Store(nil)
 	}
 	return f

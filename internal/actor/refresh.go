@@ -39,7 +39,7 @@ type Refreshed struct {
 // Actors with nothing to change are not written. With activates, it also activates every actor with a state. It returns
 // an error if it has not reached the last actor, for example because the shard has moved to another node. Failures of
 // single actors do not stop it.
-func Refresh(s *Shard, featuresOfPass []string, activates bool) (Refreshed, error) {
+func (s *Shard) Refresh(featuresOfPass []string, activates bool) (Refreshed, error) {
 	p := &shardPass{shard: s, slots: make(slots, maxRefreshes),
 		activates: activates, renews: slices.Contains(featuresOfPass, features.IndexFeature(expiry))}
 	for after := ""; ; {
@@ -176,7 +176,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	}
 	turn := journal.Delta{State: d.base, UseReserve: true, Unused: !p.renews}
 	if a.shard.kind.unique > 0 {
-		err := claimAll(d, turn)
+		err := d.claimAll(turn)
 		end(err == nil, err)
 		return
 	}

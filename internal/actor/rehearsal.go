@@ -71,7 +71,7 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 		if !c.method.spec.Options.NoSideEffects {
 			r.keep(c) // nothing of an actor without a state is undone
 		}
-	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !isShown(c) && r.begin(c):
+	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isShown() && r.begin(c):
 		defer r.end(a.path())
 		if reply, counts, err := r.rehearse(ctx, c, req); counts {
 			return reply, err
@@ -92,7 +92,7 @@ func (r *Rehearsal) rehearse(ctx context.Context, c *call, req proto.Message) (r
 	if first != nil {
 		first.leave()
 	}
-	undoTurn(a, e)
+	a.undoTurn(e)
 	t.mu.Lock()
 	t.effect, t.ended, t.afterCommit = nil, false, nil
 	t.mu.Unlock()

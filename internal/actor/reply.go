@@ -17,33 +17,33 @@ import (
 // turn, nor in later replies.
 
 // sendResult sends the result of a turn, or runs the turn again. It returns true if the caller has to wait for that.
-func sendResult(c *call, r rpc.Result) (waits bool) {
+func (c *call) sendResult(r rpc.Result) (waits bool) {
 	a := c.activation
-	if mustRetry(c, r) && r.Fail.Retryable && c.isMessage {
+	if c.mustRetry(r) && r.Fail.Retryable && c.isMessage {
 		r.Fail = deadlockSuspected()
 	}
-	if !mustRetry(c, r) && (c.transaction == nil || !c.isLocal() && !c.keeps) {
-		r, waits = holdReply(a.durable, c, r)
+	if !c.mustRetry(r) && (c.transaction == nil || !c.isLocal() && !c.keeps) {
+		r, waits = a.durable.holdReply(c, r)
 	}
 	switch {
-	case mustRetry(c, r):
+	case c.mustRetry(r):
 		c.release().answerRepeats(rpc.Failed(turnIsRetried()))
-		retryTurn(c)
+		c.retryTurn()
 		return true
 	case !waits:
 		c.finish(r)
 	case a.unsharedTurns.Load() > 0:
 		a.unsharedTurns.Add(-1)
-		_ = flush(a.durable)
+		_ = a.durable.flush()
 	}
 	return waits
 }
 
 // holdReply keeps the result of a turn until its changes are stored. The result also waits for earlier turns that it may show.
-// holdReply returns false if the caller can get the returned result at once.
-func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
+// holdReply returns false if the caller can get the returned result at once. d may be nil.
+func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
 	if l := c.activation.lock; l.holdsResult(c) {
-		l.root.answer = replyAfterCommit(d, c, r)
+		l.root.answer = d.replyAfterCommit(c, r)
 		return rpc.Result{}, true
 	}
 	if d == nil || d.reply == nil && !d.participant.IsPending() {
@@ -51,13 +51,13 @@ func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 	}
 	if reply := d.reply; reply != nil {
 		d.reply = nil
-		reply.Send(replyAfterCommit(d, c, r))
+		reply.Send(d.replyAfterCommit(c, r))
 		return rpc.Result{}, true
 	}
 	d.participant.Lock()
 	err := d.participant.Err()
 	if err == nil && d.participant.IsUnstored() {
-		d.participant.Hold(replyAfterCommit(d, c, r))
+		d.participant.Hold(d.replyAfterCommit(c, r))
 		d.participant.Unlock()
 		return rpc.Result{}, true
 	}
@@ -66,36 +66,36 @@ func holdReply(d *durable, c *call, r rpc.Result) (rpc.Result, bool) {
 	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
 		r = rpc.Failed(earlierTurnConflicted())
 	case err != nil && (r.Fail == nil || r.Fail.IsAnswer()):
-		r = rpc.Failed(c.notStored(commitFailure(d, c, r, group.CommitResult{Err: err})))
+		r = rpc.Failed(c.notStored(d.commitFailure(c, r, group.CommitResult{Err: err})))
 	case err == nil:
 		if fail := d.activation.shard.checkOwner(c, time.Now()); fail != nil {
 			r = rpc.Failed(fail)
 		}
 	}
 	if err != nil {
-		dropFailed(d.activation)
+		d.activation.dropFailed()
 	}
 	return r, false
 }
 
 // replyAfterCommit ends the turn of c, and returns a function that sends its result after the commit.
-func replyAfterCommit(d *durable, c *call, r rpc.Result) func(group.CommitResult) {
+func (d *durable) replyAfterCommit(c *call, r rpc.Result) func(group.CommitResult) {
 	joined := c.release()
-	return func(s group.CommitResult) { answerStored(d, c, joined, r, s) }
+	return func(s group.CommitResult) { d.answerStored(c, joined, r, s) }
 }
 
 // answerStored sends a result that has waited for a commit to the callers of c and of its repeats. If the commit was refused
 // because of other actors, c runs again.
-func answerStored(d *durable, c, joined *call, r rpc.Result, s group.CommitResult) {
+func (d *durable) answerStored(c, joined *call, r rpc.Result, s group.CommitResult) {
 	now := time.Now()
 	if gone := d.activation.shard.checkOwner(nil, now); gone != nil {
 		r = rpc.Failed(gone)
 	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() {
 		joined.answerRepeats(rpc.Failed(turnIsRetried()))
-		retryTurn(c)
+		c.retryTurn()
 		return
 	} else if s.Err != nil && depends(r) {
-		r = rpc.Failed(c.notStored(commitFailure(d, c, r, s)))
+		r = rpc.Failed(c.notStored(d.commitFailure(c, r, s)))
 	}
 	c.measure(r, now)
 	c.send(joined, r)
@@ -112,22 +112,22 @@ const maxUnsharedTurns = 64
 // the commit again, and it contains only this call, the failure becomes the result of the call.
 // Otherwise it is unknown which call is the reason. Then all calls are retried, and each is stored
 // alone.
-func commitFailure(d *durable, c *call, r rpc.Result, s group.CommitResult) *rpc.Failure {
+func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) *rpc.Failure {
 	f := notCommitted(s.Err)
 	switch {
 	case f.Retryable || f.Outcome != guarantee.NotCommitted:
 	case !s.Alone && !isRefused(s.Err):
 		d.activation.unsharedTurns.Store(maxUnsharedTurns)
 		return earlierTurnFailed()
-	case isRemembered(c) && c.transaction == nil && r.Fail == nil:
-		rememberRefusal(c, f)
+	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
+		c.rememberRefusal(f)
 		f.Retryable = true
 	}
 	return f
 }
 
 // mustRetry reports whether the turn has to run again after this result, because its transaction cannot be stored.
-func mustRetry(c *call, r rpc.Result) bool {
+func (c *call) mustRetry(r rpc.Result) bool {
 	return r.Fail != nil && r.Fail.RetryTransaction && c.transaction == nil
 }
 
@@ -137,7 +137,7 @@ var turnBackoff = guarantee.RetryPolicy{InitialBackoff: time.Millisecond, MaxBac
 
 // retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.
 // The caller keeps waiting.
-func retryTurn(c *call) {
+func (c *call) retryTurn() {
 	a := c.activation
 	a.shard.kind.metrics.Count(telemetry.Retry)
 	c.turn.span.End(connect.CodeAborted, "the turn runs again because of another transaction")
@@ -167,7 +167,7 @@ func retryTurn(c *call) {
 		return
 	}
 	put := func() {
-		if fail := deliver(a.shard, a.self.key, next); fail != nil {
+		if fail := a.shard.deliver(a.self.key, next); fail != nil {
 			next.answer(rpc.Failed(fail))
 		}
 	}

@@ -65,7 +65,7 @@ func (j *joining) Staged() {
 
 // commitsWith returns the commits of actors on other nodes that are stored together with a turn with these
 // parts.
-func commitsWith(d *durable, s *Scope, parts []transaction.Part) []state.Commit {
+func (d *durable) commitsWith(s *Scope, parts []transaction.Part) []state.Commit {
 	remote := remoteParts(parts)
 	if len(remote) == 0 && !s.isShared() {
 		return nil
@@ -118,7 +118,7 @@ func (s *Scope) handOverReads() *rpc.Failure {
 	if !mustStore(parts) && (len(parts) == 0 || a.durable == nil || !a.durable.hasPending()) {
 		return nil
 	}
-	if load(a) != nil {
+	if a.load() != nil {
 		return retryTransaction("%s cannot be loaded", a.self.Kind())
 	}
 	d := a.durable

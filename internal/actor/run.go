@@ -18,18 +18,18 @@ import (
 // first actor is locked instead (storer.go).
 func (a *activation) runTurns() {
 	for {
-		switch c, next := pop(a); next {
+		switch c, next := a.nextWork(); next {
 		case nextTurn:
-			if first := messageBefore(a, c); first != 0 {
-				handleAccepted(a, first, c)
+			if first := a.messageBefore(c); first != 0 {
+				a.handleAccepted(first, c)
 			} else {
 				c.runCall()
 			}
 		case nextBackground:
-			runBackground(a)
+			a.runBackground()
 		case nextClose:
-			if !gatherCalls(a.durable) {
-				closeGroup(a.durable)
+			if !a.durable.gatherCalls() {
+				a.durable.closeGroup()
 			}
 		case nextPassivation:
 			a.deactivate()
@@ -82,7 +82,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 // gatherCalls lets the callers that got the last replies make their next calls. One commit for all
 // of them costs little more than one for the first call. It returns true if a call has arrived. It
 // does nothing for an actor with one caller.
-func gatherCalls(d *durable) bool {
+func (d *durable) gatherCalls() bool {
 	if !d.participant.IsContended() {
 		return false
 	}
@@ -97,9 +97,9 @@ func gatherCalls(d *durable) bool {
 
 // closeGroup passes the turns of the actor on to the state store, because its mailbox is empty. If earlier ones could not be
 // stored, the memory is dropped.
-func closeGroup(d *durable) {
+func (d *durable) closeGroup() {
 	if d.err() != nil {
-		dropFailed(d.activation)
+		d.activation.dropFailed()
 	} else {
 		d.participant.Close()
 	}

@@ -154,7 +154,7 @@ func (s *Scope) leave() {
 }
 
 // newTransaction returns the identity of a transaction whose root is the call.
-func newTransaction(c *call) transaction.Info {
+func (c *call) newTransaction() transaction.Info {
 	a := c.activation
 	n := a.shard.node
 	info := transaction.Info{ID: transaction.ID{Session: n.id, Number: n.transactions.last.Add(1)}, Age: c.age,

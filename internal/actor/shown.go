@@ -43,11 +43,11 @@ func notShown(format string, args ...any) *rpc.Failure {
 func isNotShown(retry *rpc.Failure) bool { return retry.Code == connect.CodeFailedPrecondition }
 
 // isShown reports whether a call belongs to a transaction that is shown.
-func isShown(c *call) bool { return c.transaction != nil && c.transaction.IsShown() }
+func (c *call) isShown() bool { return c.transaction != nil && c.transaction.IsShown() }
 
 // joinShown prepares a call that a handler or the function of Show makes. The function waits for the handler of a one-way method,
 // because a person wants to see what that does.
-func joinShown(s *Scope, o *rpc.Call) *rpc.Failure {
+func (s *Scope) joinShown(o *rpc.Call) *rpc.Failure {
 	switch {
 	case o.Method.Streams:
 		return s.abort(notShown("%s replies with a stream", o.Method.Path()))
@@ -63,18 +63,18 @@ func joinShown(s *Scope, o *rpc.Call) *rpc.Failure {
 }
 
 // cannotUndo reports whether the call of a preview may change an actor without a state.
-func cannotUndo(c *call) bool {
+func (c *call) cannotUndo() bool {
 	return c.transaction.Showing == transaction.Shown && c.activation.shard.kind.newState == nil && !c.method.spec.Options.NoSideEffects
 }
 
-func refuseUnstored(c *call) *rpc.Failure {
+func (c *call) refuseUnstored() *rpc.Failure {
 	return notShown("%s may change an actor without a state, which nobody can undo: send it a message, or give the method the "+
 		"option NO_SIDE_EFFECTS", c.method.spec.Path())
 }
 
 // noteTask notes a message, a timer or a process of a turn, if a person may see it. The caller holds e.mu.
-func noteTask(c *call, e *effects, m *statev1.Message, task link.Task) {
-	if !isShown(c) && c.origin != originHook {
+func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
+	if !c.isShown() && c.origin != originHook {
 		return
 	}
 	shown := &linkv1.ShownTask{Message: proto.CloneOf(m)}
@@ -86,7 +86,7 @@ func noteTask(c *call, e *effects, m *statev1.Message, task link.Task) {
 
 // adoptHook makes the messages and timers of a hook a part of the turn for which the actor is activated, or its instance is
 // replaced. A person does not see those of a replacement, because they depend on earlier undos and not on the call.
-func adoptHook(c *call, hook *effects, replaces bool) {
+func (c *call) adoptHook(hook *effects, replaces bool) {
 	e := c.turn.effects()
 	e.durable, e.hasActivated, e.hasReplaced = hook.durable, !replaces, replaces
 	e.reserved, e.outbox = append(e.reserved, hook.reserved...), append(e.outbox, hook.outbox...)
@@ -96,7 +96,7 @@ func adoptHook(c *call, hook *effects, replaces bool) {
 }
 
 // describeWrite returns what the transaction changes of a locked actor, after the write of a call.
-func describeWrite(c *call, l *actorLock, publishes bool) *linkv1.ShownPart {
+func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	d, w := c.activation.durable, &l.writes[l.present-1]
 	if w.previous > 0 {
 		w.shown = proto.CloneOf(l.writes[w.previous-1].shown)

@@ -11,7 +11,7 @@ import (
 
 // stage ends the turn of a call that belongs to no transaction of another actor. It hands the changes over, unless the turn has
 // no answer.
-func stage(c *call, r rpc.Result) rpc.Result {
+func (c *call) stage(r rpc.Result) rpc.Result {
 	a := c.activation
 	e, retry := c.turn.end()
 	var s *Scope
@@ -24,13 +24,13 @@ func stage(c *call, r rpc.Result) rpc.Result {
 		retry = cmp.Or(retry, c.checkReads()) // otherwise the run would count as failed
 	}
 	if r.Fail != nil || retry != nil {
-		if r = rpc.Failed(turnFailure(c, r.Fail, retry, s)); !r.Fail.IsAnswer() {
-			undoTurn(a, e)
+		if r = rpc.Failed(c.turnFailure(r.Fail, retry, s)); !r.Fail.IsAnswer() {
+			a.undoTurn(e)
 			return rpc.Failed(c.notStored(r.Fail))
 		}
 	}
 	if s != nil && a.durable == nil && s.isStored() {
-		if load(a) != nil {
+		if a.load() != nil {
 			return rpc.Failed(retryTransaction("%s cannot be loaded", a.self.Kind()))
 		}
 		e.durable = a.durable
@@ -38,9 +38,9 @@ func stage(c *call, r rpc.Result) rpc.Result {
 	switch d := a.durable; {
 	case d == nil, e == nil && c.storesNothing && d.state == nil: // there is nothing to compare or to store
 	case s != nil && s.isLeft():
-		r = leaveToStorer(d, c, r, e)
+		r = d.leaveToStorer(c, r, e)
 	default:
-		r = stageTurn(d, c, r, e)
+		r = d.stageTurn(c, r, e)
 	}
 	if r.Fail != nil {
 		if !r.Fail.IsAnswer() {
@@ -49,7 +49,7 @@ func stage(c *call, r rpc.Result) rpc.Result {
 		return r
 	}
 	if len(c.turn.afterCommit) > 0 {
-		runAfterCommit(c)
+		c.runAfterCommit()
 	}
 	if e.deletes() {
 		a.retire()
@@ -59,7 +59,7 @@ func stage(c *call, r rpc.Result) rpc.Result {
 
 // turnFailure returns the failure of a turn whose handler has failed, or has to run again because of retry. s is its
 // transaction, or nil.
-func turnFailure(c *call, fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
+func (c *call) turnFailure(fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 	// The answer of the handler is not reliable if its shard is gone, or if its caller has left while it called other actors. The
 	// next run may have another result.
 	switch cause := c.turn.interruption(); {
@@ -76,7 +76,7 @@ func turnFailure(c *call, fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 
 // stageTurn hands over the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
 // commit, it is undone, and the caller gets the reason.
-func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
+func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	a, fail := d.activation, r.Fail
 	var s *Scope
 	var parts []transaction.Part
@@ -92,7 +92,7 @@ func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 			return r
 		}
 	}
-	delta, changes, unstorable := encodeTurn(d, c, r, e)
+	delta, changes, unstorable := d.encodeTurn(c, r, e)
 	if unstorable == nil {
 		if e != nil {
 			delta.Statements = e.statements
@@ -101,18 +101,18 @@ func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 			return r
 		}
 		if s != nil {
-			delta.With = commitsWith(d, s, parts)
+			delta.With = d.commitsWith(s, parts)
 		}
 		unstorable = d.checkSize(delta)
 	}
 	if unstorable != nil {
-		switch undoTurn(a, e); {
+		switch a.undoTurn(e); {
 		case s != nil && s.isShared(): // the turn may fit into a separate commit
 			return rpc.Failed(retryTransaction("%s", unstorable.Message))
 		case a.durable != d || fail != nil || !unstorable.Final:
 			return rpc.Failed(unstorable)
 		}
-		return stageTurn(d, c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
+		return d.stageTurn(c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
 	}
 	if delta.Reply != nil && fail != nil {
 		r = storedResult(delta.Reply) // the same error as for a repeat
@@ -125,13 +125,13 @@ func stageTurn(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 	d.base = delta.State
 	if r = d.stageResult(delta, r, after, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
 		d.base = before
-		undoTurn(a, nil)
+		a.undoTurn(nil)
 	}
 	return r
 }
 
 // runAfterCommit calls the functions of AfterCommit after a turn without changes, when earlier turns are stored.
-func runAfterCommit(c *call) {
+func (c *call) runAfterCommit() {
 	run := c.turn.takeAfterCommit(nil)
 	if d := c.activation.durable; d != nil {
 		d.participant.Lock()

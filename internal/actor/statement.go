@@ -87,7 +87,7 @@ func Execute(ctx context.Context, s state.Statement) error {
 	if fail != nil {
 		return fail.Err()
 	}
-	if e := t.effects(); e != nil && isShown(t.call) {
+	if e := t.effects(); e != nil && t.call.isShown() {
 		e.mu.Lock()
 		defer e.mu.Unlock()
 		e.shown = append(e.shown, &linkv1.ShownTask{Statement: transaction.EncodeStatement(s)})
@@ -122,7 +122,7 @@ func roomForStatements(have, more []state.Statement) *rpc.Failure {
 }
 
 // takeStatements returns the statements that a function of Atomically has to store with these parts.
-func takeStatements(s *Scope, err error, parts []transaction.Part) ([]state.Statement, *rpc.Failure) {
+func (s *Scope) takeStatements(err error, parts []transaction.Part) ([]state.Statement, *rpc.Failure) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var refused *rpc.Failure

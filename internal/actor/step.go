@@ -50,7 +50,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 	c.Level = guarantee.AtLeastOnce
 	c.method = newHostedMethod(Handler{spec: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {
 		turn := TurnFrom(ctx)
-		renewDeadline(turn.call, time.Now())
+		turn.call.renewDeadline(time.Now())
 		var d *durable
 		if fail := turn.change("a step", func(e *effects) *rpc.Failure { d = e.durable; return nil }); fail != nil {
 			return nil, fail.Err()

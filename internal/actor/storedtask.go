@@ -23,7 +23,7 @@ func (d *durable) nextTask() (c *call, next int64) {
 	now := a.shard.node.Clock.Now()
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if c := unfinishedCall(d); c != nil {
+	if c := d.unfinishedCall(); c != nil {
 		return c, 0
 	}
 	nextSent := d.resendDeadLetters(now)
@@ -56,13 +56,13 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 	task.ticks, task.next, err = timer.Ticks(row, now)
 	c := d.taskCall(originTimer, task, row)
 	if err != nil {
-		c.method, c.loadFailure = a.shard.kind.taskMethod, unreadableTimer(a.shard, name, err)
+		c.method, c.loadFailure = a.shard.kind.taskMethod, a.shard.unreadableTimer(name, err)
 	}
 	return c
 }
 
 // unreadableTimer is the failure of a timer whose calendar this node cannot read.
-func unreadableTimer(s *Shard, name string, err error) *rpc.Failure {
+func (s *Shard) unreadableTimer(name string, err error) *rpc.Failure {
 	return rpc.FailedPrecondition("the node %s cannot use the timer %q: %v", s.node.Node, name, err)
 }
 

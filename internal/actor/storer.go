@@ -39,25 +39,25 @@ func mayLeave(attempt int, storesItself bool) bool {
 }
 
 // mayBeKept reports whether the node of a called actor may store the transaction that the call begins.
-func mayBeKept(c *call) bool {
+func (c *call) mayBeKept() bool {
 	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
 		c.durable != nil && mayLeave(c.attempt, c.storesItself)
 }
 
 // leaveToStorer is stageTurn for a turn whose transaction another node stores. The actor is locked until the decision.
-func leaveToStorer(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
+func (d *durable) leaveToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	a, s := d.activation, e.scope.Load()
 	parts := s.close(false)
 	undo := func(why *rpc.Failure) rpc.Result {
-		undoTurn(a, e)
+		a.undoTurn(e)
 		return rpc.Failed(why)
 	}
 	if r.Fail != nil || e.deletion.wanted || len(e.statements) > 0 || s.root.isTooOld() {
 		return undo(s.storeItself("only the node of its first actor can store this result"))
 	}
-	delta, _, unstorable := encodeTurn(d, c, r, e)
+	delta, _, unstorable := d.encodeTurn(c, r, e)
 	if unstorable == nil {
-		if flush(d) != nil { // the other node must not store turns that may still fail
+		if d.flush() != nil { // the other node must not store turns that may still fail
 			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
 		}
 		unstorable = d.checkSize(delta)
@@ -65,7 +65,7 @@ func leaveToStorer(d *durable, c *call, r rpc.Result, e *effects) rpc.Result {
 	if unstorable != nil {
 		return undo(s.storeItself(unstorable.Message))
 	}
-	l, own, err := lockWith(d, s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
+	l, own, err := d.lockWith(s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
 	if err != nil {
 		return undo(s.storeItself(err.Error()))
 	}

@@ -33,7 +33,7 @@ func (o streamOwner) Ended(p *stream.Producer) {
 }
 
 // openStream creates the stream of a turn that is about to run.
-func openStream(c *call) (*stream.Producer, *rpc.Failure) {
+func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	a := c.activation
 	n := a.shard.node
 	if n.streams.Add(1) > maxStreams {
@@ -43,7 +43,7 @@ func openStream(c *call) (*stream.Producer, *rpc.Failure) {
 	}
 	config := stream.Config{Method: c.method.spec, Owner: streamOwner{a}, Turn: &c.turn,
 		Context: rpc.WithPrincipalOf(a.shard.ctx, c.Headers), MaxEvent: n.MaxMessage, Node: n.Node, Logger: n.Logger,
-		About: func(others ...any) []any { return aboutCall(c, others...) }}
+		About: func(others ...any) []any { return c.logFields(others...) }}
 	if c.stream != nil {
 		config.Deadline = c.stream.deadline
 	}

@@ -40,7 +40,7 @@ func New(c Config) *System {
 	}
 	if c.State != nil && c.Clock != nil {
 		n.journal = journal.New(c.State, sessions{n}, c.Clock, c.Logger)
-		n.journal.Unique, n.journal.Committed = uniqueFields(n), c.Metrics.Committed
+		n.journal.Unique, n.journal.Committed = n.uniqueFields(), c.Metrics.Committed
 	}
 	sys := &System{node: n}
 	if c.Clock != nil {
@@ -54,7 +54,7 @@ func New(c Config) *System {
 
 // Start starts the goroutines that passivate idle actors, remove unused ones from the store, and end streams.
 func (sys *System) Start() {
-	observe(sys.node)
+	sys.node.observeGauges()
 	sys.Tasks.Go(sys.sweep)
 	sys.Tasks.Go(sys.watchSuspension)
 	if sys.journal != nil {
@@ -84,7 +84,7 @@ const closeTimeout = 5 * time.Second
 func (sys *System) Close() (wait func()) {
 	shards := slices.Collect(sys.shards)
 	for _, s := range shards {
-		drop(s, rpc.ErrClosed)
+		s.drop(rpc.ErrClosed)
 	}
 	return func() { sys.wait(shards) }
 }
@@ -195,7 +195,7 @@ func (sys *System) Serve(id state.Shard, epoch uint64, afterCrash bool) {
 		sys.Tasks.Go(func() {
 			select {
 			case <-sys.Opened:
-				takeOver(s)
+				s.takeOver()
 			case <-s.ctx.Done():
 			}
 		})
@@ -205,7 +205,7 @@ func (sys *System) Serve(id state.Shard, epoch uint64, afterCrash bool) {
 // Drain implements placement.Host.
 func (sys *System) Drain(ctx context.Context, id state.Shard, epoch uint64) {
 	if s := sys.served(id); s != nil && s.epoch == epoch {
-		drain(s, ctx)
+		s.drain(ctx)
 		s.kind.shards[id.Number].CompareAndSwap(s, nil) // unless a newer ownership has replaced it
 	}
 }
@@ -213,7 +213,7 @@ func (sys *System) Drain(ctx context.Context, id state.Shard, epoch uint64) {
 // Drop implements placement.Host.
 func (sys *System) Drop(id state.Shard, epoch uint64) {
 	if s := sys.served(id); s != nil && s.epoch == epoch {
-		drop(s, rpc.ErrMoved)
+		s.drop(rpc.ErrMoved)
 		s.kind.shards[id.Number].CompareAndSwap(s, nil) // unless a newer ownership has replaced it
 	}
 }
@@ -293,7 +293,7 @@ func (sys *System) search(h *Hosted) {
 		for _, number := range shards {
 			from = number + 1
 			if s := h.Shard(number); s != nil {
-				keepUpShard(s, nil)
+				s.keepUp(nil)
 			}
 		}
 		more = len(shards) == agendaPage

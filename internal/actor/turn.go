@@ -33,16 +33,16 @@ func (c *call) runStages() rpc.Result {
 	}
 	// 3. A repeat of a call gets the stored reply.
 	if c.isDeduplicated {
-		if r, done := recall(c); done {
+		if r, done := c.recall(); done {
 			return r
 		}
 	}
 	// 4. A request about messages, timers or processes needs no handler. A preview runs none that it cannot undo.
 	if c.skipsHandler {
-		return changeTasks(a.durable, c)
+		return a.durable.changeTasks(c)
 	}
-	if c.transaction != nil && cannotUndo(c) {
-		return rpc.Failed(refuseUnstored(c))
+	if c.transaction != nil && c.cannotUndo() {
+		return rpc.Failed(c.refuseUnstored())
 	}
 	// 5. The actor gets an instance, unless it has one that fits its state.
 	if fail := a.ready(c); fail != nil {
@@ -56,7 +56,7 @@ func (c *call) runStages() rpc.Result {
 	if c.transaction != nil {
 		return c.prepare(r)
 	}
-	return stage(c, r)
+	return c.stage(r)
 }
 
 // runCall runs the turn of a call from the mailbox, and sends its result. It returns true if the result waits until something
@@ -75,7 +75,7 @@ func (c *call) runCall() (waits bool) {
 	}()
 	r := c.execute()
 	returned = true
-	return sendResult(c, r)
+	return c.sendResult(r)
 }
 
 // execute runs the turn of a call, a message or a timer, if this node owns the actor before and after it.
@@ -86,11 +86,11 @@ func (c *call) execute() rpc.Result {
 		return rpc.Failed(fail)
 	}
 	if c.isMessage {
-		renewDeadline(c, began)
+		c.renewDeadline(began)
 	}
 	r := c.runStages()
 	if c.keeps {
-		r = storeRead(c, r)
+		r = c.storeRead(r)
 	}
 	ended := time.Now()
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store
@@ -150,11 +150,11 @@ func (c *call) loadActor() *rpc.Failure {
 	a := c.activation
 	if d := a.durable; d != nil {
 		if d.reply = nil; d.err() != nil {
-			dropFailed(a)
+			a.dropFailed()
 		}
 	}
 	if c.loadFailure == nil && a.durable == nil && c.needsStore() {
-		return load(a)
+		return a.load()
 	}
 	return c.loadFailure
 }
@@ -177,7 +177,7 @@ func (c *call) handle() (r rpc.Result) {
 		}
 	}()
 	if a.refused.Load() != nil && c.transaction == nil {
-		if fail := refusalOf(c); fail != nil {
+		if fail := c.earlierRefusal(); fail != nil {
 			return rpc.Failed(fail) // the handler would have the same result
 		}
 	}
@@ -187,13 +187,13 @@ func (c *call) handle() (r rpc.Result) {
 	ctx := context.Context(&c.turn)
 	var events *stream.Producer
 	if c.method.spec.Streams {
-		if events, r.Fail = openStream(c); r.Fail != nil {
+		if events, r.Fail = c.openStream(); r.Fail != nil {
 			return r
 		}
 		ctx = events.HandlerContext()
 	}
 	if t := a.shard.node.Tracer; t != nil && len(c.Headers) > 0 {
-		ctx, c.turn.span = t.StartTurn(ctx, subject(c), c.Headers, c.durableOneWay() || c.origin == originProcess,
+		ctx, c.turn.span = t.StartTurn(ctx, c.spanSubject(), c.Headers, c.durableOneWay() || c.origin == originProcess,
 			c.origin == originTimer || c.origin == originProcess)
 	}
 	var reply proto.Message
@@ -205,12 +205,12 @@ func (c *call) handle() (r rpc.Result) {
 	}
 	switch {
 	case err != nil:
-		return rpc.Failed(handlerFailure(c, err))
+		return rpc.Failed(c.handlerFailure(err))
 	case events != nil && !events.IsFilled():
 		return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "an inbound interceptor returned no error, although there is no "+
 			"stream of %s: return what next returned, or an error", c.method.spec.Path()))
 	}
-	return takeReply(c, reply)
+	return c.takeReply(reply)
 }
 
 // panicked drops the instance after a panic of the handler, and returns the failure of the turn. It does not report the panic of a
@@ -220,18 +220,18 @@ func (c *call) panicked(p any) *rpc.Failure {
 	_, retry := c.turn.end() // before the memory is dropped, because goroutines of the handler may still load it
 	retry = cmp.Or(retry, c.checkReads())
 	if c.transaction != nil && a.durable != nil {
-		dropInstance(a) // the caller needs the version that the handler has read
+		a.dropInstance() // the caller needs the version that the handler has read
 	} else {
-		discardInstance(a)
+		a.discardInstance()
 	}
 	if retry != nil && retry.RetryTransaction {
-		a.shard.node.Logger.Debug("a handler panicked in a run that is repeated", aboutCall(c, "panic", p)...)
+		a.shard.node.Logger.Debug("a handler panicked in a run that is repeated", c.logFields("panic", p)...)
 		return retry
 	}
 	a.shard.kind.metrics.Count(telemetry.Panic)
 	a.shard.notify(NoticePanic, a.self.key, "the handler of "+c.method.spec.Name+" panicked", fmt.Sprint(p))
 	a.shard.node.Logger.Error("a handler panicked; the actor's memory is dropped",
-		aboutCall(c, "panic", p, "stack", string(debug.Stack()))...)
+		c.logFields("panic", p, "stack", string(debug.Stack()))...)
 	return cmp.Or(retry, &rpc.Failure{
 		Code: connect.CodeInternal,
 		Message: fmt.Sprintf("the handler of %s.%s panicked; its stack is in the log of node %s", a.self.Kind(),
@@ -241,7 +241,7 @@ func (c *call) panicked(p any) *rpc.Failure {
 }
 
 // handlerFailure returns the failure of a call whose handler or interceptors have returned an error.
-func handlerFailure(c *call, err error) *rpc.Failure {
+func (c *call) handlerFailure(err error) *rpc.Failure {
 	if c.activation.shard.node.inbound != nil && !c.reached {
 		// The error of an interceptor is not a reply of the actor. It must not be stored, because the
 		// interceptor may accept a repeat of the call.
@@ -258,7 +258,7 @@ func handlerFailure(c *call, err error) *rpc.Failure {
 // takeReply returns the result of a call whose handler has succeeded. It shares no memory with the actor, unless the method is
 // immutable, because later turns may change that memory. A reply is encoded here or never. takeReply refuses one that is nil,
 // too large or not encodable, or that has the wrong type. Only an interceptor can return another type.
-func takeReply(c *call, reply proto.Message) rpc.Result {
+func (c *call) takeReply(reply proto.Message) rpc.Result {
 	spec, limit := c.method.spec, c.activation.shard.node.MaxMessage
 	if !spec.Replies() {
 		return rpc.Result{}
@@ -318,6 +318,6 @@ func (c *call) abandonTurn() *rpc.Failure {
 	if s := c.turn.scope(); s != nil {
 		s.leave()
 	}
-	discardInstance(a)
+	a.discardInstance()
 	return c.notStored(endedGoroutine(c.method.spec))
 }

@@ -57,7 +57,7 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 // undoAnswer undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
 func (d *durable) undoAnswer() {
 	if d.restore(d.base, d.isChanged()) != nil {
-		forget(d.activation)
+		d.activation.dropMemory()
 	}
 }
 
@@ -88,7 +88,7 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 		if p := recover(); p != nil {
 			fail = a.activationPanicked(p)
 		} else if !returned { // a hook has called runtime.Goexit
-			forget(a)
+			a.dropMemory()
 		}
 		if fail != nil && a.lock != nil {
 			c.turn.effects().cancel(a.shard.outbox) // those of the hooks
@@ -108,12 +108,12 @@ func (a *activation) tryOnUndo() (ok bool) {
 	defer func() {
 		if p := recover(); p != nil {
 			a.shard.notify(NoticePanic, a.self.key, "OnUndo panicked", fmt.Sprint(p))
-			a.shard.node.Logger.Error("OnUndo panicked; the actor is created again", about(a, "panic", p, "stack", string(debug.Stack()))...)
+			a.shard.node.Logger.Error("OnUndo panicked; the actor is created again", a.logFields("panic", p, "stack", string(debug.Stack()))...)
 		}
 	}()
 	err := a.runOnUndo()
 	if err != nil {
-		a.shard.node.Logger.Warn("OnUndo failed; the actor is created again", about(a, "error", err)...)
+		a.shard.node.Logger.Warn("OnUndo failed; the actor is created again", a.logFields("error", err)...)
 	}
 	return err == nil
 }
@@ -145,7 +145,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	a.runPassivator(keep, joined)
 	d.state = kind.newState() // goroutines of the old instance may still use the old message
 	if err := proto.Unmarshal(d.base, d.state); err != nil {
-		forget(a)
+		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
 	if fail := a.construct(d.state, keep, joined); fail != nil {
@@ -158,7 +158,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	d.isTentative = !bytes.Equal(before, d.base) || joined != nil && joined.hasReplaced()
 	if err := a.runOnUndo(); err != nil {
 		a.runPassivator(keep, joined)
-		forget(a)
+		a.dropMemory()
 		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
 	}
 	kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
@@ -177,7 +177,7 @@ func (c *call) hasReplaced() bool {
 func (d *durable) adopt() *rpc.Failure {
 	a, before := d.activation, d.base
 	if fail := d.rebase(d.state); fail != nil {
-		forget(a)
+		a.dropMemory()
 		return fail
 	}
 	finder := a.shard.kind.aliases()

@@ -10,7 +10,7 @@ import (
 )
 
 // uniqueFields tells a journal what it has to know about the unique fields of all kinds.
-func uniqueFields(n *node) journal.Unique {
+func (n *node) uniqueFields() journal.Unique {
 	return journal.Unique{
 		Admit: func(ctx context.Context, kind string) error {
 			return n.excludeOlderHosts(ctx, kind, aUniqueValue).Err()
@@ -30,7 +30,7 @@ func uniqueFields(n *node) journal.Unique {
 
 // claimAll stores a turn of the upkeep, which also claims the values of all unique fields. The earlier turns are
 // stored first. The error names the other actor if two have the same value.
-func claimAll(d *durable, t journal.Delta) (err error) {
+func (d *durable) claimAll(t journal.Delta) (err error) {
 	n := d.activation.shard.node
 	n.workers.yield(d.activation)
 	_ = d.participant.Settle() // the hand-over returns the error

@@ -12,7 +12,7 @@ import (
 // end ends the lock of an actor after the decision about its transaction.
 func (l *actorLock) end() {
 	a := l.activation
-	if a.durable == nil && l.isOpen() && load(a) != nil {
+	if a.durable == nil && l.isOpen() && a.load() != nil {
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		l.decision = nil
@@ -73,9 +73,9 @@ func (l *actorLock) settle() error {
 	switch {
 	case err != nil:
 		a.shard.noteFence(err)
-		forget(a)
+		a.dropMemory()
 	case !known:
-		reload(a)
+		a.reload()
 	case l.present != shown:
 		_ = l.show(shown)
 	}
@@ -134,11 +134,11 @@ func (l *actorLock) show(n int) *rpc.Failure {
 		d.base = l.writes[n-1].state
 	}
 	if err := d.rollback(); err != nil {
-		forget(a)
+		a.dropMemory()
 		return retryTransaction("the earlier state of %s cannot be restored: %v", a.self.Kind(), err)
 	}
 	if l.needsNewInstance() {
-		discardInstance(a)
+		a.discardInstance()
 	}
 	return nil
 }

@@ -12,8 +12,8 @@ import (
 
 // This file deletes actors whose lifetime has ended.
 
-// keepUpShard starts the upkeep of the actors of a shard that are due for it. If wg is not nil, it waits until the results are stored.
-func keepUpShard(s *Shard, wg *sync.WaitGroup) {
+// keepUp starts the upkeep of the actors of a shard that are due for it. If wg is not nil, it waits until the results are stored.
+func (s *Shard) keepUp(wg *sync.WaitGroup) {
 	for e, err := range s.storedAgenda {
 		if err != nil {
 			s.node.Logger.Debug("the agenda of a shard cannot be read; trying again later", "kind", s.id.Kind,
@@ -36,10 +36,10 @@ func keepUpShard(s *Shard, wg *sync.WaitGroup) {
 			w.chores = append(w.chores, func(a *activation, fail *rpc.Failure) {
 				defer finish()
 				if fail == nil {
-					keepUp(a)
+					a.keepUp()
 				}
 				if wg != nil {
-					_ = flush(a.durable) // after an error, the actor stays due
+					_ = a.durable.flush() // after an error, the actor stays due
 				}
 			})
 		})
@@ -57,14 +57,14 @@ func (sys *System) KeepUpShard(id state.Shard, wg *sync.WaitGroup) bool {
 	if s == nil || s.phase.Load() != shardServing {
 		return false
 	}
-	keepUpShard(s, wg)
+	s.keepUp(wg)
 	return s.phase.Load() == shardServing
 }
 
 // keepUp deletes or removes the actor if its lifetime has ended. No handler runs meanwhile.
-func keepUp(a *activation) {
+func (a *activation) keepUp() {
 	d := a.durable
-	if flush(d) != nil || a.durable != d {
+	if d.flush() != nil || a.durable != d {
 		return
 	}
 	d.participant.Lock()
@@ -72,11 +72,11 @@ func keepUp(a *activation) {
 	d.participant.Unlock()
 	switch {
 	case lifetime == journal.Outdated:
-		stageUpdate(a, outbox.Update{Changes: old})
+		a.stageUpdate(outbox.Update{Changes: old})
 	case lifetime == journal.Removable:
-		removeStored(a)
-	case lifetime == journal.Expired && !isUsed(a):
-		expire(a)
+		a.removeStored()
+	case lifetime == journal.Expired && !a.isUsed():
+		a.expire()
 	case lifetime == journal.Lives && len(d.base) > 0:
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()
@@ -91,7 +91,7 @@ func keepUp(a *activation) {
 
 // isUsed reports whether somebody uses the actor now. Calls in the mailbox have arrived before the actor was deleted,
 // so they must find it.
-func isUsed(a *activation) bool {
+func (a *activation) isUsed() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.head != nil || len(a.streams) > 0
@@ -99,7 +99,7 @@ func isUsed(a *activation) bool {
 
 // expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
 // kept it.
-func expire(a *activation) {
+func (a *activation) expire() {
 	if a.durable.stageDelta(journal.Delta{}, a.whenStored(nil)) == nil {
 		a.durable.base = nil
 		a.retire()
@@ -107,7 +107,7 @@ func expire(a *activation) {
 }
 
 // removeStored removes what the store has about an actor without a state.
-func removeStored(a *activation) {
+func (a *activation) removeStored() {
 	a.shard.node.workers.yield(a)
 	d := a.durable
 	d.participant.Lock()
@@ -116,7 +116,7 @@ func removeStored(a *activation) {
 	if err != nil {
 		a.shard.noteFence(err)
 		a.shard.node.Logger.Debug("an actor without a state cannot be removed from the store; trying again later",
-			about(a, "error", err)...)
-		forget(a)
+			a.logFields("error", err)...)
+		a.dropMemory()
 	}
 }

@@ -210,7 +210,7 @@ func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.
 		return
 	}
 	delete(r.retries, shard)
-	result, err := actor.Refresh(served, pass.GetFeatures(), pass.GetActivates())
+	result, err := served.Refresh(pass.GetFeatures(), pass.GetActivates())
 	if err != nil {
 		r.Logger.Debug("a pass over the actors of a shard was interrupted", "shard", shard.String(), "error", err)
 		return

@@ -76,7 +76,7 @@ func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Conte
 	if err != nil {
 		return err
 	}
-	return actor.Show(ctx, r.Calls.Actors, name, transaction.Shown, func(ctx context.Context) error {
+	return r.Calls.Actors.Show(ctx, name, transaction.Shown, func(ctx context.Context) error {
 		result, err := r.describeRun(ctx, nil, fn)
 		if err != nil {
 			return err

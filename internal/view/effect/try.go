@@ -13,7 +13,6 @@ import (
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -152,7 +151,7 @@ func (t *trial) run(ctx context.Context, showing transaction.Showing, accept fun
 		defer cancel()
 	}
 	name := hex.EncodeToString(t.identity)
-	err := actor.Show(ctx, t.runner.Calls.Actors, name, showing, func(ctx context.Context) (err error) {
+	err := t.runner.Calls.Actors.Show(ctx, name, showing, func(ctx context.Context) (err error) {
 		t.result = TryResult{}
 		t.latest, err = t.runner.describeRun(ctx, t.Request, func(ctx context.Context) error {
 			if t.isRemembered() {
