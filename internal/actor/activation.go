@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/workers"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -40,7 +41,7 @@ type activation struct {
 	// the goroutine that runs the activation uses these two fields.
 	actor   any
 	durable *durable
-	jobLink
+	workers.Link
 	recovering
 }
 
@@ -86,9 +87,9 @@ func (a *activation) wake(quick bool) {
 	a.phase = phaseRunning
 	a.shard.enter()
 	if quick {
-		a.shard.node.workers.share(a)
+		a.shard.node.workers.Share(a)
 	} else {
-		a.shard.node.workers.run(a)
+		a.shard.node.workers.Run(a)
 	}
 }
 
@@ -231,7 +232,7 @@ func (a *activation) wakeBackground() {
 // grows with each failure until a commit succeeds. At most one retry is planned at a time. It replaces the
 // actor's entry in the agenda, because that entry may come from a turn that was not stored.
 func (a *activation) retryBackground() {
-	a.shard.agenda.set(a.self.key, 0)
+	a.shard.agenda.Set(a.self.key, 0)
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.background.retryPlanned {

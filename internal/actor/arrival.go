@@ -49,7 +49,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 	}
 	if o.Transaction != nil {
 		c.extras().transaction = o.Transaction
-		s.node.transactions.calls(o.Transaction.ID, s.node.id)
+		s.node.transactions.AddCalled(o.Transaction.ID, s.node.id)
 	}
 	if o.IsOneWay() {
 		return rpc.Failed(s.deliver(o.Key, c))

@@ -51,7 +51,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	age := transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	name = cmp.Or(name, fmt.Sprintf("atomically/%d/%x", age.Began, age.Random))
 	for attempt, storesItself := 0, false; ; attempt++ {
-		id := transaction.ID{Session: sys.id, Number: sys.transactions.last.Add(1)}
+		id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
 		locksReads := attempt > 0 || showing != transaction.NotShown
 		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Showing: showing}, sys.node, nil, nil)
 		s.name, s.place = name, transaction.RootPlace(1)
@@ -79,7 +79,7 @@ func (sys *System) atomically(ctx context.Context, s *Scope, fn func(context.Con
 	defer stop(rpc.ErrTurnEnded)
 	run := functionRun{scope: s, began: time.Now()}
 	s.stop = stop
-	sys.transactions.open(s.ID, s)
+	sys.transactions.Open(s.ID, s)
 	defer func() { sys.Decide(s.ID, run.decision) }()
 	returned := false
 	defer func() {

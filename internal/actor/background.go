@@ -54,7 +54,7 @@ func (a *activation) runBackground() {
 func (a *activation) runNextTask() {
 	d := a.durable
 	if a.shard.IsPaused() {
-		a.shard.agenda.set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
+		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
 		return
 	}
 	c, next := d.nextTask()
@@ -74,7 +74,7 @@ func (a *activation) runNextTask() {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.set(a.self.key, earliest(next, d.startProcesses(now)))
+	a.shard.agenda.Set(a.self.key, earliest(next, d.startProcesses(now)))
 }
 
 // takeChore removes the next chore and returns it, or nil.

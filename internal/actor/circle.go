@@ -16,7 +16,7 @@ import (
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
 	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO {
-		if s, _ := n.transactions.rootOf(id).(*Scope); s != nil {
+		if s := n.transactions.RootOf(id); s != nil {
 			s.isInCircle.Store(true)
 			s.abort(retryTransaction("it waits in a circle"))
 		}
@@ -42,7 +42,7 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 // describeTransaction returns what a transaction waits for that this node decides about.
 func (n *node) describeTransaction(id transaction.ID) *linkv1.Holder {
 	h := &linkv1.Holder{Waits: n.waits.describe(waiter{transaction: id})}
-	if s, _ := n.transactions.rootOf(id).(*Scope); s != nil && s.turn != nil && !s.turn.hasEnded() {
+	if s := n.transactions.RootOf(id); s != nil && s.turn != nil && !s.turn.hasEnded() {
 		c := s.turn.call
 		h.Waits = n.waits.describe(waiter{actor: c.activation})
 		h.RootTurn = &linkv1.RootTurn{IsShared: s.followsTurns(), IsNested: len(c.Chain) > 0, Undos: c.circles}

@@ -119,7 +119,7 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 
 // settled waits until the turns of an actor are stored.
 func (d *durable) settled() taskResult {
-	d.activation.shard.node.workers.yield(d.activation)
+	d.activation.shard.node.workers.Yield(d.activation)
 	if d.flush() != nil {
 		return taskDelayed
 	}

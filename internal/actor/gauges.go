@@ -47,7 +47,7 @@ func (h *Hosted) count() (l Load) {
 	for s := range h.served {
 		l.Shards++
 		l.undelivered += int(s.outbox.Undelivered())
-		scheduled, late := s.agenda.count()
+		scheduled, late := s.agenda.Count()
 		l.scheduled, l.overdue = l.scheduled+scheduled, max(l.overdue, late)
 		for _, a := range s.all() {
 			l.add(a.status(), now)

@@ -28,7 +28,7 @@ func (d *durable) stageDelta(t journal.Delta, after func(error)) *rpc.Failure {
 // called actors. The earlier turns of the actors are stored first.
 func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), s *Scope, parts []transaction.Part) rpc.Result {
 	if t.Alone = d.mayBeRefused(t, parts); t.Alone {
-		d.activation.shard.node.workers.yield(d.activation)
+		d.activation.shard.node.workers.Yield(d.activation)
 		_ = d.participant.Settle() // the hand-over returns the error
 		for _, p := range parts {
 			if c, ok := p.Local.(*calledActor); ok {
@@ -52,7 +52,7 @@ func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), 
 func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts []transaction.Part,
 	reply *group.HeldReply) *rpc.Failure {
 	a := d.activation
-	a.shard.node.workers.yield(a) // the hand-over may wait for the state store
+	a.shard.node.workers.Yield(a) // the hand-over may wait for the state store
 	var shared group.Joiner
 	var called []group.Called
 	if s != nil {

@@ -42,11 +42,11 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 
 // Begin waits until the earlier calls of the handler have returned.
 func (s *Scope) Begin(ctx context.Context) *rpc.Failure {
-	if !s.slot.try() && !s.slot.take(ctx) { // try needs no ctx.Done, which creates timers
+	if !s.slot.Try() && !s.slot.Take(ctx) { // Try needs no ctx.Done, which creates timers
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
 	}
 	if retry := s.aborted(); retry != nil {
-		s.slot.release()
+		s.slot.Release()
 		return retry
 	}
 	return nil
@@ -137,7 +137,7 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 // Calls registers that a call of the transaction goes to the node with this session. It returns a failure if the transaction has
 // ended, because nobody would tell that node the decision.
 func (s *Scope) Calls(session string) *rpc.Failure {
-	if !s.node.transactions.calls(s.ID, session) {
+	if !s.node.transactions.AddCalled(s.ID, session) {
 		return retryTransaction("it has ended before the call")
 	}
 	return nil
@@ -146,7 +146,7 @@ func (s *Scope) Calls(session string) *rpc.Failure {
 // Returned adds the parts and statements that a call has returned to the transaction, and lets the next call begin. It returns
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
-	defer s.slot.release()
+	defer s.slot.Release()
 	changes, fail := cmp.Or(r.Changes, new(transaction.Changes)), r.Fail
 	if fail != nil && s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
 		fail = notShown("%s: update all nodes", fail.Message)

@@ -27,7 +27,7 @@ func (a *activation) load() *rpc.Failure {
 		return rpc.Refuse(connect.CodeFailedPrecondition,
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
-	n.workers.yield(a)
+	n.workers.Yield(a)
 	ctx, cancel := context.WithTimeout(a.shard.ctx, loadTimeout)
 	defer cancel()
 	j, err := n.journal.Load(ctx, state.Actor{Shard: a.shard.id, Key: a.self.key}, a.shard.fence(), a.shard.kind.index)

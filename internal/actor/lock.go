@@ -115,7 +115,7 @@ func (a *activation) lockFor(info transaction.Info, place transaction.Place) *ac
 		l.base = a.durable.base
 	}
 	a.shard.enter() // a drain waits for the decision
-	decided := a.shard.node.transactions.lock(info.ID, l)
+	decided := a.shard.node.transactions.AddLock(info.ID, l)
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if decided == nil && a.shard.phase.Load() == shardGone {

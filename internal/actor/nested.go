@@ -50,7 +50,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, nil // the message is sent after the turn, so no actor of the chain waits for it
 	}
 	a := t.call.activation
-	a.shard.node.workers.yield(a)
+	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)
 	if !joins {
 		a.shard.kind.rehearsal.keep(t.call)
@@ -320,7 +320,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 	root.turns++
 	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
 	s.mayBeKept = root.view.IsEmpty() && t.call.mayBeKept()
-	t.call.activation.shard.node.transactions.open(root.ID, s)
+	t.call.activation.shard.node.transactions.Open(root.ID, s)
 	e.scope.Store(s)
 	return nil
 }

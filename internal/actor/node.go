@@ -11,6 +11,9 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/registry"
+	"github.com/cajun-go/cajun/internal/actor/slots"
+	"github.com/cajun-go/cajun/internal/actor/workers"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -100,16 +103,16 @@ type node struct {
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause
 
-	workers      workers
+	workers      workers.Pool
 	outboxes     *outbox.Workers
 	suspects     outbox.Line
-	transactions transactions
+	transactions registry.Registry[Scope, actorLock]
 	waits        waits
 	marks        maphash.Seed // see durable.mark
 	members      membersRefresher
 	// loads has a token for each actor that is being loaded without a call. readers has a token for
 	// each agenda that is being read.
-	loads, readers slots
+	loads, readers slots.Slots
 	places         *process.Places
 	waiters        sync.Pool // of *rpc.Waiter
 
@@ -132,7 +135,7 @@ func (n *node) Streams() int64 { return n.streams.Load() }
 type membersRefresher struct {
 	ownerships atomic.Uint64 // the number of ownerships that the node has begun
 	covered    atomic.Uint64 // the number of ownerships that began before the latest refresh
-	slot       slots         // holds a token during a refresh
+	slot       slots.Slots   // holds a token during a refresh
 }
 
 // refreshMembers makes sure that the node's list of members was read after the fence of an ownership was
@@ -144,10 +147,10 @@ func (n *node) refreshMembers(ctx context.Context, ownership uint64) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	if !l.slot.take(ctx) {
+	if !l.slot.Take(ctx) {
 		return ctx.Err()
 	}
-	defer l.slot.release()
+	defer l.slot.Release()
 	if ownership <= l.covered.Load() {
 		return nil
 	}
@@ -182,7 +185,7 @@ func (n *node) transactionLimits() state.Limits {
 // Decide ends a transaction. It sends the decision to the locked actors of this node, and to the other nodes that take
 // part. It waits for no answers, because a node that misses the decision asks for it.
 func (n *node) Decide(id transaction.ID, d transaction.Decision) {
-	locks, called := n.transactions.decide(id, d)
+	locks, called := n.transactions.Decide(id, d)
 	for _, l := range locks {
 		l.decide(d)
 	}
@@ -195,15 +198,18 @@ func (n *node) Decide(id transaction.ID, d transaction.Decision) {
 
 // isOver reports whether this node knows that no further call can belong to a transaction.
 func (n *node) isOver(id transaction.ID) bool {
-	return n.transactions.hasEnded(id) || n.View.Find(id.Session) == nil
+	return n.transactions.HasEnded(id) || n.View.Find(id.Session) == nil
 }
 
 // Decision returns whether a transaction of this node is still open. The node does not remember the results of ended
 // transactions, so the inquirer must look into the state store. If contended is true, an older transaction waits. The
 // running turn is then undone and retried later.
 func (n *node) Decision(id transaction.ID, contended bool) transaction.Decision {
-	open := n.transactions.isOpen(id, contended)
-	return transaction.Decision{Open: open, Unknown: !open}
+	root := n.transactions.RootOf(id)
+	if root != nil && contended {
+		root.abort(retryTransaction("an older transaction needs an actor that is locked"))
+	}
+	return transaction.Decision{Open: root != nil, Unknown: root == nil}
 }
 
 // inquire asks the node of a transaction's root for the decision.
@@ -239,10 +245,10 @@ const agendaPage = 1000
 func (n *node) readAgenda(ctx context.Context, id state.Shard, after string) ([]state.Entry, error) {
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	if !n.readers.take(ctx) {
+	if !n.readers.Take(ctx) {
 		return nil, ctx.Err()
 	}
-	defer n.readers.release()
+	defer n.readers.Release()
 	return n.State.Agenda(ctx, id, after, agendaPage)
 }
 

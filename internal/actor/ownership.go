@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/state"
 )
@@ -28,7 +29,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(m *statev1.Message, reason string) {
 			s.notify(NoticeDeadLetter, "", "a message to "+m.GetKind()+"."+m.GetMethod()+" failed again and again", reason)
 		}})
-	s.agenda.clock, s.agenda.loader = n.Clock, s
+	s.agenda = agenda.New(n.Clock, s)
 	s.processes = newProcesses(s)
 	return s
 }
@@ -49,13 +50,13 @@ func (s *Shard) takeOver() {
 				return
 			}
 		case e.Agenda.Due == journal.AtOnce || e.Agenda.Dead > 0:
-			if !s.node.loads.take(s.ctx) {
+			if !s.node.loads.Take(s.ctx) {
 				return
 			}
 			loading.Add(1)
-			s.wakeInSlot(e.Key, loading.Done)
+			s.WakeInSlot(e.Key, loading.Done)
 		case e.Agenda.Due != 0 && !journal.IsUpkeep(e.Agenda):
-			s.agenda.advance(e.Key, e.Agenda.Due*1e6)
+			s.agenda.Advance(e.Key, e.Agenda.Due*1e6)
 		}
 	}
 	loading.Wait()
@@ -113,7 +114,7 @@ func (s *Shard) drop(cause error) {
 	s.phase.Store(shardGone)
 	s.mu.Unlock()
 	s.cancel(cause)
-	s.agenda.stop()
+	s.agenda.Stop()
 	all := s.all()
 	for _, a := range all {
 		a.cancelTurn(cause)

@@ -112,7 +112,7 @@ func (a *processActor) Steps(number uint64) map[string]*statev1.Step {
 }
 
 // Yield implements process.Actor.
-func (a *processActor) Yield() { a.activation.shard.node.workers.yield(a.activation) }
+func (a *processActor) Yield() { a.activation.shard.node.workers.Yield(a.activation) }
 
 // ForgetPast implements process.Actor.
 func (a *processActor) ForgetPast() []journal.Change {

@@ -21,7 +21,7 @@ func (t *Turn) BeforeQuery() *rpc.Failure {
 	if c.durable == nil || !c.durable.participant.IsPending() {
 		return nil
 	}
-	c.activation.shard.node.workers.yield(c.activation)
+	c.activation.shard.node.workers.Yield(c.activation)
 	if c.durable.participant.Settle() != nil {
 		t.retry(retryTransaction("an earlier turn of %s could not be stored", c.activation.self.Kind()))
 	}

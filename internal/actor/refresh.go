@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/features"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -40,7 +41,7 @@ type Refreshed struct {
 // an error if it has not reached the last actor, for example because the shard has moved to another node. Failures of
 // single actors do not stop it.
 func (s *Shard) Refresh(featuresOfPass []string, activates bool) (Refreshed, error) {
-	p := &shardPass{shard: s, slots: make(slots, maxRefreshes),
+	p := &shardPass{shard: s, slots: make(slots.Slots, maxRefreshes),
 		activates: activates, renews: slices.Contains(featuresOfPass, features.IndexFeature(expiry))}
 	for after := ""; ; {
 		began := time.Now()
@@ -72,7 +73,7 @@ type shardPass struct {
 	// renews is true if the ttl of the actors begins with the pass.
 	renews bool
 	// slots has a token for each actor that is being refreshed.
-	slots  slots
+	slots  slots.Slots
 	mu     sync.Mutex
 	result Refreshed
 }
@@ -91,14 +92,14 @@ func (p *shardPass) check(stored state.Stored) bool {
 		p.ended(stored.Key, false, err)
 		return true
 	}
-	if !p.slots.take(p.shard.ctx) {
+	if !p.slots.Take(p.shard.ctx) {
 		return false
 	}
 	var once sync.Once
 	end := func(isStored bool, err error) {
 		once.Do(func() {
 			p.ended(stored.Key, isStored, err)
-			p.slots.release()
+			p.slots.Release()
 		})
 	}
 	timer := time.AfterFunc(refreshTimeout, func() { end(false, fmt.Errorf("the actor was busy for %v", refreshTimeout)) })
@@ -118,12 +119,12 @@ func (p *shardPass) check(stored state.Stored) bool {
 // wait waits until no actor is being refreshed. It returns false if the shard is gone.
 func (p *shardPass) wait() bool {
 	for range cap(p.slots) {
-		if !p.slots.take(p.shard.ctx) {
+		if !p.slots.Take(p.shard.ctx) {
 			return false
 		}
 	}
 	for range cap(p.slots) {
-		p.slots.release()
+		p.slots.Release()
 	}
 	return true
 }

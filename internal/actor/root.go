@@ -99,7 +99,7 @@ func (c *call) checkReads() *rpc.Failure {
 	if a.durable == nil {
 		return nil
 	}
-	a.shard.node.workers.yield(a)
+	a.shard.node.workers.Yield(a)
 	switch err := a.durable.participant.Settle(); {
 	case isOutdated(err):
 		return earlierTurnConflicted()

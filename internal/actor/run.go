@@ -44,12 +44,12 @@ func (a *activation) runTurns() {
 	}
 }
 
-// run runs turns until the activation has no more work.
-func (a *activation) run() {
+// Run runs turns until the activation has no more work.
+func (a *activation) Run() {
 	returned := false
 	defer func() {
 		if !returned { // a handler has called runtime.Goexit, and calls may wait in the mailbox
-			a.shard.node.workers.run(a)
+			a.shard.node.workers.Run(a)
 			return
 		}
 		a.shard.leave()
@@ -71,7 +71,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 		}
 		a.mu.Unlock()
 		if more {
-			a.shard.node.workers.run(a)
+			a.shard.node.workers.Run(a)
 			return
 		}
 		a.shard.leave()

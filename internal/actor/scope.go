@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -37,7 +38,7 @@ type Scope struct {
 	// isInCircle is true if the root is undone because it has waited in a circle.
 	isInCircle atomic.Bool
 	// slot holds a token while a call runs. The calls of a transaction run one after the other.
-	slot slots
+	slot slots.Slots
 
 	mu   sync.Mutex
 	view *transaction.View
@@ -62,7 +63,7 @@ type methodOf struct {
 }
 
 func newScope(info transaction.Info, n *node, t *Turn, relies []transaction.Version) *Scope {
-	return &Scope{Info: info, node: n, turn: t, slot: make(slots, 1),
+	return &Scope{Info: info, node: n, turn: t, slot: make(slots.Slots, 1),
 		view: transaction.NewView(relies)}
 }
 
@@ -157,7 +158,7 @@ func (s *Scope) leave() {
 func (c *call) newTransaction() transaction.Info {
 	a := c.activation
 	n := a.shard.node
-	info := transaction.Info{ID: transaction.ID{Session: n.id, Number: n.transactions.last.Add(1)}, Age: c.age,
+	info := transaction.Info{ID: transaction.ID{Session: n.id, Number: n.transactions.NextNumber()}, Age: c.age,
 		Root:      a.path(),
 		LockReads: c.attempt > 0}
 	if info.Age == (transaction.Age{}) {

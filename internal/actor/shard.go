@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
@@ -51,7 +52,7 @@ type Shard struct {
 	cancel context.CancelCauseFunc
 
 	outbox    *outbox.Outbox
-	agenda    agenda
+	agenda    *agenda.Agenda
 	failing   failing
 	processes *process.Processes
 
@@ -188,7 +189,7 @@ func (s *Shard) Delivers(awaited bool) bool {
 	return s.admits(awaited) && !s.IsPaused()
 }
 
-// IsPaused implements outbox.Shard and loader.
+// IsPaused implements outbox.Shard and agenda.Loader.
 func (s *Shard) IsPaused() bool { return s.node.paused.Load() }
 
 // IsGone implements outbox.Shard.
@@ -232,11 +233,11 @@ func (s *Shard) addWork(key string, add func(*activation)) {
 	}
 }
 
-// tryLoadSlot implements loader.
-func (s *Shard) tryLoadSlot() bool { return s.node.loads.try() }
+// TryLoadSlot implements agenda.Loader.
+func (s *Shard) TryLoadSlot() bool { return s.node.loads.Try() }
 
-// wakeInSlot loads an actor, and starts its background work. It calls done when the actor is loaded or the shard is gone.
-func (s *Shard) wakeInSlot(key string, done func()) {
+// WakeInSlot loads an actor, and starts its background work. It calls done when the actor is loaded or the shard is gone.
+func (s *Shard) WakeInSlot(key string, done func()) {
 	s.inSlot(key, done, func(a *activation, finish func()) {
 		if a.background.loaded {
 			finish()
@@ -250,7 +251,7 @@ func (s *Shard) wakeInSlot(key string, done func()) {
 // inSlot is addWork for a caller that has taken a slot. The work calls finish, which releases the slot and calls done. That also
 // happens when the shard is gone. A busy actor releases the slot at once, so that other actors do not wait for its handler.
 func (s *Shard) inSlot(key string, done func(), add func(a *activation, finish func())) {
-	release := sync.OnceFunc(s.node.loads.release)
+	release := sync.OnceFunc(s.node.loads.Release)
 	finish := sync.OnceFunc(func() {
 		release()
 		done()

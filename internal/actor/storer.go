@@ -8,6 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/workers"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/deadline"
@@ -73,20 +74,20 @@ func (d *durable) leaveToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	s.isStaged, s.root.running = true, nil
 	d.participant.Unlock()
 	l.isSent, l.root = true, &remoteRoot{call: c}
-	a.shard.node.workers.run(&storing{scope: s, parts: append(parts, own)})
+	a.shard.node.workers.Run(&storing{scope: s, parts: append(parts, own)})
 	return r
 }
 
 // storing is a transaction on its way to the node that has kept the changes of an actor. It is a job of the workers, because
 // that actor is locked meanwhile, and a new goroutine would first have to grow its stack.
 type storing struct {
-	jobLink
+	workers.Link
 	scope *Scope
 	parts []transaction.Part
 }
 
-// run asks the node to store the transaction, and tells everybody the decision.
-func (st *storing) run() {
+// Run asks the node to store the transaction, and tells everybody the decision.
+func (st *storing) Run() {
 	s, n, parts := st.scope, st.scope.node, st.parts
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
@@ -94,7 +95,7 @@ func (st *storing) run() {
 	switch fail := s.storeParts(ctx, guarantee.AtMostOnce, parts); {
 	case fail == nil:
 		end = decisionOf(parts)
-		n.transactions.knows(s.ID, parts[0].Commit.Fence.Session)
+		n.transactions.RemoveCalled(s.ID, parts[0].Commit.Fence.Session)
 	case fail.Outcome == guarantee.MaybeExecuted:
 		end.Unknown = true
 	case fail.Code != connect.CodeAborted: // for example, the transaction is too large

@@ -17,7 +17,7 @@ const maxStreams = 64 << 10
 type streamOwner struct{ a *activation }
 
 // Start implements stream.Owner.
-func (o streamOwner) Start(f func()) bool { return o.a.shard.node.workers.stream(f) }
+func (o streamOwner) Start(f func()) bool { return o.a.shard.node.workers.Go(f) }
 
 // MaySend implements stream.Owner.
 func (o streamOwner) MaySend() bool { return o.a.shard.node.Session.Check() == nil }

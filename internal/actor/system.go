@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
@@ -29,10 +30,10 @@ type System struct {
 // New returns the actors of a node. Start starts them.
 func New(c Config) *System {
 	c.Context = clustertime.With(c.Context, c.Time) // the contexts of streams and processes derive from it
-	n := &node{Config: c, id: c.Session.ID(), outboxes: outbox.NewWorkers(c.Tasks.Go), loads: make(slots, maxLoads),
-		readers: make(slots, maxReaders), members: membersRefresher{slot: make(slots, 1)},
+	n := &node{Config: c, id: c.Session.ID(), outboxes: outbox.NewWorkers(c.Tasks.Go), loads: make(slots.Slots, maxLoads),
+		readers: make(slots.Slots, maxReaders), members: membersRefresher{slot: make(slots.Slots, 1)},
 		places: process.NewPlaces(), marks: maphash.MakeSeed(),
-		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots, maxSearches)}}
+		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
 	if c.Metrics != nil {
@@ -72,7 +73,7 @@ func (sys *System) Pause() { sys.paused.Store(true) }
 func (sys *System) Resume() {
 	sys.paused.Store(false)
 	for s := range sys.shards {
-		s.agenda.rearm()
+		s.agenda.Rearm()
 		s.outbox.Resume()
 	}
 }
@@ -95,7 +96,7 @@ func (sys *System) wait(shards []*Shard) {
 	if sys.journal != nil {
 		sys.journal.Close()
 	}
-	sys.workers.close()
+	sys.workers.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	for _, s := range shards {
@@ -103,7 +104,7 @@ func (sys *System) wait(shards []*Shard) {
 	}
 	over := make(chan struct{})
 	go func() {
-		sys.workers.all.Wait()
+		sys.workers.Wait()
 		close(over)
 	}()
 	select {
@@ -119,7 +120,7 @@ func (sys *System) wait(shards []*Shard) {
 func (sys *System) CatchUp() {
 	sys.PassivateIdle()
 	for s := range sys.shards {
-		s.agenda.rearm()
+		s.agenda.Rearm()
 		s.processes.Rearm()
 		s.outbox.Rearm()
 	}

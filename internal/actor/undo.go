@@ -82,7 +82,7 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 		d.isUndone = false
 		return nil
 	}
-	a.shard.node.workers.yield(a) // the hooks may be slow
+	a.shard.node.workers.Yield(a) // the hooks may be slow
 	returned := false
 	defer func() {
 		if p := recover(); p != nil {

@@ -32,7 +32,7 @@ func (n *node) uniqueFields() journal.Unique {
 // stored first. The error names the other actor if two have the same value.
 func (d *durable) claimAll(t journal.Delta) (err error) {
 	n := d.activation.shard.node
-	n.workers.yield(d.activation)
+	n.workers.Yield(d.activation)
 	_ = d.participant.Settle() // the hand-over returns the error
 	d.participant.Lock()
 	d.journal.ClaimAll()

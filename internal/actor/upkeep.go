@@ -23,7 +23,7 @@ func (s *Shard) keepUp(wg *sync.WaitGroup) {
 		if !journal.IsUpkeep(e.Agenda) || e.Agenda.Due > s.node.Clock.Now()/int64(time.Millisecond) {
 			continue
 		}
-		if s.phase.Load() != shardServing || !s.node.loads.take(s.ctx) {
+		if s.phase.Load() != shardServing || !s.node.loads.Take(s.ctx) {
 			return
 		}
 		done := func() {}
@@ -108,7 +108,7 @@ func (a *activation) expire() {
 
 // removeStored removes what the store has about an actor without a state.
 func (a *activation) removeStored() {
-	a.shard.node.workers.yield(a)
+	a.shard.node.workers.Yield(a)
 	d := a.durable
 	d.participant.Lock()
 	_, err := d.journal.Remove(a.shard.ctx)

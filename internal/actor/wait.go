@@ -11,6 +11,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/circle"
+	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
@@ -38,7 +39,7 @@ type waits struct {
 	of map[waiter][]*Wait
 	// sharing has the long waits of handlers that share their transaction with earlier turns.
 	sharing  map[*Wait]*Scope
-	searches slots
+	searches slots.Slots
 }
 
 // waiter is an actor whose handler or hook waits. Otherwise it is a transaction: a function of Atomically waits, or the request
@@ -132,11 +133,11 @@ func (w *Wait) search() {
 		ws.noteSharing(w, w.turn.scope())
 	}
 	pause := w.pause
-	if own := w.describe(); own != nil && ws.searches.try() {
+	if own := w.describe(); own != nil && ws.searches.Try() {
 		if w.breaker.Break(n.Context, n.askAboutWait, own) {
 			pause = circle.AlertPause
 		}
-		ws.searches.release()
+		ws.searches.Release()
 	}
 	ws.mu.Lock()
 	defer ws.mu.Unlock()

@@ -1,0 +1,183 @@
+// Package agenda wakes the actors of a shard at given times: for timers, and for messages whose next attempt is due.
+package agenda
+
+import (
+	"container/heap"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+)
+
+// An Agenda has the next due time of each actor. It needs one entry per actor, and one time.Timer per shard.
+type Agenda struct {
+	clock  outbox.Clock
+	loader Loader
+	mu     sync.Mutex
+	queue  queue
+	byKey  map[string]*entry
+	timer  *time.Timer
+	// stopped is true after the shard is gone.
+	stopped bool
+	// refused counts how often in a row the node had no slot to load an actor.
+	refused int
+}
+
+// New returns an empty agenda.
+func New(clock outbox.Clock, loader Loader) *Agenda { return &Agenda{clock: clock, loader: loader} }
+
+// A Loader loads the actors whose time has come.
+type Loader interface {
+	// TryLoadSlot takes one of the node's slots to load actors without a call. It returns false if all are in use.
+	TryLoadSlot() bool
+	// WakeInSlot loads an actor, and starts its background work. It releases the slot.
+	WakeInSlot(key string, done func())
+	// IsPaused reports whether the work waits until System.Resume.
+	IsPaused() bool
+}
+
+// entry is the next due time of one actor, in nanoseconds of the cluster's time.
+type entry struct {
+	key   string
+	at    int64
+	index int
+}
+
+// slotBackoff is the backoff of an agenda while all slots to load actors are in use. An outage of the state store
+// blocks all slots, and then every shard of the node waits.
+var slotBackoff = guarantee.RetryPolicy{InitialBackoff: 10 * time.Millisecond, MaxBackoff: time.Second}
+
+// Set replaces the time of an actor. 0 removes the actor.
+func (g *Agenda) Set(key string, at int64) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.put(key, at)
+}
+
+// put is Set for callers that hold g.mu.
+func (g *Agenda) put(key string, at int64) {
+	e := g.byKey[key]
+	switch {
+	case e == nil && at == 0:
+		return
+	case e == nil:
+		e = &entry{key: key, at: at}
+		if g.byKey == nil {
+			g.byKey = make(map[string]*entry)
+		}
+		g.byKey[key] = e
+		heap.Push(&g.queue, e)
+	case at == 0:
+		heap.Remove(&g.queue, e.index)
+		delete(g.byKey, key)
+	case e.at == at:
+		return
+	default:
+		e.at = at
+		heap.Fix(&g.queue, e.index)
+	}
+	g.arm(0)
+}
+
+// Advance sets the time of an actor, unless the actor has an earlier time.
+func (g *Agenda) Advance(key string, at int64) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if e := g.byKey[key]; e == nil || e.at > at {
+		g.put(key, at)
+	}
+}
+
+// arm sets the timer to the first entry, but not to a time before the end of the pause. The caller
+// holds g.mu.
+func (g *Agenda) arm(pause time.Duration) {
+	if len(g.queue) == 0 || g.stopped || g.loader.IsPaused() {
+		return
+	}
+	d := max(g.clock.Until(g.queue[0].at), pause)
+	if g.timer == nil {
+		g.timer = time.AfterFunc(d, g.fire)
+		return
+	}
+	g.timer.Reset(d)
+}
+
+// Rearm sets the timer again after the cluster's time has jumped.
+func (g *Agenda) Rearm() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.arm(0)
+}
+
+// fire starts the background work of the actors whose time has come.
+func (g *Agenda) fire() {
+	now := g.clock.Now()
+	g.mu.Lock()
+	var due []string
+	pause := time.Duration(0)
+	for len(g.queue) > 0 && g.queue[0].at <= now && !g.stopped {
+		if !g.loader.TryLoadSlot() {
+			g.refused++
+			pause = slotBackoff.Pause(g.refused, rand.Float64())
+			break
+		}
+		g.refused = 0
+		e := heap.Pop(&g.queue).(*entry)
+		delete(g.byKey, e.key)
+		due = append(due, e.key)
+	}
+	g.arm(pause)
+	g.mu.Unlock()
+	for _, key := range due {
+		g.loader.WakeInSlot(key, func() {})
+	}
+}
+
+// Stop ends the agenda.
+func (g *Agenda) Stop() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.stopped = true
+	if g.timer != nil {
+		g.timer.Stop()
+	}
+}
+
+// queue has the earliest entry first.
+type queue []*entry
+
+// Len, Less, Swap, Push and Pop implement heap.Interface.
+func (q queue) Len() int { return len(q) }
+
+func (q queue) Less(i, j int) bool { return q[i].at < q[j].at }
+
+func (q queue) Swap(i, j int) {
+	q[i], q[j] = q[j], q[i]
+	q[i].index, q[j].index = i, j
+}
+
+func (q *queue) Push(x any) {
+	e := x.(*entry)
+	e.index = len(*q)
+	*q = append(*q, e)
+}
+
+func (q *queue) Pop() any {
+	last := len(*q) - 1
+	e := (*q)[last]
+	(*q)[last] = nil
+	*q = (*q)[:last]
+	return e
+}
+
+// Count returns the number of actors in the agenda, and how late the first one is.
+func (g *Agenda) Count() (actors int, late time.Duration) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if len(g.queue) > 0 && !g.stopped {
+		late = max(0, -g.clock.Until(g.queue[0].at))
+	}
+	return len(g.queue), late
+}
