@@ -1,8 +1,8 @@
 package cajun
 
 import (
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 const (
@@ -14,16 +14,16 @@ const (
 	DefaultShards = rpc.DefaultShards
 
 	// MaxSends is how many one-way calls and changes of timers one handler run can make.
-	MaxSends = actor.MaxSends
+	MaxSends = storedtask.MaxSends
 	// MaxOutbox is how many stored one-way calls of one actor can wait for their delivery.
-	MaxOutbox = actor.MaxOutbox
+	MaxOutbox = storedtask.MaxOutbox
 	// MaxInbox is how many stored one-way calls can wait at one actor.
-	MaxInbox = actor.MaxInbox
+	MaxInbox = storedtask.MaxInbox
 	// MaxTimers is the maximum number of timers of one actor.
-	MaxTimers = actor.MaxTimers
+	MaxTimers = storedtask.MaxTimers
 	// MaxPending is how many bytes the stored calls and timers of one actor can take together.
-	MaxPending = actor.MaxPending
+	MaxPending = storedtask.MaxPending
 	// MaxHops is how many stored one-way calls can follow from each other. The next one becomes a dead
 	// letter, because such a chain may be endless.
-	MaxHops = actor.MaxHops
+	MaxHops = storedtask.MaxHops
 )

@@ -3,7 +3,6 @@ package actor
 import (
 	"log/slog"
 	"math/rand/v2"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -71,9 +70,6 @@ func newActivation(s *Shard, key string) *activation {
 
 // path returns the name of the actor in call chains and error messages.
 func (a *activation) path() string { return a.shard.id.Kind + "/" + a.self.key }
-
-// loggable returns a call ID without the actor's key.
-func (a *activation) loggable(callID string) string { return strings.TrimPrefix(callID, a.path()+"/") }
 
 // id returns the actor's ID in the cluster.
 func (a *activation) id() rpc.ActorID { return rpc.ActorID{Kind: a.shard.id.Kind, Key: a.self.key} }

@@ -7,6 +7,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 // This file runs the work of an actor that no caller waits for, between its calls.
@@ -73,8 +74,8 @@ func (a *activation) runNextTask() {
 	d.screenProcesses(now)
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	d.mayFail = d.mayFail && a.shard.failing.set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.Set(a.self.key, earliest(next, d.startProcesses(now)))
+	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
+	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, d.startProcesses(now)))
 }
 
 // takeChore removes the next chore and returns it, or nil.
@@ -124,7 +125,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	}
 	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
 		if s := c.turn.scope(); s != nil && a.durable != nil {
-			a.durable.undone.callID, a.durable.undone.age = c.storedTask.callID, s.Age
+			a.durable.undone.callID, a.durable.undone.age = c.storedTask.CallID, s.Age
 		}
 		return false
 	}
@@ -173,7 +174,7 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	d.participant.Lock()
 	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
 	if c == nil && row != nil {
-		c = d.taskCall(originMessage, taskOf(first, row), row)
+		c = d.taskCall(originMessage, storedtask.RunOf(first, row), row)
 	}
 	d.participant.Unlock()
 	if c != nil && a.screenTask(c, true) == taskChanged {

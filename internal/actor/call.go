@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -107,7 +109,7 @@ type callExtras struct {
 	awaited bool
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
-	storedTask storedTask
+	storedTask storedtask.Run
 	// unfinished is set if the call runs again after an update from release v0.1.0.
 	unfinished *unfinishedTurn
 
@@ -211,8 +213,8 @@ func (c *call) info() rpc.Info {
 		Values: c.Headers,
 		Origin: c,
 	}
-	if c.storedTask.ticks > 0 {
-		i.Due, i.Ticks = time.Unix(0, c.storedTask.due).UTC(), int(c.storedTask.ticks)
+	if c.storedTask.Ticks > 0 {
+		i.Due, i.Ticks = time.Unix(0, c.storedTask.Due).UTC(), int(c.storedTask.Ticks)
 	}
 	return i
 }
@@ -223,8 +225,8 @@ func (c *call) durableOneWay() bool { return c.isStoredTask() || c.task.Kind == 
 
 // idString returns the call's ID in a form that is unique across all actors.
 func (c *call) idString() string {
-	if c.storedTask.callID != "" {
-		return c.storedTask.callID
+	if c.storedTask.CallID != "" {
+		return c.storedTask.CallID
 	}
 	if c.transaction != nil {
 		return c.transaction.CallID
@@ -237,7 +239,7 @@ func (c *call) idString() string {
 
 // logID returns idString without the actor's key, because keys can be personal data that must not
 // be in logs.
-func (c *call) logID() string { return c.activation.loggable(c.idString()) }
+func (c *call) logID() string { return strings.TrimPrefix(c.idString(), c.activation.path()+"/") }
 
 // Cancel handles the news that the caller does not wait for the call any more.
 func (c *call) Cancel() {
@@ -341,7 +343,7 @@ func (c *call) logFields(others ...any) []any {
 // spanSubject describes a call in its span.
 func (c *call) spanSubject() telemetry.Subject {
 	return telemetry.Subject{Kind: c.method.spec.Kind.Name, Method: c.method.spec.Name, Key: c.activation.self.key,
-		ID: c.logID(), OneWay: c.method.spec.OneWay, Step: c.storedTask.step}
+		ID: c.logID(), OneWay: c.method.spec.OneWay, Step: c.storedTask.Step}
 }
 
 // storeRequest is a transaction that an actor stores for a function of Atomically.
@@ -366,21 +368,6 @@ func storeRequestOf(req proto.Message) *storeRequest {
 		return nil
 	}
 	return &storeRequest{Info: call.Info, parts: reply.Parts, statements: reply.Statements}
-}
-
-// storedTask names the stored task that a turn runs: a message that the actor has accepted, a dead letter of such a
-// message, or a tick of a timer. No caller waits for the turn.
-type storedTask struct {
-	// inbox is the number of the message or dead letter, or 0 for a timer.
-	inbox uint64
-	// timer is the name of the timer, and due is the time of the tick. The call stands for this number of ticks, and next
-	// is the time of the tick after them. See timer.Ticks.
-	timer            string
-	due, ticks, next int64
-	// step is the name of a process's step.
-	step string
-	// callID is the ID of the call. It is empty if the turn runs no stored task.
-	callID string
 }
 
 // measure records the result of a turn and ends its span, unless that was done before. The time now

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -376,7 +377,7 @@ func (e *effects) cancel(out *outbox.Outbox) {
 
 // lose releases the numbers of the messages after a commit that has failed with err.
 func (e *effects) lose(a *activation, err error) {
-	if out := a.shard.outbox; errors.Is(err, errNotHandedOver) {
+	if out := a.shard.outbox; errors.Is(err, storedtask.ErrNotHandedOver) {
 		e.cancel(out)
 	} else if e != nil {
 		out.Unconfirmed(a.self.key, e.reserved)

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 // This file keeps the stored tasks and processes of an actor from killing nodes again and again. Package outbox has the rules,
@@ -43,7 +44,7 @@ func (s *Shard) findSuspects(j *journal.Actor) *suspects {
 func (a *activation) suspect(number uint64, row *statev1.StoredTask) *outbox.Suspect {
 	s, key := a.shard, a.self.key
 	return &outbox.Suspect{ID: a.suspectID(number), Context: s.ctx, Retry: row.GetRetry(),
-		Timeout: timeoutOf(row.GetMessage(), s.node.CallTimeout), Wake: func() { s.addWork(key, func(*activation) {}) }}
+		Timeout: storedtask.Timeout(row.GetMessage(), s.node.CallTimeout), Wake: func() { s.addWork(key, func(*activation) {}) }}
 }
 
 func (a *activation) suspectID(number uint64) outbox.SuspectID {
@@ -53,20 +54,6 @@ func (a *activation) suspectID(number uint64) outbox.SuspectID {
 // stageChange hands over one change of a stored task. It calls stored after the commit, unless that is nil.
 func (a *activation) stageChange(change journal.Change, stored func()) {
 	a.stageUpdate(outbox.Update{Changes: []journal.Change{change}, Stored: stored})
-}
-
-// taskRow returns the row of a stored task with its number, and a function that replaces the row.
-func (d *durable) taskRow(task storedTask) (row *statev1.StoredTask, number uint64, put func(*statev1.StoredTask) journal.Change) {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	if row := d.journal.Dead(task.inbox); row != nil {
-		return row, task.inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutDead(task.inbox, next) }
-	}
-	if row := d.journal.InboxRow(task.inbox); row != nil {
-		return row, task.inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutInbox(task.inbox, next) }
-	}
-	row = d.journal.TimerNamed(task.timer)
-	return row, row.GetSequence(), func(next *statev1.StoredTask) journal.Change { return journal.PutTimer(task.timer, next) }
 }
 
 // taskResult is what has become of a stored task that was due.
@@ -82,7 +69,9 @@ const (
 // waits for the task, the task does not wait in the line.
 func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	d, out := a.durable, a.shard.outbox
-	row, number, put := d.taskRow(c.storedTask)
+	d.participant.Lock()
+	row, number, put := d.tasks().Row(c.storedTask)
+	d.participant.Unlock()
 	t := row.GetRetry()
 	switch {
 	case c.unfinished != nil || c.loadFailure != nil:
@@ -109,7 +98,7 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 		if d.settled() == taskDelayed {
 			return taskDelayed
 		}
-		c.turn.deadline = time.Now().Add(timeoutOf(row.GetMessage(), a.shard.node.CallTimeout))
+		c.turn.deadline = time.Now().Add(storedtask.Timeout(row.GetMessage(), a.shard.node.CallTimeout))
 	}
 	if a.markFirstMessages(); a.durable == d && a.runTask(c) {
 		return taskChanged
@@ -204,7 +193,7 @@ func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 		next.WaitsNanos = 0
 		changes := []journal.Change{journal.PutProcess(number, next)}
 		if outbox.IsGivenUp(next.GetRetry()) {
-			changes = []journal.Change{journal.RemoveProcess(number), d.newDeadLetter(number, next)}
+			changes = []journal.Change{journal.RemoveProcess(number), d.tasks().NewDeadLetter(number, next)}
 		}
 		a.stageUpdate(outbox.Update{Changes: changes, Stored: a.wakeBackground})
 		return

@@ -9,14 +9,10 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 )
-
-// RetryPeriod is how long the handler of a message or timer is retried while it fails. After that,
-// the call is a dead letter without further retries. The option max_attempts of the method replaces
-// the period by a number of runs.
-const RetryPeriod = outbox.RetryPeriod
 
 const (
 	// deliveryTimeout bounds one attempt to deliver a message whose method declares no timeout.
@@ -38,7 +34,7 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 		return storedFailure(rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind()), 0)
 	}
 	o := &rpc.Call{
-		Envelope: storedEnvelope(m), ActorID: rpc.ActorID{Kind: kind.Identity, Key: m.GetKey()},
+		Envelope: storedtask.Envelope(m), ActorID: rpc.ActorID{Kind: kind.Identity, Key: m.GetKey()},
 		Method: &rpc.Method{Kind: &rpc.Kind{Name: m.GetKind()}, Name: m.GetMethod(), OneWay: true},
 		Shard:  placement.ShardOf(m.GetKey(), kind.Shards),
 		Task: link.Task{
@@ -54,7 +50,7 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 	if m.GetDueNanos() != 0 {
 		o.Task.After = max(0, n.Clock.Until(m.GetDueNanos()))
 	}
-	timeout := timeoutOf(m, deliveryTimeout)
+	timeout := storedtask.Timeout(m, deliveryTimeout)
 	o.Began = time.Now()
 	o.Deadline = o.Began.Add(timeout)
 	ctx, cancel := context.WithDeadline(s.ctx, o.Deadline.Add(deliveryGrace))
@@ -76,7 +72,9 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 }
 
 // Timeout implements outbox.Shard.
-func (s *Shard) Timeout(m *statev1.Message) time.Duration { return timeoutOf(m, deliveryTimeout) }
+func (s *Shard) Timeout(m *statev1.Message) time.Duration {
+	return storedtask.Timeout(m, deliveryTimeout)
+}
 
 // attempts watches the attempts of one delivery for crashes. It implements Attempts.
 type attempts struct {

@@ -18,7 +18,7 @@ import (
 func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
 	fail := r.Fail
 	deletes := fail == nil && e.deletes()
-	delta = journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.step == ""}
+	delta = journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.Step == ""}
 	switch {
 	case c.unfinished != nil:
 		delta.Changes = c.unfinished.changes(d, c.storedTask, fail)

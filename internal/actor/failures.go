@@ -140,9 +140,6 @@ func noRoomBeside(misfit *rpc.Failure) *rpc.Failure {
 	return f
 }
 
-// errNotHandedOver is the error of a turn that never reaches the store.
-var errNotHandedOver = errors.New("the turn was not handed over")
-
 // undoneBy returns the failure of a turn that is undone because of an earlier one.
 func undoneBy(err error) *rpc.Failure {
 	if isOutdated(err) {

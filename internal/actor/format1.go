@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
 )
@@ -51,7 +52,7 @@ func (d *durable) unfinishedCall() *call {
 			Headers: row.GetHeaders()},
 		callExtras: &callExtras{
 			hash: row.GetRequestHash(), unfinished: &unfinishedTurn{IntentRow: row, calls: make(map[methodOf]uint32)},
-			storedTask: storedTask{inbox: row.GetInbox(), timer: row.GetTimer(), due: row.GetDueNanos(), callID: row.GetCallId()},
+			storedTask: storedtask.Run{Inbox: row.GetInbox(), Timer: row.GetTimer(), Due: row.GetDueNanos(), CallID: row.GetCallId()},
 		},
 	}
 	switch session, sequence := row.GetCallSession(), row.GetCallSequence(); {
@@ -98,27 +99,27 @@ func unfinishedFirst(kind string) *rpc.Failure {
 
 // changes returns the changes with which the turn ends. The turn of a message or timer removes
 // this task. If its handler has failed, the task becomes a dead letter, because the next run would repeat the calls.
-func (u *unfinishedTurn) changes(d *durable, task storedTask, fail *rpc.Failure) []journal.Change {
+func (u *unfinishedTurn) changes(d *durable, task storedtask.Run, fail *rpc.Failure) []journal.Change {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	changes := []journal.Change{journal.RemoveUnfinished()}
-	inbox, tick := d.journal.InboxRow(task.inbox), d.journal.TimerNamed(task.timer)
-	dead, sequence := &statev1.StoredTask{Message: inbox.GetMessage(), Sender: inbox.GetSender(), CallId: task.callID},
-		task.inbox
+	inbox, tick := d.journal.InboxRow(task.Inbox), d.journal.TimerNamed(task.Timer)
+	dead, sequence := &statev1.StoredTask{Message: inbox.GetMessage(), Sender: inbox.GetSender(), CallId: task.CallID},
+		task.Inbox
 	switch {
 	case inbox != nil:
-		changes = append(changes, journal.RemoveInbox(task.inbox))
-	case tick != nil && tick.GetDueNanos() == task.due:
-		_, task.next, _ = timer.Ticks(tick, d.activation.shard.node.Clock.Now()) // release v0.1.0 has no calendars
-		changes = append(changes, d.afterTick(task, tick))
-		dead.Message, dead.Sender, sequence = tick.GetMessage(), task.callID, d.activation.shard.outbox.Sequencer.Next()
+		changes = append(changes, journal.RemoveInbox(task.Inbox))
+	case tick != nil && tick.GetDueNanos() == task.Due:
+		_, task.Next, _ = timer.Ticks(tick, d.activation.shard.node.Clock.Now()) // release v0.1.0 has no calendars
+		changes = append(changes, d.tasks().AfterTick(task)...)
+		dead.Message, dead.Sender, sequence = tick.GetMessage(), task.CallID, d.activation.shard.outbox.Sequencer.Next()
 	default:
 		return changes
 	}
 	if fail != nil {
 		dead = outbox.AddTaskFailure(d.activation.shard.node.Clock, dead, storedFailure(fail, time.Nanosecond))
 		dead.Retry.RetryNanos = 0
-		changes = append(changes, d.newDeadLetter(sequence, dead))
+		changes = append(changes, d.tasks().NewDeadLetter(sequence, dead))
 	}
 	return changes
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -64,7 +65,7 @@ func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts [
 			fail = retryTransaction("%v", err)
 		}
 		if after != nil {
-			after(fmt.Errorf("%w: %s", errNotHandedOver, fail.Message))
+			after(fmt.Errorf("%w: %s", storedtask.ErrNotHandedOver, fail.Message))
 		}
 		return fail
 	}

@@ -97,7 +97,7 @@ func (in Inspector) Calls(id state.Actor) []PastCall {
 // failed.
 func (in Inspector) Failing(yield func(outbox.Failing) bool) {
 	for s := range in.shards {
-		for _, f := range append(s.failing.all(), s.outbox.Failing()...) {
+		for _, f := range append(s.failing.All(), s.outbox.Failing()...) {
 			if !yield(f) {
 				return
 			}

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
 )
@@ -94,7 +95,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 	envelope := o.Envelope
 	envelope.Hops = t.call.Hops + 1
-	m, err := newMessage(o.ActorID, o.Method, o.Task.Kind, envelope, o.Request)
+	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.Task.Kind, envelope, o.Request)
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
@@ -102,9 +103,9 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.Now())
 	}
 	return t.change("a message that is stored", func(e *effects) *rpc.Failure {
-		if len(e.changes) >= MaxSends {
+		if len(e.changes) >= storedtask.MaxSends {
 			return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
-				"the turn has sent %d messages, and no more are taken: let an actor send the rest", MaxSends)
+				"the turn has sent %d messages, and no more are taken: let an actor send the rest", storedtask.MaxSends)
 		}
 		fail := e.add(t.call, o, m)
 		if fail == nil {
@@ -116,51 +117,29 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 
 // add puts a message among what the turn's commit stores. e.mu is held.
 func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
-	a := c.activation
-	d, out := e.durable, a.shard.outbox
-	own := o.ActorID == a.id()
-	d.participant.Lock()
-	have, old := d.journal.Counts(), d.journal.TimerNamed(m.GetTimer())
-	d.participant.Unlock()
-	if task := link.TaskKind(m.GetTask()); task != link.TaskUnschedule || !own {
-		if fail := roomFor(a.self.Kind(), have, proto.Size(m)); fail != nil {
-			return fail
+	a, d := c.activation, e.durable
+	tasks, out := d.tasks(), a.shard.outbox
+	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
+	if o.ActorID == a.id() && !isEndless {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Run: c.storedTask, Pending: len(e.changes)})
+		if fail == nil {
+			e.changes = append(e.changes, change)
 		}
+		return fail
 	}
-	pending := len(e.reserved) + have.Outbox + have.Dead
-	switch task := link.TaskKind(m.GetTask()); {
-	case m.GetHops() > MaxHops && task == link.TaskDeliver:
-		sequence := out.Sequencer.Next()
-		e.changes = append(e.changes, journal.PutDead(sequence,
-			outbox.NewDeadLetter(a.shard.node.Clock, m,
-				&statev1.RetryState{Reason: "the message is the latest of a chain of more than 100 messages: does it run in a " +
-					"circle?"})))
-	case own && task == link.TaskUnschedule:
-		e.changes = append(e.changes, journal.RemoveTimer(m.GetTimer()))
-	case own && task.SetsTimer():
-		if fail := roomForTimer(a.self.Kind(), have.Timers+len(e.changes)); fail != nil {
-			return fail
-		}
-		if run := c.storedTask; old != nil && run.timer == m.GetTimer() && run.due == old.GetDueNanos() {
-			old = timer.After(old, run.next, out.Sequencer.Next()) // the turn is the call of this timer
-		}
-		row, err := timer.New(m, old, a.shard.node.Clock.Now(), out.Sequencer.Next())
-		if err != nil {
-			return a.shard.unreadableTimer(m.GetTimer(), err)
-		}
-		e.changes = append(e.changes, journal.PutTimer(m.GetTimer(), row))
-	case own:
-		if fail := roomInInbox(a.self.Kind(), have.Inbox+have.Dead+len(e.changes)); fail != nil {
-			return fail
-		}
-		sequence := out.Sequencer.Next()
-		id := guarantee.CallID{Session: out.Caller, Sequence: sequence}
-		e.changes = append(e.changes, journal.PutInbox(sequence,
-			&statev1.StoredTask{Message: m, Sender: out.Caller + "/" + a.self.key, CallId: id.String()}))
-	case pending >= MaxOutbox:
-		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
-			"%s has %d messages that are not delivered yet, and no more are taken: see DeadLetters for what fails",
-			a.self.Kind(), pending)
+	d.participant.Lock()
+	tooLarge, tooMany := tasks.RoomFor(proto.Size(m)), tasks.RoomInOutbox(len(e.reserved))
+	d.participant.Unlock()
+	switch {
+	case tooLarge != nil:
+		return tooLarge
+	case isEndless:
+		e.changes = append(e.changes, journal.PutDead(out.Sequencer.Next(), outbox.NewDeadLetter(a.shard.node.Clock, m,
+			&statev1.RetryState{Reason: "the message is the latest of a chain of more than 100 messages: does it run in a circle?"})))
+	case tooMany != nil:
+		return tooMany
 	default:
 		reserved, row := out.Sequencer.Reserve(o.ActorID), &statev1.StoredTask{Message: m}
 		e.reserved = append(e.reserved, reserved)

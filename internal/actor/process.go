@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -36,13 +37,13 @@ func NewProcess(m *rpc.Method, f func(b *process.Branch, req proto.Message) erro
 // startProcess adds a process to the effects of its call.
 func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	a := c.activation
-	m, err := newMessage(a.id(), c.method.spec, link.TaskDeliver, c.Envelope, req)
+	m, err := storedtask.NewMessage(a.id(), c.method.spec, link.TaskDeliver, c.Envelope, req)
 	if err != nil {
 		return rpc.Unreadable(err)
 	}
 	row := &statev1.StoredTask{Message: m, CallId: c.idString(), StartedNanos: a.shard.node.Clock.Now()}
 	if c.origin == originTimer {
-		m.Timer, row.StartedNanos = c.storedTask.timer, c.storedTask.due
+		m.Timer, row.StartedNanos = c.storedTask.Timer, c.storedTask.Due
 	}
 	e.durable.participant.Lock()
 	defer e.durable.participant.Unlock()
@@ -55,7 +56,7 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 		return rpc.Refuse(connect.CodeResourceExhausted, "%s has %d processes, %d of them as dead letters, and no more are taken: "+
 			"use more actors, and see DeadLetters for what fails", a.self.Kind(), have.Processes+stopped, stopped)
 	}
-	if fail := roomFor(a.self.Kind(), have, proto.Size(row)); fail != nil {
+	if fail := e.durable.tasks().RoomFor(proto.Size(row)); fail != nil {
 		return fail
 	}
 	e.changes = append(e.changes, journal.PutProcess(a.shard.outbox.Sequencer.Next(), row))
@@ -118,14 +119,14 @@ func (a *processActor) Yield() { a.activation.shard.node.workers.Yield(a.activat
 func (a *processActor) ForgetPast() []journal.Change {
 	a.participant.Lock()
 	defer a.participant.Unlock()
-	return a.journal.ForgetPast(a.activation.shard.node.Clock.Now(), MaxSends/2)
+	return a.journal.ForgetPast(a.activation.shard.node.Clock.Now(), storedtask.MaxSends/2)
 }
 
 // Room implements process.Actor.
 func (a *processActor) Room(size int) error {
 	a.participant.Lock()
 	defer a.participant.Unlock()
-	return roomFor(a.activation.self.Kind(), a.journal.Counts(), size).Err()
+	return a.tasks().RoomFor(size).Err()
 }
 
 // Store implements process.Actor.

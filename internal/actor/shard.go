@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -53,7 +54,7 @@ type Shard struct {
 
 	outbox    *outbox.Outbox
 	agenda    *agenda.Agenda
-	failing   failing
+	failing   storedtask.Failing
 	processes *process.Processes
 
 	mu     sync.Mutex

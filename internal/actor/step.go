@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 // This file runs the steps of processes as turns.
@@ -43,7 +44,7 @@ func (s processShard) Identify(key string, number uint64, step string) string {
 func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message, t process.TurnWork) *rpc.Failure {
 	spec := s.kind.methods[of.GetMethod()].spec
 	c := &call{nested: true, reached: true, began: time.Now(), callExtras: &callExtras{origin: originProcess,
-		storedTask: storedTask{callID: t.ID, step: t.Step}}}
+		storedTask: storedtask.Run{CallID: t.ID, Step: t.Step}}}
 	if t.Step != "" {
 		c.Headers = of.GetHeaders() // for the span and the principal
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -68,7 +69,7 @@ func (a *activation) keepUp() {
 		return
 	}
 	d.participant.Lock()
-	lifetime, old := d.journal.Lifetime(), d.journal.ForgetPast(a.shard.node.Clock.Now(), MaxSends)
+	lifetime, old := d.journal.Lifetime(), d.journal.ForgetPast(a.shard.node.Clock.Now(), storedtask.MaxSends)
 	d.participant.Unlock()
 	switch {
 	case lifetime == journal.Outdated:

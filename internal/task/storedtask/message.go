@@ -1,4 +1,4 @@
-package actor
+package storedtask
 
 import (
 	"time"
@@ -12,9 +12,9 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// newMessage returns the row of a one-way call that is to be stored. req is nil if the task has no request. The row
+// NewMessage returns the row of a one-way call that is to be stored. req is nil if the task has no request. The row
 // has no call ID, because its name contains one, and no chain, because no actor waits for it.
-func newMessage(to rpc.ActorID, m *rpc.Method, task link.TaskKind, e link.Envelope, req proto.Message) (
+func NewMessage(to rpc.ActorID, m *rpc.Method, task link.TaskKind, e link.Envelope, req proto.Message) (
 	*statev1.Message, error,
 ) {
 	if task == link.TaskAccept {
@@ -33,26 +33,16 @@ func newMessage(to rpc.ActorID, m *rpc.Method, task link.TaskKind, e link.Envelo
 	return row, err
 }
 
-// storedEnvelope returns the envelope of a stored message.
-func storedEnvelope(m *statev1.Message) link.Envelope {
+// Envelope returns the envelope of a stored message.
+func Envelope(m *statev1.Message) link.Envelope {
 	return link.Envelope{Level: guarantee.Level(m.GetLevel()), Hops: m.GetHops(), Headers: m.GetHeaders()}
 }
 
-// timeoutOf returns how long the handler of a stored message may run: the timeout of its
+// Timeout returns how long the handler of a stored message may run: the timeout of its
 // method, or the given timeout if the method declares none.
-func timeoutOf(m *statev1.Message, otherwise time.Duration) time.Duration {
+func Timeout(m *statev1.Message, otherwise time.Duration) time.Duration {
 	if m.GetTimeoutNanos() > 0 {
 		return time.Duration(m.GetTimeoutNanos())
 	}
 	return otherwise
-}
-
-// earliest returns the first of the times that are not 0. It returns 0 if all are 0.
-func earliest(times ...int64) (first int64) {
-	for _, t := range times {
-		if first == 0 || t != 0 && t < first {
-			first = t
-		}
-	}
-	return first
 }

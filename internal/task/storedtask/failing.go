@@ -1,4 +1,4 @@
-package actor
+package storedtask
 
 import (
 	"slices"
@@ -11,15 +11,15 @@ import (
 // maxFailing is how many actors with failing tasks a shard remembers for operators.
 const maxFailing = 1000
 
-// failing has the accepted messages and the timers of a shard's actors whose handlers have failed, by key. They are
+// Failing has the accepted messages and the timers of a shard's actors whose handlers have failed, by key. They are
 // tried again, and operators want to know them.
-type failing struct {
+type Failing struct {
 	mu    sync.Mutex
 	byKey map[string][]outbox.Failing
 }
 
-// set replaces the failing tasks of an actor by those in its journal. It returns false if there are none.
-func (f *failing) set(key string, j *journal.Actor, clock outbox.Clock) (fails bool) {
+// Set replaces the failing tasks of an actor by those in its journal. It returns false if there are none.
+func (f *Failing) Set(key string, j *journal.Actor, clock outbox.Clock) (fails bool) {
 	tasks := failingTasks(j, clock)
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -36,8 +36,8 @@ func (f *failing) set(key string, j *journal.Actor, clock outbox.Clock) (fails b
 	return len(tasks) > 0
 }
 
-// all returns the failing tasks of all actors.
-func (f *failing) all() (list []outbox.Failing) {
+// All returns the failing tasks of all actors.
+func (f *Failing) All() (list []outbox.Failing) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, tasks := range f.byKey {

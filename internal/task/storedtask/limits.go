@@ -1,4 +1,4 @@
-package actor
+package storedtask
 
 import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -21,36 +21,46 @@ const (
 	MaxHops = 100
 )
 
-// roomFor refuses a message or timer that is too large, or would make too much of
-// what the actor has to be loaded with.
-func roomFor(kind string, have journal.Counts, size int) *rpc.Failure {
+// RoomFor refuses a row of this size that is too large, or would make too much of what the actor has to be loaded with.
+func (r Rules) RoomFor(size int) *rpc.Failure {
 	if size > journal.MaxItem {
 		f := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
 			"a message that is to be stored has %d bytes, at most %d are taken: store the bulk elsewhere and send where it is", size, journal.MaxItem)
 		f.Final = true
 		return f
 	}
-	if have.Bytes+size > MaxPending {
+	if have := r.Journal.Counts().Bytes; have+size > MaxPending {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
 			"the messages, timers and processes of %s take %d bytes, and at most %d are taken: store the bulk elsewhere, and see "+
-				"DeadLetters for what fails", kind, have.Bytes, MaxPending)
+				"DeadLetters for what fails", r.Kind, have, MaxPending)
 	}
 	return nil
 }
 
-// roomForTimer and roomInInbox refuse one more than an actor may have.
-func roomForTimer(kind string, have int) *rpc.Failure {
-	if have >= MaxTimers {
-		return rpc.Exceeded(cajunv1.Limit_LIMIT_TIMERS, "%s has %d timers, and no more are taken", kind, have)
+// roomForTimer and roomInInbox refuse one more than an actor may have. pending is the number of those that the
+// present turn may have added.
+func (r Rules) roomForTimer(pending int) *rpc.Failure {
+	if have := r.Journal.Counts().Timers + pending; have >= MaxTimers {
+		return rpc.Exceeded(cajunv1.Limit_LIMIT_TIMERS, "%s has %d timers, and no more are taken", r.Kind, have)
 	}
 	return nil
 }
 
-func roomInInbox(kind string, have int) *rpc.Failure {
-	if have >= MaxInbox {
+func (r Rules) roomInInbox(pending int) *rpc.Failure {
+	if c := r.Journal.Counts(); c.Inbox+c.Dead+pending >= MaxInbox {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
 			"%s has %d messages to handle or that have failed, and no more are taken: call less often, and see DeadLetters "+
-				"for what fails", kind, have)
+				"for what fails", r.Kind, c.Inbox+c.Dead+pending)
+	}
+	return nil
+}
+
+// RoomInOutbox refuses one more message to other actors.
+func (r Rules) RoomInOutbox(pending int) *rpc.Failure {
+	if c := r.Journal.Counts(); c.Outbox+c.Dead+pending >= MaxOutbox {
+		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
+			"%s has %d messages that are not delivered yet, and no more are taken: see DeadLetters for what fails",
+			r.Kind, c.Outbox+c.Dead+pending)
 	}
 	return nil
 }

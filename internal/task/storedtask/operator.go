@@ -1,0 +1,148 @@
+package storedtask
+
+import (
+	"cmp"
+	"errors"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/timer"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file has the changes that operators ask for. There are none if the actor has no such task. The function then is nil, or
+// gets the result of the commit.
+
+// ErrNotHandedOver is the result of a turn that never reaches the store.
+var ErrNotHandedOver = errors.New("the turn was not handed over")
+
+// ifStored returns a function for the result of a commit, which calls do after a success.
+func ifStored(do func()) func(error) {
+	return func(err error) {
+		if err == nil {
+			do()
+		}
+	}
+}
+
+// ChangeTimer pauses, resumes, skips or runs a timer. callID is that of the request.
+func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rpc.Failure) {
+	row, now := r.Journal.TimerNamed(task.Name), r.now()
+	if row == nil {
+		return nil, nil
+	}
+	if task.Kind != link.TaskRunTimer {
+		next, err := timer.Change(row, task.Kind, now, r.nextNumber())
+		if err != nil {
+			return nil, r.UnreadableTimer(task.Name, err)
+		}
+		return []journal.Change{journal.PutTimer(task.Name, next)}, nil
+	}
+	// The actor accepts the call as a message. So the due times stay the same, and a pause does not matter.
+	m := row.GetMessage()
+	if fail := cmp.Or(r.roomInInbox(0), r.RoomFor(proto.Size(m))); fail != nil {
+		return nil, fail
+	}
+	changes := []journal.Change{journal.PutInbox(r.nextNumber(),
+		&statev1.StoredTask{Message: m, Sender: callID, CallId: callID, DueNanos: now, Ticks: 1})}
+	if row.GetEveryNanos() == 0 {
+		changes = append(changes, journal.RemoveTimer(task.Name))
+	}
+	return changes, nil
+}
+
+// ChangeProcess cancels or retries a process, allows its steps, or ends its wait.
+func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then func(error), fail *rpc.Failure) {
+	j, number := r.Journal, task.Sequence
+	row, dead := j.Process(number), j.Dead(number)
+	switch {
+	case row == nil && dead.GetStartedNanos() == 0:
+	case task.Kind == link.TaskAllowSteps:
+		changes, fail = r.Processes.Allow(number, cmp.Or(row, dead), j)
+	case row == nil && task.Kind == link.TaskCancelProcess:
+		changes, then = r.cancelProcess(number, dead)
+		changes = append(changes, journal.RemoveDead(number))
+	case row == nil && task.Kind == link.TaskRetryProcess:
+		changes = append(process.Continue(number, dead, j), journal.RemoveDead(number))
+	case row == nil:
+		fail = rpc.FailedPrecondition("the process %d does not wait, because it is a dead letter", number)
+	case task.Kind == link.TaskCancelProcess:
+		changes, then = r.cancelProcess(number, row)
+	case task.Kind == link.TaskRetryProcess:
+		changes, fail = r.Processes.Retry(number, row)
+	default:
+		changes, fail = r.Processes.SkipWait(number, row, j)
+	}
+	return changes, then, fail
+}
+
+// cancelProcess ends a process or its dead letter.
+func (r Rules) cancelProcess(number uint64, row *statev1.StoredTask) (changes []journal.Change, then func(error)) {
+	changes, stored := r.Processes.Cancel(r.Key, number, row, r.Journal)
+	return changes, ifStored(stored)
+}
+
+// ChangeDeadLetter resends or discards a dead letter.
+func (r Rules) ChangeDeadLetter(task link.Task) (changes []journal.Change, then func(error), fail *rpc.Failure) {
+	j, out, number := r.Journal, r.Outbox, task.Sequence
+	row := j.Dead(number)
+	if row == nil {
+		return nil, nil, nil
+	}
+	m, keepsNumber := row.GetMessage(), outbox.KeepsNumber(row)
+	to, known := out.Shard.Receiver(m)
+	changes = append(changes, journal.RemoveDead(number))
+	sendAgain := ifStored(func() { out.Add(r.Key, j.Outbox(), false) })
+	switch {
+	case task.Kind == link.TaskDiscard && keepsNumber:
+		return changes, ifStored(func() { out.Sequencer.Finish(to, number) }), nil
+	case row.GetStartedNanos() != 0 && task.Kind == link.TaskDiscard:
+		more, then := r.cancelProcess(number, row)
+		return append(changes, more...), then, nil
+	case row.GetStartedNanos() != 0:
+		changes = append(changes, process.Continue(number, row, j)...)
+	case task.Kind == link.TaskDiscard:
+	case row.GetInbox():
+		changes = append(changes, journal.PutInbox(r.nextNumber(),
+			&statev1.StoredTask{Message: m, Sender: row.GetSender(), CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),
+				Ticks: row.GetTicks()}))
+	case !known:
+		return nil, nil, rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind())
+	case keepsNumber: // because the receiver may know it
+		changes = append(changes, journal.PutOutbox(number,
+			&statev1.StoredTask{Message: m, Retry: &statev1.RetryState{Maybe: row.GetRetry().GetMaybe()}}))
+		return changes, sendAgain, nil
+	default:
+		reserved := out.Sequencer.Reserve(to)
+		changes = append(changes, journal.PutOutbox(reserved.Sequence, &statev1.StoredTask{Message: m}))
+		return changes, func(err error) {
+			if errors.Is(err, ErrNotHandedOver) {
+				out.Sequencer.Finish(to, reserved.Sequence)
+			} else if err != nil {
+				out.Unconfirmed(r.Key, []outbox.Reservation{reserved})
+			}
+			sendAgain(err)
+		}, nil
+	}
+	return changes, nil, nil
+}
+
+// DeadLetters returns the actor's dead letters, as far as they fit into a reply.
+func (r Rules) DeadLetters() *statev1.DeadList {
+	list := new(statev1.DeadList)
+	size := 0
+	for number, row := range r.Journal.DeadLetters {
+		listed := proto.CloneOf(row)
+		listed.Sequence = number
+		if size += proto.Size(listed); size > journal.MaxTurn/2 && len(list.Letters) > 0 {
+			break // the others follow after these are resent or discarded
+		}
+		list.Letters = append(list.Letters, listed)
+	}
+	return list
+}
