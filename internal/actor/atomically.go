@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/state"
 )
 
 // Atomically runs fn, and stores the changes of all its calls together. If fn returns an error,
@@ -53,10 +54,11 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	for attempt, storesItself := 0, false; ; attempt++ {
 		id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
 		locksReads := attempt > 0 || showing != transaction.NotShown
-		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Showing: showing}, sys.node, nil, nil)
-		s.name, s.place = name, transaction.RootPlace(1)
+		f := &function{name: name}
+		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Showing: showing}, sys.node, f, nil)
+		f.scope, s.place = s, transaction.RootPlace(1)
 		s.mayBeKept = !s.IsShown() && mayLeave(attempt, storesItself)
-		retry, err := sys.atomically(ctx, s, fn)
+		retry, err := f.run(ctx, fn)
 		if retry == nil {
 			return err
 		}
@@ -72,15 +74,30 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	}
 }
 
-// atomically makes one attempt. It returns the reason for another attempt, or the error of
-// Atomically. A panic of fn goes on, unless the attempt has to be repeated.
-func (sys *System) atomically(ctx context.Context, s *Scope, fn func(context.Context) error) (retry *rpc.Failure, err error) {
-	inner, stop := context.WithCancelCause(ctx)
-	defer stop(rpc.ErrTurnEnded)
-	run := functionRun{scope: s, began: time.Now()}
-	s.stop = stop
-	sys.transactions.Open(s.ID, s)
-	defer func() { sys.Decide(s.ID, run.decision) }()
+// function is one run of a function of Atomically, and its context. It implements scopeOwner.
+type function struct {
+	context.Context
+	stop  context.CancelCauseFunc
+	scope *Scope
+	// name is the ID from which those of the calls derive.
+	name  string
+	began time.Time
+	// statements has those of the calls. retryBecause is the reason why the function must run again, or nil. scope.mu guards both.
+	statements   []state.Statement
+	retryBecause *rpc.Failure
+	// decision is what the locked actors are told in the end.
+	decision transaction.Decision
+}
+
+// run makes one attempt. It returns the reason for another attempt, or the error of Atomically. A panic of fn goes on, unless
+// the attempt has to be repeated.
+func (f *function) run(ctx context.Context, fn func(context.Context) error) (retry *rpc.Failure, err error) {
+	s := f.scope
+	f.Context, f.stop = context.WithCancelCause(ctx)
+	defer f.stop(rpc.ErrTurnEnded)
+	f.began = time.Now()
+	s.node.transactions.Open(s.ID, s)
+	defer func() { s.node.Decide(s.ID, f.decision) }()
 	returned := false
 	defer func() {
 		if returned {
@@ -88,73 +105,113 @@ func (sys *System) atomically(ctx context.Context, s *Scope, fn func(context.Con
 		}
 		checking, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
 		defer cancel()
-		if retry, _ = run.store(checking, errPanicked); retry != nil {
+		if retry, _ = f.store(checking, errPanicked); retry != nil {
 			_ = recover() // fn may have seen only a part of another transaction
 		}
 	}()
-	err = fn(&functionContext{inner, s})
+	err = fn(f)
 	returned = true
-	return run.store(ctx, err)
-}
-
-// functionContext is the context of a function of Atomically.
-type functionContext struct {
-	context.Context
-	scope *Scope
-}
-
-// Value implements context.Context.
-func (c *functionContext) Value(key any) any {
-	switch key.(type) {
-	case insideKey:
-		return c.scope
-	case clustertime.Key:
-		return c.scope.node.Time
-	}
-	return c.Context.Value(key)
+	return f.store(ctx, err)
 }
 
 // errPanicked takes the place of the error of a function that has panicked.
 var errPanicked = errors.New("the function of Atomically has panicked")
 
-// functionRun is one run of a function of Atomically.
-type functionRun struct {
-	scope *Scope
-	began time.Time
-	// decision is what the locked actors are told in the end.
-	decision transaction.Decision
-}
-
 // store stores the changes after the function has returned err, or only checks what it has read. It returns the reason for
 // another attempt, or the error of Atomically. All actors stay locked meanwhile, because waiting writers would outdate the reads.
-func (run *functionRun) store(ctx context.Context, err error) (retry *rpc.Failure, _ error) {
-	s := run.scope
+func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ error) {
+	s := f.scope
 	parts := s.close(err != nil)
 	if err != nil && s.isLeft() {
 		return s.storeItself("its error may depend on changes that are not stored"), nil
 	}
 	if err != nil && s.IsShown() {
-		return s.aborted(), err // even a check of the versions would store a reply, so the reads are locked instead
+		return f.retried(), err // even a check of the versions would store a reply, so the reads are locked instead
 	}
-	statements, refusal := s.takeStatements(err, parts)
+	statements, refusal := f.takeStatements(err, parts)
 	if refusal != nil {
 		return nil, refusal.Err()
 	}
-	if retry := s.aborted(); retry != nil || !mustStore(parts) && len(statements) == 0 {
+	if retry := f.retried(); retry != nil || !mustStore(parts) && len(statements) == 0 {
 		return retry, err
 	}
-	if time.Since(run.began) > guarantee.MaxCallTime {
+	if time.Since(f.began) > guarantee.MaxCallTime {
 		return retryTransaction("%v", errTooOld), nil // see rootTransaction.isTooOld
 	}
 	// The error of the function may depend on the state that its calls have read, so this state is checked, too.
 	switch fail := s.storeParts(ctx, guarantee.ExactlyOnce, parts, statements...); {
 	case fail == nil:
-		run.decision = decisionOf(parts)
+		f.decision = decisionOf(parts)
 	case fail.Code == connect.CodeAborted && fail.Outcome != guarantee.MaybeExecuted:
 		return fail, nil
 	default:
-		run.decision.Unknown = fail.Outcome == guarantee.MaybeExecuted
+		f.decision.Unknown = fail.Outcome == guarantee.MaybeExecuted
 		return nil, rpc.CallerError(ctx, time.Time{}, fail.Err())
 	}
 	return nil, err
+}
+
+// takeStatements returns the statements that the function has to store with these parts.
+func (f *function) takeStatements(err error, parts []transaction.Part) ([]state.Statement, *rpc.Failure) {
+	f.scope.mu.Lock()
+	defer f.scope.mu.Unlock()
+	var refused *rpc.Failure
+	switch {
+	case err != nil || len(f.statements) == 0:
+		return nil, nil
+	case len(parts) == 0:
+		refused = rpc.FailedPrecondition("the statements were not run, because no called actor has a state, and their nodes run " +
+			"v0.3.0 of Cajun: update all nodes")
+	default:
+		return f.statements, nil
+	}
+	return nil, refused.WithOutcome(guarantee.NotCommitted)
+}
+
+// Value implements context.Context.
+func (f *function) Value(key any) any {
+	switch key.(type) {
+	case insideKey:
+		return f.scope
+	case clustertime.Key:
+		return f.scope.node.Time
+	}
+	return f.Context.Value(key)
+}
+
+// retry implements scopeOwner.
+func (f *function) retry(why *rpc.Failure) {
+	f.scope.mu.Lock()
+	defer f.scope.mu.Unlock()
+	if !f.scope.closed && f.retryBecause == nil {
+		f.retryBecause = why
+		f.stop(retryCause{why})
+	}
+}
+
+// retried implements scopeOwner.
+func (f *function) retried() *rpc.Failure {
+	f.scope.mu.Lock()
+	defer f.scope.mu.Unlock()
+	return f.retryBecause
+}
+
+// callID implements scopeOwner.
+func (f *function) callID() string { return f.name }
+
+// changeStatements implements scopeOwner.
+func (f *function) changeStatements(change func(*[]state.Statement) *rpc.Failure) *rpc.Failure {
+	return change(&f.statements)
+}
+
+// limitsWith implements scopeOwner.
+func (f *function) limitsWith(s *Scope, _ state.Actor) (state.Limits, *rpc.Failure) {
+	return s.node.transactionLimits(), nil
+}
+
+// isActor, mustNotSee and earlierResult implement scopeOwner. A function is no actor, no message and no unfinished turn.
+func (*function) isActor(state.Actor) bool     { return false }
+func (*function) mustNotSee(*rpc.Failure) bool { return false }
+func (*function) earlierResult(context.Context, *rpc.Call) (r rpc.Result, known bool) {
+	return r, false
 }

@@ -42,8 +42,12 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 // describeTransaction returns what a transaction waits for that this node decides about.
 func (n *node) describeTransaction(id transaction.ID) *linkv1.Holder {
 	h := &linkv1.Holder{Waits: n.waits.describe(waiter{transaction: id})}
-	if s := n.transactions.RootOf(id); s != nil && s.turn != nil && !s.turn.hasEnded() {
-		c := s.turn.call
+	s := n.transactions.RootOf(id)
+	if s == nil {
+		return h
+	}
+	if t, isHandler := s.owner.(*Turn); isHandler && !t.hasEnded() {
+		c := t.call
 		h.Waits = n.waits.describe(waiter{actor: c.activation})
 		h.RootTurn = &linkv1.RootTurn{IsShared: s.followsTurns(), IsNested: len(c.Chain) > 0, Undos: c.circles}
 	}

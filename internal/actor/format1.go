@@ -159,10 +159,11 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	return d.stageDelta(turn, a.whenStored(nil)) == nil
 }
 
-// earlierResult returns the result of a call that the turn has made before its node was killed. If known is false, the
-// call had no effect yet, and must be made.
-func (u *unfinishedTurn) earlierResult(ctx context.Context, a *activation, o *rpc.Call) (r rpc.Result, known bool) {
-	if o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
+// earlierResult returns the result of a call that an unfinished turn has made before its node was killed. If known is false,
+// the call had no effect yet, and must be made.
+func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool) {
+	u, a := t.call.unfinished, t.call.activation
+	if u == nil || o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
 		return r, false
 	}
 	id := methodOf{o.ActorID, o.Method.Name}

@@ -102,7 +102,7 @@ func (d *durable) Launched() {
 		return
 	}
 	if d.root.inUse() {
-		d.root.running.turn.retry(retryTransaction("the turns before it had to be stored"))
+		d.root.running.owner.retry(retryTransaction("the turns before it had to be stored"))
 	}
 	d.root.ended, d.root = true, nil
 }

@@ -45,7 +45,7 @@ func (s *Scope) Begin(ctx context.Context) *rpc.Failure {
 	if !s.slot.Try() && !s.slot.Take(ctx) { // Try needs no ctx.Done, which creates timers
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
 	}
-	if retry := s.aborted(); retry != nil {
+	if retry := s.owner.retried(); retry != nil {
 		s.slot.Release()
 		return retry
 	}
@@ -59,7 +59,7 @@ func (s *Scope) storeSeen() *rpc.Failure {
 	s.mu.Lock()
 	isKept := false
 	for _, v := range s.view.Versions() {
-		isKept = isKept || v.IsKept() && !(s.turn != nil && s.turn.call.activation.stateActor() == v.Actor)
+		isKept = isKept || v.IsKept() && !s.owner.isActor(v.Actor)
 		if c, ok := v.Local.(*calledActor); ok {
 			seen = append(seen[:len(seen):len(seen)], c.durable)
 		}
@@ -117,7 +117,7 @@ func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
 	}
 	s.counts[key]++
 	text := make([]byte, 0, 256)
-	for _, word := range [...]string{s.callID(), o.Path(), o.Method.Name} {
+	for _, word := range [...]string{s.owner.callID(), o.Path(), o.Method.Name} {
 		text = append(strconv.AppendQuote(text, word), ' ')
 	}
 	text = append(strconv.AppendUint(text, uint64(s.counts[key]), 10), '\n')
@@ -128,10 +128,7 @@ func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
 // EarlierResult returns the result of a call that had its effect before an update from release v0.1.0. Otherwise known is
 // false, and the call must be made.
 func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool) {
-	if s.turn == nil || s.turn.call.unfinished == nil {
-		return r, false
-	}
-	return s.turn.call.unfinished.earlierResult(ctx, s.turn.call.activation, o)
+	return s.owner.earlierResult(ctx, o)
 }
 
 // Calls registers that a call of the transaction goes to the node with this session. It returns a failure if the transaction has
@@ -162,9 +159,7 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 			fail = s.storeItself(fail.Message)
 		}
 		return s.abort(fail)
-	case s.turn != nil && s.turn.call.unfinished.waitsFor(fail),
-		s.turn != nil && s.turn.call.durableOneWay() && isTransient(fail) && s.turn.interruption() != nil:
-		// A timeout of another actor does not count as a failed run of a message's handler.
+	case s.owner.mustNotSee(fail):
 		s.abort(retryTransaction("the call of %s had no answer in time", o.Method.Path()))
 	}
 	if len(changes.Parts) > 0 { // the error may depend on what the call has read
@@ -187,10 +182,10 @@ func undoneCall(o *rpc.Call, why *rpc.Failure) *rpc.Failure {
 
 // accept adds the parts and the statements of a call to the transaction: all of them, or none.
 func (s *Scope) accept(parts []transaction.Part, statements []state.Statement) *rpc.Failure {
-	if s.turn == nil || len(statements) == 0 {
-		return s.acceptInto(&s.statements, parts, statements)
+	if len(statements) == 0 {
+		return s.acceptInto(new([]state.Statement), parts, nil)
 	}
-	return s.turn.changeStatements(func(own *[]state.Statement) *rpc.Failure { return s.acceptInto(own, parts, statements) })
+	return s.owner.changeStatements(func(own *[]state.Statement) *rpc.Failure { return s.acceptInto(own, parts, statements) })
 }
 
 // acceptInto is accept for a handler that has its statements in own.
@@ -203,41 +198,63 @@ func (s *Scope) acceptInto(own *[]state.Statement, parts []transaction.Part, sta
 	if fail := roomForStatements(*own, statements); fail != nil {
 		return fail
 	}
-	if n := s.node; len(parts) > 0 && n.journal == nil && s.turn != nil {
-		return rpc.FailedPrecondition("it stores a state, and node %s, which makes the call, has no state store: "+
-			"start it with WithState", n.Node)
-	}
-	switch err := s.add(parts); {
-	case errors.As(err, new(*state.PartitionError)):
-		return rpc.FailedPrecondition("%v", err)
-	case err != nil:
-		return rpc.Refuse(connect.CodeResourceExhausted, "%v: change fewer actors at once, or send messages", err)
+	if fail := s.add(parts); fail != nil {
+		return fail
 	}
 	*own = append(*own, statements...)
 	return nil
 }
 
-// add adds the parts of a call to the transaction. It returns an error if the state store could not store them
+// add adds the parts of a call to the transaction. It returns a failure if the state store could not store them
 // together. The caller holds s.mu.
-func (s *Scope) add(parts []transaction.Part) error {
+func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
 	if len(parts) == 0 {
 		return nil
 	}
-	limits := s.node.transactionLimits()
-	if s.turn != nil {
-		a := s.turn.call.activation
-		if stored := s.root != nil || a.durable != nil && a.durable.state != nil; stored {
-			if err := limits.Together(a.stateActor(), parts[0].Commit.Actor); err != nil {
-				return err
-			}
-		}
-	}
-	if s.root != nil && s.turn != nil { // the turn of the root needs a commit, too, and may take and release values of unique fields
-		limits.Commits -= 1 + 2*s.turn.call.activation.shard.kind.unique
+	limits, fail := s.owner.limitsWith(s, parts[0].Commit.Actor)
+	if fail != nil {
+		return fail
 	}
 	if err := s.view.Add(parts, limits); err != nil {
-		return err
+		return notTogether(err)
 	}
 	s.isKept = s.isKept || s.mayBeKept && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
 	return nil
+}
+
+// notTogether returns the failure of a call whose changes cannot be in one commit with the others of its transaction.
+func notTogether(err error) *rpc.Failure {
+	if errors.As(err, new(*state.PartitionError)) {
+		return rpc.FailedPrecondition("%v", err)
+	}
+	return rpc.Refuse(connect.CodeResourceExhausted, "%v: change fewer actors at once, or send messages", err)
+}
+
+// callID implements scopeOwner.
+func (t *Turn) callID() string { return t.call.idString() }
+
+// isActor implements scopeOwner.
+func (t *Turn) isActor(id state.Actor) bool { return t.call.activation.stateActor() == id }
+
+// limitsWith implements scopeOwner. The handler's own actor may be in the commit, too.
+func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Failure) {
+	a, limits := t.call.activation, s.node.transactionLimits()
+	if s.node.journal == nil {
+		return limits, rpc.FailedPrecondition("it stores a state, and node %s, which makes the call, has no state store: "+
+			"start it with WithState", s.node.Node)
+	}
+	if stored := s.root != nil || a.durable != nil && a.durable.state != nil; stored {
+		if err := limits.Together(a.stateActor(), called); err != nil {
+			return limits, notTogether(err)
+		}
+	}
+	if s.root != nil { // the turn of the root needs a commit, too, and may take and release values of unique fields
+		limits.Commits -= 1 + 2*a.shard.kind.unique
+	}
+	return limits, nil
+}
+
+// mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed run of a message's handler.
+func (t *Turn) mustNotSee(fail *rpc.Failure) bool {
+	return t.call.unfinished.waitsFor(fail) || t.call.durableOneWay() && isTransient(fail) && t.interruption() != nil
 }

@@ -90,7 +90,7 @@ func (r *Rehearsal) rehearse(ctx context.Context, c *call, req proto.Message) (r
 	e, _ := t.end()
 	first := t.scope()
 	if first != nil {
-		first.leave()
+		first.leave(e.durable)
 	}
 	a.undoTurn(e)
 	t.mu.Lock()

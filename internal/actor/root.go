@@ -92,7 +92,7 @@ func (c *call) checkReads() *rpc.Failure {
 		return retry
 	}
 	if s := c.turn.scope(); s != nil {
-		if fail := s.handOverReads(); fail != nil {
+		if fail := c.handOverReads(s); fail != nil {
 			return fail
 		}
 	}
@@ -110,11 +110,11 @@ func (c *call) checkReads() *rpc.Failure {
 }
 
 // handOverReads makes the next commit of the root compare the versions that its failed handler has read.
-func (s *Scope) handOverReads() *rpc.Failure {
+func (c *call) handOverReads(s *Scope) *rpc.Failure {
 	if s.isLeft() {
 		return s.storeItself("its failure may depend on changes that are not stored")
 	}
-	a, parts := s.turn.call.activation, s.close(true)
+	a, parts := c.activation, s.close(true)
 	if !mustStore(parts) && (len(parts) == 0 || a.durable == nil || !a.durable.hasPending()) {
 		return nil
 	}
@@ -122,7 +122,7 @@ func (s *Scope) handOverReads() *rpc.Failure {
 		return retryTransaction("%s cannot be loaded", a.self.Kind())
 	}
 	d := a.durable
-	s.turn.effect.durable = d
+	c.turn.effect.durable = d
 	fail := d.handOver(journal.Delta{State: d.base, UseReserve: true}, nil, s, parts, nil)
 	if fail == nil {
 		s.handedOver(parts)

@@ -19,13 +19,8 @@ import (
 // Scope is the part of one handler, or of one function of Atomically, in a transaction.
 type Scope struct {
 	transaction.Info
-	node *node
-	// turn is the turn of the handler. It is nil for a function of Atomically.
-	turn *Turn
-	// stop ends the context of a function of Atomically.
-	stop context.CancelCauseFunc
-	// name is the ID from which those of its calls derive.
-	name string
+	node  *node
+	owner scopeOwner
 	// place is that of the handler among the calls of the transaction.
 	place transaction.Place
 	// root is the transaction that this node stores. It is nil for the handler of a called actor.
@@ -47,13 +42,31 @@ type Scope struct {
 	// attempts counts the attempts of all calls.
 	attempts uint32
 	closed   bool
-	// statements has those of the calls of a function of Atomically.
-	statements []state.Statement
 	// mayBeKept is true if the node of a called actor may keep its changes, and then has to store the transaction. isKept is
 	// true if one has done so. storesItself is true if none may in the next attempt. See storer.go.
 	mayBeKept, isKept, storesItself bool
-	// retry is the reason why a function of Atomically must run again, or nil.
-	retry *rpc.Failure
+}
+
+// scopeOwner is the code that makes the calls of a scope: the *Turn of a handler, or a *function of Atomically.
+type scopeOwner interface {
+	// retry cancels the context of the code, which is undone and runs again. It has no effect after the code has returned.
+	retry(why *rpc.Failure)
+	// retried returns the reason why the code must run again, or nil.
+	retried() *rpc.Failure
+	// callID returns the ID from which those of the calls derive. It is the same in all attempts.
+	callID() string
+	// changeStatements calls f with the statements that the code has collected.
+	changeStatements(f func(*[]state.Statement) *rpc.Failure) *rpc.Failure
+	// isActor reports whether the code is a handler of this actor.
+	isActor(state.Actor) bool
+	// limitsWith returns how much the calls may change, or a failure if a change of this called actor cannot be stored at all.
+	limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Failure)
+	// mustNotSee reports whether the code has to run again instead of getting this failure of a call.
+	mustNotSee(*rpc.Failure) bool
+	// earlierResult implements Scope.EarlierResult.
+	earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool)
+	// showOneWay keeps a one-way call inside a transaction that is shown.
+	showOneWay(o *rpc.Call)
 }
 
 // methodOf identifies a method of one actor.
@@ -62,8 +75,8 @@ type methodOf struct {
 	method string
 }
 
-func newScope(info transaction.Info, n *node, t *Turn, relies []transaction.Version) *Scope {
-	return &Scope{Info: info, node: n, turn: t, slot: make(slots.Slots, 1),
+func newScope(info transaction.Info, n *node, owner scopeOwner, relies []transaction.Version) *Scope {
+	return &Scope{Info: info, node: n, owner: owner, slot: make(slots.Slots, 1),
 		view: transaction.NewView(relies)}
 }
 
@@ -73,35 +86,8 @@ func (s *Scope) abort(why *rpc.Failure) *rpc.Failure {
 	if s.root != nil {
 		s.root.isNeeded.Store(true)
 	}
-	if s.turn != nil {
-		s.turn.retry(why)
-		return why
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !s.closed && s.retry == nil {
-		s.retry = why
-		s.stop(retryCause{why})
-	}
+	s.owner.retry(why)
 	return why
-}
-
-// aborted returns the reason why the handler must run again, or nil.
-func (s *Scope) aborted() *rpc.Failure {
-	if s.turn != nil {
-		return s.turn.retried()
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.retry
-}
-
-// callID returns the ID of the call that the handler runs for. All attempts have the same ID.
-func (s *Scope) callID() string {
-	if s.turn != nil {
-		return s.turn.call.idString()
-	}
-	return s.name
 }
 
 // contains reports whether the transaction has called the actor.
@@ -130,13 +116,12 @@ func (s *Scope) close(failed bool) []transaction.Part {
 	return s.view.Parts()
 }
 
-// leave ends the scope of a turn that was not staged. If no other turn has added changes, the
-// transaction ends, too.
-func (s *Scope) leave() {
+// leave ends the scope of a turn that was not staged. If no other turn has added changes, the transaction ends, too. d is
+// the stored part of the turn's actor, or nil.
+func (s *Scope) leave(d *durable) {
 	if s.root == nil {
 		return
 	}
-	d := s.turn.effect.durable
 	if d == nil {
 		s.node.Decide(s.ID, transaction.Decision{})
 		return
@@ -197,7 +182,7 @@ type rootTransaction struct {
 // inUse reports whether a running turn can still add changes to the transaction. A turn that will
 // be retried cannot.
 func (r *rootTransaction) inUse() bool {
-	return r != nil && r.running != nil && r.running.turn.retried() == nil
+	return r != nil && r.running != nil && r.running.owner.retried() == nil
 }
 
 // isTooOld reports whether an actor that the transaction has read may have been removed from the store meanwhile. Its

@@ -45,21 +45,27 @@ func isNotShown(retry *rpc.Failure) bool { return retry.Code == connect.CodeFail
 // isShown reports whether a call belongs to a transaction that is shown.
 func (c *call) isShown() bool { return c.transaction != nil && c.transaction.IsShown() }
 
-// joinShown prepares a call that a handler or the function of Show makes. The function waits for the handler of a one-way method,
-// because a person wants to see what that does.
+// joinShown prepares a call that a handler or the function of Show makes.
 func (s *Scope) joinShown(o *rpc.Call) *rpc.Failure {
 	switch {
 	case o.Method.Streams:
 		return s.abort(notShown("%s replies with a stream", o.Method.Path()))
-	case !o.Method.OneWay || o.Task.Kind.SetsTimer():
-	case s.turn != nil:
-		o.Task.Kind, o.Level = link.TaskAccept, max(o.Level, guarantee.AtLeastOnce)
-	default:
-		waits := *o.Method
-		waits.OneWay, waits.Reply = false, rpc.TypeOf[*emptypb.Empty]()
-		o.Method, o.Task.Kind = &waits, link.TaskCall
+	case o.Method.OneWay && !o.Task.Kind.SetsTimer():
+		s.owner.showOneWay(o)
 	}
 	return nil
+}
+
+// showOneWay implements scopeOwner. The call becomes a stored message.
+func (t *Turn) showOneWay(o *rpc.Call) {
+	o.Task.Kind, o.Level = link.TaskAccept, max(o.Level, guarantee.AtLeastOnce)
+}
+
+// showOneWay implements scopeOwner. The function waits for the handler, because a person wants to see what that does.
+func (f *function) showOneWay(o *rpc.Call) {
+	waits := *o.Method
+	waits.OneWay, waits.Reply = false, rpc.TypeOf[*emptypb.Empty]()
+	o.Method, o.Task.Kind = &waits, link.TaskCall
 }
 
 // cannotUndo reports whether the call of a preview may change an actor without a state.

@@ -17,7 +17,7 @@ func (c *call) stage(r rpc.Result) rpc.Result {
 	var s *Scope
 	if e != nil {
 		if s = e.scope.Load(); s != nil {
-			defer s.leave()
+			defer func() { s.leave(e.durable) }()
 		}
 	}
 	if r.Fail != nil && r.Fail.IsAnswer() && c.durableOneWay() {

@@ -120,20 +120,3 @@ func roomForStatements(have, more []state.Statement) *rpc.Failure {
 	}
 	return nil
 }
-
-// takeStatements returns the statements that a function of Atomically has to store with these parts.
-func (s *Scope) takeStatements(err error, parts []transaction.Part) ([]state.Statement, *rpc.Failure) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	var refused *rpc.Failure
-	switch {
-	case err != nil || len(s.statements) == 0:
-		return nil, nil
-	case len(parts) == 0:
-		refused = rpc.FailedPrecondition("the statements were not run, because no called actor has a state, and their nodes run " +
-			"an older release of Cajun: update all nodes")
-	default:
-		return s.statements, nil
-	}
-	return nil, refused.WithOutcome(guarantee.NotCommitted)
-}

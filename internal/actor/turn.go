@@ -316,7 +316,7 @@ func (c *call) abandonTurn() *rpc.Failure {
 	e, _ := c.turn.end()
 	e.cancel(a.shard.outbox)
 	if s := c.turn.scope(); s != nil {
-		s.leave()
+		s.leave(e.durable)
 	}
 	a.discardInstance()
 	return c.notStored(endedGoroutine(c.method.spec))
