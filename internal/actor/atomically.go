@@ -51,13 +51,13 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	}
 	age := transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	name = cmp.Or(name, fmt.Sprintf("atomically/%d/%x", age.Began, age.Random))
-	for attempt, storesItself := 0, false; ; attempt++ {
+	for attempt, refusesStorer := 0, false; ; attempt++ {
 		id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
 		locksReads := attempt > 0 || showing != transaction.NotShown
 		f := &function{name: name}
 		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Showing: showing}, sys.node, f, nil)
 		f.scope, s.place = s, transaction.RootPlace(1)
-		s.mayBeKept = !s.IsShown() && mayLeave(attempt, storesItself)
+		s.storer.isAllowed = !s.IsShown() && mayHaveStorer(attempt, refusesStorer)
 		retry, err := f.run(ctx, fn)
 		if retry == nil {
 			return err
@@ -65,7 +65,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 		if isNotShown(retry) {
 			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNotShown).WithOutcome(guarantee.NotCommitted).Err()
 		}
-		storesItself = storesItself || s.mustStoreItself()
+		refusesStorer = refusesStorer || s.refusesStorer()
 		if ctx.Err() != nil || attempt > 0 && !sleep.For(ctx, turnBackoff.Pause(attempt, rand.Float64())) {
 			late := rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotCommitted,
 				"while other transactions were in the way: "+retry.Message)
@@ -122,8 +122,8 @@ var errPanicked = errors.New("the function of Atomically has panicked")
 func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ error) {
 	s := f.scope
 	parts := s.close(err != nil)
-	if err != nil && s.isLeft() {
-		return s.storeItself("its error may depend on changes that are not stored"), nil
+	if err != nil && s.hasStorer() {
+		return s.retryWithoutStorer("its error may depend on changes that are not stored"), nil
 	}
 	if err != nil && s.IsShown() {
 		return f.retried(), err // even a check of the versions would store a reply, so the reads are locked instead

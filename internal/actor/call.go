@@ -115,9 +115,9 @@ type callExtras struct {
 
 	// transaction is set if the call belongs to the transaction of another actor.
 	transaction *transaction.CallData
-	// keeps is true if the node keeps what the call prepares, and stores its transaction. storesItself is true if the node
-	// of no other actor may store the transaction that the call begins. See storer.go.
-	keeps, storesItself bool
+	// isStorer is true if this node is the storer of that transaction. refusesStorer is true if the transaction that the call
+	// begins may have none. See transaction_storer.go.
+	isStorer, refusesStorer bool
 	// stores is the transaction that the actor stores for a function of Atomically.
 	stores *storeRequest
 	// age is the age of the transaction that the call begins, if the call has run before. The field

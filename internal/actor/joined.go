@@ -57,16 +57,16 @@ func (s *Scope) Begin(ctx context.Context) *rpc.Failure {
 func (s *Scope) storeSeen() *rpc.Failure {
 	seen := s.callers
 	s.mu.Lock()
-	isKept := false
+	seesStorer := false
 	for _, v := range s.view.Versions() {
-		isKept = isKept || v.IsKept() && !s.owner.isActor(v.Actor)
+		seesStorer = seesStorer || v.IsAtStorer() && !s.owner.isActor(v.Actor)
 		if c, ok := v.Local.(*calledActor); ok {
 			seen = append(seen[:len(seen):len(seen)], c.durable)
 		}
 	}
 	s.mu.Unlock()
-	if isKept {
-		return s.abort(s.storeItself("it has seen changes of another node that may not be stored"))
+	if seesStorer {
+		return s.abort(s.retryWithoutStorer("it has seen changes of another node that may not be stored"))
 	}
 	for _, d := range seen {
 		if d.participant.Settle() != nil {
@@ -89,11 +89,11 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
 	}
 	s.attempts++
 	c := &transaction.CallData{Info: s.Info, Place: s.place.Below(s.attempts), Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
-	if !s.isKept { // otherwise the called actor is locked until the decision, also on this node
+	if !s.storer.isChosen { // otherwise the called actor is locked until the decision, also on this node
 		if s.callers != nil {
 			c.Local = s.callers
 		}
-		c.MayKeep = s.mayBeKept && !slices.ContainsFunc(c.Relies, func(v transaction.Version) bool { return v.Local != nil })
+		c.AllowsStorer = s.storer.isAllowed && !slices.ContainsFunc(c.Relies, func(v transaction.Version) bool { return v.Local != nil })
 	}
 	return c, nil
 }
@@ -155,8 +155,8 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 		}
 		return nil
 	case fail.RetryTransaction:
-		if s.isLeft() {
-			fail = s.storeItself(fail.Message)
+		if s.hasStorer() {
+			fail = s.retryWithoutStorer(fail.Message)
 		}
 		return s.abort(fail)
 	case s.owner.mustNotSee(fail):
@@ -218,7 +218,7 @@ func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
 	if err := s.view.Add(parts, limits); err != nil {
 		return notTogether(err)
 	}
-	s.isKept = s.isKept || s.mayBeKept && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
+	s.storer.isChosen = s.storer.isChosen || s.storer.isAllowed && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() })
 	return nil
 }
 

@@ -31,7 +31,7 @@ const (
 // runHook runs a hook of an actor. The hook can send messages and set timers, which are stored if
 // it returns nil. Its calls to other actors belong to no transaction. Its context ends after the
 // node's call timeout, because calls wait for the hook.
-func (a *activation) runHook(hook func(context.Context) error, keep hookEffects, needs *call) error {
+func (a *activation) runHook(hook func(context.Context) error, mode hookEffects, needs *call) error {
 	c := &call{activation: a, method: a.shard.kind.taskMethod, durable: a.durable,
 		callExtras: &callExtras{origin: originHook}}
 	c.turn.call, c.turn.caller, c.turn.deadline = c, a.shard.ctx, time.Now().Add(a.shard.node.CallTimeout)
@@ -45,19 +45,19 @@ func (a *activation) runHook(hook func(context.Context) error, keep hookEffects,
 			e.cancel(a.shard.outbox)
 		}
 	}()
-	if err := hook(&c.turn); err != nil || keep == dropEffects {
+	if err := hook(&c.turn); err != nil || mode == dropEffects {
 		return err
 	}
 	e, _ := c.turn.end()
-	if e != nil && keep == dropTimers {
+	if e != nil && mode == dropTimers {
 		e.changes = slices.DeleteFunc(e.changes, journal.Change.IsCleared)
 	}
 	if e == nil || len(e.changes) == 0 {
 		returned = true
 		return nil
 	}
-	if returned = keep == joinTurn || needs != nil && needs.isShown(); returned {
-		needs.adoptHook(e, keep == joinTurn)
+	if returned = mode == joinTurn || needs != nil && needs.isShown(); returned {
+		needs.adoptHook(e, mode == joinTurn)
 		return nil
 	}
 	if a.lock != nil { // after a deletion in the same transaction
@@ -102,7 +102,7 @@ func (a *activation) activate(c *call) (fail *rpc.Failure) {
 }
 
 // construct runs the constructor and OnActivate. After a failure, the actor has left memory.
-func (a *activation) construct(state proto.Message, keep hookEffects, c *call) *rpc.Failure {
+func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *rpc.Failure {
 	actor, err := a.shard.kind.spawn(&a.self, state)
 	if err == nil && isNil(actor) {
 		err = errors.New("the function that creates it returned nil")
@@ -113,7 +113,7 @@ func (a *activation) construct(state proto.Message, keep hookEffects, c *call) *
 	}
 	a.actor = actor
 	if hook, ok := actor.(activator); ok {
-		if err := a.runHook(hook.OnActivate, keep, c); err != nil {
+		if err := a.runHook(hook.OnActivate, mode, c); err != nil {
 			a.dropMemory()
 			if a.shard.ctx.Err() != nil {
 				return a.shard.notOwner() // the next owner activates the actor
@@ -140,7 +140,7 @@ func (a *activation) deactivate() {
 }
 
 // runPassivator runs OnPassivate, if the actor has it. Errors are logged. needs is the call for joinTurn.
-func (a *activation) runPassivator(keep hookEffects, needs *call) {
+func (a *activation) runPassivator(mode hookEffects, needs *call) {
 	hook, ok := a.actor.(passivator)
 	if !ok || a.shard.phase.Load() == shardGone {
 		return
@@ -153,7 +153,7 @@ func (a *activation) runPassivator(keep hookEffects, needs *call) {
 	if a.durable != nil && a.durable.isUndone {
 		a.tryOnUndo() // the hook must not report derived values that were undone
 	}
-	if err := a.runHook(hook.OnPassivate, keep, needs); err != nil {
+	if err := a.runHook(hook.OnPassivate, mode, needs); err != nil {
 		a.shard.node.Logger.Warn("OnPassivate failed", a.logFields("error", err)...)
 	}
 }

@@ -39,7 +39,7 @@ type actorLock struct {
 	base []byte
 	// isSent is true if another node has got a prepared commit.
 	isSent bool
-	// root is set if another node stores the transaction, and the actor is the root. See storer.go.
+	// root is set if the transaction has a storer, and the actor is the root. See storer.go.
 	root *remoteRoot
 	// isStaged is true after the hand-over on this node, and stored is the number of the write that belongs to the
 	// transaction. The actor's group guards both.
@@ -60,9 +60,9 @@ type preparedWrite struct {
 	previous int
 	// of is the stored part of the actor that has prepared the commit. The actor may have been loaded again since.
 	of *durable
-	// isKept is true if this node has kept the commit, and has to store a transaction that contains it. See storer.go.
-	isKept bool
-	effect *effects
+	// isAtStorer is true if the commit stays on this node, because that is the storer. See transaction_storer.go.
+	isAtStorer bool
+	effect     *effects
 	// state is the encoded state after the write.
 	state []byte
 	// after gets the result of the commit. It is nil if the write changes only the state.
@@ -76,12 +76,12 @@ func (l *actorLock) admits(c *call) bool {
 	return c.transactionInfo() != nil && c.transactionInfo().ID == l.ID
 }
 
-// holdsResult reports whether the result of the call has to wait for another node, which stores its transaction. l may be nil.
+// holdsResult reports whether the result of the call has to wait for the storer. l may be nil.
 func (l *actorLock) holdsResult(c *call) bool { return l != nil && l.root != nil && l.root.call == c }
 
-// hasKeptChange reports whether the actor's state contains a write that this node has kept. l may be nil.
-func (l *actorLock) hasKeptChange() bool {
-	return l != nil && l.present > 0 && l.writes[l.present-1].isKept
+// isAtStorer reports whether the actor's state contains a write for which this node is the storer. l may be nil.
+func (l *actorLock) isAtStorer() bool {
+	return l != nil && l.present > 0 && l.writes[l.present-1].isAtStorer
 }
 
 // chain returns the number of a write, and the numbers of all writes that it is based on.
@@ -217,7 +217,7 @@ func (l *actorLock) afterStored() func(error) {
 	}
 }
 
-// remoteRoot is the call of a root whose transaction another node stores. Its result waits for the decision.
+// remoteRoot is the call of a root whose transaction has a storer. Its result waits for the decision.
 type remoteRoot struct {
 	call   *call
 	answer func(group.CommitResult)

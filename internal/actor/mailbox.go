@@ -266,14 +266,14 @@ const maxDropped = 64
 
 // removeQueued checks the oldest n calls in the mailbox. It removes those that match, and returns them. The caller holds a.mu.
 func (a *activation) removeQueued(n int, matches func(*call) bool) (removed []*call) {
-	var kept *call
+	var before *call
 	for c := a.head; c != nil && n > 0; n-- {
 		next := c.next
 		if matches(c) {
-			a.unlink(c, kept)
+			a.unlink(c, before)
 			removed = append(removed, c)
 		} else {
-			kept = c
+			before = c
 		}
 		c = next
 	}

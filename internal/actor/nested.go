@@ -54,7 +54,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)
 	if !joins {
-		a.shard.kind.rehearsal.keep(t.call)
+		a.shard.kind.rehearsal.makeFinal(t.call)
 	}
 	o.HasWaited = true                                             // the call may first wait for the state store
 	if d := t.call.durable; !joins || d != nil && d.sends.Load() { // see followMessages
@@ -62,7 +62,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 			return nil, fail
 		}
 	}
-	if t.call.keeps && t.call.durable.participant.Settle() != nil { // the called actor is perhaps on another node
+	if t.call.isStorer && t.call.durable.participant.Settle() != nil { // the called actor is perhaps on another node
 		return nil, callNotMade()
 	}
 	o.Hops, o.Nested = t.call.Hops, true
@@ -298,7 +298,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 	s := newScope(root.Info, t.call.activation.shard.node, t, root.view.Versions())
 	root.turns++
 	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
-	s.mayBeKept = root.view.IsEmpty() && t.call.mayBeKept()
+	s.storer.isAllowed = root.view.IsEmpty() && t.call.allowsStorer()
 	t.call.activation.shard.node.transactions.Open(root.ID, s)
 	e.scope.Store(s)
 	return nil

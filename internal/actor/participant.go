@@ -21,7 +21,7 @@ func (c *call) join() *rpc.Failure {
 	if fail := a.follow(c.transaction.Place, relied.Commit); fail != nil {
 		return fail
 	}
-	if c.keeps = c.mustBeKept(); !c.keeps && !c.isLocal() && a.durable.flush() != nil {
+	if c.isStorer = c.becomesStorer(); !c.isStorer && !c.isLocal() && a.durable.flush() != nil {
 		return rpc.Unavailable("an earlier turn of the actor could not be stored")
 	}
 	if isKnown && relied.Commit == (transaction.CommitID{}) && !a.durable.hasStill(relied) {
@@ -120,44 +120,15 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 	if c.isShown() {
 		part.Shown = c.describeWrite(l, publishes)
 	}
-	switch l.writes[l.present-1].isKept = c.keeps; {
+	switch l.writes[l.present-1].isAtStorer = c.isStorer; {
 	case c.isLocal():
 		d.describeLocally(&part)
-	case c.keeps:
-		part.Keep()
+	case c.isStorer:
+		part.StayAtStorer()
 	default:
 		l.isSent = true
 	}
 	return []transaction.Part{part}, nil
-}
-
-// mustBeKept reports whether this node keeps what a joined call prepares. A change that is based on another one goes the same way.
-func (c *call) mustBeKept() bool {
-	a := c.activation
-	if a.lock != nil && a.lock.present > 0 {
-		return a.lock.hasKeptChange()
-	}
-	return c.transaction.MayKeep && !c.isLocal() && a.durable != nil && (a.hasQueuedCalls() || a.durable.hasPending())
-}
-
-// storeRead stores the changes that a kept call has seen, unless the call has changed the actor itself. The root's node
-// must check the version that is stored.
-func (c *call) storeRead(r rpc.Result) rpc.Result {
-	a := c.activation
-	if a.lock.hasKeptChange() || r.Fail != nil && r.Fail.RetryTransaction {
-		return r
-	}
-	if a.durable.flush() != nil {
-		return rpc.Result{Fail: retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())}
-	}
-	for i := 0; r.Changes != nil && i < len(r.Changes.Parts); i++ {
-		if p := &r.Changes.Parts[i]; p.Commit.Actor == a.stateActor() && a.durable != nil {
-			a.durable.participant.Lock()
-			p.Commit = a.durable.journal.Check()
-			a.durable.participant.Unlock()
-		}
-	}
-	return r
 }
 
 // storeTransaction stores a transaction of Atomically with this actor as the root. The changes that
@@ -173,10 +144,10 @@ func (c *call) storeTransaction() rpc.Result {
 		return rpc.Failed(fail)
 	}
 	d := a.durable
-	if !own.IsKept() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
+	if !own.IsAtStorer() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
 		return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
 	}
-	if !own.IsKept() && d.flush() != nil || d == nil {
+	if !own.IsAtStorer() && d.flush() != nil || d == nil {
 		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
 	}
 	if a.lock != nil { // also without a change, because the hand-over ends the lock

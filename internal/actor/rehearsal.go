@@ -48,8 +48,8 @@ func (r *Rehearsal) end(path string) {
 	delete(r.isFinal, path)
 }
 
-// keep makes the present run of a call count, and the runs of the handlers that wait for it. r may be nil.
-func (r *Rehearsal) keep(c *call) {
+// makeFinal makes the present run of a call count, and the runs of the handlers that wait for it. r may be nil.
+func (r *Rehearsal) makeFinal(c *call) {
 	if r == nil {
 		return
 	}
@@ -69,7 +69,7 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 	case r == nil:
 	case a.shard.kind.newState == nil:
 		if !c.method.spec.Options.NoSideEffects {
-			r.keep(c) // nothing of an actor without a state is undone
+			r.makeFinal(c) // nothing of an actor without a state is undone
 		}
 	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isShown() && r.begin(c):
 		defer r.end(a.path())

@@ -22,7 +22,7 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 	if c.mustRetry(r) && r.Fail.Retryable && c.isMessage {
 		r.Fail = deadlockSuspected()
 	}
-	if !c.mustRetry(r) && (c.transaction == nil || !c.isLocal() && !c.keeps) {
+	if !c.mustRetry(r) && (c.transaction == nil || !c.isLocal() && !c.isStorer) {
 		r, waits = a.durable.holdReply(c, r)
 	}
 	switch {
@@ -155,7 +155,7 @@ func (c *call) retryTurn() {
 	next.callExtras = &extras
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
-		next.age, next.storesItself = s.Age, next.storesItself || s.mustStoreItself()
+		next.age, next.refusesStorer = s.Age, next.refusesStorer || s.refusesStorer()
 		if s.isInCircle.Load() {
 			next.circles++
 		}

@@ -111,8 +111,8 @@ func (c *call) checkReads() *rpc.Failure {
 
 // handOverReads makes the next commit of the root compare the versions that its failed handler has read.
 func (c *call) handOverReads(s *Scope) *rpc.Failure {
-	if s.isLeft() {
-		return s.storeItself("its failure may depend on changes that are not stored")
+	if s.hasStorer() {
+		return s.retryWithoutStorer("its failure may depend on changes that are not stored")
 	}
 	a, parts := c.activation, s.close(true)
 	if !mustStore(parts) && (len(parts) == 0 || a.durable == nil || !a.durable.hasPending()) {

@@ -42,9 +42,8 @@ type Scope struct {
 	// attempts counts the attempts of all calls.
 	attempts uint32
 	closed   bool
-	// mayBeKept is true if the node of a called actor may keep its changes, and then has to store the transaction. isKept is
-	// true if one has done so. storesItself is true if none may in the next attempt. See storer.go.
-	mayBeKept, isKept, storesItself bool
+	// storer tells whether another node stores the transaction.
+	storer storerChoice
 }
 
 // scopeOwner is the code that makes the calls of a scope: the *Turn of a handler, or a *function of Atomically.
@@ -221,26 +220,4 @@ func decisionOf(parts []transaction.Part) (d transaction.Decision) {
 		}
 	}
 	return d
-}
-
-// storeItself makes the next attempt of the turn store its transaction on this node.
-func (s *Scope) storeItself(why string) *rpc.Failure {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.storesItself = true
-	return retryTransaction("%s", why)
-}
-
-// mustStoreItself reports whether the next attempt of the turn has to store its transaction on this node.
-func (s *Scope) mustStoreItself() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.storesItself
-}
-
-// isLeft reports whether another node stores the transaction, because it has kept the changes of an actor.
-func (s *Scope) isLeft() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.isKept
 }

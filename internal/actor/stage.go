@@ -37,8 +37,8 @@ func (c *call) stage(r rpc.Result) rpc.Result {
 	}
 	switch d := a.durable; {
 	case d == nil, e == nil && c.storesNothing && d.state == nil: // there is nothing to compare or to store
-	case s != nil && s.isLeft():
-		r = d.leaveToStorer(c, r, e)
+	case s != nil && s.hasStorer():
+		r = d.handToStorer(c, r, e)
 	default:
 		r = d.stageTurn(c, r, e)
 	}

@@ -16,37 +16,94 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file contains transactions that the node of a busy actor stores, and not the node of the root. The busy actor is
-// locked until the root's handler has returned, and not until the commit is stored.
+// This file contains transactions with a storer. That is the node of a busy called actor, which stores the transaction instead
+// of the root's node. So the busy actor is locked until the root's handler has returned, and not until the commit is stored.
 //
-//	node of the root                      node of the busy actor
-//	  | call, may be kept ----------------->| the handler runs, and may see changes that are not stored
-//	  |<-- reply, ID of the change ---------| the actor is locked, and its node keeps the change
+//	node of the root                      storer
+//	  | call, allows a storer ------------->| the handler runs, and may see changes that are not stored
+//	  |<-- reply, ID of the change ---------| the actor is locked, and its change stays at the storer
 //	  | the handler returns: its actor is   |
 //	  | locked until the decision           |
 //	  |-- the changes of all other actors ->| the actor is handed over with them, and is free
 //	  |<-- stored --------------------------|
 //
-// A function of Atomically takes the place of the root's handler. Only one actor of a transaction is kept, and none after a
+// A function of Atomically takes the place of the root's handler. A transaction has one storer at most, and gets none after a
 // call on the root's node, because that call may have seen changes that are not stored.
 
-// maxKept is the number of attempts of a call in which another node may store its transaction.
-const maxKept = 8
-
-// mayLeave reports whether an attempt may leave its transaction to the node of a called actor. storesItself is true if an
-// earlier attempt has found a reason against that.
-func mayLeave(attempt int, storesItself bool) bool {
-	return !storesItself && attempt < maxKept
+// storerChoice is what a root knows about the storer of its transaction.
+type storerChoice struct {
+	// isAllowed is true if this attempt may have a storer, and isChosen if it has one. isRefused is true if the next attempt
+	// may have none.
+	isAllowed, isChosen, isRefused bool
 }
 
-// mayBeKept reports whether the node of a called actor may store the transaction that the call begins.
-func (c *call) mayBeKept() bool {
+// maxStorerAttempts is the number of attempts of a call that may have a storer.
+const maxStorerAttempts = 8
+
+// mayHaveStorer reports whether an attempt may have a storer. isRefused is true if an earlier one has found a reason against that.
+func mayHaveStorer(attempt int, isRefused bool) bool {
+	return !isRefused && attempt < maxStorerAttempts
+}
+
+// allowsStorer reports whether the transaction that the call begins may have a storer.
+func (c *call) allowsStorer() bool {
 	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
-		c.durable != nil && mayLeave(c.attempt, c.storesItself)
+		c.durable != nil && mayHaveStorer(c.attempt, c.refusesStorer)
 }
 
-// leaveToStorer is stageTurn for a turn whose transaction another node stores. The actor is locked until the decision.
-func (d *durable) leaveToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
+// becomesStorer reports whether a joined call makes this node the storer. A change that is based on another one goes the same way.
+func (c *call) becomesStorer() bool {
+	a := c.activation
+	if a.lock != nil && a.lock.present > 0 {
+		return a.lock.isAtStorer()
+	}
+	return c.transaction.AllowsStorer && !c.isLocal() && a.durable != nil && (a.hasQueuedCalls() || a.durable.hasPending())
+}
+
+// storeRead stores the changes that a call at the storer has seen, unless the call has changed the actor itself. The root's node
+// must check the version that is stored.
+func (c *call) storeRead(r rpc.Result) rpc.Result {
+	a := c.activation
+	if a.lock.isAtStorer() || r.Fail != nil && r.Fail.RetryTransaction {
+		return r
+	}
+	if a.durable.flush() != nil {
+		return rpc.Result{Fail: retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())}
+	}
+	for i := 0; r.Changes != nil && i < len(r.Changes.Parts); i++ {
+		if p := &r.Changes.Parts[i]; p.Commit.Actor == a.stateActor() && a.durable != nil {
+			a.durable.participant.Lock()
+			p.Commit = a.durable.journal.Check()
+			a.durable.participant.Unlock()
+		}
+	}
+	return r
+}
+
+// hasStorer reports whether another node stores the transaction.
+func (s *Scope) hasStorer() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.storer.isChosen
+}
+
+// retryWithoutStorer returns the failure after which the transaction runs again, and is stored without a storer.
+func (s *Scope) retryWithoutStorer(why string) *rpc.Failure {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.storer.isRefused = true
+	return retryTransaction("%s", why)
+}
+
+// refusesStorer reports whether retryWithoutStorer was called.
+func (s *Scope) refusesStorer() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.storer.isRefused
+}
+
+// handToStorer is stageTurn for a turn whose transaction has a storer. The actor is locked until the decision.
+func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	a, s := d.activation, e.scope.Load()
 	parts := s.close(false)
 	undo := func(why *rpc.Failure) rpc.Result {
@@ -54,7 +111,7 @@ func (d *durable) leaveToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 		return rpc.Failed(why)
 	}
 	if r.Fail != nil || e.deletion.wanted || len(e.statements) > 0 || s.root.isTooOld() {
-		return undo(s.storeItself("only the node of its first actor can store this result"))
+		return undo(s.retryWithoutStorer("only the node of its first actor can store this result"))
 	}
 	delta, _, unstorable := d.encodeTurn(c, r, e)
 	if unstorable == nil {
@@ -64,30 +121,30 @@ func (d *durable) leaveToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 		unstorable = d.checkSize(delta)
 	}
 	if unstorable != nil {
-		return undo(s.storeItself(unstorable.Message))
+		return undo(s.retryWithoutStorer(unstorable.Message))
 	}
 	l, own, err := d.lockWith(s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
 	if err != nil {
-		return undo(s.storeItself(err.Error()))
+		return undo(s.retryWithoutStorer(err.Error()))
 	}
 	d.participant.Lock()
 	s.isStaged, s.root.running = true, nil
 	d.participant.Unlock()
 	l.isSent, l.root = true, &remoteRoot{call: c}
-	a.shard.node.workers.Run(&storing{scope: s, parts: append(parts, own)})
+	a.shard.node.workers.Run(&storerRequest{scope: s, parts: append(parts, own)})
 	return r
 }
 
-// storing is a transaction on its way to the node that has kept the changes of an actor. It is a job of the workers, because
-// that actor is locked meanwhile, and a new goroutine would first have to grow its stack.
-type storing struct {
+// storerRequest is a transaction on its way to its storer. It is a job of the workers, because
+// the busy actor is locked meanwhile, and a new goroutine would first have to grow its stack.
+type storerRequest struct {
 	workers.Link
 	scope *Scope
 	parts []transaction.Part
 }
 
-// Run asks the node to store the transaction, and tells everybody the decision.
-func (st *storing) Run() {
+// Run asks the storer to store the transaction, and tells everybody the decision.
+func (st *storerRequest) Run() {
 	s, n, parts := st.scope, st.scope.node, st.parts
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
@@ -99,7 +156,7 @@ func (st *storing) Run() {
 	case fail.Outcome == guarantee.MaybeExecuted:
 		end.Unknown = true
 	case fail.Code != connect.CodeAborted: // for example, the transaction is too large
-		_ = s.storeItself(fail.Message)
+		_ = s.retryWithoutStorer(fail.Message)
 	}
 	n.Decide(s.ID, end)
 }
@@ -108,12 +165,12 @@ func (st *storing) Run() {
 // result in the state store.
 const storeTimeout = 5 * time.Second
 
-// storeParts asks an actor to store the whole transaction: the kept one, or the first changed one. It moves the part of this
+// storeParts asks an actor to store the whole transaction: the one at the storer, or the first changed one. It moves the part of this
 // actor to the front. At EXACTLY_ONCE, retries return the result of the first successful attempt.
 // At AT_MOST_ONCE, the result may be unknown.
 func (s *Scope) storeParts(ctx context.Context, level guarantee.Level,
 	parts []transaction.Part, statements ...state.Statement) *rpc.Failure {
-	first := slices.IndexFunc(parts, func(p transaction.Part) bool { return p.IsKept() })
+	first := slices.IndexFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() })
 	if first < 0 {
 		first = max(0, slices.IndexFunc(parts, func(p transaction.Part) bool { return p.Writes() }))
 	}

@@ -89,7 +89,7 @@ func (c *call) execute() rpc.Result {
 		c.renewDeadline(began)
 	}
 	r := c.runStages()
-	if c.keeps {
+	if c.isStorer {
 		r = c.storeRead(r)
 	}
 	ended := time.Now()

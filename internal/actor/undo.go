@@ -137,18 +137,18 @@ func (a *activation) runOnUndo() error {
 // they do belongs to the turn of c. If that is undone, the next replacement does it again.
 func (a *activation) replace(c *call) *rpc.Failure {
 	d, kind, old, before := a.durable, a.shard.kind, a.actor, a.durable.base
-	keep, joined := storeEffects, (*call)(nil)
+	mode, joined := storeEffects, (*call)(nil)
 	if a.lock != nil && c.transaction != nil {
-		keep, joined = joinTurn, c
+		mode, joined = joinTurn, c
 	}
 	kind.aliases().Retire(a.self.key, old, d.state)
-	a.runPassivator(keep, joined)
+	a.runPassivator(mode, joined)
 	d.state = kind.newState() // goroutines of the old instance may still use the old message
 	if err := proto.Unmarshal(d.base, d.state); err != nil {
 		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
-	if fail := a.construct(d.state, keep, joined); fail != nil {
+	if fail := a.construct(d.state, mode, joined); fail != nil {
 		return fail
 	}
 	if fail := d.adopt(); fail != nil {
@@ -157,7 +157,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	// The earlier turns may not be stored yet, so a refused commit can take back a change of the activation, too.
 	d.isTentative = !bytes.Equal(before, d.base) || joined != nil && joined.hasReplaced()
 	if err := a.runOnUndo(); err != nil {
-		a.runPassivator(keep, joined)
+		a.runPassivator(mode, joined)
 		a.dropMemory()
 		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
 	}

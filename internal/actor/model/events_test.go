@@ -153,7 +153,7 @@ func (m *model) run(u *state, t, n int, c call, local bool) {
 			y.reads.add(c.actor)
 		}
 	case !local:
-		e.lock, e.kept = uint8(t+1), true
+		e.lock, e.atStorer = uint8(t+1), true
 		y.remote.add(c.actor)
 		y.reads.remove(c.actor)
 		y.far.remove(c.actor)
@@ -187,8 +187,8 @@ func (m *model) ends(s *state, t int, try try) {
 			y.remote.add(root)
 			y.relies.remove(root)
 			y.refused = y.refused || m.isOutdated(e)
-			if e.kept = true; m.omits(rootAwaitsStorer) {
-				e.lock, e.kept = 0, false
+			if e.atStorer = true; m.omits(rootAwaitsStorer) {
+				e.lock, e.atStorer = 0, false
 			}
 		}, "T%d asks node %d to store it", t, n)
 		return
@@ -208,10 +208,10 @@ func (m *model) ends(s *state, t int, try try) {
 func (m *model) serves(s *state, n, a int, try try) {
 	e := &s.memory[n][a]
 	isStored := e.group+e.write == 0
-	if e.kept {
+	if e.atStorer {
 		try(func(u *state) { m.settle(u, n, a) }, "actor %d on node %d hears nothing, and writes its old state", a, n)
 	}
-	if e.lock > 0 && !e.kept {
+	if e.lock > 0 && !e.atStorer {
 		t := int(e.lock) - 1
 		if x := &s.attempts[t]; e.orphan || int(x.home) != n && (x.phase == running || x.phase == requested) {
 			try(func(u *state) {
@@ -331,7 +331,7 @@ func (m *model) undo(s *state, t int) {
 	for n := range nodes {
 		for a := range actors {
 			if e := &s.memory[n][a]; int(e.lock) == t+1 && !e.orphan {
-				e.lock, e.kept = 0, false
+				e.lock, e.atStorer = 0, false
 			}
 		}
 	}

@@ -110,9 +110,9 @@ func (m *lateModel) send(u *world, r, caller, c int) {
 	if from.awaits = uint8(c); c == 0 {
 		return
 	}
-	n, isLeft := m.node(m.site(r, c).actor), caller == 0 && from.lists(keptPart) >= 0
-	x.frames[c] = frame{phase: onItsWay, view: from.view, local: from.local && !isLeft && n == m.home(r),
-		mayKeep: caller == 0 && !isLeft && from.lists(localPart) < 0}
+	n, hasStorer := m.node(m.site(r, c).actor), caller == 0 && from.lists(storerPart) >= 0
+	x.frames[c] = frame{phase: onItsWay, view: from.view, local: from.local && !hasStorer && n == m.home(r),
+		allowsStorer: caller == 0 && !hasStorer && from.lists(localPart) < 0}
 	if x.phase != decided {
 		x.called.add(n)
 	}
@@ -133,26 +133,26 @@ func (g *stepper) arrives(r, c int) {
 		return
 	}
 	switch p := f.view[a]; {
-	case e.lock.run > 0 && !g.has(keepingIsDecided):
-		g.joins(r, c, e.lock.isKept)
+	case e.lock.run > 0 && !g.has(callChoosesStorer):
+		g.joins(r, c, e.lock.isAtStorer)
 	case p.chain != 0:
-		g.joins(r, c, p.form == keptPart)
+		g.joins(r, c, p.form == storerPart)
 	default:
-		if g.joins(r, c, false); f.mayKeep && !f.local { // calls from outside the model can make each actor busy
+		if g.joins(r, c, false); f.allowsStorer && !f.local { // calls from outside the model can make each actor busy
 			g.joins(r, c, true)
 		}
 	}
 }
 
-// joins adds the event in which the handler of a call begins. With keeps, the actor's node keeps its change.
-func (g *stepper) joins(r, c int, keeps bool) {
+// joins adds the event in which the handler of a call begins. With isStorer, the actor's node becomes the storer.
+func (g *stepper) joins(r, c int, isStorer bool) {
 	at, f := g.site(r, c), &g.w.runs[r].frames[c]
-	if g.w.cells[at.actor].staged != 0 && !f.local && (!keeps || at.first > 0) {
+	if g.w.cells[at.actor].staged != 0 && !f.local && (!isStorer || at.first > 0) {
 		return // the earlier turns are stored first
 	}
 	text := "{call} arrives"
-	if keeps {
-		text = "{call} arrives, and its node will keep the change"
+	if isStorer {
+		text = "{call} arrives, and its node becomes the storer"
 	}
 	g.step(label{text, r, c, 0}, func(u *world) {
 		e, f := &u.cells[at.actor], &u.runs[r].frames[c]
@@ -164,7 +164,7 @@ func (g *stepper) joins(r, c int, keeps bool) {
 			return
 		}
 		e.run, e.call = uint8(r+1), uint8(c)
-		f.phase, f.keeps, f.mayKeep = handled, keeps, false
+		f.phase, f.isStorer, f.allowsStorer = handled, isStorer, false
 		g.send(u, r, c, at.first)
 	})
 }
@@ -198,8 +198,8 @@ func (g *stepper) returns(r, c int) {
 		g.step(label{"{call} has seen a change that is undone", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
 		return
 	}
-	isKept := at.change != 0 || f.view[at.actor].form == keptPart || e.lock.isKept && !g.has(readsAreStored)
-	if e.staged != 0 && f.keeps && !isKept {
+	isAtStorer := at.change != 0 || f.view[at.actor].form == storerPart || e.lock.isAtStorer && !g.has(readsAreStored)
+	if e.staged != 0 && f.isStorer && !isAtStorer {
 		return // the earlier turns are stored first
 	}
 	g.step(label{"{call} returns", r, c, 0}, func(u *world) {
@@ -243,9 +243,9 @@ func (m *lateModel) prepare(u *world, r, c int, change value) {
 		return
 	}
 	l.chain |= change
-	l.isKept, l.isSent = f.keeps, l.isSent || !f.keeps && !f.local
-	if p.chain = l.chain; f.keeps {
-		p.form, p.version, p.base = keptPart, unstored, 0
+	l.isAtStorer, l.isSent = f.isStorer, l.isSent || !f.isStorer && !f.local
+	if p.chain = l.chain; f.isStorer {
+		p.form, p.version, p.base = storerPart, unstored, 0
 	}
 }
 

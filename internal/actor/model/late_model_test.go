@@ -23,7 +23,7 @@ const (
 	earlierIsRefused    lateRules = 1 << iota // a lock refuses a call if it has seen a later place
 	actorGoesBack                             // the actor goes back to the change that the call lists
 	readsAreCompared                          // a version that was read is compared, although the actor is locked
-	keepingIsDecided                          // the call decides whether the node keeps the change, and not the lock
+	callChoosesStorer                         // the call decides whether the node is the storer, and not the lock
 	readsAreStored                            // a read from another node waits for earlier turns, also under a lock
 	laterCallInterrupts                       // a call interrupts a handler of its attempt that has an earlier place
 	laterRunInterrupts                        // a call interrupts a handler of an earlier attempt
@@ -35,7 +35,7 @@ const (
 	endOfLateRules
 
 	// followsLatestCall is all that a lock must not take for granted when a call of its transaction arrives.
-	followsLatestCall = earlierIsRefused | readsAreCompared | keepingIsDecided | readsAreStored |
+	followsLatestCall = earlierIsRefused | readsAreCompared | callChoosesStorer | readsAreStored |
 		laterCallInterrupts | laterRunInterrupts | readsHaveMarks
 )
 
@@ -80,7 +80,7 @@ const (
 	unused      = iota
 	sentPart    // the commit or the version, which any node can store or compare
 	localPart   // the same, and a reference to an actor on the root's node
-	keptPart    // only the ID of a change that the actor's node keeps
+	storerPart  // only the ID of a change that stays at the storer
 	checkedPart // the version of a local actor that was only read, as the hand-over has found it
 )
 
@@ -107,9 +107,9 @@ type frame struct {
 	// awaits is the call that the handler waits for, or 0.
 	awaits uint8
 	// late is true if the caller has given the call up. spoiled is true if the actor was loaded again under the handler.
-	late, spoiled         bool
-	local, mayKeep, keeps bool
-	view                  [actors]part
+	late, spoiled                 bool
+	local, allowsStorer, isStorer bool
+	view                          [actors]part
 }
 
 // decided is the phase of a run after running, requested and staged.
@@ -135,10 +135,10 @@ type run struct {
 // lock reserves an actor for a run.
 type lock struct {
 	// run is counted from 1, and is 0 for a free actor. place is the latest one that the lock has seen.
-	run, place     uint8
-	chain          value
-	isKept, isSent bool
-	isLost         bool // the actor was loaded again
+	run, place         uint8
+	chain              value
+	isAtStorer, isSent bool
+	isLost             bool // the actor was loaded again
 	// isStaged is true after the hand-over. mustAsk is true if the actor has to find out the result in the store.
 	isStaged, mustAsk bool
 }

@@ -7,24 +7,24 @@ import "slices"
 // rootReturns adds the event in which the root's handler or the function of Atomically returns.
 func (g *stepper) rootReturns(r int) {
 	at, f := g.site(r, 0), &g.w.runs[r].frames[0]
-	kept := f.lists(keptPart)
+	storer := f.lists(storerPart)
 	switch {
 	case at.actor < 0:
 		g.functionReturns(r)
 	case f.spoiled:
 		g.step(label{"{T} has seen a change that is undone", r, 0, 0}, func(u *world) { g.interrupt(u, r, 0) })
-	case kept < 0:
+	case storer < 0:
 		g.step(label{"{T} returns, and is handed over at actor {n}", r, 0, at.actor}, func(u *world) {
 			g.prepare(u, r, 0, at.change)
-			g.leave(u, r, at.actor)
+			g.askToStore(u, r, at.actor)
 			g.handOver(u, r)
 		})
-	case g.w.cells[at.actor].staged == 0: // see leaveToStorer
-		g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, kept}, func(u *world) {
+	case g.w.cells[at.actor].staged == 0: // see handToStorer
+		g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *world) {
 			u.runs[r].frames[0].local = false
 			g.prepare(u, r, 0, at.change)
 			u.cells[at.actor].lock.run = uint8(r + 1)
-			g.leave(u, r, kept)
+			g.askToStore(u, r, storer)
 		})
 	}
 }
@@ -32,7 +32,7 @@ func (g *stepper) rootReturns(r int) {
 // functionReturns is rootReturns for Atomically. It follows System.atomically and storeParts.
 func (g *stepper) functionReturns(r int) {
 	f := &g.w.runs[r].frames[0]
-	storer, parts := f.lists(keptPart), 0
+	storer, parts := f.lists(storerPart), 0
 	if storer < 0 {
 		storer = slices.IndexFunc(f.view[:], func(p part) bool { return p.chain != 0 })
 	}
@@ -44,7 +44,7 @@ func (g *stepper) functionReturns(r int) {
 	onlyReads := storer < 0
 	if onlyReads && parts <= 1 {
 		g.step(label{"{T} returns, and is answered without a commit", r, 0, 0}, func(u *world) {
-			g.leave(u, r, 0)
+			g.askToStore(u, r, 0)
 			g.decide(u, r, programs, true)
 		})
 		return
@@ -53,14 +53,14 @@ func (g *stepper) functionReturns(r int) {
 		storer = f.lists(sentPart)
 	}
 	g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *world) {
-		if g.leave(u, r, storer); onlyReads && !g.has(readersKeepLocks) {
+		if g.askToStore(u, r, storer); onlyReads && !g.has(readersKeepLocks) {
 			u.runs[r].heard |= u.runs[r].called
 		}
 	})
 }
 
-// leave ends the root's handler, and keeps its view for the actor that stores the transaction.
-func (m *lateModel) leave(u *world, r, storer int) {
+// askToStore ends the root's handler, and keeps its view for the actor that stores the transaction.
+func (m *lateModel) askToStore(u *world, r, storer int) {
 	x := &u.runs[r]
 	view := x.frames[0].view
 	m.drop(u, r, 0)
@@ -111,11 +111,11 @@ func (g *stepper) ends(r int) {
 func (g *stepper) requestArrives(r int) {
 	a := int(g.w.runs[r].storer)
 	e, own := &g.w.cells[a], g.w.runs[r].frames[0].view[a]
-	keeps := own.form == keptPart
-	if !g.has(keepingIsDecided) {
-		keeps = e.lock.isKept
+	isStorer := own.form == storerPart
+	if !g.has(callChoosesStorer) {
+		isStorer = e.lock.isAtStorer
 	}
-	if !e.admits(r) || !keeps && e.staged != 0 {
+	if !e.admits(r) || !isStorer && e.staged != 0 {
 		return
 	}
 	g.step(label{"the request to store {T} arrives at actor {n}", r, 0, a}, func(u *world) {

@@ -93,7 +93,7 @@ func TestLateCallsModelFindsKnownAnomalies(t *testing.T) {
 	}{
 		{"the call of another caller is stored twice", localCallAfterTimeout, storedTwice, []string{
 			"call 1 of T0 at actor 2 IS GIVEN UP", "T1 returns", "call 2 of T0 at actor 1 returns",
-			"call 3 of T0 at actor 2 arrives, and its node will keep", "the group of T0 is stored",
+			"call 3 of T0 at actor 2 arrives, and its node becomes the storer", "the group of T0 is stored",
 			"the store refuses the group of T1", "the group of T1 is stored"}},
 		{"an acknowledged update is lost", lateCallAfterRead, updateIsLost, []string{
 			"call 1 of T0 at actor 1 IS GIVEN UP", "call 2 of T0 at actor 2 returns", "the group of T1 is stored",
@@ -129,7 +129,7 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"a lock refuses a call with an earlier place", earlierIsRefused, callsOfOneActor, starves},
 		{"the actor goes back to the change that the call lists", actorGoesBack, callsOfOneActor, storedGivenUp},
 		{"a version that was read is compared under a lock", readsAreCompared, lateCallAfterRead, updateIsLost},
-		{"the call decides whether its change is kept", keepingIsDecided, localCallAfterTimeout, storedTwice},
+		{"the call decides whether its node is the storer", callChoosesStorer, localCallAfterTimeout, storedTwice},
 		{"a read from another node waits for earlier turns under a lock", readsAreStored, readAfterTimeout, seesUnstored},
 		{"a call interrupts a handler with an earlier place", laterCallInterrupts, ownLateHandler, neverEnds},
 		{"a call interrupts a handler of an earlier attempt", laterRunInterrupts, earlierAttempt, neverEnds},

@@ -111,7 +111,7 @@ type memory struct {
 	group          uint8   // the group of its unstored turns, or 0
 	write          uint8   // the store write of earlier turns, counted from 1. Meanwhile the actor continues
 	lock           uint8   // the transaction that has locked the actor, counted from 1
-	kept           bool    // the lock lasts until the decision, because another node stores the transaction
+	atStorer       bool    // the lock lasts until the decision, because another node stores the transaction
 	orphan         bool    // nobody will send the decision
 	failed         bool    // the actor is loaded again when its write has ended
 }

@@ -218,7 +218,7 @@ func (m *model) apply(s *state, w int) {
 			if x.remote[t].has(a) {
 				if changed = true; m.omits(othersSeeStored) {
 					for n := range nodes { // the part contains all that the memory had
-						if e := &s.memory[n][a]; e.kept && int(e.lock) == t+1 {
+						if e := &s.memory[n][a]; e.atStorer && int(e.lock) == t+1 {
 							c = e.changes
 						}
 					}
@@ -234,7 +234,7 @@ func (m *model) apply(s *state, w int) {
 		s.store[a] = c
 		for n := range nodes {
 			e := before[n][a]
-			waits := int(e.write) == w+1 || e.kept && e.lock > 0 && x.remote[e.lock-1].has(a)
+			waits := int(e.write) == w+1 || e.atStorer && e.lock > 0 && x.remote[e.lock-1].has(a)
 			s.memory[n][a].won = e.version && waits
 		}
 	}
@@ -296,7 +296,7 @@ func (m *model) tell(s *state, t int, stored, unknown bool) {
 		for a := range actors {
 			e := &s.memory[n][a]
 			switch {
-			case !e.kept || e.orphan || int(e.lock) != t+1:
+			case !e.atStorer || e.orphan || int(e.lock) != t+1:
 			case unknown:
 				e.orphan = true
 			default:
@@ -313,7 +313,7 @@ func (m *model) decide(s *state, n, a int, won bool) {
 		s.age(n, a, -1)
 		e.changes, e.version = s.store[a], true
 	}
-	e.lock, e.kept, e.orphan, e.won = 0, false, false, false
+	e.lock, e.atStorer, e.orphan, e.won = 0, false, false, false
 }
 
 // settle ends such a lock without a decision. The node writes the old state of the actor under the version that the

@@ -21,9 +21,9 @@ type CallData struct {
 	Relies []Version
 	// CallID is the same in every attempt of the transaction.
 	CallID string
-	// MayKeep allows the called actor's node to keep the prepared commit, and to store the whole transaction. See
-	// Part.IsKept.
-	MayKeep bool
+	// AllowsStorer allows the called actor's node to become the storer, which stores the whole transaction. See
+	// Part.IsAtStorer.
+	AllowsStorer bool
 	// Local is not nil if the caller is on the same node and may see changes that are not stored. It is never sent.
 	Local any
 }
@@ -40,7 +40,7 @@ func (c *CallData) Version(actor state.Actor) (v Version, known bool) {
 // EncodeCall returns the message for a joined call with its encoded request.
 func EncodeCall(c *CallData, payload []byte) ([]byte, error) {
 	m := &linkv1.JoinedRequest{
-		Transaction: c.ID.Message(), BeganNanos: c.Age.Began, Random: c.Age.Random, Root: c.Root, LockReads: c.LockReads, MayKeep: c.MayKeep,
+		Transaction: c.ID.Message(), BeganNanos: c.Age.Began, Random: c.Age.Random, Root: c.Root, LockReads: c.LockReads, MayKeep: c.AllowsStorer,
 		Showing: uint32(c.Showing), CallId: c.CallID, Place: []byte(c.Place), Payload: payload,
 		Relies: make([]*linkv1.ActorVersion, len(c.Relies)),
 	}
@@ -59,7 +59,7 @@ func DecodeCall(b []byte) (c *CallData, payload []byte, err error) {
 	c = &CallData{
 		Info: Info{ID: IDOf(m.GetTransaction()), Age: Age{m.GetBeganNanos(), m.GetRandom()}, Root: m.GetRoot(),
 			LockReads: m.GetLockReads(), Showing: Showing(m.GetShowing())},
-		Place: Place(m.GetPlace()), CallID: m.GetCallId(), MayKeep: m.GetMayKeep(), Relies: make([]Version, len(m.GetRelies())),
+		Place: Place(m.GetPlace()), CallID: m.GetCallId(), AllowsStorer: m.GetMayKeep(), Relies: make([]Version, len(m.GetRelies())),
 	}
 	for i, v := range m.GetRelies() {
 		if c.Relies[i], err = versionOf(v); err != nil {

@@ -76,8 +76,8 @@ type Version struct {
 	Mark  uint64
 }
 
-// IsKept reports whether the version belongs to a part that the actor's node keeps, see Part.Keep.
-func (v *Version) IsKept() bool { return v.Commit != CommitID{} && v.Number == keptVersion }
+// IsAtStorer reports whether the version belongs to a part whose commit stays at the storer, see Part.StayAtStorer.
+func (v *Version) IsAtStorer() bool { return v.Commit != CommitID{} && v.Number == storerVersion }
 
 // Part is the contribution of one actor to a transaction.
 type Part struct {
@@ -98,17 +98,17 @@ type Part struct {
 // Writes reports whether the part changes its actor.
 func (p *Part) Writes() bool { return p.ID != CommitID{} }
 
-// keptVersion is the version of a part that its actor's node keeps. No store accepts it, so a node that does not know such
+// storerVersion is the version of a part whose commit stays at the storer. No store accepts it, so a node that does not know such
 // parts cannot store the transaction without the change.
-const keptVersion = math.MaxInt64
+const storerVersion = math.MaxInt64
 
-// Keep removes the prepared commit from the part, because only the actor's node can store it.
-func (p *Part) Keep() {
-	p.Commit = state.Commit{Actor: p.Commit.Actor, Fence: p.Commit.Fence, Version: keptVersion}
+// StayAtStorer removes the prepared commit from the part, because only the actor's node can store it.
+func (p *Part) StayAtStorer() {
+	p.Commit = state.Commit{Actor: p.Commit.Actor, Fence: p.Commit.Fence, Version: storerVersion}
 }
 
-// IsKept reports whether the actor's node has to store the transaction, because it has kept the prepared commit.
-func (p *Part) IsKept() bool { v := p.version(); return v.IsKept() }
+// IsAtStorer reports whether the actor's node is the storer: it has the prepared commit, and has to store the transaction.
+func (p *Part) IsAtStorer() bool { v := p.version(); return v.IsAtStorer() }
 
 // version returns the state of the actor after the part.
 func (p *Part) version() Version {

@@ -130,7 +130,7 @@ func hasPrepared(r *link.Response) bool {
 // hasKept reports whether a payload has the ID of a prepared commit that the node of its actor has kept.
 func hasKept(payload []byte) bool {
 	reply, _, err := transaction.DecodeReply(payload)
-	return err == nil && slices.ContainsFunc(reply.Parts, func(p transaction.Part) bool { return p.IsKept() })
+	return err == nil && slices.ContainsFunc(reply.Parts, func(p transaction.Part) bool { return p.IsAtStorer() })
 }
 
 // storesKept reports whether a request asks the node of a busy actor to store a transaction.
