@@ -2,17 +2,13 @@ package actor
 
 import (
 	"log/slog"
-	"math/rand/v2"
-	"sync"
+	"runtime"
 	"sync/atomic"
-	"time"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/workers"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
-	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -99,18 +95,6 @@ func (a *activation) markIdle() {
 	}
 }
 
-// mailbox holds the calls that wait for an actor.
-type mailbox struct {
-	mu         sync.Mutex
-	head, tail *call
-	queued     int32
-	phase      phase
-	departure  departure
-	// lastUsed is the end of the last turn on the node's coarse clock.
-	lastUsed int64
-	current  *call
-}
-
 // phase is what an activation does now.
 type phase uint8
 
@@ -129,170 +113,7 @@ const (
 	departWhenEmpty           // as soon as its mailbox is empty
 )
 
-// hasQueued reports whether the mailbox contains a call that matches.
-func (a *activation) hasQueued(fits func(*call) bool) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.hasQueuedLocked(fits)
-}
-
-// hasQueuedLocked is hasQueued for callers that hold a.mu.
-func (a *activation) hasQueuedLocked(fits func(*call) bool) bool {
-	for c := a.head; c != nil; c = c.next {
-		if !c.isWithdrawn() && fits(c) {
-			return true
-		}
-	}
-	return false
-}
-
-// hasQueuedCalls reports whether calls wait in the mailbox.
-func (a *activation) hasQueuedCalls() bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.queued > 0
-}
-
-// isNeededByOlder reports whether a call of an older transaction waits in the mailbox. The caller
-// holds a.mu.
-func (a *activation) isNeededByOlder(age transaction.Age) bool {
-	return a.hasQueuedLocked(func(c *call) bool {
-		t := c.transactionInfo()
-		return t != nil && t.Age.Before(age)
-	})
-}
-
 func (a *activation) stateActor() state.Actor { return state.Actor{Shard: a.shard.id, Key: a.self.key} }
-
-// background is the work of an activation besides the calls in its mailbox: stored tasks, and updates of the
-// actor's messages. activation.mu guards it.
-type background struct {
-	// wanted is true if there may be something to do.
-	wanted bool
-	// yielded is true if a call from the mailbox was next since then. Calls and background work alternate.
-	yielded bool
-	// retryPlanned is true while the timer of retryBackground runs. hasFailedAgain is true after another failure in this time.
-	// Stored tasks then wait for the timer, because each load of the actor would repeat them without a pause.
-	retryPlanned, hasFailedAgain bool
-	// loaded is true if the shard's outbox has the actor's messages.
-	loaded bool
-	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
-	pending *pendingWork
-}
-
-// pendingWork has the work that waits for the actor to be loaded.
-type pendingWork struct {
-	// onLoad is called when the actor is loaded, and updates are then stored.
-	onLoad  []func()
-	updates []outbox.Update
-	// failed has the stored tasks whose results cannot be stored.
-	failed []failedTask
-	chores []chore
-}
-
-// chore is something that an actor does once between its turns, such as to be stored as the present program stores it. fail is
-// nil if the actor is loaded, and otherwise the reason why it is not.
-type chore func(a *activation, fail *rpc.Failure)
-
-// failedTask is the call of a stored task, with the reason why it counts as failed.
-type failedTask struct {
-	call *call
-	fail *rpc.Failure
-}
-
-// work returns the pending work for a change, and allocates it if necessary.
-func (b *background) work() *pendingWork {
-	if b.pending == nil {
-		b.pending = new(pendingWork)
-	}
-	return b.pending
-}
-
-// hasWork reports whether work waits for the actor to be loaded.
-func (b *background) hasWork() bool {
-	w := b.pending
-	return w != nil && len(w.onLoad)+len(w.updates)+len(w.failed)+len(w.chores) > 0
-}
-
-// wakeBackground starts the background work of the activation.
-func (a *activation) wakeBackground() {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.phase != phaseRemoved {
-		a.background.wanted = true
-		a.wake(false)
-	}
-}
-
-// retryBackground starts the background work again after a pause, because of a failure that may pass. The pause
-// grows with each failure until a commit succeeds. At most one retry is planned at a time. It replaces the
-// actor's entry in the agenda, because that entry may come from a turn that was not stored.
-func (a *activation) retryBackground() {
-	a.shard.agenda.Set(a.self.key, 0)
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.background.retryPlanned {
-		a.background.hasFailedAgain = true
-		return
-	}
-	a.background.retryPlanned = true
-	time.AfterFunc(recoveryBackoff.Pause(int(a.failures.Add(1)), rand.Float64()), func() {
-		a.mu.Lock()
-		a.background.retryPlanned, a.background.hasFailedAgain = false, false
-		a.mu.Unlock()
-		a.shard.addWork(a.self.key, func(*activation) {})
-	})
-}
-
-// whenStored returns a function for the result of a commit. It calls f after a success, unless f is nil. After a failure, the
-// background work begins again later.
-func (a *activation) whenStored(f func()) func(error) {
-	return func(err error) {
-		if err != nil {
-			a.retryBackground()
-			return
-		}
-		if a.failures.Store(0); f != nil {
-			f()
-		}
-	}
-}
-
-// isRetryPlanned reports whether retryBackground has planned a retry.
-func (a *activation) isRetryPlanned() bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.background.retryPlanned
-}
-
-// wantsBackground reports whether there is background work for this owner of the shard. A shard that moves to another
-// owner leaves the work to this owner. a.mu is held.
-func (a *activation) wantsBackground() bool {
-	return a.background.wanted && a.shard.phase.Load() == shardServing
-}
-
-// notifyLoaded calls the functions that wait for the actor to be loaded. The argument loaded is false if the
-// actor can never be loaded.
-func (a *activation) notifyLoaded(loaded bool) {
-	a.mu.Lock()
-	w := a.background.work()
-	waiting := w.onLoad
-	w.onLoad, a.background.loaded = nil, loaded
-	a.mu.Unlock()
-	for _, f := range waiting {
-		f()
-	}
-}
-
-// refusedCall identifies a call and its repeats. It includes the method and the hash of the
-// request, because another call may have the same idempotency key.
-type refusedCall struct {
-	id           guarantee.CallID
-	method, hash string
-}
-
-// refusals has the failures of refused calls. The mutex of their activation guards it.
-type refusals map[refusedCall]*rpc.Failure
 
 // requestPassivation makes the actor leave memory as soon as its mailbox is empty.
 func (a *activation) requestPassivation() {
@@ -323,18 +144,6 @@ func (a *activation) leaveUnlessUsed() {
 	}
 }
 
-// endStreams cancels the open streams of an actor. A turn that is about to open a stream continues,
-// unless the actor leaves memory.
-func (a *activation) endStreams(cause error) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for p := range a.streams {
-		if p.IsOpen() || cause == stream.ErrPassivated {
-			p.Cancel(cause)
-		}
-	}
-}
-
 // logFields returns the attributes of log lines about an actor, followed by others. They contain the actor's key only if
 // the node is told to log keys, because keys can be personal data.
 func (a *activation) logFields(others ...any) []any {
@@ -343,4 +152,82 @@ func (a *activation) logFields(others ...any) []any {
 		all = append(all, "key", a.self.key)
 	}
 	return append(all, others...)
+}
+
+// runTurns runs the turns of the actor, and passes them on. A commit has these stages:
+//
+//  1. A handler runs (runStages). The actors that it changes by calls are locked for its transaction (prepare).
+//  2. It returns. The changes of all these actors are handed over at once, and the actors are free (handOver).
+//  3. Actors with a common unstored transaction are a group. Their next turns may join it (package group).
+//  4. The mailboxes are empty, or 1 ms has passed: one store transaction takes the group. Its actors go on meanwhile.
+//  5. It is stored, and replies and messages leave (answerStored). If it was refused, the calls run again (retryTurn).
+//
+// A changed actor on another node is locked until stage 5 (transaction_lock.go). If it is busy, its node stores the transaction, and the
+// first actor is locked instead (transaction_storer.go).
+func (a *activation) runTurns() {
+	for {
+		switch c, next := a.nextWork(); next {
+		case nextTurn:
+			if first := a.messageBefore(c); first != 0 {
+				a.handleAccepted(first, c)
+			} else {
+				c.runCall()
+			}
+		case nextBackground:
+			a.runBackground()
+		case nextClose:
+			if !a.durable.gatherCalls() {
+				a.durable.closeGroup()
+			}
+		case nextPassivation:
+			a.deactivate()
+			if a.leaveMemory() {
+				return
+			}
+		case nextDecision:
+			a.lock.end()
+		case nextNothing:
+			return
+		}
+	}
+}
+
+// Run runs turns until the activation has no more work.
+func (a *activation) Run() {
+	returned := false
+	defer func() {
+		if !returned { // a handler has called runtime.Goexit, and calls may wait in the mailbox
+			a.shard.node.workers.Run(a)
+			return
+		}
+		a.shard.leave()
+	}()
+	a.runTurns()
+	returned = true
+}
+
+// gatherCalls lets the callers that got the last replies make their next calls. One commit for all
+// of them costs little more than one for the first call. It returns true if a call has arrived. It
+// does nothing for an actor with one caller.
+func (d *durable) gatherCalls() bool {
+	if !d.participant.IsContended() {
+		return false
+	}
+	for range group.CallerSwitches {
+		runtime.Gosched()
+		if d.activation.hasQueuedCalls() {
+			return true
+		}
+	}
+	return false
+}
+
+// closeGroup passes the turns of the actor on to the state store, because its mailbox is empty. If earlier ones could not be
+// stored, the memory is dropped.
+func (d *durable) closeGroup() {
+	if d.err() != nil {
+		d.activation.dropFailed()
+	} else {
+		d.participant.Close()
+	}
 }

@@ -81,27 +81,6 @@ func (a *activation) loadAgain() *rpc.Failure {
 	return a.load()
 }
 
-// change calls f with the effects of a handler that is running, while they are locked. The actor's stored part is loaded then.
-// what names the effect in an error.
-func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
-	c := t.call
-	return t.withEffects(func(e *effects) *rpc.Failure {
-		switch {
-		case e.closed || t.IsOver():
-			return turnHasEnded()
-		case c.method.spec.Options.NoSideEffects:
-			return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: remove the option "+
-				"from the method", c.method.spec.Path(), what)
-		case e.durable == nil:
-			if fail := c.activation.load(); fail != nil {
-				return fail
-			}
-			e.durable = c.activation.durable
-		}
-		return f(e)
-	})
-}
-
 // flush stores the turns of the actor, and waits for them. It returns the error if the actor's memory was dropped because
 // they cannot be stored. Only the activation's own goroutine calls it, and no handler runs. d may be nil.
 func (d *durable) flush() error {
@@ -181,16 +160,4 @@ func (a *activation) dropMemory() {
 	a.background.loaded = false
 	a.mu.Unlock()
 	a.endStreams(stream.ErrPassivated)
-}
-
-// undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
-func (a *activation) undoTurn(e *effects) {
-	e.cancel(a.shard.outbox)
-	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
-		_ = a.lock.show(a.lock.present) // the activation's change of the state goes with its messages
-	} else if a.durable != nil && a.durable.rollback() != nil {
-		a.dropMemory()
-	} else if e != nil && e.hasActivated {
-		a.discardInstance() // OnActivate has to set its timers again
-	}
 }

@@ -10,10 +10,8 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -162,13 +160,6 @@ func (c *call) extras() *callExtras {
 func (c *call) setTask(task link.Task) {
 	x := c.extras()
 	x.task, x.skipsHandler, x.isMessage = task, !task.Kind.RunsMethod(), rpc.IsMessage(task.Kind, c.CallID)
-}
-
-// streamRequest describes a stream that is not open yet. The reader is set if the stream is read on
-// the actor's own node. The deadline ends the stream, unless it is zero.
-type streamRequest struct {
-	reader   *stream.Reader
-	deadline time.Time
 }
 
 // start marks the call as running. It returns false if the caller has withdrawn the call.
@@ -338,60 +329,6 @@ func (c *call) logFields(others ...any) []any {
 		all = append(all, "trace_id", trace)
 	}
 	return append(all, others...)
-}
-
-// spanSubject describes a call in its span.
-func (c *call) spanSubject() telemetry.Subject {
-	return telemetry.Subject{Kind: c.method.spec.Kind.Name, Method: c.method.spec.Name, Key: c.activation.self.key,
-		ID: c.logID(), OneWay: c.method.spec.OneWay, Step: c.storedTask.Step}
-}
-
-// storeRequest is a transaction that an actor stores for a function of Atomically.
-type storeRequest struct {
-	transaction.Info
-	parts      []transaction.Part
-	statements []state.Statement
-	// isNew is true if the actor has found no reply to the request, so that no earlier attempt of it can be stored. A
-	// repeat that has found one waits for a commit whose failure says nothing about that reply.
-	isNew bool
-}
-
-// storeRequestOf decodes the request of storeParts. It returns nil if the request is malformed.
-func storeRequestOf(req proto.Message) *storeRequest {
-	m, _ := req.(*statev1.Message)
-	call, payload, err := transaction.DecodeCall(m.GetPayload())
-	if err != nil {
-		return nil
-	}
-	reply, _, err := transaction.DecodeReply(payload)
-	if err != nil || len(reply.Parts) == 0 {
-		return nil
-	}
-	return &storeRequest{Info: call.Info, parts: reply.Parts, statements: reply.Statements}
-}
-
-// measure records the result of a turn and ends its span, unless that was done before. The time now
-// is zero if the caller has not read the clock.
-func (c *call) measure(r rpc.Result, now time.Time) {
-	m := c.method.metrics
-	if (m == nil && c.turn.span == nil) || c.began.IsZero() {
-		return
-	}
-	if now.IsZero() {
-		now = time.Now()
-	}
-	code, text := connect.Code(0), ""
-	if r.Fail != nil {
-		code, text = r.Fail.Code, r.Fail.Message
-	}
-	if c.turn.span != nil {
-		c.turn.span.End(code, text)
-	}
-	s, took := c.activation.shard, now.Sub(c.began)
-	m.End(s.id.Number, c.Level, code, took)
-	s.node.history.add(s.id, &record{method: c.method, key: c.activation.self.key, took: took, waited: c.turn.timing.waited,
-		id: c.CallID}, c.began, r.Fail)
-	c.began = time.Time{}
 }
 
 // actualOutcome returns the failure of an undone turn with the outcome that holds for all effects

@@ -111,3 +111,33 @@ func (p *inlinePolicy) suspend(began, ended time.Time) {
 	}
 	p.resumes = ended.Add(p.suspension)
 }
+
+// runInline runs the turn of a call on the caller's goroutine. It returns true if the result is
+// there. Otherwise the caller has to wait, because a worker stores the changes of the turn. Calls
+// that arrive meanwhile are left to a worker.
+func (a *activation) runInline(c *call) (answered bool) {
+	defer func() {
+		c.method.inline.end()
+		a.mu.Lock()
+		more := a.head != nil || a.departure == departWhenEmpty || a.background.wanted || !answered
+		if !more {
+			a.markIdle()
+		}
+		a.mu.Unlock()
+		if more {
+			a.shard.node.workers.Run(a)
+			return
+		}
+		a.shard.leave()
+	}()
+	return !c.runCall()
+}
+
+// observe reports the duration of a turn to the inlinePolicy of the method.
+func (c *call) observe(began, ended time.Time) {
+	p := &c.method.inline
+	if c.inline && ended.Sub(began) > overdueRun && c.turn.interruptionAt(ended) != nil {
+		p.suspend(began, ended) // before observe, which could let callers run the handler again
+	}
+	p.observe(began, ended)
+}

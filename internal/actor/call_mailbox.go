@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"sync"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -18,6 +19,42 @@ import (
 )
 
 // This file puts calls into the mailbox of their actor, and decides what the actor does next.
+
+// mailbox holds the calls that wait for an actor.
+type mailbox struct {
+	mu         sync.Mutex
+	head, tail *call
+	queued     int32
+	phase      phase
+	departure  departure
+	// lastUsed is the end of the last turn on the node's coarse clock.
+	lastUsed int64
+	current  *call
+}
+
+// hasQueued reports whether the mailbox contains a call that matches.
+func (a *activation) hasQueued(fits func(*call) bool) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.hasQueuedLocked(fits)
+}
+
+// hasQueuedLocked is hasQueued for callers that hold a.mu.
+func (a *activation) hasQueuedLocked(fits func(*call) bool) bool {
+	for c := a.head; c != nil; c = c.next {
+		if !c.isWithdrawn() && fits(c) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasQueuedCalls reports whether calls wait in the mailbox.
+func (a *activation) hasQueuedCalls() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.queued > 0
+}
 
 // deliver puts a call into the mailbox of its actor. A failure means that the call has not run and
 // will not run.
@@ -293,53 +330,6 @@ func (a *activation) unlink(c, before *call) {
 	}
 	c.next = nil
 	a.queued--
-}
-
-// woundYounger lets a new call of an older transaction run first. A younger transaction that has
-// locked the actor, or whose turn runs, is undone and retried. This rule is called wound-wait, and
-// prevents deadlocks between transactions. The handler of a call that the same transaction has given up is interrupted, too.
-func (a *activation) woundYounger(c *call) {
-	older := c.transactionInfo()
-	a.mu.Lock()
-	if a.lock != nil && !a.lock.admits(c) && older.Age.Before(a.lock.Age) {
-		a.lock.contend()
-	}
-	running := a.current
-	a.mu.Unlock()
-	if running == nil || running == c {
-		return
-	}
-	if s := running.turn.scope(); s != nil && s.ID != older.ID && older.Age.Before(s.Age) {
-		running.turn.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
-	} else if c.overtakes(running) {
-		running.turn.retry(retryTransaction("a later call of the transaction needs %s", a.self.Kind()))
-	}
-}
-
-// overtakes reports whether c shows that nobody waits for another call of its actor: both belong to one transaction, and c is
-// later, or belongs to a later attempt.
-func (c *call) overtakes(other *call) bool {
-	mine, theirs := c.transactionInfo(), other.transaction
-	switch {
-	case mine == nil || theirs == nil || mine.Age != theirs.Age:
-		return false
-	case mine.ID != theirs.ID:
-		return mine.ID.Number > theirs.ID.Number
-	}
-	return c.stores != nil || theirs.Place.Before(c.transaction.Place) && !c.isRepeatOf(other)
-}
-
-// takeBackground reports whether background work is next. It alternates with the calls in the mailbox. a.mu is held.
-func (a *activation) takeBackground() bool {
-	if !a.wantsBackground() {
-		return false
-	}
-	if a.head != nil && !a.background.yielded {
-		a.background.yielded = true
-		return false
-	}
-	a.background.wanted, a.background.yielded = false, false
-	return true
 }
 
 // isAwaitedBy reports whether a turn of the named actor waits for a call in this mailbox, directly

@@ -180,3 +180,13 @@ func (c *call) earlierRefusal() *rpc.Failure {
 	}
 	return f
 }
+
+// refusedCall identifies a call and its repeats. It includes the method and the hash of the
+// request, because another call may have the same idempotency key.
+type refusedCall struct {
+	id           guarantee.CallID
+	method, hash string
+}
+
+// refusals has the failures of refused calls. The mutex of their activation guards it.
+type refusals map[refusedCall]*rpc.Failure

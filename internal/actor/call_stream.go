@@ -66,3 +66,62 @@ func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	c.turn.attach(p)
 	return p, nil
 }
+
+// streamRequest describes a stream that is not open yet. The reader is set if the stream is read on
+// the actor's own node. The deadline ends the stream, unless it is zero.
+type streamRequest struct {
+	reader   *stream.Reader
+	deadline time.Time
+}
+
+// attach connects a stream to the turn that opens it. If the turn is cancelled, the stream is, too.
+func (t *Turn) attach(p *stream.Producer) {
+	t.mu.Lock()
+	t.producer = p
+	cause := t.cause
+	t.mu.Unlock()
+	if cause != nil {
+		p.Cancel(cause)
+	}
+}
+
+// startStream starts the turn's stream, if it has one and the turn has succeeded. It returns true
+// if the stream is open then.
+func (t *Turn) startStream(fail *rpc.Failure) bool {
+	t.mu.Lock()
+	p := t.producer
+	t.producer = nil
+	t.mu.Unlock()
+	return p != nil && p.Start(fail)
+}
+
+// endStreams cancels the open streams of an actor. A turn that is about to open a stream continues,
+// unless the actor leaves memory.
+func (a *activation) endStreams(cause error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for p := range a.streams {
+		if p.IsOpen() || cause == stream.ErrPassivated {
+			p.Cancel(cause)
+		}
+	}
+}
+
+// carryStreams passes the readers of an old instance to the present one. It ends the streams that might wait for the old
+// instance for ever, so that their readers open them again.
+func (a *activation) carryStreams(old any) {
+	a.mu.Lock()
+	hasStreams := len(a.streams) > 0
+	a.mu.Unlock()
+	if !hasStreams {
+		return
+	}
+	carried := a.shard.kind.aliases().Carry(old, a.actor, streamOwner{a})
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for p := range a.streams {
+		if !carried.IsComplete || carried.HadChannels && !p.ReadsTopic() {
+			p.Cancel(stream.ErrPassivated)
+		}
+	}
+}

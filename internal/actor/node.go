@@ -182,44 +182,6 @@ func (n *node) transactionLimits() state.Limits {
 	return n.State.Limits()
 }
 
-// Decide ends a transaction. It sends the decision to the locked actors of this node, and to the other nodes that take
-// part. It waits for no answers, because a node that misses the decision asks for it.
-func (n *node) Decide(id transaction.ID, d transaction.Decision) {
-	locks, called := n.transactions.Decide(id, d)
-	for _, l := range locks {
-		l.decide(d)
-	}
-	for _, session := range called {
-		if session != n.id {
-			n.Network.Decide(session, id, d)
-		}
-	}
-}
-
-// isOver reports whether this node knows that no further call can belong to a transaction.
-func (n *node) isOver(id transaction.ID) bool {
-	return n.transactions.HasEnded(id) || n.View.Find(id.Session) == nil
-}
-
-// Decision returns whether a transaction of this node is still open. The node does not remember the results of ended
-// transactions, so the inquirer must look into the state store. If contended is true, an older transaction waits. The
-// running turn is then undone and retried later.
-func (n *node) Decision(id transaction.ID, contended bool) transaction.Decision {
-	root := n.transactions.RootOf(id)
-	if root != nil && contended {
-		root.abort(retryTransaction("an older transaction needs an actor that is locked"))
-	}
-	return transaction.Decision{Open: root != nil, Unknown: root == nil}
-}
-
-// inquire asks the node of a transaction's root for the decision.
-func (n *node) inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error) {
-	if id.Session == n.id {
-		return n.Decision(id, contended), nil
-	}
-	return n.Network.Inquire(ctx, id, contended)
-}
-
 // sessions tells the journal which callers have ended.
 type sessions struct{ n *node }
 

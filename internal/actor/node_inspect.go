@@ -3,16 +3,22 @@ package actor
 import (
 	"context"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/encoding/protojson"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
 )
+
+// This file has what operators can see of the actors of a node.
 
 // Inspector shows the actors of a node to operators. It never waits for a handler.
 type Inspector struct{ *System }
@@ -175,4 +181,159 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 		return found, rpc.Unreadable(err)
 	}
 	return found, nil
+}
+
+// Notice tells operators about an actor, or about all actors of the node.
+type Notice struct {
+	Time time.Time
+	Type NoticeType
+	// Kind is the identity of the kind.
+	Kind, Key string
+	Shard     uint32
+	Text      string
+	// Detail can contain data of actors, such as the value of a panic.
+	Detail string
+}
+
+// NoticeType is the reason of a Notice.
+type NoticeType uint8
+
+const (
+	// NoticePanic means that a handler has panicked.
+	NoticePanic NoticeType = iota + 1
+	// NoticeDeadLetter means that a stored message has become a dead letter.
+	NoticeDeadLetter
+	// NoticeSuspended means that the node's lease was not confirmed in time, so all its actors wait.
+	NoticeSuspended
+)
+
+const (
+	// maxFailures is how many failed calls a node remembers.
+	maxFailures = 1024
+	// historyParts and partCalls are how many calls a node remembers. Calls of different shards seldom share a lock.
+	historyParts, partCalls = 16, 64
+	// maxPastError bounds the error of a past call in bytes.
+	maxPastError = 500
+)
+
+// PastCall is a call that was answered.
+type PastCall struct {
+	Shard       state.Shard
+	Key, Method string
+	Began       time.Time
+	// Waited is the time in the mailbox. Took is the time of the handler and its commit.
+	Waited, Took time.Duration
+	// Code is 0 for a success.
+	Code  connect.Code
+	Error string
+	// CallID is zero for a timer and for a delivered message.
+	CallID guarantee.CallID
+}
+
+// record is a PastCall in little memory, so that the records of a node fit into the cache of a processor.
+type record struct {
+	method *hostedMethod
+	key    string
+	// began is the time since the start of the history.
+	began, took time.Duration
+	waited      float32 // seconds
+	shard       uint32
+	code        connect.Code
+	text        string
+	id          guarantee.CallID
+}
+
+// turnTiming has the times of a turn for operators. It has 8 bytes, because a call fills a size class of the allocator.
+type turnTiming struct {
+	// waited is the time in the mailbox in seconds.
+	waited float32
+	// began is the start in ticks since the start of the history, or 0. Operators read it during the turn.
+	began atomic.Uint32
+}
+
+// tick is the precision of turnTiming.began.
+const tick = 10 * time.Millisecond
+
+func (t *turnTiming) begin(h *history, now time.Time) {
+	if h != nil {
+		t.began.Store(uint32(now.Sub(h.started)/tick) + 1)
+	}
+}
+
+// since returns the start of the turn, or the zero time if it is unknown.
+func (t *turnTiming) since(h *history) time.Time {
+	ticks := t.began.Load()
+	if h == nil || ticks == 0 {
+		return time.Time{}
+	}
+	return h.started.Add(time.Duration(ticks-1) * tick)
+}
+
+// history has the latest calls of a node. A nil history has none.
+type history struct {
+	started  time.Time
+	parts    [historyParts]ring[record]
+	failures ring[PastCall]
+}
+
+// ring has the latest elements.
+type ring[T any] struct {
+	mu   sync.Mutex
+	all  []T
+	next int
+}
+
+func (r *ring[T]) add(e *T, most int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.all) < most {
+		r.all = append(r.all, *e)
+		return
+	}
+	r.all[r.next] = *e
+	r.next = (r.next + 1) % most
+}
+
+// newestFirst calls yield for each element until yield returns false.
+func (r *ring[T]) newestFirst(yield func(*T) bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for i := range r.all {
+		if !yield(&r.all[(r.next+len(r.all)-1-i)%len(r.all)]) {
+			return
+		}
+	}
+}
+
+// add records the answer to a call in a shard. It sets the other fields of r.
+func (h *history) add(id state.Shard, r *record, began time.Time, fail *rpc.Failure) {
+	if h == nil {
+		return
+	}
+	r.shard, r.began = id.Number, began.Sub(h.started)
+	if fail != nil {
+		r.code, r.text = fail.Code, strings.Clone(rpc.CutText(fail.Message, maxPastError))
+		past := h.pastCall(id, r)
+		h.failures.add(&past, maxFailures)
+	}
+	h.parts[id.Number%historyParts].add(r, partCalls)
+}
+
+// pastCall returns the call of a record.
+func (h *history) pastCall(id state.Shard, r *record) PastCall {
+	return PastCall{Shard: id, Key: r.key, Method: r.method.spec.Name, Began: h.started.Add(r.began),
+		Waited: time.Duration(float64(r.waited) * 1e9), Took: r.took, Code: r.code, Error: r.text, CallID: r.id}
+}
+
+// calls returns the latest calls of an actor. The newest one is the first.
+func (h *history) calls(kind *Hosted, id state.Actor) (found []PastCall) {
+	if h == nil {
+		return nil
+	}
+	for r := range h.parts[id.Shard.Number%historyParts].newestFirst {
+		if r.shard == id.Shard.Number && r.key == id.Key && r.method.spec.Kind == kind.spec {
+			found = append(found, h.pastCall(id.Shard, r))
+		}
+	}
+	return found
 }

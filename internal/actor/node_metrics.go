@@ -3,12 +3,14 @@ package actor
 import (
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"go.opentelemetry.io/otel/attribute"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
 
-// This file counts what the actors of a node do now.
+// This file measures calls, and counts what the actors of a node do now. Package telemetry has the counters.
 
 // Status is what an actor does now.
 type Status struct {
@@ -125,4 +127,34 @@ func (l Load) collect(kind string, yield func(telemetry.Sample)) {
 	add(&undelivered, float64(l.undelivered))
 	add(&scheduled, float64(l.scheduled))
 	add(&overdue, l.overdue.Seconds())
+}
+
+// measure records the result of a turn and ends its span, unless that was done before. The time now
+// is zero if the caller has not read the clock.
+func (c *call) measure(r rpc.Result, now time.Time) {
+	m := c.method.metrics
+	if (m == nil && c.turn.span == nil) || c.began.IsZero() {
+		return
+	}
+	if now.IsZero() {
+		now = time.Now()
+	}
+	code, text := connect.Code(0), ""
+	if r.Fail != nil {
+		code, text = r.Fail.Code, r.Fail.Message
+	}
+	if c.turn.span != nil {
+		c.turn.span.End(code, text)
+	}
+	s, took := c.activation.shard, now.Sub(c.began)
+	m.End(s.id.Number, c.Level, code, took)
+	s.node.history.add(s.id, &record{method: c.method, key: c.activation.self.key, took: took, waited: c.turn.timing.waited,
+		id: c.CallID}, c.began, r.Fail)
+	c.began = time.Time{}
+}
+
+// spanSubject describes a call in its span.
+func (c *call) spanSubject() telemetry.Subject {
+	return telemetry.Subject{Kind: c.method.spec.Kind.Name, Method: c.method.spec.Name, Key: c.activation.self.key,
+		ID: c.logID(), OneWay: c.method.spec.OneWay, Step: c.storedTask.Step}
 }

@@ -252,51 +252,21 @@ func (sys *System) shards(yield func(*Shard) bool) {
 // Hosted returns a kind that this node hosts, or nil.
 func (sys *System) Hosted(identity string) *Hosted { return sys.Kinds[identity] }
 
-const (
-	// upkeepInterval is the time between two searches for actors whose lifetime has ended. Kinds with a short ttl are
-	// searched more often, but not more often than minUpkeepInterval.
-	upkeepInterval    = time.Hour
-	minUpkeepInterval = 10 * time.Second
-	// upkeepsPerTTL is the number of searches per ttl.
-	upkeepsPerTTL = 16
-)
-
-// keepUp searches the shards of a kind for actors whose lifetime has ended, until the node stops. These are actors that
-// were not used for their ttl, and actors without a state. The state store lists when each actor is due, so these
-// actors take no memory before.
-func (sys *System) keepUp(h *Hosted) {
-	interval := upkeepInterval
-	if h.ttl > 0 {
-		interval = min(max(h.ttl/upkeepsPerTTL, minUpkeepInterval), interval)
-	}
-	for sleep.For(sys.Context, interval) {
-		sys.search(h)
-	}
-}
-
-// KeepUp is like keepUp, but it searches the shards of all kinds now, and once.
-func (sys *System) KeepUp() {
-	for _, h := range sys.Kinds {
-		sys.search(h)
-	}
-}
-
-// search starts the upkeep of the actors of a kind whose lifetime has ended.
-func (sys *System) search(h *Hosted) {
-	for from, more := uint32(0), true; more; {
-		ctx, cancel := context.WithTimeout(sys.Context, loadTimeout)
-		shards, err := sys.State.AgendaShards(ctx, h.identity, from, agendaPage)
-		cancel()
-		if err != nil {
-			sys.Logger.Debug("the agendas of a kind cannot be read; trying again later", "kind", h.identity, "error", err)
-			return
-		}
-		for _, number := range shards {
-			from = number + 1
-			if s := h.Shard(number); s != nil {
-				s.keepUp(nil)
+// uniqueFields tells a journal what it has to know about the unique fields of all kinds.
+func (n *node) uniqueFields() journal.Unique {
+	return journal.Unique{
+		Admit: func(ctx context.Context, kind string) error {
+			return n.excludeOlderHosts(ctx, kind, aUniqueValue).Err()
+		},
+		Field: func(kind, index string) string {
+			if k := n.Kinds[kind]; k != nil {
+				for _, x := range k.spec.Indexes {
+					if x.Name == index {
+						return x.Fields
+					}
+				}
 			}
-		}
-		more = len(shards) == agendaPage
+			return "value in field " + index
+		},
 	}
 }

@@ -10,7 +10,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -122,17 +121,6 @@ func (s *Shard) drop(cause error) {
 	}
 	for _, a := range all {
 		a.rejectQueued(s.notOwner())
-	}
-}
-
-// abandonLock ends the lock of an actor whose shard this node has lost. The next owner does not
-// need the decision, because it reads the state store.
-func (a *activation) abandonLock() {
-	a.mu.Lock()
-	l := a.lock
-	a.mu.Unlock()
-	if l != nil {
-		l.decide(transaction.Decision{})
 	}
 }
 

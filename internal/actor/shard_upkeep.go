@@ -1,17 +1,68 @@
 package actor
 
 import (
+	"context"
 	"sync"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
 // This file deletes actors whose lifetime has ended.
+
+const (
+	// upkeepInterval is the time between two searches for actors whose lifetime has ended. Kinds with a short ttl are
+	// searched more often, but not more often than minUpkeepInterval.
+	upkeepInterval    = time.Hour
+	minUpkeepInterval = 10 * time.Second
+	// upkeepsPerTTL is the number of searches per ttl.
+	upkeepsPerTTL = 16
+)
+
+// keepUp searches the shards of a kind for actors whose lifetime has ended, until the node stops. These are actors that
+// were not used for their ttl, and actors without a state. The state store lists when each actor is due, so these
+// actors take no memory before.
+func (sys *System) keepUp(h *Hosted) {
+	interval := upkeepInterval
+	if h.ttl > 0 {
+		interval = min(max(h.ttl/upkeepsPerTTL, minUpkeepInterval), interval)
+	}
+	for sleep.For(sys.Context, interval) {
+		sys.search(h)
+	}
+}
+
+// KeepUp is like keepUp, but it searches the shards of all kinds now, and once.
+func (sys *System) KeepUp() {
+	for _, h := range sys.Kinds {
+		sys.search(h)
+	}
+}
+
+// search starts the upkeep of the actors of a kind whose lifetime has ended.
+func (sys *System) search(h *Hosted) {
+	for from, more := uint32(0), true; more; {
+		ctx, cancel := context.WithTimeout(sys.Context, loadTimeout)
+		shards, err := sys.State.AgendaShards(ctx, h.identity, from, agendaPage)
+		cancel()
+		if err != nil {
+			sys.Logger.Debug("the agendas of a kind cannot be read; trying again later", "kind", h.identity, "error", err)
+			return
+		}
+		for _, number := range shards {
+			from = number + 1
+			if s := h.Shard(number); s != nil {
+				s.keepUp(nil)
+			}
+		}
+		more = len(shards) == agendaPage
+	}
+}
 
 // keepUp starts the upkeep of the actors of a shard that are due for it. If wg is not nil, it waits until the results are stored.
 func (s *Shard) keepUp(wg *sync.WaitGroup) {

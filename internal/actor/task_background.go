@@ -1,16 +1,65 @@
 package actor
 
 import (
+	"math/rand/v2"
 	"time"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 // This file runs the work of an actor that no caller waits for, between its calls.
+
+// background is the work of an activation besides the calls in its mailbox: stored tasks, and updates of the
+// actor's messages. activation.mu guards it.
+type background struct {
+	// wanted is true if there may be something to do.
+	wanted bool
+	// yielded is true if a call from the mailbox was next since then. Calls and background work alternate.
+	yielded bool
+	// retryPlanned is true while the timer of retryBackground runs. hasFailedAgain is true after another failure in this time.
+	// Stored tasks then wait for the timer, because each load of the actor would repeat them without a pause.
+	retryPlanned, hasFailedAgain bool
+	// loaded is true if the shard's outbox has the actor's messages.
+	loaded bool
+	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
+	pending *pendingWork
+}
+
+// pendingWork has the work that waits for the actor to be loaded.
+type pendingWork struct {
+	// onLoad is called when the actor is loaded, and updates are then stored.
+	onLoad  []func()
+	updates []outbox.Update
+	// failed has the stored tasks whose results cannot be stored.
+	failed []failedTask
+	chores []chore
+}
+
+// chore is something that an actor does once between its turns, such as to be stored as the present program stores it. fail is
+// nil if the actor is loaded, and otherwise the reason why it is not.
+type chore func(a *activation, fail *rpc.Failure)
+
+// failedTask is the call of a stored task, with the reason why it counts as failed.
+type failedTask struct {
+	call *call
+	fail *rpc.Failure
+}
+
+// work returns the pending work for a change, and allocates it if necessary.
+func (b *background) work() *pendingWork {
+	if b.pending == nil {
+		b.pending = new(pendingWork)
+	}
+	return b.pending
+}
+
+// hasWork reports whether work waits for the actor to be loaded.
+func (b *background) hasWork() bool {
+	w := b.pending
+	return w != nil && len(w.onLoad)+len(w.updates)+len(w.failed)+len(w.chores) > 0
+}
 
 // runBackground loads the actor if necessary, does its chores, stores the pending updates, and runs one stored task.
 func (a *activation) runBackground() {
@@ -88,98 +137,85 @@ func (a *activation) takeChore() (next chore) {
 	return next
 }
 
-// runTask runs the turn of a stored task. It returns false if the task has to run again without a change, because of
-// a failure that may pass.
-func (a *activation) runTask(c *call) (done bool) {
-	c.start()
+// wakeBackground starts the background work of the activation.
+func (a *activation) wakeBackground() {
 	a.mu.Lock()
-	a.current = c
-	a.mu.Unlock()
-	returned := false
-	defer func() {
-		if returned {
+	defer a.mu.Unlock()
+	if a.phase != phaseRemoved {
+		a.background.wanted = true
+		a.wake(false)
+	}
+}
+
+// retryBackground starts the background work again after a pause, because of a failure that may pass. The pause
+// grows with each failure until a commit succeeds. At most one retry is planned at a time. It replaces the
+// actor's entry in the agenda, because that entry may come from a turn that was not stored.
+func (a *activation) retryBackground() {
+	a.shard.agenda.Set(a.self.key, 0)
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.background.retryPlanned {
+		a.background.hasFailedAgain = true
+		return
+	}
+	a.background.retryPlanned = true
+	time.AfterFunc(recoveryBackoff.Pause(int(a.failures.Add(1)), rand.Float64()), func() {
+		a.mu.Lock()
+		a.background.retryPlanned, a.background.hasFailedAgain = false, false
+		a.mu.Unlock()
+		a.shard.addWork(a.self.key, func(*activation) {})
+	})
+}
+
+// whenStored returns a function for the result of a commit. It calls f after a success, unless f is nil. After a failure, the
+// background work begins again later.
+func (a *activation) whenStored(f func()) func(error) {
+	return func(err error) {
+		if err != nil {
+			a.retryBackground()
 			return
 		}
-		fail := c.abandonTurn() // the handler has called runtime.Goexit
-		if a.taskFailed(c, fail) {
-			_ = a.durable.flush()
+		if a.failures.Store(0); f != nil {
+			f()
 		}
-		c.finish(rpc.Failed(fail))
-		a.retryBackground()
-	}()
-	r := rpc.Failed(c.loadFailure)
-	if r.Fail == nil {
-		r = c.execute()
 	}
-	returned = true
-	done = r.Fail == nil || a.taskFailed(c, r.Fail)
-	c.finish(r)
-	return done
 }
 
-// taskFailed stores that the turn of a stored task has failed. It does nothing and returns false if the failure does
-// not depend on the task.
-func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
-	if c.unfinished != nil {
-		return c.unfinished.failed(c, fail)
+// isRetryPlanned reports whether retryBackground has planned a retry.
+func (a *activation) isRetryPlanned() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.background.retryPlanned
+}
+
+// wantsBackground reports whether there is background work for this owner of the shard. A shard that moves to another
+// owner leaves the work to this owner. a.mu is held.
+func (a *activation) wantsBackground() bool {
+	return a.background.wanted && a.shard.phase.Load() == shardServing
+}
+
+// notifyLoaded calls the functions that wait for the actor to be loaded. The argument loaded is false if the
+// actor can never be loaded.
+func (a *activation) notifyLoaded(loaded bool) {
+	a.mu.Lock()
+	w := a.background.work()
+	waiting := w.onLoad
+	w.onLoad, a.background.loaded = nil, loaded
+	a.mu.Unlock()
+	for _, f := range waiting {
+		f()
 	}
-	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
-		if s := c.turn.scope(); s != nil && a.durable != nil {
-			a.durable.undone.callID, a.durable.undone.age = c.storedTask.CallID, s.Age
-		}
+}
+
+// takeBackground reports whether background work is next. It alternates with the calls in the mailbox. a.mu is held.
+func (a *activation) takeBackground() bool {
+	if !a.wantsBackground() {
 		return false
 	}
-	if a.loadAgain() != nil {
+	if a.head != nil && !a.background.yielded {
+		a.background.yielded = true
 		return false
 	}
-	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, storedFailure(fail, 0))})
+	a.background.wanted, a.background.yielded = false, false
 	return true
-}
-
-// messageBefore returns the number of an accepted message that is handled before a call from the
-// mailbox, or 0.
-func (a *activation) messageBefore(c *call) uint64 {
-	if c.skipsHandler || a.lock != nil {
-		return 0 // no handler runs, or the actor is locked by the transaction of the call
-	}
-	if a.durable == nil && c.needsStore() && c.admit(time.Now()) == nil {
-		c.loadFailure = a.load()
-	}
-	if a.markFirstMessages(); a.durable == nil || a.durable.accepted.Load() == 0 {
-		return 0
-	}
-	first, paused := a.durable.accepted.Load(), a.shard.IsPaused()
-	if a.durable.err() != nil {
-		return first // it is no message, but makes handleAccepted drop the memory. See durable.Failed.
-	}
-	if first == journal.UnfinishedTask && (paused || a.isRetryPlanned()) {
-		c.loadFailure = unfinishedFirst(a.self.Kind())
-		return 0
-	}
-	if paused || first > c.acceptedBefore || first == a.deferredMessage && a.isRetryPlanned() {
-		return 0
-	}
-	return first
-}
-
-// handleAccepted runs an accepted message before a call from the mailbox, and puts the call back.
-// If the message cannot be handled now, calls do not wait for it until its retry.
-func (a *activation) handleAccepted(first uint64, before *call) {
-	a.putBack(before)
-	d := a.durable
-	if d.err() != nil {
-		a.dropFailed() // the call loads the actor again
-		return
-	}
-	d.participant.Lock()
-	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
-	if c == nil && row != nil {
-		c = d.taskCall(originMessage, storedtask.RunOf(first, row), row)
-	}
-	d.participant.Unlock()
-	if c != nil && a.screenTask(c, true) == taskChanged {
-		return
-	}
-	a.deferredMessage = first
-	a.retryBackground()
 }

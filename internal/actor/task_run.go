@@ -7,6 +7,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -14,6 +15,8 @@ import (
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
 )
+
+// This file makes the calls of stored messages and timers. Package storedtask has the rules for their rows.
 
 // tasks returns the rules for the actor's stored tasks. Most of their methods need the lock of d.participant.
 func (d *durable) tasks() storedtask.Rules {
@@ -123,4 +126,100 @@ func (d *durable) changesAfterFailure(c *call, fail *outbox.FailedAttempt) []jou
 	defer d.participant.Unlock()
 	d.mayFail = true
 	return d.tasks().AfterFailure(c.storedTask, fail)
+}
+
+// runTask runs the turn of a stored task. It returns false if the task has to run again without a change, because of
+// a failure that may pass.
+func (a *activation) runTask(c *call) (done bool) {
+	c.start()
+	a.mu.Lock()
+	a.current = c
+	a.mu.Unlock()
+	returned := false
+	defer func() {
+		if returned {
+			return
+		}
+		fail := c.abandonTurn() // the handler has called runtime.Goexit
+		if a.taskFailed(c, fail) {
+			_ = a.durable.flush()
+		}
+		c.finish(rpc.Failed(fail))
+		a.retryBackground()
+	}()
+	r := rpc.Failed(c.loadFailure)
+	if r.Fail == nil {
+		r = c.execute()
+	}
+	returned = true
+	done = r.Fail == nil || a.taskFailed(c, r.Fail)
+	c.finish(r)
+	return done
+}
+
+// taskFailed stores that the turn of a stored task has failed. It does nothing and returns false if the failure does
+// not depend on the task.
+func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
+	if c.unfinished != nil {
+		return c.unfinished.failed(c, fail)
+	}
+	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
+		if s := c.turn.scope(); s != nil && a.durable != nil {
+			a.durable.undone.callID, a.durable.undone.age = c.storedTask.CallID, s.Age
+		}
+		return false
+	}
+	if a.loadAgain() != nil {
+		return false
+	}
+	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, storedFailure(fail, 0))})
+	return true
+}
+
+// messageBefore returns the number of an accepted message that is handled before a call from the
+// mailbox, or 0.
+func (a *activation) messageBefore(c *call) uint64 {
+	if c.skipsHandler || a.lock != nil {
+		return 0 // no handler runs, or the actor is locked by the transaction of the call
+	}
+	if a.durable == nil && c.needsStore() && c.admit(time.Now()) == nil {
+		c.loadFailure = a.load()
+	}
+	if a.markFirstMessages(); a.durable == nil || a.durable.accepted.Load() == 0 {
+		return 0
+	}
+	first, paused := a.durable.accepted.Load(), a.shard.IsPaused()
+	if a.durable.err() != nil {
+		return first // it is no message, but makes handleAccepted drop the memory. See durable.Failed.
+	}
+	if first == journal.UnfinishedTask && (paused || a.isRetryPlanned()) {
+		c.loadFailure = unfinishedFirst(a.self.Kind())
+		return 0
+	}
+	if paused || first > c.acceptedBefore || first == a.deferredMessage && a.isRetryPlanned() {
+		return 0
+	}
+	return first
+}
+
+// handleAccepted runs an accepted message before a call from the mailbox, and puts the call back.
+// If the message cannot be handled now, calls do not wait for it until its retry.
+func (a *activation) handleAccepted(first uint64, before *call) {
+	a.putBack(before)
+	d := a.durable
+	if d.err() != nil {
+		a.dropFailed() // the call loads the actor again
+		return
+	}
+	d.participant.Lock()
+	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
+	if c == nil && row != nil {
+		c = d.taskCall(originMessage, storedtask.RunOf(first, row), row)
+	}
+	d.participant.Unlock()
+	if c != nil && a.screenTask(c, true) == taskChanged {
+		return
+	}
+	a.deferredMessage = first
+	a.retryBackground()
 }

@@ -5,14 +5,80 @@ import (
 	"context"
 	"time"
 
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 )
+
+// This file adds the messages and timers of a handler to its commit, and delivers the messages after it.
+
+// Store adds a message or a change of a timer to the commit of the turn.
+func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
+	envelope := o.Envelope
+	envelope.Hops = t.call.Hops + 1
+	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.Task.Kind, envelope, o.Request)
+	if err != nil {
+		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
+	}
+	if o.Task.Kind != link.TaskAccept {
+		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.Now())
+	}
+	return t.change("a message that is stored", func(e *effects) *rpc.Failure {
+		if len(e.changes) >= storedtask.MaxSends {
+			return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
+				"the turn has sent %d messages, and no more are taken: let an actor send the rest", storedtask.MaxSends)
+		}
+		fail := e.add(t.call, o, m)
+		if fail == nil {
+			t.call.noteTask(e, m, o.Task)
+		}
+		return fail
+	})
+}
+
+// add puts a message among what the turn's commit stores. e.mu is held.
+func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
+	a, d := c.activation, e.durable
+	tasks, out := d.tasks(), a.shard.outbox
+	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
+	if o.ActorID == a.id() && !isEndless {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Run: c.storedTask, Pending: len(e.changes)})
+		if fail == nil {
+			e.changes = append(e.changes, change)
+		}
+		return fail
+	}
+	d.participant.Lock()
+	tooLarge, tooMany := tasks.RoomFor(proto.Size(m)), tasks.RoomInOutbox(len(e.reserved))
+	d.participant.Unlock()
+	switch {
+	case tooLarge != nil:
+		return tooLarge
+	case isEndless:
+		e.changes = append(e.changes, journal.PutDead(out.Sequencer.Next(), outbox.NewDeadLetter(a.shard.node.Clock, m,
+			&statev1.RetryState{Reason: "the message is the latest of a chain of more than 100 messages: does it run in a circle?"})))
+	case tooMany != nil:
+		return tooMany
+	default:
+		reserved, row := out.Sequencer.Reserve(o.ActorID), &statev1.StoredTask{Message: m}
+		e.reserved = append(e.reserved, reserved)
+		e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})
+		e.changes = append(e.changes, journal.PutOutbox(reserved.Sequence, row))
+	}
+	return nil
+}
 
 const (
 	// deliveryTimeout bounds one attempt to deliver a message whose method declares no timeout.
@@ -150,4 +216,23 @@ func (s *Shard) Store(key string, u outbox.Update) {
 		w := a.background.work()
 		w.updates = append(w.updates, u)
 	})
+}
+
+// stageUpdates hands over the pending updates of the actor's messages.
+func (a *activation) stageUpdates() {
+	a.mu.Lock()
+	w := a.background.work()
+	updates := w.updates
+	w.updates = nil
+	a.mu.Unlock()
+	for _, u := range updates {
+		a.stageUpdate(u)
+	}
+}
+
+// stageUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
+func (a *activation) stageUpdate(u outbox.Update) {
+	if len(u.Changes) > 0 && (u.DeadLetter == 0 || a.durable.deadLetter(u.DeadLetter) != nil) {
+		a.durable.stageDelta(journal.Delta{State: a.durable.base, Changes: u.Changes, UseReserve: true, Unused: true}, a.whenStored(u.Stored))
+	}
 }

@@ -9,14 +9,19 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
+
+// This file has the transactions whose root is a function, and no actor.
 
 // Atomically runs fn, and stores the changes of all its calls together. If fn returns an error,
 // nothing is stored. The calls must use the context that fn gets. Calls at AT_MOST_ONCE do not take
@@ -214,4 +219,63 @@ func (*function) isActor(state.Actor) bool     { return false }
 func (*function) mustNotSee(*rpc.Failure) bool { return false }
 func (*function) earlierResult(context.Context, *rpc.Call) (r rpc.Result, known bool) {
 	return r, false
+}
+
+// storeRequest is a transaction that an actor stores for a function of Atomically.
+type storeRequest struct {
+	transaction.Info
+	parts      []transaction.Part
+	statements []state.Statement
+	// isNew is true if the actor has found no reply to the request, so that no earlier attempt of it can be stored. A
+	// repeat that has found one waits for a commit whose failure says nothing about that reply.
+	isNew bool
+}
+
+// storeRequestOf decodes the request of storeParts. It returns nil if the request is malformed.
+func storeRequestOf(req proto.Message) *storeRequest {
+	m, _ := req.(*statev1.Message)
+	call, payload, err := transaction.DecodeCall(m.GetPayload())
+	if err != nil {
+		return nil
+	}
+	reply, _, err := transaction.DecodeReply(payload)
+	if err != nil || len(reply.Parts) == 0 {
+		return nil
+	}
+	return &storeRequest{Info: call.Info, parts: reply.Parts, statements: reply.Statements}
+}
+
+// storeTransaction stores a transaction of Atomically with this actor as the root. The changes that
+// the actor has prepared are stored with the reply, which retries get.
+func (c *call) storeTransaction() rpc.Result {
+	a := c.activation
+	c.stores.isNew = true
+	if refused := c.earlierRefusal(); refused != nil && a.durable != nil {
+		return a.durable.stageTurn(c, rpc.Failed(refused), nil)
+	}
+	own, parts := c.stores.parts[0], c.stores.parts[1:]
+	if fail := a.follow("", own.ID); fail != nil {
+		return rpc.Failed(fail)
+	}
+	d := a.durable
+	if !own.IsAtStorer() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
+		return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
+	}
+	if !own.IsAtStorer() && d.flush() != nil || d == nil {
+		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
+	}
+	if a.lock != nil { // also without a change, because the hand-over ends the lock
+		parts = append(parts, transaction.Part{ID: own.ID, Local: newCalledActor(d)})
+	}
+	turn := journal.Delta{State: d.base, Statements: c.stores.statements}
+	if c.isDeduplicated {
+		c.addReply(&turn, rpc.Result{})
+	}
+	s := newScope(c.stores.Info, a.shard.node, &c.turn, nil)
+	s.root = &rootTransaction{Info: c.stores.Info, began: time.Now(), view: new(transaction.View), complete: true}
+	turn.Others = d.commitsWith(s, parts)
+	if unstorable := d.checkSize(turn); unstorable != nil {
+		return rpc.Failed(unstorable)
+	}
+	return d.stageResult(turn, rpc.Result{}, nil, s, parts)
 }

@@ -1,13 +1,79 @@
 package actor
 
 import (
+	"context"
+	"errors"
 	"slices"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
-// This file ends the lock of an actor when its transaction is decided.
+// This file tells the decision about a transaction to its actors. Each ends its lock, and undoes the changes that are not stored.
+
+// Decide ends a transaction. It sends the decision to the locked actors of this node, and to the other nodes that take
+// part. It waits for no answers, because a node that misses the decision asks for it.
+func (n *node) Decide(id transaction.ID, d transaction.Decision) {
+	locks, called := n.transactions.Decide(id, d)
+	for _, l := range locks {
+		l.decide(d)
+	}
+	for _, session := range called {
+		if session != n.id {
+			n.Network.Decide(session, id, d)
+		}
+	}
+}
+
+// isOver reports whether this node knows that no further call can belong to a transaction.
+func (n *node) isOver(id transaction.ID) bool {
+	return n.transactions.HasEnded(id) || n.View.Find(id.Session) == nil
+}
+
+// Decision returns whether a transaction of this node is still open. The node does not remember the results of ended
+// transactions, so the inquirer must look into the state store. If contended is true, an older transaction waits. The
+// running turn is then undone and retried later.
+func (n *node) Decision(id transaction.ID, contended bool) transaction.Decision {
+	root := n.transactions.RootOf(id)
+	if root != nil && contended {
+		root.abort(retryTransaction("an older transaction needs an actor that is locked"))
+	}
+	return transaction.Decision{Open: root != nil, Unknown: root == nil}
+}
+
+// inquire asks the node of a transaction's root for the decision.
+func (n *node) inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error) {
+	if id.Session == n.id {
+		return n.Decision(id, contended), nil
+	}
+	return n.Network.Inquire(ctx, id, contended)
+}
+
+// end tells the actors of a transaction whether it is stored.
+func (r *rootTransaction) end(n *node, err error) {
+	d := transaction.Decision{}
+	refused := new(journal.Error)
+	switch {
+	case err == nil:
+		d = decisionOf(r.view.Parts())
+	case errors.As(err, &refused) && refused.Outcome == guarantee.NotCommitted:
+	default:
+		d.Unknown = true
+	}
+	n.Decide(r.ID, d)
+}
+
+// decisionOf returns the decision that the parts are stored.
+func decisionOf(parts []transaction.Part) (d transaction.Decision) {
+	for _, p := range parts {
+		if p.Writes() {
+			d.Stored = append(d.Stored, p.ID)
+		}
+	}
+	return d
+}
 
 // end ends the lock of an actor after the decision about its transaction.
 func (l *actorLock) end() {

@@ -12,6 +12,8 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
+// This file locks a called actor for a transaction, until the root has decided.
+
 const (
 	// inquireAfter is how long an actor stays locked before its node asks the root for the decision.
 	// While an older transaction waits for the actor, this time is inquireEarly.
@@ -39,7 +41,7 @@ type actorLock struct {
 	base []byte
 	// isSent is true if another node has got a prepared commit.
 	isSent bool
-	// root is set if the transaction has a storer, and the actor is the root. See storer.go.
+	// root is set if the transaction has a storer, and the actor is the root. See transaction_storer.go.
 	root *remoteRoot
 	// isStaged is true after the hand-over on this node, and stored is the number of the write that belongs to the
 	// transaction. The actor's group guards both.
@@ -227,5 +229,59 @@ type remoteRoot struct {
 func (r *remoteRoot) end(err error) {
 	if r != nil {
 		r.answer(group.CommitResult{Err: err})
+	}
+}
+
+// woundYounger lets a new call of an older transaction run first. A younger transaction that has
+// locked the actor, or whose turn runs, is undone and retried. This rule is called wound-wait, and
+// prevents deadlocks between transactions. The handler of a call that the same transaction has given up is interrupted, too.
+func (a *activation) woundYounger(c *call) {
+	older := c.transactionInfo()
+	a.mu.Lock()
+	if a.lock != nil && !a.lock.admits(c) && older.Age.Before(a.lock.Age) {
+		a.lock.contend()
+	}
+	running := a.current
+	a.mu.Unlock()
+	if running == nil || running == c {
+		return
+	}
+	if s := running.turn.scope(); s != nil && s.ID != older.ID && older.Age.Before(s.Age) {
+		running.turn.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
+	} else if c.overtakes(running) {
+		running.turn.retry(retryTransaction("a later call of the transaction needs %s", a.self.Kind()))
+	}
+}
+
+// overtakes reports whether c shows that nobody waits for another call of its actor: both belong to one transaction, and c is
+// later, or belongs to a later attempt.
+func (c *call) overtakes(other *call) bool {
+	mine, theirs := c.transactionInfo(), other.transaction
+	switch {
+	case mine == nil || theirs == nil || mine.Age != theirs.Age:
+		return false
+	case mine.ID != theirs.ID:
+		return mine.ID.Number > theirs.ID.Number
+	}
+	return c.stores != nil || theirs.Place.Before(c.transaction.Place) && !c.isRepeatOf(other)
+}
+
+// isNeededByOlder reports whether a call of an older transaction waits in the mailbox. The caller
+// holds a.mu.
+func (a *activation) isNeededByOlder(age transaction.Age) bool {
+	return a.hasQueuedLocked(func(c *call) bool {
+		t := c.transactionInfo()
+		return t != nil && t.Age.Before(age)
+	})
+}
+
+// abandonLock ends the lock of an actor whose shard this node has lost. The next owner does not
+// need the decision, because it reads the state store.
+func (a *activation) abandonLock() {
+	a.mu.Lock()
+	l := a.lock
+	a.mu.Unlock()
+	if l != nil {
+		l.decide(transaction.Decision{})
 	}
 }

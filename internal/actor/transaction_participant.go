@@ -2,10 +2,8 @@ package actor
 
 import (
 	"cmp"
-	"time"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
@@ -129,39 +127,4 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 		l.isSent = true
 	}
 	return []transaction.Part{part}, nil
-}
-
-// storeTransaction stores a transaction of Atomically with this actor as the root. The changes that
-// the actor has prepared are stored with the reply, which retries get.
-func (c *call) storeTransaction() rpc.Result {
-	a := c.activation
-	c.stores.isNew = true
-	if refused := c.earlierRefusal(); refused != nil && a.durable != nil {
-		return a.durable.stageTurn(c, rpc.Failed(refused), nil)
-	}
-	own, parts := c.stores.parts[0], c.stores.parts[1:]
-	if fail := a.follow("", own.ID); fail != nil {
-		return rpc.Failed(fail)
-	}
-	d := a.durable
-	if !own.IsAtStorer() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
-		return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
-	}
-	if !own.IsAtStorer() && d.flush() != nil || d == nil {
-		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
-	}
-	if a.lock != nil { // also without a change, because the hand-over ends the lock
-		parts = append(parts, transaction.Part{ID: own.ID, Local: newCalledActor(d)})
-	}
-	turn := journal.Delta{State: d.base, Statements: c.stores.statements}
-	if c.isDeduplicated {
-		c.addReply(&turn, rpc.Result{})
-	}
-	s := newScope(c.stores.Info, a.shard.node, &c.turn, nil)
-	s.root = &rootTransaction{Info: c.stores.Info, began: time.Now(), view: new(transaction.View), complete: true}
-	turn.Others = d.commitsWith(s, parts)
-	if unstorable := d.checkSize(turn); unstorable != nil {
-		return rpc.Failed(unstorable)
-	}
-	return d.stageResult(turn, rpc.Result{}, nil, s, parts)
 }

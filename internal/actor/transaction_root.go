@@ -3,15 +3,62 @@ package actor
 import (
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"math"
+	"slices"
+	"sync/atomic"
+	"time"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file adds the actors that a handler has called to the commit of its turn.
+// This file has the root of a transaction. It adds the actors that its handler has called to the commit of its turn.
+
+// rootTransaction is a transaction that this node stores. If it has changed actors on other nodes, they stay locked until
+// the commit is stored. Until then, later turns of the root share the transaction.
+type rootTransaction struct {
+	transaction.Info
+	// began is the time before the first call.
+	began time.Time
+	// view holds the changes of other nodes that ended turns have added. running is the scope of the running turn, or
+	// nil. The lock of the root guards both.
+	view    *transaction.View
+	running *Scope
+	// turns counts the turns that have begun with this transaction.
+	turns uint32
+	// complete is true for a transaction of Atomically. Later turns cannot share it, because the node
+	// of Atomically tells the other actors which of their changes are stored.
+	complete bool
+	// ended is true when the commit is on its way. A turn that still belongs to the transaction is retried.
+	ended bool
+	// isNeeded is true if another transaction waits for an actor of this one. Then no further turn shares it.
+	isNeeded atomic.Bool
+}
+
+// inUse reports whether a running turn can still add changes to the transaction. A turn that will
+// be retried cannot.
+func (r *rootTransaction) inUse() bool {
+	return r != nil && r.running != nil && r.running.owner.retried() == nil
+}
+
+// isTooOld reports whether an actor that the transaction has read may have been removed from the store meanwhile. Its
+// versions then start again, so the store would not notice that the actor has changed.
+func (r *rootTransaction) isTooOld() bool {
+	return r != nil && time.Since(r.began) > guarantee.MaxCallTime
+}
+
+// with returns the view of the transaction after a turn with these parts. The caller must hold the
+// lock of the root.
+func (r *rootTransaction) with(parts []transaction.Part, limits state.Limits) (transaction.View, error) {
+	view := *r.view
+	err := view.Add(parts, limits)
+	return view, err
+}
 
 // joining adds the parts of other nodes to the commit of a turn. It implements group.Joiner.
 type joining struct {
@@ -143,4 +190,125 @@ func (s *Scope) handedOver(parts []transaction.Part) {
 	if !remote {
 		s.node.Decide(s.ID, d)
 	}
+}
+
+// calledActor is the part of an actor in a transaction whose handlers run on the same node. The root hands the actor
+// over together with its own turn. It implements transaction.Local.
+type calledActor struct {
+	*durable
+	// position is that of the state that the call has seen. isUnstored is true if this state was not stored then.
+	position   uint64
+	isUnstored bool
+	// lock is nil if the transaction has not locked the actor. write is the number of its latest write.
+	lock  *actorLock
+	write int
+	// after gets the result of the commit, and may be nil.
+	after func(error)
+}
+
+// newCalledActor describes the present state of an actor for its transaction.
+func newCalledActor(d *durable) *calledActor {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	// The handler may have seen a change whose commit has failed meanwhile.
+	isUnstored := d.participant.IsUnstored() || d.participant.Err() != nil
+	c := &calledActor{durable: d, position: d.journal.Position(), isUnstored: isUnstored, lock: d.activation.lock}
+	if c.lock != nil {
+		c.write, c.after = c.lock.present, c.lock.afterStored()
+	}
+	return c
+}
+
+// describeLocally adds to the actor's part what a transaction of this node needs to know about its present state.
+func (d *durable) describeLocally(p *transaction.Part) {
+	c := newCalledActor(d)
+	p.Local, p.Mark = c, d.mark(c.position)
+}
+
+// mark returns a number for the state at a position of the actor's journal. It differs from those of other positions, of other
+// loads and of other nodes, and is not 0.
+func (d *durable) mark(position uint64) uint64 {
+	return maphash.Comparable(d.activation.shard.node.marks, [2]uint64{d.journal.Number(), position}) | 1
+}
+
+// hasStill reports whether the actor has the state that a transaction has read. A lock proves nothing, because a late call of
+// the transaction may have taken it after the read. d may be nil.
+func (d *durable) hasStill(read transaction.Version) bool {
+	if d == nil {
+		return true // the actor has no state, and no turn of it is unstored
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if read.Mark != 0 {
+		return read.Mark == d.mark(d.journal.Position())
+	}
+	return read.Number == d.journal.Check().Version && d.journal.Waiting() == 0
+}
+
+// remoteParts returns the parts whose commits the root has to store, because their actors are not handed over with it.
+func remoteParts(parts []transaction.Part) (remote []transaction.Part) {
+	for i := range parts {
+		if parts[i].Local == nil {
+			remote = append(remote, parts[i])
+		}
+	}
+	return remote
+}
+
+// calledParts returns the parts of the actors that are handed over with the root.
+func calledParts(parts []transaction.Part) (called []group.Called) {
+	for i := range parts {
+		p := &parts[i]
+		c, ok := p.Local.(*calledActor)
+		if !ok {
+			continue
+		}
+		part := group.Called{Participant: c.participant, Position: c.position, IsLocked: c.lock != nil}
+		if p.Writes() {
+			part.Commit = p.ID[:]
+			part.Staged, part.After = c.staged, c.after
+		}
+		called = append(called, part)
+	}
+	return called
+}
+
+// staged notes that the latest write belongs to the transaction. The caller holds the lock of the group.
+func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write }
+
+// readParts returns the version of an actor that the call has read and not changed. It returns nil
+// if the caller knows the version already, or if the actor has no stored state. It locks the actor if the transaction locks what
+// it reads, also after an error of the handler.
+func (c *call) readParts() []transaction.Part {
+	a := c.activation
+	if _, known := c.transaction.Version(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
+		return nil
+	}
+	if c.transaction.LockReads {
+		a.lockFor(c.transaction.Info, c.transaction.Place)
+	}
+	d := a.durable
+	d.participant.Lock()
+	p := transaction.Part{Commit: d.journal.Check()}
+	if d.participant.IsUnstored() {
+		p.Commit.Version = math.MaxInt64 // another node must not take a later state with the same number for this one
+	}
+	d.participant.Unlock()
+	if c.isLocal() {
+		d.describeLocally(&p)
+	}
+	return []transaction.Part{p}
+}
+
+// mustStore reports whether a turn with these parts must be stored although its own actor has not
+// changed. This is necessary if another actor has changed, or if the turn has read several actors, or a change that is
+// not stored.
+// The version of a single actor that was only read needs no check, because the root cannot have
+// changed meanwhile. The caller must handle one exception: earlier turns that still wait for their
+// commit.
+func mustStore(parts []transaction.Part) bool {
+	return len(parts) > 1 || slices.ContainsFunc(parts, func(p transaction.Part) bool {
+		c, ok := p.Local.(*calledActor)
+		return p.Writes() || ok && c.isUnstored
+	})
 }

@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"errors"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
@@ -11,10 +10,12 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
+
+// This file begins the part of one handler in a transaction, and ends it.
 
 // Scope is the part of one handler, or of one function of Atomically, in a transaction.
 type Scope struct {
@@ -157,67 +158,83 @@ func (s *Scope) followsTurns() bool { return s.root != nil && s.place != transac
 // isShared reports whether the commit of the turn also stores earlier turns.
 func (s *Scope) isShared() bool { return !s.root.view.IsEmpty() }
 
-// rootTransaction is a transaction that this node stores. If it has changed actors on other nodes, they stay locked until
-// the commit is stored. Until then, later turns of the root share the transaction.
-type rootTransaction struct {
-	transaction.Info
-	// began is the time before the first call.
-	began time.Time
-	// view holds the changes of other nodes that ended turns have added. running is the scope of the running turn, or
-	// nil. The lock of the root guards both.
-	view    *transaction.View
-	running *Scope
-	// turns counts the turns that have begun with this transaction.
-	turns uint32
-	// complete is true for a transaction of Atomically. Later turns cannot share it, because the node
-	// of Atomically tells the other actors which of their changes are stored.
-	complete bool
-	// ended is true when the commit is on its way. A turn that still belongs to the transaction is retried.
-	ended bool
-	// isNeeded is true if another transaction waits for an actor of this one. Then no further turn shares it.
-	isNeeded atomic.Bool
-}
-
-// inUse reports whether a running turn can still add changes to the transaction. A turn that will
-// be retried cannot.
-func (r *rootTransaction) inUse() bool {
-	return r != nil && r.running != nil && r.running.owner.retried() == nil
-}
-
-// isTooOld reports whether an actor that the transaction has read may have been removed from the store meanwhile. Its
-// versions then start again, so the store would not notice that the actor has changed.
-func (r *rootTransaction) isTooOld() bool {
-	return r != nil && time.Since(r.began) > guarantee.MaxCallTime
-}
-
-// with returns the view of the transaction after a turn with these parts. The caller must hold the
-// lock of the root.
-func (r *rootTransaction) with(parts []transaction.Part, limits state.Limits) (transaction.View, error) {
-	view := *r.view
-	err := view.Add(parts, limits)
-	return view, err
-}
-
-// end tells the actors of a transaction whether it is stored.
-func (r *rootTransaction) end(n *node, err error) {
-	d := transaction.Decision{}
-	refused := new(journal.Error)
-	switch {
-	case err == nil:
-		d = decisionOf(r.view.Parts())
-	case errors.As(err, &refused) && refused.Outcome == guarantee.NotCommitted:
-	default:
-		d.Unknown = true
+// owns reports whether a call of a handler belongs to the transaction of its turn. A call at
+// AT_MOST_ONCE belongs to it only if the transaction contains the called actor already. That actor
+// may be locked, and the call would wait for its own transaction.
+func (t *Turn) owns(o *rpc.Call) bool {
+	if o.Method.OneWay || o.Method.Streams || o.Task.Kind != link.TaskCall || t.call.origin == originHook {
+		return false
 	}
-	n.Decide(r.ID, d)
+	s := t.scope()
+	return o.Level > guarantee.AtMostOnce || s != nil && (s.IsShown() || s.contains(o.StateActor()))
 }
 
-// decisionOf returns the decision that the parts are stored.
-func decisionOf(parts []transaction.Part) (d transaction.Decision) {
-	for _, p := range parts {
-		if p.Writes() {
-			d.Stored = append(d.Stored, p.ID)
+// enlist adds a call to the transaction of its turn, which it begins if necessary.
+func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
+	c := t.call
+	if c.method.spec.Options.NoSideEffects && !o.Method.Options.NoSideEffects {
+		return nil, rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but the call of %s can have side effects: remove "+
+			"the option from the method", c.method.spec.Path(), o.Method.Path())
+	}
+	e := t.effects()
+	if e == nil {
+		return nil, turnHasEnded()
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.scope.Load() == nil {
+		if fail := t.openScope(e); fail != nil {
+			return nil, fail
 		}
 	}
-	return d
+	s := e.scope.Load()
+	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
+	a := c.activation
+	a.mu.Lock()
+	needed := a.isNeededByOlder(s.Age)
+	a.mu.Unlock()
+	if needed {
+		t.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
+	}
+	return s, nil
+}
+
+// openScope begins the transaction of a turn. If earlier turns have changed actors on other nodes and are not on their way
+// to the store, the turn shares their transaction. The caller holds e.mu.
+func (t *Turn) openScope(e *effects) *rpc.Failure {
+	info := t.call.newTransaction()
+	root := &rootTransaction{Info: info, began: time.Now(), view: new(transaction.View)}
+	d, callers := e.durable, []*durable{}
+	if d != nil {
+		callers = append(callers, d)
+		d.participant.Lock()
+		if d.root != nil && (t.call.attempt > 0 || d.root.isNeeded.Load()) {
+			d.participant.Unlock()
+			if d.participant.Settle() != nil {
+				return callNotMade()
+			}
+			d.participant.Lock()
+		}
+		defer d.participant.Unlock()
+		if d.root != nil {
+			root = d.root
+		}
+	}
+	s := newScope(root.Info, t.call.activation.shard.node, t, root.view.Versions())
+	root.turns++
+	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
+	s.storer.isAllowed = root.view.IsEmpty() && t.call.allowsStorer()
+	t.call.activation.shard.node.transactions.Open(root.ID, s)
+	e.scope.Store(s)
+	return nil
+}
+
+// scope returns the transaction of the handler's calls, or nil before the first such call.
+func (t *Turn) scope() *Scope {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.effect == nil {
+		return nil
+	}
+	return t.effect.scope.Load()
 }

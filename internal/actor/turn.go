@@ -300,24 +300,3 @@ func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Me
 	c.reached = true
 	return c.runHandler(ctx, req)
 }
-
-// observe reports the duration of a turn to the inlinePolicy of the method.
-func (c *call) observe(began, ended time.Time) {
-	p := &c.method.inline
-	if c.inline && ended.Sub(began) > overdueRun && c.turn.interruptionAt(ended) != nil {
-		p.suspend(began, ended) // before observe, which could let callers run the handler again
-	}
-	p.observe(began, ended)
-}
-
-// abandonTurn undoes a turn whose handler has ended its goroutine, and returns its failure.
-func (c *call) abandonTurn() *rpc.Failure {
-	a := c.activation
-	e, _ := c.turn.end()
-	e.cancel(a.shard.outbox)
-	if s := c.turn.scope(); s != nil {
-		s.leave(e.durable)
-	}
-	a.discardInstance()
-	return c.notStored(endedGoroutine(c.method.spec))
-}

@@ -7,21 +7,14 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/outbox"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
-	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file prepares the calls that handlers and functions of Atomically make.
+// This file prepares the calls and the queries that a handler makes.
 
 // maxCallDepth is how deep calls may nest.
 const maxCallDepth = 32
@@ -89,64 +82,6 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return t.enlist(o)
 	}
 	return nil, nil
-}
-
-// Store adds a message or a change of a timer to the commit of the turn.
-func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
-	envelope := o.Envelope
-	envelope.Hops = t.call.Hops + 1
-	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.Task.Kind, envelope, o.Request)
-	if err != nil {
-		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
-	}
-	if o.Task.Kind != link.TaskAccept {
-		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.Now())
-	}
-	return t.change("a message that is stored", func(e *effects) *rpc.Failure {
-		if len(e.changes) >= storedtask.MaxSends {
-			return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
-				"the turn has sent %d messages, and no more are taken: let an actor send the rest", storedtask.MaxSends)
-		}
-		fail := e.add(t.call, o, m)
-		if fail == nil {
-			t.call.noteTask(e, m, o.Task)
-		}
-		return fail
-	})
-}
-
-// add puts a message among what the turn's commit stores. e.mu is held.
-func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
-	a, d := c.activation, e.durable
-	tasks, out := d.tasks(), a.shard.outbox
-	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
-	if o.ActorID == a.id() && !isEndless {
-		d.participant.Lock()
-		defer d.participant.Unlock()
-		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Run: c.storedTask, Pending: len(e.changes)})
-		if fail == nil {
-			e.changes = append(e.changes, change)
-		}
-		return fail
-	}
-	d.participant.Lock()
-	tooLarge, tooMany := tasks.RoomFor(proto.Size(m)), tasks.RoomInOutbox(len(e.reserved))
-	d.participant.Unlock()
-	switch {
-	case tooLarge != nil:
-		return tooLarge
-	case isEndless:
-		e.changes = append(e.changes, journal.PutDead(out.Sequencer.Next(), outbox.NewDeadLetter(a.shard.node.Clock, m,
-			&statev1.RetryState{Reason: "the message is the latest of a chain of more than 100 messages: does it run in a circle?"})))
-	case tooMany != nil:
-		return tooMany
-	default:
-		reserved, row := out.Sequencer.Reserve(o.ActorID), &statev1.StoredTask{Message: m}
-		e.reserved = append(e.reserved, reserved)
-		e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})
-		e.changes = append(e.changes, journal.PutOutbox(reserved.Sequence, row))
-	}
-	return nil
 }
 
 // deadlockSuspicion is how long a call waits for a message while other turns may wait for the
@@ -233,77 +168,6 @@ func (t *Turn) storeEarlierTurns() *rpc.Failure {
 	return nil
 }
 
-// owns reports whether a call of a handler belongs to the transaction of its turn. A call at
-// AT_MOST_ONCE belongs to it only if the transaction contains the called actor already. That actor
-// may be locked, and the call would wait for its own transaction.
-func (t *Turn) owns(o *rpc.Call) bool {
-	if o.Method.OneWay || o.Method.Streams || o.Task.Kind != link.TaskCall || t.call.origin == originHook {
-		return false
-	}
-	s := t.scope()
-	return o.Level > guarantee.AtMostOnce || s != nil && (s.IsShown() || s.contains(o.StateActor()))
-}
-
-// enlist adds a call to the transaction of its turn, which it begins if necessary.
-func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
-	c := t.call
-	if c.method.spec.Options.NoSideEffects && !o.Method.Options.NoSideEffects {
-		return nil, rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but the call of %s can have side effects: remove "+
-			"the option from the method", c.method.spec.Path(), o.Method.Path())
-	}
-	e := t.effects()
-	if e == nil {
-		return nil, turnHasEnded()
-	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if e.scope.Load() == nil {
-		if fail := t.openScope(e); fail != nil {
-			return nil, fail
-		}
-	}
-	s := e.scope.Load()
-	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
-	a := c.activation
-	a.mu.Lock()
-	needed := a.isNeededByOlder(s.Age)
-	a.mu.Unlock()
-	if needed {
-		t.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
-	}
-	return s, nil
-}
-
-// openScope begins the transaction of a turn. If earlier turns have changed actors on other nodes and are not on their way
-// to the store, the turn shares their transaction. The caller holds e.mu.
-func (t *Turn) openScope(e *effects) *rpc.Failure {
-	info := t.call.newTransaction()
-	root := &rootTransaction{Info: info, began: time.Now(), view: new(transaction.View)}
-	d, callers := e.durable, []*durable{}
-	if d != nil {
-		callers = append(callers, d)
-		d.participant.Lock()
-		if d.root != nil && (t.call.attempt > 0 || d.root.isNeeded.Load()) {
-			d.participant.Unlock()
-			if d.participant.Settle() != nil {
-				return callNotMade()
-			}
-			d.participant.Lock()
-		}
-		defer d.participant.Unlock()
-		if d.root != nil {
-			root = d.root
-		}
-	}
-	s := newScope(root.Info, t.call.activation.shard.node, t, root.view.Versions())
-	root.turns++
-	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
-	s.storer.isAllowed = root.view.IsEmpty() && t.call.allowsStorer()
-	t.call.activation.shard.node.transactions.Open(root.ID, s)
-	e.scope.Store(s)
-	return nil
-}
-
 // storeUpdates stores the updates of the actor's messages while its turn waits for other actors. A
 // receiver has space for more messages only after that. A turn with a transaction stores nothing
 // before its end.
@@ -321,4 +185,33 @@ func (a *activation) hasUpdates() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.background.pending != nil && len(a.background.pending.updates) > 0
+}
+
+// BeforeQuery stores the earlier turns of the handler's actor, because a query only reads what is stored.
+func (t *Turn) BeforeQuery() *rpc.Failure {
+	c := t.call
+	if t.IsOver() || t.hasEnded() {
+		return nil // the query of a stream or a goroutine has no order with the turns
+	}
+	if c.transaction != nil {
+		_ = t.withEffects(func(e *effects) *rpc.Failure { e.hasQueried = true; return nil })
+	}
+	if c.durable == nil || !c.durable.participant.IsPending() {
+		return nil
+	}
+	c.activation.shard.node.workers.Yield(c.activation)
+	if c.durable.participant.Settle() != nil {
+		t.retry(retryTransaction("an earlier turn of %s could not be stored", c.activation.self.Kind()))
+	}
+	if t.retried() != nil { // also if the turn has shared the transaction of the earlier ones
+		return rpc.Unavailable("the query was not run, because the handler has to run again: return this error")
+	}
+	return nil
+}
+
+// canBeStoredWith reports whether the calls of a handler have changed an actor, and one commit can contain its own actor, too.
+func (c *call) canBeStoredWith(called []transaction.Part) bool {
+	n := c.activation.shard.node
+	return n.journal != nil && slices.ContainsFunc(called, func(p transaction.Part) bool { return p.Writes() }) &&
+		n.transactionLimits().Together(c.activation.stateActor(), called[0].Commit.Actor) == nil
 }

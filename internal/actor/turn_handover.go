@@ -9,7 +9,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
@@ -115,25 +114,6 @@ func (d *durable) Failed(err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.wake(false)
-}
-
-// stageUpdates hands over the pending updates of the actor's messages.
-func (a *activation) stageUpdates() {
-	a.mu.Lock()
-	w := a.background.work()
-	updates := w.updates
-	w.updates = nil
-	a.mu.Unlock()
-	for _, u := range updates {
-		a.stageUpdate(u)
-	}
-}
-
-// stageUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
-func (a *activation) stageUpdate(u outbox.Update) {
-	if len(u.Changes) > 0 && (u.DeadLetter == 0 || a.durable.deadLetter(u.DeadLetter) != nil) {
-		a.durable.stageDelta(journal.Delta{State: a.durable.base, Changes: u.Changes, UseReserve: true, Unused: true}, a.whenStored(u.Stored))
-	}
 }
 
 // afterChanges returns a function for the result of a commit. After a success it delivers the messages

@@ -11,14 +11,38 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor/alias"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/call/stream"
 )
 
-// This file makes the instance of an actor fit its state again after an undo.
+// This file undoes a turn: undoTurn drops its effects, and restores the state. The called actors of its transaction follow in
+// transaction_decision.go. Then the instance of the actor has to fit its state again:
 //
 //  1. durable.restore decodes the earlier state. Before that, it asks package alias whether the instance refers to the old memory.
 //  2. The next turn calls renew. So no code of the program runs in the middle of an undo, and several undos cost one renewal.
 //  3. An instance without aliases stays, and OnUndo runs. Otherwise the constructor makes another one, see replace.
+
+// undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
+func (a *activation) undoTurn(e *effects) {
+	e.cancel(a.shard.outbox)
+	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
+		_ = a.lock.show(a.lock.present) // the activation's change of the state goes with its messages
+	} else if a.durable != nil && a.durable.rollback() != nil {
+		a.dropMemory()
+	} else if e != nil && e.hasActivated {
+		a.discardInstance() // OnActivate has to set its timers again
+	}
+}
+
+// abandonTurn undoes a turn whose handler has ended its goroutine, and returns its failure.
+func (c *call) abandonTurn() *rpc.Failure {
+	a := c.activation
+	e, _ := c.turn.end()
+	e.cancel(a.shard.outbox)
+	if s := c.turn.scope(); s != nil {
+		s.leave(e.durable)
+	}
+	a.discardInstance()
+	return c.notStored(endedGoroutine(c.method.spec))
+}
 
 // fitting is what an actor knows about the relation of its instance to its state.
 type fitting struct {
@@ -184,25 +208,6 @@ func (d *durable) adopt() *rpc.Failure {
 	d.fitting = fitting{watch: finder.Watch(a.self.key, a.actor, d.state), isTentative: a.lock != nil && !bytes.Equal(before, d.base)}
 	finder.BeforeTurn(&d.watch, a.actor, d.state) // with what this instance has taught
 	return nil
-}
-
-// carryStreams passes the readers of an old instance to the present one. It ends the streams that might wait for the old
-// instance for ever, so that their readers open them again.
-func (a *activation) carryStreams(old any) {
-	a.mu.Lock()
-	hasStreams := len(a.streams) > 0
-	a.mu.Unlock()
-	if !hasStreams {
-		return
-	}
-	carried := a.shard.kind.aliases().Carry(old, a.actor, streamOwner{a})
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for p := range a.streams {
-		if !carried.IsComplete || carried.HadChannels && !p.ReadsTopic() {
-			p.Cancel(stream.ErrPassivated)
-		}
-	}
 }
 
 // undoer is implemented by actors that derive fields from their state.

@@ -1,0 +1,204 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file collects what a handler does besides changing its state. All of it is stored with the turn, or nothing.
+
+// effects collects the messages, timers and calls to other actors of a turn. They are stored with
+// the turn, or not at all. A handler may use several goroutines.
+type effects struct {
+	mu     group.Mutex // also held during reads of the state store
+	closed bool
+	// durable is the actor's stored part. An actor without state loads it when the handler first needs
+	// it.
+	durable *durable
+	// reserved has the numbers of the messages to other actors, and outbox has the messages. changes
+	// also contains their rows.
+	reserved []outbox.Reservation
+	outbox   []journal.Outgoing
+	changes  []journal.Change
+	// statements run on the program's tables in the commit of the transaction.
+	statements []state.Statement
+	// scope is the transaction of the handler's calls, or nil without such calls.
+	scope atomic.Pointer[Scope]
+	// hasQueried is true if the handler of a called actor has run a query. See Turn.BeforeQuery.
+	hasQueried bool
+	// deletion is set if the turn deletes the actor.
+	deletion deletion
+	// shown describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.
+	shown        []*linkv1.ShownTask
+	hasActivated bool
+	// hasReplaced is true if they contain those of both hooks, because the instance was replaced under a lock.
+	hasReplaced bool
+}
+
+// effects returns the effects of the turn, or nil after its end.
+func (t *Turn) effects() *effects {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.effect == nil && !t.ended {
+		t.call.method.inline.exclude() // the turn may wait for the state store
+		t.effect = &effects{durable: t.call.durable}
+	}
+	if t.ended {
+		return nil
+	}
+	return t.effect
+}
+
+// withEffects calls f with the effects of the turn, while they are locked. It returns a failure after the end of the turn.
+func (t *Turn) withEffects(f func(*effects) *rpc.Failure) *rpc.Failure {
+	e := t.effects()
+	if e == nil {
+		return turnHasEnded()
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return f(e)
+}
+
+// change calls f with the effects of a handler that is running, while they are locked. The actor's stored part is loaded then.
+// what names the effect in an error.
+func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
+	c := t.call
+	return t.withEffects(func(e *effects) *rpc.Failure {
+		switch {
+		case e.closed || t.IsOver():
+			return turnHasEnded()
+		case c.method.spec.Options.NoSideEffects:
+			return rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but %s is a side effect: remove the option "+
+				"from the method", c.method.spec.Path(), what)
+		case e.durable == nil:
+			if fail := c.activation.load(); fail != nil {
+				return fail
+			}
+			e.durable = c.activation.durable
+		}
+		return f(e)
+	})
+}
+
+// end is called when the handler has returned. After that, the turn accepts no more effects. It returns them, or nil if there
+// are none, and the reason if the turn must run again.
+func (t *Turn) end() (e *effects, retry *rpc.Failure) {
+	t.mu.Lock()
+	e, retry, t.ended = t.effect, t.retryBecause, true
+	t.mu.Unlock()
+	if e != nil {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		e.closed = true
+		if s := e.scope.Load(); s != nil {
+			s.refuseCalls()
+		}
+	}
+	return e, retry
+}
+
+// cancel drops the effects of a turn that is not stored, and releases the numbers of its messages.
+func (e *effects) cancel(out *outbox.Outbox) {
+	if e == nil {
+		return
+	}
+	for _, r := range e.reserved {
+		out.Sequencer.Finish(r.To, r.Sequence)
+	}
+	e.reserved, e.outbox, e.changes, e.statements = nil, nil, nil, nil
+}
+
+// lose releases the numbers of the messages after a commit that has failed with err.
+func (e *effects) lose(a *activation, err error) {
+	if out := a.shard.outbox; errors.Is(err, storedtask.ErrNotHandedOver) {
+		e.cancel(out)
+	} else if e != nil {
+		out.Unconfirmed(a.self.key, e.reserved)
+	}
+}
+
+// deletes reports whether the turn deletes its actor, unless its handler fails.
+func (e *effects) deletes() bool { return e != nil && e.deletion.wanted }
+
+// deletion is what a turn does to delete its actor. The turn stores an empty state, and removes the timers and dead
+// letters in the same commit. The messages of the actor stay until they are delivered. Replies to calls stay as long as
+// a caller can repeat its call, see journal.Actor.Remove.
+type deletion struct {
+	// wanted is true if the commit of the turn deletes the actor.
+	wanted bool
+	// numbers has the numbers of the deleted dead letters that their receivers may still remember.
+	numbers []outbox.Reservation
+	// processes has the numbers of the deleted processes. Their code may still run.
+	processes []uint64
+}
+
+// errDeleted ends the processes of a deleted actor.
+var errDeleted = errors.New("the actor was deleted")
+
+// stored releases the numbers of the deleted dead letters after the commit, and ends the processes.
+func (del *deletion) stored(out *outbox.Outbox, processes *process.Processes, key string) {
+	for _, r := range del.numbers {
+		out.Sequencer.Finish(r.To, r.Sequence)
+	}
+	processes.End(key, errDeleted, del.processes...)
+}
+
+// AfterCommit calls f after the changes of the handler that ctx belongs to are stored. f must
+// return quickly. If the handler fails, f is never called. Outside of handlers, AfterCommit calls f
+// at once. It returns an error if the handler has returned already.
+func AfterCommit(ctx context.Context, f func()) error {
+	t := TurnFrom(ctx)
+	if t == nil {
+		f()
+		return nil
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.ended {
+		return turnHasEnded().Err()
+	}
+	t.afterCommit = append(t.afterCommit, f)
+	return nil
+}
+
+// takeAfterCommit removes the functions of AfterCommit from an ended turn. It returns a function for the result of the
+// commit that calls after and then them.
+func (t *Turn) takeAfterCommit(after func(error)) func(error) {
+	functions := t.afterCommit
+	t.afterCommit = nil
+	return func(err error) {
+		if after != nil {
+			after(err)
+		}
+		if err != nil {
+			return
+		}
+		for _, f := range functions {
+			f()
+		}
+	}
+}
+
+// runAfterCommit calls the functions of AfterCommit after a turn without changes, when earlier turns are stored.
+func (c *call) runAfterCommit() {
+	run := c.turn.takeAfterCommit(nil)
+	if d := c.activation.durable; d != nil {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		if d.participant.Err() != nil || d.participant.After(run) {
+			return
+		}
+	}
+	run(nil)
+}
