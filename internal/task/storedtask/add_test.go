@@ -1,0 +1,70 @@
+package storedtask
+
+import (
+	"log/slog"
+	"testing"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// stillWorld is a clock that stands still, and a cluster whose sessions never end.
+type stillWorld struct{}
+
+func (stillWorld) Now() int64                { return 1 }
+func (stillWorld) Elapsed() int64            { return 1 }
+func (stillWorld) Until(int64) time.Duration { return 0 }
+func (stillWorld) Since(int64) time.Duration { return 0 }
+func (stillWorld) Generation() uint64        { return 0 }
+func (stillWorld) Over(string) bool          { return false }
+
+// newRules returns the rules of an actor without tasks.
+func newRules(t *testing.T) Rules {
+	store, shard, fence := memstate.New(), state.Shard{Kind: "test.v1.Kind"}, state.Fence{Epoch: 1, Session: "me"}
+	j := journal.New(store, stillWorld{}, stillWorld{}, slog.New(slog.DiscardHandler))
+	t.Cleanup(j.Close)
+	if err := store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})[0]; err != nil {
+		t.Fatal(err)
+	}
+	a, err := j.Load(t.Context(), state.Actor{Shard: shard, Key: "a"}, fence, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Rules{Kind: shard.Kind, Key: "a", Journal: a, Outbox: outbox.New(outbox.Config{ID: shard, Clock: stillWorld{}})}
+}
+
+// TestLimitsOfOwnTasks checks an actor with one timer and one message, whose turn has added as many as there is room for.
+func TestLimitsOfOwnTasks(t *testing.T) {
+	r := newRules(t)
+	add := func(task link.TaskKind, timer string, pending int) (journal.Change, bool) {
+		change, fail := r.AddOwn(task, &statev1.Message{Method: "M", Timer: timer, DueNanos: 5}, Origin{Pending: pending})
+		return change, fail == nil
+	}
+	timer, _ := add(link.TaskSchedule, "old", 0)
+	message, _ := add(link.TaskAccept, "", 0)
+	r.Journal.Stage(journal.Delta{Changes: []journal.Change{timer, message}})
+
+	for _, test := range []struct {
+		name    string
+		task    link.TaskKind
+		timer   string
+		pending int
+		fits    bool
+	}{
+		{"the last timer", link.TaskSchedule, "new", MaxTimers - 2, true},
+		{"one timer more", link.TaskSchedule, "new", MaxTimers - 1, false},
+		{"a timer that replaces another", link.TaskSchedule, "old", MaxTimers - 1, true},
+		{"the removal of a timer", link.TaskUnschedule, "old", MaxTimers - 1, true},
+		{"the last message", link.TaskAccept, "", MaxInbox - 2, true},
+		{"one message more", link.TaskAccept, "", MaxInbox - 1, false},
+	} {
+		if _, fits := add(test.task, test.timer, test.pending); fits != test.fits {
+			t.Errorf("%s fits: %v, want %v", test.name, fits, test.fits)
+		}
+	}
+}
