@@ -4,7 +4,6 @@ import (
 	"context"
 	"iter"
 
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/query"
 )
 
@@ -75,7 +74,7 @@ func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.Co
 
 // IndexBuildingError is the error of a query whose index is being built, because it was added to a kind that already
 // has data. Find it with errors.As. The error of the query has the code Unavailable.
-type IndexBuildingError = dispatch.IndexBuildingError
+type IndexBuildingError = query.IndexBuildingError
 
 // ListOption selects actors by their keys, for generated functions such as ListAccounts.
 type ListOption func(*query.Keys)

@@ -37,7 +37,7 @@ type Config struct {
 	Manager       *placement.Manager
 	Peers         *peer.Peers
 	State         state.Store // for the lists of stored actors and dead letters; nil without a state store
-	Indexes       Indexes
+	Indexes       Indexes     // for package query, which reaches a node through its dispatcher
 	Actors        *actor.System
 	Outbound      []rpc.Interceptor
 	// Delivery is the level of methods that declare none.

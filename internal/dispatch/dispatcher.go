@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/anypb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
@@ -134,4 +136,19 @@ func Atomically(ctx context.Context, from Caller, fn func(ctx context.Context) e
 	err := d.Actors.Atomically(ctx, fn)
 	span.EndWith(err)
 	return err
+}
+
+// Ask sends a question to another node, which answers with what it knows. It is not a call to an actor. The context
+// must have a deadline.
+func (d *Dispatcher) Ask(ctx context.Context, to *member.Member, question, answer proto.Message) *rpc.Failure {
+	packed, err := anypb.New(question)
+	if err != nil {
+		return rpc.Unreadable(err)
+	}
+	call := rpc.NodeCall(ctx, link.TaskInspect, packed, rpc.FixedType(answer.ProtoReflect().Type()))
+	got := peer.Call(ctx, d.Peers.Peer(to.Session), call, nil)
+	if got.Fail == nil {
+		proto.Merge(answer, got.Message)
+	}
+	return got.Fail
 }

@@ -42,6 +42,19 @@ type Caller interface {
 	Dispatcher() *Dispatcher
 }
 
+// ResolveKind returns the dispatcher of a caller, and the identity under which its cluster stores the actors of a kind.
+func ResolveKind(from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, err error) {
+	p := NewPid(from, kind, "")
+	if d = p.from; d == nil || kind == nil {
+		return nil, "", p.unusable()
+	}
+	info, ok := d.kindInfo(kind)
+	if !ok {
+		return nil, "", rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind.Name).Err()
+	}
+	return d, info.Identity, nil
+}
+
 // unusable returns the error of a Pid without a node.
 func (p Pid) unusable() error {
 	if p.kind == nil {

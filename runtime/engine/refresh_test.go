@@ -16,10 +16,10 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -118,7 +118,7 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 	found := make(map[string]bool)
 	r := state.Range{Limit: 500}
 	for {
-		page, err := dispatch.Find(testContext(p.t), p.Node(node).Runtime(), &rpc.Kind{Name: probev1cajun.CounterKind},
+		page, err := query.Find(testContext(p.t), p.Node(node).Runtime(), &rpc.Kind{Name: probev1cajun.CounterKind},
 			rpc.Index{Name: index}, r)
 		if err != nil {
 			return 0, false

@@ -17,7 +17,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/pause"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/refresh"
 	"github.com/cajun-go/cajun/leader"
 	"github.com/cajun-go/cajun/link"
@@ -65,7 +64,7 @@ func (l *Local) ask(ctx context.Context, to *member.Member, request, reply proto
 	}
 	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
-	return dispatch.Ask(ctx, l.Calls, to, request, reply)
+	return l.Calls.Ask(ctx, to, request, reply)
 }
 
 // askAll sends requests to all nodes. The function request returns nil for nodes that are not asked. askAll returns the

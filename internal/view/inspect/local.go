@@ -26,6 +26,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/goroutines"
+	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
@@ -70,7 +71,7 @@ type Local struct {
 	started time.Time
 	// requests counts the requests that are being answered. See maxRequests.
 	requests atomic.Int64
-	cursors  dispatch.Cursors
+	cursors  query.Cursors
 }
 
 // NewLocal returns the Local of a node.
@@ -144,9 +145,9 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 	case *adminv1.ListFailingMessagesRequest:
 		return l.failing(), nil
 	case *adminv1.FindActors:
-		return dispatch.AnswerFind(ctx, l.Calls, r)
+		return query.AnswerFind(ctx, l.Calls, r)
 	case *adminv1.CountActors:
-		return dispatch.AnswerCount(ctx, l.Calls, r)
+		return query.AnswerCount(ctx, l.Calls, r)
 	case *adminv1.ReadActors:
 		return l.cursors.Answer(ctx, l.Calls, r)
 	case *adminv1.Event:

@@ -1,4 +1,4 @@
-package dispatch
+package query
 
 import (
 	"cmp"
@@ -7,16 +7,13 @@ import (
 	"math"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/types/known/anypb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -46,7 +43,7 @@ func (e *IndexBuildingError) Error() string {
 
 // search is a question about a range of an index.
 type search struct {
-	*Dispatcher
+	*dispatch.Dispatcher
 	part state.Range
 	// building is set if the index does not contain all actors. Then the question has no answer.
 	building *adminv1.IndexProgress
@@ -58,23 +55,18 @@ type searchFunc func(context.Context, *search) *rpc.Failure
 // runSearch answers a question with the node's state store, or else with the help of another node. It sets r.Kind and r.Index.
 // The answer contains every change that was acknowledged before the call, and in a handler all earlier turns of its actor.
 // Without a timeout, that of calls applies.
-func runSearch(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range, timeout time.Duration,
+func runSearch(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range, timeout time.Duration,
 	here, elsewhere searchFunc) error {
-	p := NewPid(from, kind, "")
-	d := p.from
-	if d == nil || kind == nil {
-		return p.unusable()
-	}
-	info, ok := d.kindInfo(kind)
-	if !ok {
-		return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind.Name).Err()
+	d, identity, err := dispatch.ResolveKind(from, kind)
+	if err != nil {
+		return err
 	}
 	if turn := actor.TurnFrom(ctx); turn != nil {
 		if fail := turn.BeforeQuery(); fail != nil {
 			return fail.Err()
 		}
 	}
-	r.Kind, r.Index = info.Identity, x.Name
+	r.Kind, r.Index = identity, x.Name
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))
 	defer cancel()
 	s := &search{Dispatcher: d, part: r}
@@ -110,7 +102,7 @@ func (s *search) askAny(ctx context.Context, question, answer proto.Message) (*m
 	var hosts, others []*member.Member
 	for m := range s.View.Snapshot().All() {
 		switch {
-		case m.Session == s.session || m.ClientOnly:
+		case m.Session == s.Session.ID() || m.ClientOnly:
 		case m.Hosts(s.part.Kind):
 			hosts = append(hosts, m)
 		default:
@@ -130,7 +122,7 @@ func (s *search) askAny(ctx context.Context, question, answer proto.Message) (*m
 func (s *search) ask(ctx context.Context, to *member.Member, question, answer proto.Message) *rpc.Failure {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	return Ask(ctx, s.Dispatcher, to, question, answer)
+	return s.Ask(ctx, to, question, answer)
 }
 
 // encode returns the range for another node.
@@ -143,7 +135,7 @@ func (s *search) encode() *adminv1.FindActors {
 }
 
 // decodeSearch returns the search of another node.
-func decodeSearch(d *Dispatcher, r *adminv1.FindActors) *search {
+func decodeSearch(d *dispatch.Dispatcher, r *adminv1.FindActors) *search {
 	return &search{Dispatcher: d, part: state.Range{
 		Kind: r.GetKind(), Index: r.GetIndex(), From: state.Position{Value: string(r.GetFromValue()), Key: r.GetFromKey()},
 		To:         state.Position{Value: string(r.GetToValue()), Key: r.GetToKey()},
@@ -167,7 +159,7 @@ type Found struct {
 }
 
 // Find returns the entries of an index in a range, at most MaxFound.
-func Find(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (found []state.Found, err error) {
+func Find(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (found []state.Found, err error) {
 	r.Limit = min(r.Limit, MaxFound)
 	err = runSearch(ctx, from, kind, x, r, 0, func(ctx context.Context, s *search) (fail *rpc.Failure) {
 		found, fail = s.find(ctx)
@@ -196,7 +188,7 @@ func (s *search) find(ctx context.Context) (found []state.Found, fail *rpc.Failu
 }
 
 // AnswerFind answers the request of another node's Find.
-func AnswerFind(ctx context.Context, d *Dispatcher, r *adminv1.FindActors) (proto.Message, *rpc.Failure) {
+func AnswerFind(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.FindActors) (proto.Message, *rpc.Failure) {
 	s := decodeSearch(d, r)
 	s.part.Limit = min(s.part.Limit, MaxFound)
 	found, fail := s.find(ctx)
@@ -211,7 +203,7 @@ func AnswerFind(ctx context.Context, d *Dispatcher, r *adminv1.FindActors) (prot
 }
 
 // Count returns the number of entries of an index in a range. It ignores r.Limit.
-func Count(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (n int, err error) {
+func Count(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (n int, err error) {
 	r.Limit = 1
 	err = runSearch(ctx, from, kind, x, r, MaxReading, func(ctx context.Context, s *search) (fail *rpc.Failure) {
 		n, fail = s.count(ctx)
@@ -237,26 +229,11 @@ func (s *search) count(ctx context.Context) (n int, fail *rpc.Failure) {
 }
 
 // AnswerCount answers the request of another node's Count.
-func AnswerCount(ctx context.Context, d *Dispatcher, r *adminv1.CountActors) (proto.Message, *rpc.Failure) {
+func AnswerCount(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.CountActors) (proto.Message, *rpc.Failure) {
 	s := decodeSearch(d, r.GetRange())
 	n, fail := s.count(ctx)
 	if fail != nil {
 		return nil, fail
 	}
 	return &adminv1.CountActorsReply{Count: uint64(n), Building: s.building}, nil
-}
-
-// Ask sends a question to another node, which answers with what it knows. It is not a call to an actor. The context
-// must have a deadline.
-func Ask(ctx context.Context, d *Dispatcher, to *member.Member, question, answer proto.Message) *rpc.Failure {
-	packed, err := anypb.New(question)
-	if err != nil {
-		return rpc.Unreadable(err)
-	}
-	call := rpc.NodeCall(ctx, link.TaskInspect, packed, rpc.FixedType(answer.ProtoReflect().Type()))
-	got := peer.Call(ctx, d.Peers.Peer(to.Session), call, nil)
-	if got.Fail == nil {
-		proto.Merge(answer, got.Message)
-	}
-	return got.Fail
 }

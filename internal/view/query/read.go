@@ -1,4 +1,4 @@
-package dispatch
+package query
 
 import (
 	"cmp"
@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -31,7 +32,7 @@ const (
 
 // Read calls yield with the entries of an index in a range and the states of their actors, until it returns false. All are as of
 // one moment. r.Limit may be 0 for all.
-func Read(ctx context.Context, from Caller, kind *rpc.Kind, x rpc.Index, r state.Range, yield func(Found) bool) error {
+func Read(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range, yield func(Found) bool) error {
 	// A store may have read ahead. The limit holds then, too, so that it does not depend on the number of actors.
 	inTime := func(read func(*search, context.Context, func(Found) bool) *rpc.Failure) searchFunc {
 		return func(limited context.Context, s *search) *rpc.Failure {
@@ -114,7 +115,7 @@ type cursor struct {
 }
 
 // Answer answers the request of another node's Read.
-func (cs *Cursors) Answer(ctx context.Context, d *Dispatcher, r *adminv1.ReadActors) (proto.Message, *rpc.Failure) {
+func (cs *Cursors) Answer(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.ReadActors) (proto.Message, *rpc.Failure) {
 	c, fail := cs.find(d, r)
 	switch {
 	case fail != nil:
@@ -134,7 +135,7 @@ func (cs *Cursors) Answer(ctx context.Context, d *Dispatcher, r *adminv1.ReadAct
 }
 
 // find returns the cursor of a request, which it opens if the request is the first one.
-func (cs *Cursors) find(d *Dispatcher, r *adminv1.ReadActors) (*cursor, *rpc.Failure) {
+func (cs *Cursors) find(d *dispatch.Dispatcher, r *adminv1.ReadActors) (*cursor, *rpc.Failure) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	switch c := cs.open[r.GetCursor()]; {
