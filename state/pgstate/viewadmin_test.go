@@ -289,7 +289,7 @@ create event trigger audit on ddl_command_end execute function public.audit()`)
 
 // TestViewOfRelease starts with the objects that release v0.3.0 has created.
 func TestViewOfRelease(t *testing.T) {
-	released, err := os.ReadFile("testdata/view_58024d6.sql")
+	released, err := os.ReadFile("testdata/view_v0.3.0.sql")
 	if err != nil {
 		t.Fatal(err)
 	}

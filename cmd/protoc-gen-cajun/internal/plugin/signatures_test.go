@@ -58,7 +58,7 @@ func TestSignaturesLeaveLaterNamesFree(t *testing.T) {
 }
 
 func TestUnknownSignatures(t *testing.T) {
-	for _, value := range []string{"", "v0.1", "v0.3", "0.2", "a5b0225"} {
+	for _, value := range []string{"", "v0.1", "v0.3", "0.2", "abc1234"} {
 		want := `unknown value "` + value + `" of the option signatures: write signatures=v0.2, or leave out the option, because`
 		if got := runQueries(t, descriptors(t), "signatures="+value); !strings.HasPrefix(got, want) {
 			t.Errorf("got %.200q, want %q", got, want)

@@ -19,17 +19,17 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
-// TestClerksInEtcd starts a node with the clerks of 58024d6, after one due time of their timers with calendars.
+// TestClerksInEtcd starts a node with the clerks of v0.3.0, after one due time of their timers with calendars.
 func TestClerksInEtcd(t *testing.T) {
-	cfg, client := etcd(t, "58024d6/clerks-etcd.txt")
+	cfg, client := etcd(t, "v0.3.0/clerks-etcd.txt")
 	node := startAt(t, cfg, client, time.Date(2026, 12, 26, 18, 0, 0, 0, time.UTC), HostClerks("this version"))
 	checkClerks(t, node)
 	awaitClerk(t, node, "timed", "0 [ring 1 for 17:00 UTC]") // the paused timer was due an hour earlier
 }
 
-// TestClerksInPostgres starts a node with the clerks of 58024d6. The dump has no metadata, so the start is a recovery.
+// TestClerksInPostgres starts a node with the clerks of v0.3.0. The dump has no metadata, so the start is a recovery.
 func TestClerksInPostgres(t *testing.T) {
-	server := postgres(t, "58024d6/clerks-postgres.sql")
+	server := postgres(t, "v0.3.0/clerks-postgres.sql")
 	cfg, _ := etcd(t, "")
 	options := cajun.Options(cajun.WithCluster("postgres"), cajunetcd.Metadata(cfg), HostClerks("this version"),
 		cajunpg.State(server, cajunpg.WithSchema(pgstate.DefaultSchema)), cajun.WithLogger(slog.New(slog.DiscardHandler)))

@@ -1,9 +1,9 @@
-// Package data has small databases that each release has written, one folder per released commit. Its test opens them
+// Package data has small databases that each release has written, one folder per release. Its test opens them
 // with the present code, and compares what every actor has stored.
 //
 // To add the databases of a new release, run this at its commit:
 //
-//	go run ./internal/test/released/data/write <commit>
+//	go run ./internal/test/released/data/write <version>
 //
 // The program needs PostgreSQL with pg_dump. A folder contains:
 //
@@ -12,9 +12,9 @@
 //	postgres.sql   the state of the same actors in PostgreSQL
 //	postgres.want  the stored data of every actor in postgres.sql
 //
-// Since 58024d6, four more files with the prefix "clerks-" have processes, unique fields and timers with calendars.
+// Since v0.3.0, four more files with the prefix "clerks-" have processes, unique fields and timers with calendars.
 //
-// The folder of dd38a1a also has unfinished.txt, the keys after a node was killed inside a handler.
+// The folder of v0.1.0 also has unfinished.txt, the keys after a node was killed inside a handler.
 package data
 
 import (

@@ -212,9 +212,9 @@ func startAt(t *testing.T, cfg clientv3.Config, client *clientv3.Client, at time
 	return node
 }
 
-// TestOldWorkRuns starts a node with data of dd38a1a. Timers and messages must run although nobody calls their actors.
+// TestOldWorkRuns starts a node with data of v0.1.0. Timers and messages must run although nobody calls their actors.
 func TestOldWorkRuns(t *testing.T) {
-	cfg, client := etcd(t, "dd38a1a/etcd.txt")
+	cfg, client := etcd(t, "v0.1.0/etcd.txt")
 	node := start(t, cfg, client)
 	store := etcdStore(t, client)
 	waitFor(t, func() error {
@@ -248,8 +248,8 @@ func TestOldWorkRuns(t *testing.T) {
 // TestLaterWorkRuns starts nodes with the data of later releases, soon after it was written. Its timers, idempotency keys and
 // indexes must work.
 func TestLaterWorkRuns(t *testing.T) {
-	t.Run("a5b0225", func(t *testing.T) { checkWork(t, "a5b0225/etcd.txt", time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC)) })
-	t.Run("58024d6", func(t *testing.T) { checkWork(t, "58024d6/etcd.txt", time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC)) })
+	t.Run("v0.2.0", func(t *testing.T) { checkWork(t, "v0.2.0/etcd.txt", time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC)) })
+	t.Run("v0.3.0", func(t *testing.T) { checkWork(t, "v0.3.0/etcd.txt", time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC)) })
 }
 
 func checkWork(t *testing.T, dump string, at time.Time) {
@@ -287,10 +287,10 @@ func findKeepers(t *testing.T, node *cajun.Node, sum int64, want string) error {
 	return nil
 }
 
-// TestUnfinishedTurn starts a node after a node of dd38a1a was killed inside a handler. The handler had taken 30 from its
+// TestUnfinishedTurn starts a node after a node of v0.1.0 was killed inside a handler. The handler had taken 30 from its
 // actor in memory, and had given them to another one.
 func TestUnfinishedTurn(t *testing.T) {
-	cfg, client := etcd(t, "dd38a1a/unfinished.txt")
+	cfg, client := etcd(t, "v0.1.0/unfinished.txt")
 	node := start(t, cfg, client)
 	get := func(key string, want int64) {
 		t.Helper()

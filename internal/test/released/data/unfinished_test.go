@@ -19,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// old writes actors as release dd38a1a did.
+// old writes actors as release v0.1.0 did.
 type old struct {
 	*testing.T
 	store state.Store
@@ -77,7 +77,7 @@ func numbered(prefix string, n uint64) string {
 
 // TestUnfinishedTurns starts a node after several actors had unfinished turns. Each call must have its effect once.
 func TestUnfinishedTurns(t *testing.T) {
-	cfg, client := etcd(t, "dd38a1a/etcd.txt")
+	cfg, client := etcd(t, "v0.1.0/etcd.txt")
 	o := old{t, etcdStore(t, client)}
 
 	// outer calls outer-target, which had not ended this call either.

@@ -28,7 +28,7 @@ const manyTimers = 700
 // due returns an odd due time for each actor, in milliseconds.
 func due(actor int) int64 { return 1_800_000_000_001 + 2*int64(actor) }
 
-// storeOld stores actors with timers as release dd38a1a did, except for the keys of agendas in etcd.
+// storeOld stores actors with timers as release v0.1.0 did, except for the keys of agendas in etcd.
 func storeOld(t *testing.T, store state.Store, actors int) {
 	t.Helper()
 	ctx := t.Context()

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
 )
@@ -17,12 +18,34 @@ import (
 // TestMain starts PostgreSQL, if it is installed. The programs find it in the variable CAJUN_POSTGRES.
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 
+// folderOf returns the folder that the program of a release has in the module example.com/programs. That is the version, but
+// the programs until v0.3.0 have the commit in their import paths.
+func folderOf(t *testing.T, r released.Release) string {
+	t.Helper()
+	settings, err := os.ReadFile(filepath.Join("testdata", r.Version, "buf.gen.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if strings.Contains(string(settings), "example.com/programs/"+r.Commit) {
+		return r.Commit
+	}
+	return r.Version
+}
+
+// copyPrograms copies the programs of all releases to the folders that their import paths name.
+func copyPrograms(t *testing.T, f *usermodule.Folder) {
+	t.Helper()
+	for _, r := range released.All(t) {
+		if err := os.CopyFS(filepath.Join(f.Dir, folderOf(t, r)), os.DirFS(filepath.Join("testdata", r.Version))); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
 // TestPrograms runs the tests of the programs in a module of their own, first with their old generated code.
 func TestPrograms(t *testing.T) {
 	f := usermodule.New(t)
-	if err := os.CopyFS(f.Dir, os.DirFS("testdata")); err != nil {
-		t.Fatal(err)
-	}
+	copyPrograms(t, f)
 	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t) + " && go mod tidy && go test ./...")
 }
 
@@ -30,9 +53,7 @@ func TestPrograms(t *testing.T) {
 func TestProgramsGeneratedAgain(t *testing.T) {
 	f := withGenerators(t)
 	pgtest.Server(t) // without it, the programs would skip tests
-	if err := os.CopyFS(f.Dir, os.DirFS("testdata")); err != nil {
-		t.Fatal(err)
-	}
+	copyPrograms(t, f)
 	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t) + `
 for release in */proto; do (
 	cd "$release/.."
@@ -44,31 +65,36 @@ go vet ./...
 go test ./...`)
 
 	// The flag leaves buf.gen.yaml of the program as it is.
-	f.Write("a5b0225/query.go", namesQuery)
-	f.Run("(cd a5b0225 && rm -r gen && cajun generate --signatures v0.2)\ngo vet ./a5b0225/...\ngo test ./a5b0225/...")
+	folder := folderOf(t, released.Find(t, "v0.2.0"))
+	f.Write(folder+"/query.go", queryOf(folder))
+	f.Run("cd " + folder + "\nrm -r gen\ncajun generate --signatures v0.2\ngo vet ./...\ngo test ./...")
 }
 
-// namesQuery is code for the program of a5b0225 that compiles only with the signatures of that release.
-const namesQuery = `package bank
+// queryOf returns code for the program of v0.2.0 that compiles only with the signatures of that release.
+func queryOf(folder string) string {
+	return `package bank
 
 import (
 	"github.com/cajun-go/cajun"
 
-	"example.com/programs/a5b0225/gen/bank/v1/bankv1cajun"
+	"example.com/programs/` + folder + `/gen/bank/v1/bankv1cajun"
 )
 
 func byOwner(from cajun.Caller) cajun.Query[bankv1cajun.AccountPid, string] {
 	return bankv1cajun.AccountsByOwner(from).Limit(5)
 }
 `
+}
 
-// TestDoctorNamesSignatures updates the program of a5b0225 as a user does, and asks cajun doctor after each step.
+// TestDoctorNamesSignatures updates the program of v0.2.0 as a user does, and asks cajun doctor after each step.
 func TestDoctorNamesSignatures(t *testing.T) {
 	f := withGenerators(t)
-	if err := os.CopyFS(f.Dir, os.DirFS("testdata/a5b0225")); err != nil {
+	if err := os.CopyFS(f.Dir, os.DirFS("testdata/v0.2.0")); err != nil {
 		t.Fatal(err)
 	}
-	f.Run("go mod init example.com/programs/a5b0225 && go mod edit " + usermodule.Use(t) + ` && go mod tidy
+	folder := folderOf(t, released.Find(t, "v0.2.0"))
+	namesQuery := queryOf(folder)
+	f.Run("go mod init example.com/programs/" + folder + " && go mod edit " + usermodule.Use(t) + ` && go mod tidy
 protoc-gen-cajun -options third_party`)
 	const nothing, hint, problem = "nothing", "a hint", "a problem"
 	check := func(step, file, want string) {

@@ -24,7 +24,7 @@ import (
 
 // unchecked is the last release whose nodes do not compare protocols. They would start with the stores of later releases, so
 // records in the stores must refuse them.
-const unchecked = "a5b0225"
+const unchecked = "v0.2.0"
 
 // TestReleaseWithoutNewData starts a process, or stores the value of a unique field. Then nodes of the release unchecked must not
 // host the kind, because they cannot load the actor, or would not free the value. They can still host other kinds.

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
 )
 
@@ -23,26 +24,15 @@ const (
 	folder = "internal/test/released/update/program"
 )
 
-// newest returns the commit of the newest release. Each line of the list has a commit and a shorter number.
-func newest(t *testing.T) (commit string) {
-	t.Helper()
-	list, err := os.ReadFile(filepath.Join(root, ".ci/released"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(list)) {
-		if hash, _, ok := strings.Cut(strings.TrimSpace(line), " "); ok && !strings.HasPrefix(line, "#") {
-			commit = hash
-		}
-	}
-	return commit
-}
+// newest returns the version of the newest release.
+func newest(t *testing.T) string { return released.Newest(t).Version }
 
-// compile compiles the program with a commit of Cajun, or with this version if the commit is empty.
-func compile(t *testing.T, commit string) (binary string) {
+// compile compiles the program with a release of Cajun, or with the present code if version is empty.
+func compile(t *testing.T, version string) (binary string) {
 	t.Helper()
 	source := root
-	if commit != "" {
+	if version != "" {
+		commit := released.Find(t, version).Commit
 		source = t.TempDir()
 		run(t, root, "sh", "-ec", `git archive "$0" | tar -x -C "$1"; mkdir -p "$1/$2"; cp "$2"/* "$1/$2"`, commit, source, folder)
 	}

@@ -28,10 +28,10 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: go run ./internal/test/released/data/write <commit>")
+		fmt.Fprintln(os.Stderr, "usage: go run ./internal/test/released/data/write <version>")
 		os.Exit(2)
 	}
-	if err := write(ctx, filepath.Join("internal", "released", "data", os.Args[1])); err != nil {
+	if err := write(ctx, filepath.Join("internal", "test", "released", "data", os.Args[1])); err != nil {
 		fmt.Fprintln(os.Stderr, "the databases of the release were not written:", err)
 		os.Exit(1)
 	}
