@@ -1,6 +1,10 @@
 package guarantee
 
-import "time"
+import (
+	"time"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+)
 
 // Defaults of a RetryPolicy.
 const (
@@ -30,21 +34,14 @@ type RetryPolicy struct {
 // has "full jitter": it is uniform between zero and the exponential backoff, which spreads callers that failed together
 // (Brooker, "Exponential Backoff and Jitter", AWS, 2015).
 func (p RetryPolicy) Pause(n int, random float64) time.Duration {
-	backoff, limit := p.InitialBackoff, p.MaxBackoff
-	if backoff <= 0 {
-		backoff = DefaultInitialBackoff
+	backoff := sleep.Backoff{First: p.InitialBackoff, Longest: p.MaxBackoff, Jitter: sleep.BelowStep}
+	if backoff.First <= 0 {
+		backoff.First = DefaultInitialBackoff
 	}
-	if limit <= 0 {
-		limit = DefaultMaxBackoff
+	if backoff.Longest <= 0 {
+		backoff.Longest = DefaultMaxBackoff
 	}
-	for i := 1; i < n && backoff < limit; i++ {
-		backoff += min(backoff, limit-backoff) // doubles it without an overflow
-	}
-	backoff = min(backoff, limit)
-	if pause := random * float64(backoff); pause < float64(backoff) { // the largest durations are rounded up
-		return time.Duration(pause)
-	}
-	return backoff
+	return backoff.PauseAt(n, random)
 }
 
 // Allows reports whether the policy permits attempt n (from 1).
