@@ -189,6 +189,8 @@ func NewKeyQuery[S proto.Message, P any](from Caller, kind *Kind, pid func(Calle
 }
 
 // List returns the Pids of the stored actors of a kind, in the order of their keys.
+//
+// Deprecated: use a generated function such as AccountsByKey, and [Query.All].
 func List[P any](ctx context.Context, from Caller, kind *Kind, pid func(Caller, string) P,
 	options ...ListOption) iter.Seq2[P, error] {
 	var keys query.Keys

@@ -12,8 +12,10 @@ import (
 //
 //	for account, err := range bankv1cajun.AccountsByOwner(node).Is("alice").All(ctx) {
 //
-// A Query is a value: the methods return a changed copy. So a Query can be the start of several others. The page
-// docs/queries.md describes what a query sees of changes at the same time.
+// A Query is a value: the methods return a changed copy. So a Query can be the start of several others. It has one lower
+// and one upper limit, and a later method replaces the limit of an earlier one. Is and Prefix set both.
+//
+// The page docs/queries.md describes what a query sees of changes at the same time.
 type Query[P, V any] struct {
 	query query.Query
 	pid   func(key string) P
@@ -77,12 +79,19 @@ func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.Co
 type IndexBuildingError = query.IndexBuildingError
 
 // ListOption selects actors by their keys, for generated functions such as ListAccounts.
+//
+// Deprecated: use a generated function such as AccountsByKey, and select with the methods of its [Query].
 type ListOption func(*query.Keys)
 
 // KeyPrefix selects the actors whose keys begin with prefix.
+//
+// Deprecated: use [Query.Prefix], as in AccountsByKey(node).Prefix(prefix).All(ctx).
 func KeyPrefix(prefix string) ListOption { return func(k *query.Keys) { k.Prefix = prefix } }
 
 // KeyAfter selects the actors whose keys come after key. No actor needs to have this key.
+//
+// Deprecated: use [Query.After], as in AccountsByKey(node).After(key).All(ctx). To go on within a prefix, write
+// Prefix(prefix).After(key), and leave After out if key is less than prefix.
 func KeyAfter(key string) ListOption { return func(k *query.Keys) { k.After = key } }
 
 // pids returns the Pids for a list of keys.

@@ -15,25 +15,38 @@ func (w writer) queries() {
 	if w.actor.State == nil {
 		return
 	}
+	var indexes []string
+	for _, x := range w.actor.Indexes {
+		indexes = append(indexes, x.GoName())
+	}
+	keyQuery := w.names.KeyQuery(indexes)
+	w.list(keyQuery)
+	for i, x := range w.actor.Indexes {
+		if !x.IsSecond(w.actor.Indexes[:i]) {
+			w.query(i, x)
+		}
+	}
+	if w.file.Signatures != schema.V02 {
+		w.keyQuery(keyQuery)
+	}
+}
+
+// list writes the function that lists all stored actors. It is deprecated if the file has its replacement, keyQuery.
+func (w writer) list(keyQuery string) {
 	list := w.names.List()
-	comment(w.Group, wrap(list+" returns the "+w.actor.GoName+" actors with a stored state, in the order of their keys. "+
-		"Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter]."),
-		example("for "+w.one()+", err := range "+w.file.Package.Name+"."+list+"(ctx, node) {"), w.alsoDeprecated())
+	text := list + " returns the " + w.actor.GoName + " actors with a stored state, in the order of their keys."
+	if w.file.Signatures == schema.V02 {
+		comment(w.Group, wrap(text+" Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter]."),
+			example("for "+w.one()+", err := range "+w.file.Package.Name+"."+list+"(ctx, node) {"), w.alsoDeprecated())
+	} else {
+		comment(w.Group, wrap(text), wrap("Deprecated: use ["+keyQuery+"] and its method All."))
+	}
 	w.Func().Id(list).
 		Params(jen.Id(localCtx).Qual("context", "Context"), jen.Id(localFrom).Qual(cajunPath, "Caller"),
 			jen.Id(localOptions).Op("...").Qual(cajunPath, "ListOption")).
 		Qual("iter", "Seq2").Types(jen.Id(w.names.Pid()), jen.Error()).
 		Block(jen.Return(jen.Qual(cajunPath, "List").Call(jen.Id(localCtx), jen.Id(localFrom), jen.Id(w.names.KindVar()),
 			jen.Id(w.names.NewPid()), jen.Id(localOptions).Op("..."))))
-	var indexes []string
-	for i, x := range w.actor.Indexes {
-		if indexes = append(indexes, x.GoName()); !x.IsSecond(w.actor.Indexes[:i]) {
-			w.query(i, x)
-		}
-	}
-	if w.file.Signatures != schema.V02 {
-		w.keyQuery(w.names.KeyQuery(indexes))
-	}
 }
 
 // keyQuery writes the function that returns a query of all stored actors.

@@ -170,9 +170,9 @@ func (p CounterPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.
 }
 
 // ListCounters returns the Counter actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for counter, err := range benchv1cajun.ListCounters(ctx, node) {
+// Deprecated: use [CountersByKey] and its method All.
 func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
@@ -276,9 +276,9 @@ func (p AccountPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.
 }
 
 // ListAccounts returns the Account actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for account, err := range benchv1cajun.ListAccounts(ctx, node) {
+// Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
@@ -378,9 +378,9 @@ func (p AuctionPid) Bid(ctx context.Context, req *benchv1.BidRequest) (*benchv1.
 }
 
 // ListAuctions returns the Auction actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for auction, err := range benchv1cajun.ListAuctions(ctx, node) {
+// Deprecated: use [AuctionsByKey] and its method All.
 func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AuctionPid, error] {
 	return cajun.List(ctx, from, auctionKind, NewAuctionPid, options...)
 }
@@ -493,9 +493,9 @@ func (p TripPid) Show(ctx context.Context, req *benchv1.ShowRequest) (*benchv1.T
 }
 
 // ListTrips returns the Trip actors with a stored state, in the order of their
-// keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// keys.
 //
-//	for trip, err := range benchv1cajun.ListTrips(ctx, node) {
+// Deprecated: use [TripsByKey] and its method All.
 func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
 	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
 }
@@ -591,9 +591,9 @@ func (p VisitPid) Merge(ctx context.Context, req *benchv1.VisitState) (*benchv1.
 }
 
 // ListVisits returns the Visit actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for visit, err := range benchv1cajun.ListVisits(ctx, node) {
+// Deprecated: use [VisitsByKey] and its method All.
 func ListVisits(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VisitPid, error] {
 	return cajun.List(ctx, from, visitKind, NewVisitPid, options...)
 }

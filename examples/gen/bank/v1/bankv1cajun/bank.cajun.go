@@ -191,9 +191,9 @@ func (p AccountPid) Statement(ctx context.Context, req *bankv1.StatementRequest)
 }
 
 // ListAccounts returns the Account actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for account, err := range bankv1cajun.ListAccounts(ctx, node) {
+// Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
@@ -366,9 +366,9 @@ func (p MailboxPid) Inbox(ctx context.Context, req *bankv1.InboxRequest) (*bankv
 }
 
 // ListMailboxes returns the Mailbox actors with a stored state, in the order
-// of their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// of their keys.
 //
-//	for mailbox, err := range bankv1cajun.ListMailboxes(ctx, node) {
+// Deprecated: use [MailboxesByKey] and its method All.
 func ListMailboxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MailboxPid, error] {
 	return cajun.List(ctx, from, mailboxKind, NewMailboxPid, options...)
 }

@@ -117,9 +117,9 @@ func (p GreeterPid) Wave(ctx context.Context, req *greeterv1.WaveRequest) error 
 }
 
 // ListGreeters returns the Greeter actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for greeter, err := range greeterv1cajun.ListGreeters(ctx, node) {
+// Deprecated: use [GreetersByKey] and its method All.
 func ListGreeters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GreeterPid, error] {
 	return cajun.List(ctx, from, greeterKind, NewGreeterPid, options...)
 }

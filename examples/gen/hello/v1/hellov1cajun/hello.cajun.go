@@ -76,9 +76,9 @@ func (p VisitorPid) Greet(ctx context.Context, req *hellov1.GreetRequest) (*hell
 }
 
 // ListVisitors returns the Visitor actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for visitor, err := range hellov1cajun.ListVisitors(ctx, node) {
+// Deprecated: use [VisitorsByKey] and its method All.
 func ListVisitors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VisitorPid, error] {
 	return cajun.List(ctx, from, visitorKind, NewVisitorPid, options...)
 }

@@ -116,9 +116,9 @@ func (p OrderPid) Show(ctx context.Context, req *shopv1.ShowRequest) (*shopv1.Or
 }
 
 // ListOrders returns the Order actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for order, err := range shopv1cajun.ListOrders(ctx, node) {
+// Deprecated: use [OrdersByKey] and its method All.
 func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OrderPid, error] {
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
@@ -257,9 +257,9 @@ func (p SalesPid) Report(ctx context.Context, req *shopv1.ReportRequest) error {
 }
 
 // ListSales returns the Sales actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for sales, err := range shopv1cajun.ListSales(ctx, node) {
+// Deprecated: use [SalesByKey] and its method All.
 func ListSales(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SalesPid, error] {
 	return cajun.List(ctx, from, salesKind, NewSalesPid, options...)
 }

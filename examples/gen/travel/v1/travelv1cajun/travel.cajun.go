@@ -103,9 +103,9 @@ func (p AccountPid) Deposit(ctx context.Context, req *travelv1.DepositRequest) (
 }
 
 // ListAccounts returns the Account actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for account, err := range travelv1cajun.ListAccounts(ctx, node) {
+// Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
@@ -213,9 +213,9 @@ func (p HotelPid) Book(ctx context.Context, req *travelv1.BookRequest) (*travelv
 }
 
 // ListHotels returns the Hotel actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for hotel, err := range travelv1cajun.ListHotels(ctx, node) {
+// Deprecated: use [HotelsByKey] and its method All.
 func ListHotels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[HotelPid, error] {
 	return cajun.List(ctx, from, hotelKind, NewHotelPid, options...)
 }

@@ -134,9 +134,9 @@ func (p ApprovalPid) Review(ctx context.Context, req *emptypb.Empty) error {
 }
 
 // ListApprovals returns the Approval actors with a stored state, in the order
-// of their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// of their keys.
 //
-//	for approval, err := range approvalv1cajun.ListApprovals(ctx, node) {
+// Deprecated: use [ApprovalsByKey] and its method All.
 func ListApprovals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ApprovalPid, error] {
 	return cajun.List(ctx, from, approvalKind, NewApprovalPid, options...)
 }

@@ -145,9 +145,9 @@ func (p DeskPid) TellOnce(ctx context.Context, req *deskv1.AddRequest) error {
 }
 
 // ListDesks returns the Desk actors with a stored state, in the order of their
-// keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// keys.
 //
-//	for desk, err := range deskv1cajun.ListDesks(ctx, node) {
+// Deprecated: use [DesksByKey] and its method All.
 func ListDesks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DeskPid, error] {
 	return cajun.List(ctx, from, deskKind, NewDeskPid, options...)
 }

@@ -102,9 +102,9 @@ func (p VaultPid) Empty(ctx context.Context, req *vaultv1.GetRequest) (*vaultv1.
 }
 
 // ListVaults returns the Vault actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for vault, err := range vaultv1cajun.ListVaults(ctx, node) {
+// Deprecated: use [VaultsByKey] and its method All.
 func ListVaults(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VaultPid, error] {
 	return cajun.List(ctx, from, vaultKind, NewVaultPid, options...)
 }

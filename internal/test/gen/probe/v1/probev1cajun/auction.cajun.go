@@ -77,9 +77,9 @@ func (p AuctionPid) Put(ctx context.Context, req *probev1.PutRequest) (*probev1.
 }
 
 // ListAuctions returns the Auction actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for auction, err := range probev1cajun.ListAuctions(ctx, node) {
+// Deprecated: use [AuctionsByKey] and its method All.
 func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AuctionPid, error] {
 	return cajun.List(ctx, from, auctionKind, NewAuctionPid, options...)
 }

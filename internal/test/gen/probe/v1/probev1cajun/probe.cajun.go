@@ -190,9 +190,9 @@ func (p CounterPid) NoteSlow(ctx context.Context, req *probev1.AddRequest) error
 }
 
 // ListCounters returns the Counter actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for counter, err := range probev1cajun.ListCounters(ctx, node) {
+// Deprecated: use [CountersByKey] and its method All.
 func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }

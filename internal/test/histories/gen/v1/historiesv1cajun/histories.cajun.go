@@ -120,9 +120,9 @@ func (p ChainPid) Tell(ctx context.Context, req *historiesv1.Request) error {
 }
 
 // ListChains returns the Chain actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for chain, err := range historiesv1cajun.ListChains(ctx, node) {
+// Deprecated: use [ChainsByKey] and its method All.
 func ListChains(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ChainPid, error] {
 	return cajun.List(ctx, from, chainKind, NewChainPid, options...)
 }
@@ -241,9 +241,9 @@ func (p MirrorPid) Note(ctx context.Context, req *historiesv1.State) error {
 }
 
 // ListMirrors returns the Mirror actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for mirror, err := range historiesv1cajun.ListMirrors(ctx, node) {
+// Deprecated: use [MirrorsByKey] and its method All.
 func ListMirrors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MirrorPid, error] {
 	return cajun.List(ctx, from, mirrorKind, NewMirrorPid, options...)
 }

@@ -187,9 +187,9 @@ func (p AccountPid) Watch(ctx context.Context, req *emptypb.Empty) (iter.Seq2[*l
 }
 
 // ListAccounts returns the Account actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for account, err := range labv1cajun.ListAccounts(ctx, node) {
+// Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
@@ -398,9 +398,9 @@ func (p LedgerPid) Deposit(ctx context.Context, req *labv1.PayRequest) (*emptypb
 }
 
 // ListLedgers returns the Ledger actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for ledger, err := range labv1cajun.ListLedgers(ctx, node) {
+// Deprecated: use [LedgersByKey] and its method All.
 func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }

@@ -148,9 +148,9 @@ func (p ScribePid) Read(ctx context.Context, req *failpointv1.ReadRequest) (*fai
 }
 
 // ListScribes returns the Scribe actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for scribe, err := range failpointv1cajun.ListScribes(ctx, node) {
+// Deprecated: use [ScribesByKey] and its method All.
 func ListScribes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ScribePid, error] {
 	return cajun.List(ctx, from, scribeKind, NewScribePid, options...)
 }

@@ -164,9 +164,9 @@ func (p KeeperPid) Hopeless(ctx context.Context, req *keepv1.AddRequest) error {
 }
 
 // ListKeepers returns the Keeper actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for keeper, err := range keepv1cajun.ListKeepers(ctx, node) {
+// Deprecated: use [KeepersByKey] and its method All.
 func ListKeepers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[KeeperPid, error] {
 	return cajun.List(ctx, from, keeperKind, NewKeeperPid, options...)
 }
@@ -310,9 +310,9 @@ func (p GuestPid) Greet(ctx context.Context, req *keepv1.GreetRequest) (*keepv1.
 }
 
 // ListGuests returns the Guest actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for guest, err := range keepv1cajun.ListGuests(ctx, node) {
+// Deprecated: use [GuestsByKey] and its method All.
 func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GuestPid, error] {
 	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
 }
@@ -474,9 +474,9 @@ func (p ClerkPid) Get(ctx context.Context, req *keepv1.GetRequest) (*keepv1.Cler
 }
 
 // ListClerks returns the Clerk actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for clerk, err := range keepv1cajun.ListClerks(ctx, node) {
+// Deprecated: use [ClerksByKey] and its method All.
 func ListClerks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ClerkPid, error] {
 	return cajun.List(ctx, from, clerkKind, NewClerkPid, options...)
 }

@@ -104,9 +104,9 @@ func (p MirrorPid) Count(ctx context.Context, req *wrapperspb.Int64Value) (*wrap
 }
 
 // ListMirrors returns the Mirror actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for mirror, err := range shapesv1cajun.ListMirrors(ctx, node) {
+// Deprecated: use [MirrorsByKey] and its method All.
 func ListMirrors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MirrorPid, error] {
 	return cajun.List(ctx, from, mirrorKind, NewMirrorPid, options...)
 }

@@ -72,9 +72,9 @@ func (p RoomPid) Enter(ctx context.Context, req *EnterRequest) (*EnterResponse, 
 }
 
 // ListRooms returns the Room actors with a stored state, in the order of their
-// keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// keys.
 //
-//	for room, err := range samev1.ListRooms(ctx, node) {
+// Deprecated: use [RoomsByKey] and its method All.
 func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
 	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }

@@ -196,9 +196,9 @@ func (p AccountPid) Debit(ctx context.Context, req *bankv1.DepositRequest) (*ban
 }
 
 // ListAccounts returns the Account actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for account, err := range bankv1cajun.ListAccounts(ctx, node) {
+// Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }

@@ -77,9 +77,9 @@ func (p CounterPid) Add(ctx context.Context, req *hybridv1.AddRequest) (*hybridv
 }
 
 // ListCounters returns the Counter actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for counter, err := range hybridv1cajun.ListCounters(ctx, node) {
+// Deprecated: use [CountersByKey] and its method All.
 func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }

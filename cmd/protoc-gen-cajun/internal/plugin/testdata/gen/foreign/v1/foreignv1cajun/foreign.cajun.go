@@ -108,9 +108,9 @@ func (p ForeignPid) Request(ctx context.Context, req *req2.Req) (*structpb.Value
 }
 
 // ListForeigns returns the Foreign actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for foreign, err := range foreignv1cajun.ListForeigns(ctx, node) {
+// Deprecated: use [ForeignsByKey] and its method All.
 func ListForeigns(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ForeignPid, error] {
 	return cajun.List(ctx, from, foreignKind, NewForeignPid, options...)
 }

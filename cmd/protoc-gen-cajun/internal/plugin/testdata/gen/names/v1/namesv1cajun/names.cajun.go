@@ -88,9 +88,8 @@ func (p APid) Kind(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 }
 
 // ListAs returns the A actors with a stored state, in the order of their keys.
-// Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
 //
-//	for a, err := range namesv1cajun.ListAs(ctx, node) {
+// Deprecated: use [AsByKey] and its method All.
 func ListAs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[APid, error] {
 	return cajun.List(ctx, from, aKind, NewAPid, options...)
 }

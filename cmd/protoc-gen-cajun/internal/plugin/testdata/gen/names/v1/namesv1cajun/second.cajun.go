@@ -76,9 +76,9 @@ func (p SecondPid) Run(ctx context.Context, req *namesv1.T) (*namesv1.T, error) 
 }
 
 // ListSeconds returns the Second actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for second, err := range namesv1cajun.ListSeconds(ctx, node) {
+// Deprecated: use [SecondsByKey] and its method All.
 func ListSeconds(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SecondPid, error] {
 	return cajun.List(ctx, from, secondKind, NewSecondPid, options...)
 }

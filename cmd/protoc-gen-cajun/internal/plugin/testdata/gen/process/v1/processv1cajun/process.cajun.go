@@ -115,9 +115,9 @@ func (p OrderPid) Remind(ctx context.Context, req *processv1.FulfilRequest) erro
 }
 
 // ListOrders returns the Order actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for order, err := range processv1cajun.ListOrders(ctx, node) {
+// Deprecated: use [OrdersByKey] and its method All.
 func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OrderPid, error] {
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }

@@ -84,11 +84,9 @@ func (p OldPid) Get(ctx context.Context, req *oldv1.GetRequest) (*oldv1.Outer_St
 }
 
 // ListOlds returns the Old actors with a stored state, in the order of their
-// keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// keys.
 //
-//	for old, err := range oldv1cajun.ListOlds(ctx, node) {
-//
-// Deprecated: declared so in golden/proto2/v1/old.proto.
+// Deprecated: use [OldsByKey] and its method All.
 func ListOlds(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OldPid, error] {
 	return cajun.List(ctx, from, oldKind, NewOldPid, options...)
 }

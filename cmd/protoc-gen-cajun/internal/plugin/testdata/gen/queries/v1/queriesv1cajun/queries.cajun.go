@@ -59,9 +59,9 @@ func NewLibraryPid(from cajun.Caller, key string) LibraryPid {
 }
 
 // ListLibraries returns the Library actors with a stored state, in the order
-// of their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// of their keys.
 //
-//	for library, err := range queriesv1cajun.ListLibraries(ctx, node) {
+// Deprecated: use [LibrariesByKey] and its method All.
 func ListLibraries(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LibraryPid, error] {
 	return cajun.List(ctx, from, libraryKind, NewLibraryPid, options...)
 }

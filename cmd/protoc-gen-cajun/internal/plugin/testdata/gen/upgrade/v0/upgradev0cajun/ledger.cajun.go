@@ -77,9 +77,9 @@ func (p LedgerPid) Add(ctx context.Context, req *upgradev0.AddRequest) (*upgrade
 }
 
 // ListLedgers returns the Ledger actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for ledger, err := range upgradev0cajun.ListLedgers(ctx, node) {
+// Deprecated: use [LedgersByKey] and its method All.
 func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }

@@ -91,9 +91,9 @@ func (p LedgerPid) Audit(ctx context.Context, req *upgradev1.AuditRequest) (*upg
 }
 
 // ListLedgers returns the Ledger actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
+// their keys.
 //
-//	for ledger, err := range upgradev1cajun.ListLedgers(ctx, node) {
+// Deprecated: use [LedgersByKey] and its method All.
 func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
