@@ -3,8 +3,10 @@ package pgclient
 import (
 	"bytes"
 	"context"
+	"embed"
 	"errors"
 	"fmt"
+	"io/fs"
 	"strconv"
 	"strings"
 
@@ -40,6 +42,21 @@ type Tables struct {
 	// Additions are migrations that older versions do not notice, so their nodes still start afterwards. A new schema gets
 	// them after the steps. Its row "additions" contains the number of additions that were run.
 	Additions []string
+}
+
+// NewTables returns the tables whose migrations are the files in migrations/steps and migrations/additions, in the order
+// of their names.
+func NewTables(schema, meta string, files embed.FS) Tables {
+	read := func(folder string) (all []string) {
+		// Neither call can fail: the pattern is valid, and the files are a part of the program.
+		names, _ := fs.Glob(files, "migrations/"+folder+"/*.sql")
+		for _, name := range names {
+			sql, _ := files.ReadFile(name)
+			all = append(all, string(sql))
+		}
+		return all
+	}
+	return Tables{Schema: schema, Meta: meta, Steps: read("steps"), Additions: read("additions")}
 }
 
 // NewerSchemaError is returned if a newer version of a store has migrated its tables. This version does not know the

@@ -21,7 +21,7 @@ and not exists (select from pg_index i where i.indrelid = c.oid and i.indisprima
 // released prepares a schema like release v0.2.0, and returns how its nodes open it.
 func released(t *testing.T, schema string) func() {
 	t.Helper()
-	tables := pgclient.Tables{Schema: schema, Meta: "metadata_meta", Steps: []string{schema1}}
+	tables := pgclient.Tables{Schema: schema, Meta: "metadata_meta", Steps: tables(schema).Steps[:1]}
 	open := func() {
 		t.Helper()
 		conns, err := pgclient.Open(pgtest.Deadline(t), pgtest.Config(t, schema), metadata.ErrClosed)

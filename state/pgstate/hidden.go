@@ -13,19 +13,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// hiddenIndexes lets readable_index show no values of an index with a hidden field. The name of an index has the path of each
-// field, such as 3.1 in "3.1:int". The table meta has a row for each path that a program has ever hidden.
-const hiddenIndexes = `
-create or replace view {schema}.readable_index as
-  select {schema}.readable_v1(e.kind) as kind, {schema}.readable_v1(e.index) as index,
-    case when not exists (
-      select from regexp_matches(encode(e.index, 'escape'), '([0-9.]+):', 'g') f, string_to_array(f[1], '.') path, generate_subscripts(path, 1) n,
-        lateral (select from {schema}.meta where name = 'hidden ' || encode(e.kind, 'hex') || ' ' || array_to_string(path[1:n], '.') offset 0) m
-    ) then {schema}.index_values_v1({schema}.readable_v1(e.index), e.value) end as values, {schema}.readable_v1(e.key) as key
-  from {schema}.index_entries e;
-`
-
-// noteHidden stores the paths of the hidden fields for hiddenIndexes. That needs no rights on the schema of the views.
+// noteHidden stores the paths of the hidden fields for the view readable_index, see migrations/NOTES.md. That needs no
+// rights on the schema of the views.
 func (v *views) noteHidden(ctx context.Context, tables []state.Table) error {
 	var names []string
 	for _, t := range tables {

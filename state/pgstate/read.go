@@ -19,7 +19,7 @@ const inRange = `i.kind = $1::bytea and i.index = $2::bytea and (i.value, i.key)
 
 const (
 	countEntries = `select count(*) from {schema}.index_entries i where ` + inRange
-	// readActors looks each actor up by its key, whatever the statistics say. See schema4.
+	// readActors looks each actor up by its key, whatever the statistics say. See step 4 in migrations/NOTES.md.
 	readActors = `
 select i.value, i.shard, i.key, a.version, a.record,
   (select r.value from {schema}.actor_rows r where r.kind = i.kind and r.shard = i.shard and r.key = i.key and r.name = $7::bytea)

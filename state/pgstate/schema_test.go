@@ -28,7 +28,7 @@ func (r *raw) commit1(schema string, commits ...state.Commit) {
 func version1(t *testing.T) string {
 	t.Helper()
 	schema, a := newSchema(t), admin(t)
-	a.exec(inSchema(schema, "create schema {schema};\n"+schema1))
+	a.exec(inSchema(schema, "create schema {schema};\n"+tables(schema).Steps[0]))
 	a.exec(inSchema(schema, "insert into {schema}.meta values ('version', '1'), ('cluster', 'id')"))
 	sealed := a.number("select count(*) from "+inSchema(schema, "{schema}.seal_v1($1, $2, $3::text[]::numeric[], $4, false)"),
 		[][]byte{[]byte(testShard.Kind)}, []int64{int64(testShard.Number)}, []string{encodeEpoch(older.Epoch)}, [][]byte{[]byte(older.Session)})
@@ -47,7 +47,7 @@ func TestMigrateFrom1(t *testing.T) {
 	a.commit1(schema, aCommit(older, 1, "second"))
 
 	s := open(t, schema)
-	if n := a.number(inSchema(schema, "select convert_from(value, 'UTF8')::int from {schema}.meta where name = 'version'")); n != len(migrations()) {
+	if n := a.number(inSchema(schema, "select convert_from(value, 'UTF8')::int from {schema}.meta where name = 'version'")); n != len(tables(schema).Steps) {
 		t.Errorf("the schema has version %d now", n)
 	}
 	var wrong *state.ClusterError
@@ -104,7 +104,7 @@ func TestMigrateTogether(t *testing.T) {
 func TestNewerSchema(t *testing.T) {
 	schema := newSchema(t)
 	open(t, schema)
-	known := len(migrations())
+	known := len(tables(DefaultSchema).Steps)
 	admin(t).exec(inSchema(schema, "update {schema}.meta set value = $1 where name = 'version'"), []byte(fmt.Sprint(known+1)))
 	_, err := OpenConfig(deadline(t), config(t, schema), WithSchema(schema))
 	newer := new(NewerSchemaError)

@@ -1,37 +1,4 @@
-package pgstate
 
-// schema4 is version 4 of the schema. It adds the index entries of actors, lists of actors, and removals. It also
-// replaces all functions and statements whose speed depended on the statistics of the tables.
-//
-// The server keeps a plan until it updates its statistics. If the tables were small at that time, the plan may read a
-// whole table, and becomes slow while the table grows. So each lookup is a subquery of its own. Because of "offset 0"
-// or a lock, the server cannot merge it into the outer query. With the settings of the functions, it then always uses
-// the primary key. Deletions find their rows in the same way, and then use the positions of these rows.
-//
-// The primary key of index_entries has the order of state.Store.Find. It includes the shard, so that a list often needs
-// only the index and not the table.
-//
-// commit_v4 replaces all earlier versions. It takes the same locks in the same order, see schema1 and schema3. It holds
-// the locks of its actors before it changes anything else that belongs to them, so these changes cannot cause a
-// deadlock. The last arguments are optional, because most commits only write records and rows.
-//
-//   - A prefix is a range of names, from prefix_firsts up to and without prefix_ends. Its rows are deleted before
-//     others are put.
-//   - A removed actor is written like any other, and deleted at the end. Another commit of the actor waits for the lock
-//     of its row, and then finds no actor.
-//
-// seal_v4 replaces seal_v1. All functions that read are stable, so all their statements see the database at the moment
-// of the call.
-//
-//   - load_v4 returns the fence of a shard, and then an actor's record and rows.
-//   - agenda_v4 and find_v4 return a page of a shard's agendas and a page of an index.
-//   - agenda_shards_v4 reads one agenda per shard, the first one behind the previous shard.
-//   - scan_v4 returns a page of a shard's actors. It has a row with a version for each actor, and then a row for each
-//     of the actor's rows. The page ends behind the actor that reaches max_bytes.
-//
-// Roles get the same rights on the new table as on the table actor_rows. Roles that may call commit_v1 may also call
-// the new functions.
-const schema4 = `
 create table {schema}.index_entries (
   kind bytea not null,
   index bytea not null,
@@ -315,4 +282,3 @@ begin
   end loop;
 end
 $rights$;
-`

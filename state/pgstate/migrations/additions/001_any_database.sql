@@ -1,13 +1,4 @@
-package pgstate
 
-// onePlan lets the server keep the plans of commit_v4. It would make new ones for each call, because it expects more
-// elements in the arrays than most commits have. That takes longer than the commit itself.
-const onePlan = `alter function {schema}.commit_v4 set plan_cache_mode = force_generic_plan`
-
-// anyDatabase replaces two functions of schema5, so that the views work in every database. The new text contains only
-// ASCII and no backslash, because standard_conforming_strings = off gives the backslash another meaning. readable_v1
-// returns the bytes in the format "escape" also if the encoding of the database lacks a character.
-const anyDatabase = `
 create or replace function {schema}.readable_v1(raw bytea) returns text language plpgsql immutable strict
 as $function$
 begin
@@ -88,4 +79,3 @@ exception when others then
   return array[value::text];
 end
 $function$;
-`

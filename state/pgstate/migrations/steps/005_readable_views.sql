@@ -1,16 +1,4 @@
-package pgstate
 
-// schema5 is version 5 of the schema. It adds views for people, which no node uses.
-//
-//   - readable_actors contains each actor that has a state: its kind and key as text, and the size of its record. The
-//     view omits deleted actors and the records of the framework. A record begins with the ID of its commit in 18
-//     bytes, and the tag of the state, 18, follows.
-//   - readable_index contains the values of the index entries as text. See package index for their encoding.
-//
-// readable_v1 returns a text, or its bytes in the format "escape" if it contains a zero byte. index_values_v1 returns
-// the values of an index entry, and null for absent fields. If the function cannot decode an entry, it returns the
-// bytes. So a query never fails because of one row.
-const schema5 = `
 create function {schema}.readable_v1(raw bytea) returns text language sql immutable strict
 as $function$
 select case when position('\x00'::bytea in raw) = 0 then convert_from(raw, 'UTF8') else encode(raw, 'escape') end
@@ -107,4 +95,3 @@ create view {schema}.readable_index as
   select {schema}.readable_v1(kind) as kind, {schema}.readable_v1(index) as index,
     {schema}.index_values_v1({schema}.readable_v1(index), value) as values, {schema}.readable_v1(key) as key
   from {schema}.index_entries;
-`

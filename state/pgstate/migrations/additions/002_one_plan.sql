@@ -1,0 +1,1 @@
+alter function {schema}.commit_v4 set plan_cache_mode = force_generic_plan

@@ -1,0 +1,71 @@
+
+create function {schema}.commit_v3(
+  kinds bytea[], shards bigint[], keys bytea[], epochs numeric[], sessions bytea[], versions bigint[], records bytea[],
+  put_kinds bytea[], put_shards bigint[], put_keys bytea[], put_names bytea[], put_values bytea[],
+  delete_kinds bytea[], delete_shards bigint[], delete_keys bytea[], delete_names bytea[],
+  dues bigint[], deads bigint[], checks boolean[]
+) returns table (n bigint, fenced boolean, epoch numeric, session bytea) language plpgsql
+set enable_seqscan = off set enable_hashjoin = off set enable_mergejoin = off
+as $function$
+#variable_conflict use_column
+declare
+  written bigint;
+begin
+  perform 1 from {schema}.fences f
+    where (f.kind, f.shard) in (select u.kind, u.shard from unnest(kinds, shards) as u (kind, shard))
+    order by f.kind, f.shard for share of f;
+  perform 1 from {schema}.actors a
+    where (a.kind, a.shard, a.key) in (select u.kind, u.shard, u.key from unnest(kinds, shards, keys) as u (kind,
+	shard, key))
+    order by a.kind, a.shard, a.key for update of a;
+  return query
+    select c.n, (f.epoch, f.session) is distinct from (c.epoch, c.session), f.epoch, f.session
+    from unnest(kinds, shards, keys, epochs, sessions, versions) with ordinality
+      as c (kind, shard, key, epoch, session, version, n)
+    left join {schema}.fences f on f.kind = c.kind and f.shard = c.shard
+    left join {schema}.actors a on a.kind = c.kind and a.shard = c.shard and a.key = c.key
+    where (f.epoch, f.session) is distinct from (c.epoch, c.session) or coalesce(a.version, 0) <> c.version
+    order by c.n limit 1;
+  if found then
+    return;
+  end if;
+  insert into {schema}.actors as a (kind, shard, key, version, record)
+    select c.kind, c.shard, c.key, c.version + (not c.checked)::int, c.record
+    from unnest(kinds, shards, keys, versions, records, checks) as c (kind, shard, key, version, record, checked)
+    where c.version = 0 or not c.checked
+    order by c.kind, c.shard, c.key
+    on conflict (kind, shard, key) do update set version = excluded.version, record = excluded.record
+    where a.version = excluded.version - 1;
+  get diagnostics written = row_count;
+  if written <> (select count(*) from unnest(versions, checks) as c (version,
+	checked) where c.version = 0 or not c.checked) then
+    raise exception 'an actor was created meanwhile' using errcode = 'serialization_failure';
+  end if;
+  if cardinality(put_names) > 0 then
+    insert into {schema}.actor_rows (kind, shard, key, name, value)
+      select p.kind, p.shard, p.key, p.name, p.value
+      from unnest(put_kinds, put_shards, put_keys, put_names, put_values) as p (kind, shard, key, name, value)
+      on conflict (kind, shard, key, name) do update set value = excluded.value;
+  end if;
+  if cardinality(delete_names) > 0 then
+    delete from {schema}.actor_rows r
+      using unnest(delete_kinds, delete_shards, delete_keys, delete_names) as d (kind, shard, key, name)
+      where r.kind = d.kind and r.shard = d.shard and r.key = d.key and r.name = d.name;
+  end if;
+  if cardinality(array_remove(dues, null)) > 0 then
+    insert into {schema}.agendas (kind, shard, key, due, dead)
+      select a.kind, a.shard, a.key, a.due, a.dead
+      from unnest(kinds, shards, keys, dues, deads) as a (kind, shard, key, due, dead)
+      where a.due <> 0 or a.dead <> 0
+      on conflict (kind, shard, key) do update set due = excluded.due, dead = excluded.dead;
+    delete from {schema}.agendas g
+      using unnest(kinds, shards, keys, dues, deads) as a (kind, shard, key, due, dead)
+      where a.due = 0 and a.dead = 0 and g.kind = a.kind and g.shard = a.shard and g.key = a.key;
+  end if;
+  if true = any (checks) then
+    delete from {schema}.actors a
+      using unnest(kinds, shards, keys, versions, checks) as c (kind, shard, key, version, checked)
+      where c.checked and c.version = 0 and a.version = 0 and a.kind = c.kind and a.shard = c.shard and a.key = c.key;
+  end if;
+end
+$function$;
