@@ -168,14 +168,14 @@ func (l *Leader) startRole(ctx context.Context, r role) (end func()) {
 // Delays of an election. The oldest node tries to become the leader at once, and each further node rankPause later. By
 // then there usually is a leader. So an election costs one or two transactions, no matter how many nodes there are.
 const (
-	rankPause     = 25 * time.Millisecond
-	maxRanks      = 20
-	campaignPause = 250 * time.Millisecond
-	// maxSlower limits how often a delay is doubled while the store fails.
-	maxSlower = 2
+	rankPause = 25 * time.Millisecond
+	maxRanks  = 20
 	// storeTimeout limits one request to the store.
 	storeTimeout = 5 * time.Second
 )
+
+// campaignBackoff gives the pauses between attempts to become the leader. They grow only while the store fails.
+var campaignBackoff = sleep.Backoff{First: 250 * time.Millisecond, Longest: time.Second, Jitter: sleep.AboveStep}
 
 // campaign tries to become the leader until ctx ends. That happens as soon as any node is elected.
 func (l *Leader) campaign(ctx context.Context) {
@@ -190,7 +190,7 @@ func (l *Leader) campaign(ctx context.Context) {
 			failures++
 			l.cfg.Logger.Warn("could not take part in the election", "error", err)
 		}
-		pause = (campaignPause + rand.N(campaignPause)) << min(failures, maxSlower)
+		pause = campaignBackoff.Pause(failures + 1)
 	}
 }
 

@@ -6,18 +6,15 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
-
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// Limits of the pauses between two lists, and the timeout of one list. The pauses are random by half, so that the
-// followers do not all list at once when a store is available again.
-const (
-	followMinPause    = 50 * time.Millisecond
-	followMaxPause    = 3 * time.Second
-	followListTimeout = 10 * time.Second
-)
+// followBackoff gives the pauses between two lists. They are random, so that the followers do not all list at once when
+// a store is available again.
+var followBackoff = sleep.Backoff{First: 50 * time.Millisecond, Longest: 3 * time.Second, Jitter: sleep.AroundStep}
+
+// followListTimeout limits one list.
+const followListTimeout = 10 * time.Second
 
 // A Follower processes the contents of a prefix and its changes.
 //
@@ -45,14 +42,7 @@ func FollowAfter(ctx context.Context, store Store, prefix string, revision int64
 	if logger == nil {
 		logger = slog.New(slog.DiscardHandler)
 	}
-	pauses := &backoff.ExponentialBackOff{
-		InitialInterval:     followMinPause,
-		RandomizationFactor: 0.5,
-		Multiplier:          2,
-		MaxInterval:         followMaxPause,
-	}
-	pauses.Reset()
-	for {
+	for failures := 1; ; failures++ {
 		start := time.Now()
 		err := followOnce(ctx, store, prefix, revision, f)
 		revision = 0
@@ -65,10 +55,10 @@ func FollowAfter(ctx context.Context, store Store, prefix string, revision int64
 		}
 		// Only a watch that has lasted resets the backoff. Otherwise a follower that repeatedly lists, gets a batch and
 		// falls behind would never slow down.
-		if time.Since(start) > followListTimeout+followMaxPause {
-			pauses.Reset()
+		if time.Since(start) > followListTimeout+followBackoff.Longest {
+			failures = 1
 		}
-		pause := pauses.NextBackOff()
+		pause := followBackoff.Pause(failures)
 		logger.Warn("metadata: the watch of a prefix failed; listing the prefix again after a pause", "prefix", prefix,
 			"pause", pause, "error", err)
 		if !sleep.For(ctx, pause) {

@@ -132,7 +132,7 @@ func (m *Manager) markStale(sl *slot) {
 // serve tells the host to serve a sealed shard.
 func (m *Manager) serve(sl *slot, epoch uint64, afterCrash bool) {
 	m.mu.Lock()
-	sl.epoch, sl.drained, sl.floor, sl.fencedOff, sl.pauses = epoch, false, 0, false, nil
+	sl.epoch, sl.drained, sl.floor, sl.fencedOff, sl.pauses = epoch, false, 0, false, 0
 	m.mu.Unlock()
 	m.cfg.Host.Serve(sl.shard, epoch, afterCrash)
 }

@@ -83,10 +83,11 @@ func (r *sealer) sealAll(group []sealing) {
 func (r *sealer) sealInTime(s state.Shard, epoch uint64) error {
 	ctx, cancel := context.WithTimeout(r.ctx, sealTimeout)
 	defer cancel()
-	for pause := 50 * time.Millisecond; ; pause = min(2*pause, time.Second) {
+	backoff := sleep.Backoff{First: 50 * time.Millisecond, Longest: time.Second}
+	for attempt := 1; ; attempt++ {
 		err := r.seal(ctx, s, epoch)
 		_, fenced := errors.AsType[*state.FencedError](err)
-		if err == nil || fenced || errors.Is(err, state.ErrClosed) || !sleep.For(ctx, pause) {
+		if err == nil || fenced || errors.Is(err, state.ErrClosed) || !backoff.Wait(ctx, attempt) {
 			return err
 		}
 	}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
-
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -37,7 +35,8 @@ type slot struct {
 	// interrupt cancels a running Drain, and wake ends a pause.
 	interrupt context.CancelFunc
 	wake      sleep.Bell
-	pauses    *backoff.ExponentialBackOff
+	// pauses counts the calls of pause since the node last became the owner.
+	pauses int
 	// refusals counts consecutive refusals by a fence, and refused is the time of the last one. See pauseAfterRefusal.
 	refusals int
 	refused  time.Time
@@ -57,11 +56,14 @@ func (sl *slot) answerLocked(rec Record, err error) {
 	sl.waiters, sl.asked, sl.failure = nil, false, nil
 }
 
-const (
-	// refusalWindow is the time without a refusal by a fence after which refusals are counted from 0 again.
-	refusalWindow = time.Minute
-	// firstRefusalPause and lastRefusalPause are the limits of the pauses in pauseAfterRefusal.
-	firstRefusalPause, lastRefusalPause = 50 * time.Millisecond, 10 * time.Second
+// refusalWindow is the time without a refusal by a fence after which refusals are counted from 0 again.
+const refusalWindow = time.Minute
+
+var (
+	// refusalBackoff gives the pauses of pauseAfterRefusal.
+	refusalBackoff = sleep.Backoff{First: 50 * time.Millisecond, Longest: 10 * time.Second}
+	// stepBackoff gives the pauses of a slot whose step cannot go on.
+	stepBackoff = sleep.Backoff{First: 50 * time.Millisecond, Longest: 2 * time.Second, Jitter: sleep.AroundStep}
 )
 
 // pauseAfterRefusal waits after a fence has refused this node, before the node claims the shard again. The first two
@@ -76,21 +78,13 @@ func (sl *slot) pauseAfterRefusal(ctx context.Context) {
 	}
 	sl.refusals++
 	if sl.refusals > 2 {
-		sleep.For(ctx, min(firstRefusalPause<<min(sl.refusals-3, 10), lastRefusalPause))
+		refusalBackoff.Wait(ctx, sl.refusals-2)
 	}
 	sl.refused = time.Now()
 }
 
 // pause waits with exponential backoff. It ends early if the record or the members change, or if ctx ends.
 func (sl *slot) pause(ctx context.Context) {
-	if sl.pauses == nil {
-		sl.pauses = &backoff.ExponentialBackOff{
-			InitialInterval:     50 * time.Millisecond,
-			RandomizationFactor: 0.5,
-			Multiplier:          2,
-			MaxInterval:         2 * time.Second,
-		}
-		sl.pauses.Reset()
-	}
-	sl.wake.Sleep(ctx, sl.pauses.NextBackOff())
+	sl.pauses++
+	sl.wake.Sleep(ctx, stepBackoff.Pause(sl.pauses))
 }

@@ -6,7 +6,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -36,14 +35,13 @@ type unrecorded struct {
 
 // record writes the records, unless ctx ends first. The oldest member that hosts the kind does this at once. The others
 // do it some minutes later, because the oldest one may not reach the state store. Each node retries after errors, with
-// pauses of up to 30 seconds.
+// pauses that grow to about 30 seconds.
 func (u *unrecorded) record(ctx context.Context) {
 	if !u.awaitOldest(ctx, recordDelay+rand.N(recordDelay)) {
 		return
 	}
-	pauses := &backoff.ExponentialBackOff{InitialInterval: 100 * time.Millisecond, RandomizationFactor: 0.5, Multiplier: 2,
-		MaxInterval: 30 * time.Second}
-	for {
+	backoff := sleep.Backoff{First: 100 * time.Millisecond, Longest: 30 * time.Second, Jitter: sleep.AroundStep}
+	for attempt := 1; ; attempt++ {
 		written, err := u.recordMissing(ctx)
 		if written > 0 {
 			u.cfg.Logger.Warn("shards with timers or stored messages had no record, as after a restore of the metadata store; "+
@@ -56,7 +54,7 @@ func (u *unrecorded) record(ctx context.Context) {
 		u.cfg.Logger.Warn("cannot look for shards that have timers or stored messages and no record; retrying", "kind",
 			u.kind,
 			"error", err)
-		if !sleep.For(ctx, pauses.NextBackOff()) {
+		if !backoff.Wait(ctx, attempt) {
 			return
 		}
 	}

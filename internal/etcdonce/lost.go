@@ -16,10 +16,7 @@ const (
 	// suspectAfter is how long a transaction may take before the client checks for a new etcd
 	// leader.
 	suspectAfter = 500 * time.Millisecond
-	// firstLook and longestLook are the first and the longest pause between two checks. lookTimeout
-	// is the timeout of one check.
-	firstLook   = 100 * time.Millisecond
-	longestLook = 400 * time.Millisecond
+	// lookTimeout is the timeout of one check.
 	lookTimeout = 500 * time.Millisecond
 	// lastChance is how long the client still waits for the transaction after it has detected a new
 	// leader.
@@ -62,7 +59,8 @@ func (k *kv) watchLeader(ctx context.Context, in *pb.TxnRequest, lost func()) (s
 // awaitNewLeader returns true when etcd answers in a later term than before, and false when ctx
 // ends.
 func (k *kv) awaitNewLeader(ctx context.Context, key []byte, before uint64) bool {
-	for d := firstLook; ; d = min(2*d, longestLook) {
+	backoff := sleep.Backoff{First: 100 * time.Millisecond, Longest: 400 * time.Millisecond}
+	for looks := 1; ; looks++ {
 		attempt, cancel := context.WithTimeout(ctx, lookTimeout)
 		resp, err := k.KVClient.Range(attempt, &pb.RangeRequest{Key: key, CountOnly: true})
 		cancel()
@@ -73,7 +71,7 @@ func (k *kv) awaitNewLeader(ctx context.Context, key []byte, before uint64) bool
 			}
 			before = term
 		}
-		if !sleep.For(ctx, d) {
+		if !backoff.Wait(ctx, looks) {
 			return false
 		}
 	}

@@ -5,14 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -36,22 +34,22 @@ var (
 	ErrUnreplicated = errors.New("the wait for synchronous replication was cancelled")
 )
 
-// Retries returns the backoff after errors that undid the whole transaction. The server detects a deadlock after one
-// second (deadlock_timeout), so few attempts are enough.
-func Retries() guarantee.RetryPolicy {
-	return guarantee.RetryPolicy{InitialBackoff: 2 * time.Millisecond, MaxBackoff: 100 * time.Millisecond, MaxAttempts: 10}
-}
+// MaxAttempts limits the attempts of Send. The server detects a deadlock after one second (deadlock_timeout), so few
+// attempts are enough.
+const MaxAttempts = 10
+
+// undoneBackoff gives the pauses after errors that undid the whole transaction.
+var undoneBackoff = sleep.Backoff{First: 2 * time.Millisecond, Longest: 100 * time.Millisecond, Jitter: sleep.BelowStep}
 
 // Send runs do with a connection of the pool. It retries, with a limit, after errors which guarantee that nothing was
 // written. It never retries after other errors.
 func (cs *Connections) Send(ctx context.Context, do func(context.Context, *pgxpool.Conn) error) error {
-	policy := Retries()
 	for n := 1; ; n++ {
 		err := cs.sendOnce(ctx, do)
 		if err == nil {
 			return nil
 		}
-		if !undone(err) || !policy.Allows(n+1) || !sleep.For(ctx, policy.Pause(n, rand.Float64())) {
+		if !undone(err) || n == MaxAttempts || !undoneBackoff.Wait(ctx, n) {
 			return explain(ctx, err)
 		}
 	}

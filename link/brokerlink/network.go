@@ -9,8 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
-
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
@@ -49,9 +47,8 @@ func (n *network) start(ctx context.Context) error {
 
 // run connects to the broker again whenever the connection is lost.
 func (n *network) run() {
-	pauses := &backoff.ExponentialBackOff{
-		InitialInterval: 20 * time.Millisecond, RandomizationFactor: 0.5, Multiplier: 2, MaxInterval: time.Second,
-	}
+	backoff := sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Second, Jitter: sleep.AroundStep}
+	failures := 0
 	for {
 		began := time.Now()
 		err := n.inbox.Load().serve()
@@ -60,10 +57,10 @@ func (n *network) run() {
 		}
 		n.log.Warn("the link has lost its broker, and connects again", "inbox", n.name, "error", err)
 		if time.Since(began) > settleTime {
-			pauses.Reset()
+			failures = 0
 		}
 		for in := (*inbox)(nil); in == nil; {
-			if !sleep.For(n.closing, pauses.NextBackOff()) {
+			if failures++; !backoff.Wait(n.closing, failures) {
 				return
 			}
 			if in, err = connect(n.closing, n, time.Now().Add(settleTime)); err != nil {

@@ -4,14 +4,15 @@ import (
 	"maps"
 	"sync"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-const (
-	firstPause  = 20 * time.Millisecond
-	longestWait = 500 * time.Millisecond
-	// manyFailures is the number of stored failures at which old ones are removed.
-	manyFailures = 64
-)
+// dialBackoff gives the times for which a peer is not dialed after failed dials.
+var dialBackoff = sleep.Backoff{First: 20 * time.Millisecond, Longest: 500 * time.Millisecond}
+
+// manyFailures is the number of stored failures at which old ones are removed.
+const manyFailures = 64
 
 // failures remembers failed dials, so that many senders to a dead peer do not dial it continuously.
 type failures struct {
@@ -24,7 +25,7 @@ type failureKey struct{ session, address string }
 type failure struct {
 	err   error
 	until time.Time
-	pause time.Duration
+	count int // of the dials that failed in a row
 }
 
 // recent returns the error of the last dial if it is too early for another attempt, or nil.
@@ -48,11 +49,11 @@ func (fs *failures) record(session, address string, err error) {
 	}
 	now := time.Now()
 	if len(fs.of) >= manyFailures {
-		maps.DeleteFunc(fs.of, func(_ failureKey, f failure) bool { return now.After(f.until.Add(longestWait)) })
+		maps.DeleteFunc(fs.of, func(_ failureKey, f failure) bool { return now.After(f.until.Add(dialBackoff.Longest)) })
 	}
 	if fs.of == nil {
 		fs.of = make(map[failureKey]failure)
 	}
-	pause := min(max(2*fs.of[key].pause, firstPause), longestWait)
-	fs.of[key] = failure{err: err, until: now.Add(pause), pause: pause}
+	count := fs.of[key].count + 1
+	fs.of[key] = failure{err: err, until: now.Add(dialBackoff.Pause(count)), count: count}
 }

@@ -239,7 +239,7 @@ func TestFailures(t *testing.T) {
 			}
 			pauses = append(pauses, time.Since(start))
 		}
-		if pauses[0] != firstPause || pauses[1] != 2*firstPause || pauses[7] != longestWait {
+		if pauses[0] != dialBackoff.First || pauses[1] != 2*dialBackoff.First || pauses[7] != dialBackoff.Longest {
 			t.Errorf("pauses %v", pauses)
 		}
 		fs.record("s", "a", down)

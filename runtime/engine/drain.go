@@ -4,10 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -77,8 +75,8 @@ func (n *Node) undoDrain() {
 	}
 	n.logger.Error("the node cannot take shards, because the metadata store cannot be written; trying again", "error", err)
 	n.tasks.Go(func() {
-		pauses := guarantee.RetryPolicy{InitialBackoff: 100 * time.Millisecond, MaxBackoff: 5 * time.Second}
-		for attempt := 1; err != nil && sleep.For(n.ctx, pauses.Pause(attempt, rand.Float64())); attempt++ {
+		backoff := sleep.Backoff{First: 100 * time.Millisecond, Longest: 5 * time.Second, Jitter: sleep.BelowStep}
+		for attempt := 1; err != nil && backoff.Wait(n.ctx, attempt); attempt++ {
 			// If a new Drain is running, it undoes itself after a failure. This goroutine must not wait for
 			// it, because after a success Drain waits for this goroutine.
 			if n.drainMu.TryLock() {

@@ -51,7 +51,6 @@ func failing(t *testing.T, schema, code string, times int) *raw {
 // TestRepeats checks that a transaction is retried, with a limit, only if the server has undone it.
 func TestRepeats(t *testing.T) {
 	t.Parallel()
-	most := pgclient.Retries().MaxAttempts
 	for name, c := range map[string]struct {
 		code            string
 		times, attempts int
@@ -60,7 +59,7 @@ func TestRepeats(t *testing.T) {
 		"serialization failure": {"40001", 3, 4, false},
 		"deadlock":              {"40P01", 2, 3, false},
 		"read only":             {"25006", 1, 2, false},
-		"without end":           {"40001", 1000, most, true},
+		"without end":           {"40001", 1000, pgclient.MaxAttempts, true},
 		"disk full":             {"53100", 1, 1, true},
 		"completion unknown":    {"40003", 1, 1, true},
 		"cancelled":             {"57014", 1, 1, true},

@@ -40,13 +40,15 @@ func newViews(store *Store, log *slog.Logger) *views {
 // keep implements Store.View.
 func (v *views) keep(ctx context.Context, tables []state.Table) {
 	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
-	for pause := time.Second; ; pause = min(2*pause, v.pause) {
+	backoff := sleep.Backoff{First: time.Second, Longest: v.pause}
+	for attempt := 1; ; attempt++ {
 		if hasCopies, err := v.check(ctx, tables); err == nil {
-			if pause = v.pause; !hasCopies && !isWatched {
+			if !hasCopies && !isWatched {
 				return
 			}
+			backoff.First = backoff.Longest // only failures before the first success have shorter pauses
 		}
-		if !sleep.For(ctx, pause) {
+		if !backoff.Wait(ctx, attempt) {
 			return
 		}
 	}

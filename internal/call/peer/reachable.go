@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/cluster/detector"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -79,7 +80,8 @@ func (ps *Peers) AwaitWatchers(ctx context.Context) {
 	dialed := make(map[string]bool) // by this node, so an open stream does not show that they can dial
 	timer := time.NewTimer(0)
 	defer timer.Stop()
-	for pause := time.Millisecond; ; pause = min(2*pause, 50*time.Millisecond) {
+	backoff := sleep.Backoff{First: time.Millisecond, Longest: 50 * time.Millisecond}
+	for attempt := 1; ; attempt++ {
 		select {
 		case <-timer.C:
 		case <-ctx.Done():
@@ -108,6 +110,6 @@ func (ps *Peers) AwaitWatchers(ctx context.Context) {
 		if waiting == 0 || reached > waiting {
 			return
 		}
-		timer.Reset(pause)
+		timer.Reset(backoff.Pause(attempt))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -43,14 +44,15 @@ type remoteSink struct {
 	bytes int
 	// probe is the number of the latest probe. asked is the number of the latest part at that time.
 	probe, asked uint64
-	pause        time.Duration
-	timer        *time.Timer
-	lastHeard    time.Time
-	ended, gone  bool
+	// fruitless counts the probes since the reader last made progress.
+	fruitless   int
+	timer       *time.Timer
+	lastHeard   time.Time
+	ended, gone bool
 }
 
 func newRemoteSink(set *Set, id uint64, m *rpc.Method, l *lifetime) *remoteSink {
-	return &remoteSink{set: set, id: id, method: m, life: l, room: make(chan struct{}, 1), consumed: 1, pause: firstProbe}
+	return &remoteSink{set: set, id: id, method: m, life: l, room: make(chan struct{}, 1), consumed: 1}
 }
 
 // open implements sink. After it, a cancel of the reader ends the stream and not the turn. open
@@ -58,7 +60,7 @@ func newRemoteSink(set *Set, id uint64, m *rpc.Method, l *lifetime) *remoteSink 
 func (s *remoteSink) open() {
 	s.mu.Lock()
 	s.lastHeard = time.Now()
-	s.timer = time.AfterFunc(s.pause, s.checkReader)
+	s.timer = time.AfterFunc(firstProbe, s.checkReader)
 	s.add(&link.Response{}, 0)
 	s.mu.Unlock()
 	s.set.addSink(s.id, s)
@@ -127,9 +129,9 @@ func (s *remoteSink) end(f *rpc.Failure) {
 		s.mu.Unlock()
 		return
 	}
-	s.ended, s.pause = true, firstProbe
+	s.ended, s.fruitless = true, 0
 	s.add(frame, 0)
-	s.timer.Reset(s.pause)
+	s.timer.Reset(firstProbe)
 	s.mu.Unlock()
 	s.sendWithTimeout(frame)
 }
@@ -162,7 +164,7 @@ func (s *remoteSink) progress(p link.Progress) {
 	}
 	for ; s.consumed < p.Consumed && len(s.sizes) > 0; s.consumed++ {
 		s.bytes -= dequeue(&s.sizes)
-		s.pause = firstProbe
+		s.fruitless = 0
 	}
 	var again []*link.Response
 	if p.Probe != 0 && p.Probe == s.probe {
@@ -205,8 +207,8 @@ func (s *remoteSink) checkReader() {
 	s.asked = s.sent
 	pause := idleProbe
 	if len(s.kept)+len(s.sizes) > 0 {
-		pause = s.pause
-		s.pause = min(2*s.pause, lastProbe)
+		s.fruitless++
+		pause = sleep.Backoff{First: firstProbe, Longest: lastProbe}.Pause(s.fruitless)
 	}
 	s.timer.Reset(pause)
 	frame := &link.Response{ID: s.id, Part: s.sent, Probe: s.probe}
@@ -219,8 +221,8 @@ func (s *remoteSink) probeSoon() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.gone && len(s.kept) > 0 {
-		s.pause = firstProbe
-		s.timer.Reset(s.pause)
+		s.fruitless = 0
+		s.timer.Reset(firstProbe)
 	}
 }
 

@@ -198,19 +198,17 @@ func (d *Detector) setLocked(session string, found *member.Unreached) {
 	d.unwritten.Ring()
 }
 
-// Delays after a failed request to the metadata store.
-const (
-	firstPause   = 100 * time.Millisecond
-	longestPause = 5 * time.Second
-	// storeTimeout limits one request.
-	storeTimeout = 5 * time.Second
-)
+// storeTimeout limits one request to the metadata store.
+const storeTimeout = 5 * time.Second
+
+// storeBackoff gives the pauses after failed requests to the metadata store.
+var storeBackoff = sleep.Backoff{First: 100 * time.Millisecond, Longest: 5 * time.Second}
 
 // write stores this node's report whenever it has changed, until ctx ends. The report is bound to the lease of the
 // session.
 func (d *Detector) write(ctx context.Context) {
 	key := d.cfg.Space.Report(d.me)
-	pause := firstPause
+	failures := 0
 	var stored []byte // nil if there is no report in the store, as far as this node knows
 	for d.unwritten.Wait(ctx) {
 		d.mu.Lock()
@@ -227,19 +225,20 @@ func (d *Detector) write(ctx context.Context) {
 			err = d.commit(ctx, op)
 		}
 		if err == nil {
-			stored, pause = value, firstPause
+			stored, failures = value, 0
 			continue
 		}
 		if errors.Is(err, metadata.ErrLeaseGone) || errors.Is(err, metadata.ErrClosed) || ctx.Err() != nil {
 			return
 		}
-		d.cfg.Logger.Log(ctx, levelOf(pause), "could not store which members this node cannot reach; retrying", "error", err)
+		failures++
+		d.cfg.Logger.Log(ctx, levelOf(failures), "could not store which members this node cannot reach; retrying",
+			"error", err)
 		stored = []byte("unknown") // the request may have been applied, so the next report must be written in any case
 		d.unwritten.Ring()
-		if !sleep.For(ctx, pause) {
+		if !storeBackoff.Wait(ctx, failures) {
 			return
 		}
-		pause = min(2*pause, longestPause)
 	}
 }
 
@@ -251,10 +250,10 @@ func (d *Detector) commit(ctx context.Context, op metadata.Op) error {
 	return err
 }
 
-// levelOf returns the log level for a failure that is followed by the given delay. Only the first failure of an outage
-// is a warning, because an outage may last for hours.
-func levelOf(pause time.Duration) slog.Level {
-	if pause > firstPause {
+// levelOf returns the log level after a number of failures in a row. Only the first failure of an outage is a warning,
+// because an outage may last for hours.
+func levelOf(failures int) slog.Level {
+	if failures > 1 {
 		return slog.LevelDebug
 	}
 	return slog.LevelWarn
@@ -269,7 +268,7 @@ func (d *Detector) proveAlive(ctx context.Context) {
 			after.Session == d.me
 	})
 	defer cancel()
-	pause := firstPause
+	failures := 0
 	for {
 		reported := d.cfg.View.Reported()
 		var again <-chan time.Time
@@ -280,14 +279,14 @@ func (d *Detector) proveAlive(ctx context.Context) {
 			err := d.cfg.Session.Update(updateCtx, func(*member.Member) {})
 			cancel()
 			if err == nil {
-				pause = firstPause
+				failures = 0
 				d.cfg.Logger.Warn("other nodes report that this node's address refuses connections, although it is alive: " +
 					"check the address that it advertises, and firewalls")
 			} else if ctx.Err() == nil {
-				d.cfg.Logger.Log(ctx, levelOf(pause), "could not prove to the other nodes that this node is alive; retrying",
+				failures++
+				d.cfg.Logger.Log(ctx, levelOf(failures), "could not prove to the other nodes that this node is alive; retrying",
 					"error", err)
-				again = time.After(pause)
-				pause = min(2*pause, longestPause)
+				again = time.After(storeBackoff.Pause(failures))
 			}
 		}
 		select {

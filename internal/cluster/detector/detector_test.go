@@ -185,7 +185,7 @@ func TestANodeThatCannotBeReached(t *testing.T) {
 				}
 				// The reason in the report is updated if it changes.
 				c.fail(badTLS, c.others(n), n)
-				pass(10 * retryLongest)
+				pass(10 * checkBackoff.Longest)
 				if m, _ := c.nodes[1].view.Get(n.session.ID()); !strings.Contains(m.Unreachable, "unknown authority") {
 					t.Errorf("the reason later: %s", m.Unreachable)
 				}
@@ -197,7 +197,7 @@ func TestANodeThatCannotBeReached(t *testing.T) {
 				c.wantUnreachable(0)
 				c.fail(healthy, c.others(n), n)
 				c.fail(healthy, []*node{n}, c.others(n)...)
-				pass(2 * (stableFirst + retryLongest + checkInterval))
+				pass(2 * (stableBackoff.First + checkBackoff.Longest + checkInterval))
 				c.wantUnreachable()
 			})
 		})
@@ -237,7 +237,7 @@ func TestAFlappingNode(t *testing.T) {
 		if changes < 1 || changes > 8 {
 			t.Errorf("%d changes", changes)
 		}
-		pass(stableLongest + time.Minute)
+		pass(stableBackoff.Longest + time.Minute)
 		c.wantUnreachable()
 	})
 }

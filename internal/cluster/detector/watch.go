@@ -33,32 +33,32 @@ const (
 	// redialInterval is the minimum time after which a connected member is dialed again. The maximum is twice as long.
 	// Its certificate or a firewall may have changed.
 	redialInterval = 30 * time.Second
-	// retryFirst and retryLongest are the shortest and the longest delay between checks of a member that cannot be
-	// reached.
-	retryFirst   = 250 * time.Millisecond
-	retryLongest = 2 * time.Second
 	// unreachableAfter is how long all attempts must fail before they are reported. If the process is gone, the report
 	// is immediate.
 	unreachableAfter = 2 * time.Second
 	// silentBefore is the minimum time for which a stream was silent before it was closed because of a broken network.
 	// That time counts as failed attempts.
 	silentBefore = time.Second
-	// A member must be reachable for stableFirst before a report about it is withdrawn. The time is doubled, up to
-	// stableLongest, if the member is reported again within flapMemory. So an unstable connection does not move shards
-	// each time.
-	stableFirst   = 3 * time.Second
-	stableLongest = 2 * time.Minute
-	flapMemory    = 5 * time.Minute
+	// flapMemory is how long a withdrawn report counts for stableBackoff.
+	flapMemory = 5 * time.Minute
 	// proveAliveTime is how long a member whose address refuses connections has to prove that it is alive. The time
 	// starts when its view shows the reports. Its watchers try to remove it one after the other, rankPause apart, so
 	// one transaction is usually enough.
 	proveAliveTime = 100 * time.Millisecond
 	rankPause      = 50 * time.Millisecond
-	// reasonInterval is the time after which the reason in a report is updated if the attempts now fail for another
-	// reason. The time is doubled with each update.
-	reasonInterval = 5 * time.Second
 	// maxReason limits the length of a reason, in bytes.
 	maxReason = 300
+)
+
+var (
+	// checkBackoff gives the pauses between checks of a member that cannot be reached.
+	checkBackoff = sleep.Backoff{First: 250 * time.Millisecond, Longest: 2 * time.Second, Jitter: sleep.AboveStep}
+	// stableBackoff gives the time for which a member must be reachable before a report about it is withdrawn. The time
+	// grows if the member is reported again within flapMemory. So an unstable connection does not move shards each time.
+	stableBackoff = sleep.Backoff{First: 3 * time.Second, Longest: 2 * time.Minute}
+	// reasonBackoff gives the time after which the reason in a report is updated if the attempts now fail for another
+	// reason. The time grows with each update.
+	reasonBackoff = sleep.Backoff{First: 5 * time.Second, Longest: 5120 * time.Second}
 )
 
 // watch checks one member for this node. All fields except suspected and cancel belong to its goroutine.
@@ -80,8 +80,8 @@ type watch struct {
 	reported      *member.Unreached
 	nextReason    time.Time
 	reasonUpdates int
-	// stable is how long the member must be reachable before the report is withdrawn.
-	stable    time.Duration
+	// flaps counts the reports that followed each other within flapMemory. The last one was withdrawn at withdrawn.
+	flaps     int
 	withdrawn time.Time
 }
 
@@ -90,7 +90,7 @@ type watch struct {
 // deletes the member key, which ends ctx, and the second one revokes the lease.
 func (w *watch) run(ctx, removal context.Context) {
 	defer w.cancel()
-	retry := retryFirst
+	failures := 0
 	for {
 		began := time.Now()
 		refused, err := w.check(ctx)
@@ -99,12 +99,12 @@ func (w *watch) run(ctx, removal context.Context) {
 		}
 		pause := checkInterval + rand.N(checkInterval)
 		if w.updateReport(began, refused, err); err == nil {
-			retry = retryFirst
+			failures = 0
 		} else {
-			pause = retry + rand.N(retry)
-			retry = min(2*retry, retryLongest)
+			failures++
+			pause = checkBackoff.Pause(failures)
 			if w.reported == nil { // check again when the report is due
-				pause = min(pause, max(retryFirst, time.Until(w.failingSince.Add(unreachableAfter))))
+				pause = min(pause, max(checkBackoff.First, time.Until(w.failingSince.Add(unreachableAfter))))
 			}
 		}
 		if !w.wait(ctx, removal, pause) {
@@ -204,7 +204,7 @@ func (w *watch) updateReport(began time.Time, refused bool, err error) {
 		if w.reachableSince.IsZero() {
 			w.reachableSince = now
 		}
-		if w.reported != nil && now.Sub(w.reachableSince) >= w.stable {
+		if w.reported != nil && now.Sub(w.reachableSince) >= stableBackoff.Pause(w.flaps) {
 			w.reported, w.withdrawn = nil, now
 			w.d.set(w, nil)
 		}
@@ -224,9 +224,9 @@ func (w *watch) updateReport(began time.Time, refused bool, err error) {
 	}
 	switch old := w.reported; {
 	case old == nil:
-		w.stable = min(2*w.stable, stableLongest)
+		w.flaps++
 		if w.withdrawn.IsZero() || now.Sub(w.withdrawn) > flapMemory {
-			w.stable = stableFirst
+			w.flaps = 1
 		}
 	case old.Refused && old.Ended == found.Ended:
 		return // the member will prove that it is alive, or its lease will expire
@@ -234,9 +234,9 @@ func (w *watch) updateReport(began time.Time, refused bool, err error) {
 	case now.Before(w.nextReason) || withoutDigits(old.Reason) == withoutDigits(found.Reason):
 		return // the change is not relevant for other nodes
 	default:
-		w.reasonUpdates = min(w.reasonUpdates+1, 10)
+		w.reasonUpdates++
 	}
-	w.reported, w.nextReason = &found, now.Add(reasonInterval<<w.reasonUpdates)
+	w.reported, w.nextReason = &found, now.Add(reasonBackoff.Pause(w.reasonUpdates+1))
 	w.d.set(w, &found)
 }
 
