@@ -14,7 +14,6 @@ require (
 
 require (
 	connectrpc.com/connect/v2 v2.0.2 // indirect
-	github.com/cenkalti/backoff/v5 v5.0.3 // indirect
 	github.com/klauspost/compress v1.20.5 // indirect
 	github.com/pierrec/lz4/v4 v4.1.34 // indirect
 	google.golang.org/protobuf v1.36.12 // indirect

@@ -10,6 +10,5 @@ require github.com/rabbitmq/amqp091-go v1.17.0
 
 require (
 	connectrpc.com/connect/v2 v2.0.2 // indirect
-	github.com/cenkalti/backoff/v5 v5.0.3 // indirect
 	google.golang.org/protobuf v1.36.12 // indirect
 )
