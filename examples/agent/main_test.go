@@ -10,13 +10,15 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/examples/agent/demo"
 )
 
 // TestChatModel runs the example with a server in place of a model. The server has the script.
 func TestChatModel(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
-		var request struct{ Messages []message }
+		var request struct{ Messages []demo.Message }
 		if json.Unmarshal(body, &request) != nil || r.URL.Path != "/v1/chat/completions" || r.Header.Get("Authorization") != "Bearer key" ||
 			!bytes.Contains(body, []byte(`"name":"Hotel_Book"`)) || !bytes.Contains(body, []byte("Book books a room")) {
 			http.Error(w, "wrong request", http.StatusBadRequest)
@@ -27,14 +29,14 @@ func TestChatModel(t *testing.T) {
 			http.Error(w, "a message of the model has lost a field", http.StatusBadRequest)
 			return
 		}
-		next, _ := scripted(r.Context(), request.Messages, nil)
+		next, _ := demo.Scripted(r.Context(), request.Messages, nil)
 		text, _ := json.Marshal(next)
 		fmt.Fprintf(w, `{"choices":[{"message":%s}]}`, strings.NewReplacer(`"role"`, own+`,"role"`, `"function":`, own+`,"function":`).Replace(string(text)))
 	}))
 	defer server.Close()
 	for answers, want := range map[string]string{"y y y": "8 3 4 1 3 31000 0", "y n y": "7 2 3 1 2 32500 0"} {
 		person := bufio.NewScanner(strings.NewReader(strings.ReplaceAll(answers, " ", "\n")))
-		r, err := run(t.Context(), &agent{model: chatModel(server.URL+"/v1/", "key", "name"), person: person, out: io.Discard})
+		r, err := (&demo.Agent{Model: demo.ChatModel(server.URL+"/v1/", "key", "name"), Person: person, Out: io.Discard}).Audit(t.Context(), startNode)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -42,7 +44,7 @@ func TestChatModel(t *testing.T) {
 			t.Errorf("with the answers %s: %+v", answers, r)
 		}
 	}
-	if _, err := run(t.Context(), &agent{model: chatModel(server.URL, "wrong", ""), out: io.Discard}); !strings.Contains(fmt.Sprint(err), "MODEL_KEY") {
+	if _, err := (&demo.Agent{Model: demo.ChatModel(server.URL, "wrong", ""), Out: io.Discard}).Audit(t.Context(), startNode); !strings.Contains(fmt.Sprint(err), "MODEL_KEY") {
 		t.Errorf("with a wrong key: %v", err)
 	}
 }

@@ -2,7 +2,9 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"testing"
 	"time"
@@ -10,67 +12,80 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/examples/bank/demo"
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/link"
 )
 
 // inBubble runs a test with a bank in fake time.
-func inBubble(t *testing.T, p plan, test func(*testing.T, *cajuntest.Cluster, teller)) {
+func inBubble(t *testing.T, p demo.Plan, test func(*testing.T, *cajuntest.Cluster, demo.Teller)) {
 	bubble.Test(t, func(t *testing.T) {
 		c := cajuntest.Start(t, 3, hostBank())
-		tl := teller{plan: p, node: c.Client()}
-		if err := tl.open(t.Context()); err != nil {
+		tl := demo.Teller{Plan: p, Node: c.Client()}
+		if err := tl.Open(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		test(t, c, tl)
 	})
 }
 
+// patient is the timeout of a client that lets an attempt end.
+const patient = 5 * time.Second
+
+func newClient(c *cajuntest.Cluster, p demo.Plan, attemptTimeout time.Duration) *demo.Client {
+	return &demo.Client{
+		Bank: bank(), Plan: p, Node: c.Client(), AttemptTimeout: attemptTimeout,
+		Logger: slog.New(slog.DiscardHandler), Tell: func(uint64) {},
+	}
+}
+
 // TestOrders checks the answer to an order and its effects. An order that is refused
 // at the second account has to undo the withdrawal and the receipt, too.
 func TestOrders(t *testing.T) {
-	from, to := accountKey(0), accountKey(1)
+	from, to := demo.AccountKey(0), demo.AccountKey(1)
 	for name, test := range map[string]struct {
 		from, to string
 		cents    int64
-		want     answer
+		want     demo.Answer
 	}{
-		"some money":  {from, to, 100, answerDone},
-		"all money":   {from, to, openingCents, answerDone},
-		"too much":    {from, to, openingCents + 1, answerRefused},
-		"to nobody":   {from, nobody, 100, answerRefused},
-		"from nobody": {nobody, to, 100, answerRefused},
+		"some money":  {from, to, 100, demo.AnswerDone},
+		"all money":   {from, to, demo.OpeningCents, demo.AnswerDone},
+		"too much":    {from, to, demo.OpeningCents + 1, demo.AnswerRefused},
+		"to nobody":   {from, demo.Nobody, 100, demo.AnswerRefused},
+		"from nobody": {demo.Nobody, to, 100, demo.AnswerRefused},
 	} {
 		for _, atomically := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s/atomically=%t", name, atomically), func(t *testing.T) {
-				inBubble(t, plan{accounts: 2, clients: 1}, func(t *testing.T, c *cajuntest.Cluster, tl teller) {
-					if err := tl.stopInterest(t.Context()); err != nil {
+				inBubble(t, demo.Plan{Accounts: 2, Clients: 1}, func(t *testing.T, c *cajuntest.Cluster, tl demo.Teller) {
+					if err := tl.StopInterest(t.Context()); err != nil {
 						t.Fatal(err)
 					}
-					customer := &client{node: c.Client(), attemptTimeout: attemptTimeout, logger: settings{}.logger()}
+					customer := newClient(c, tl.Plan, patient)
+					o := demo.Order{Number: 1, From: test.from, To: test.to, Cents: test.cents, Atomically: atomically}
 					for range 3 { // a repeat gets the same answer and has no effect
-						if a, err := customer.submit(t.Context(), order{1, test.from, test.to, test.cents, atomically}); a != test.want || err != nil {
+						if a, err := customer.Submit(t.Context(), o); a != test.want || err != nil {
 							t.Fatalf("the answer is %q, %v; want %q", a, err, test.want)
 						}
 					}
-					wait.For(t.Context(), time.Minute)
-					e, err := tl.collect(t.Context(), nil)
-					if err != nil {
+					sleep.For(t.Context(), time.Minute)
+					accounts, err1 := tl.Accounts(t.Context())
+					inboxes, err2 := tl.Inboxes(t.Context())
+					if err := errors.Join(err1, err2); err != nil {
 						t.Fatal(err)
 					}
-					want := map[string]int64{from: openingCents, to: openingCents, nobody: 0}
+					want := map[string]int64{from: demo.OpeningCents, to: demo.OpeningCents, demo.Nobody: 0}
 					var notified []uint64
-					if test.want == answerDone {
+					if test.want == demo.AnswerDone {
 						want[test.from] -= test.cents
 						want[test.to] += test.cents
 						notified = []uint64{1}
 					}
 					for key, cents := range want {
-						if got := e.accounts[key].GetCents(); got != cents || !slices.Equal(e.inboxes[key], notified) && key != nobody {
-							t.Errorf("%s has %s and the notifications %v; want %s and %v", key, money(got), e.inboxes[key], money(cents), notified)
+						if got := accounts[key].GetCents(); got != cents || !slices.Equal(inboxes[key], notified) && key != demo.Nobody {
+							t.Errorf("%s has %d cents and the notifications %v; want %d and %v", key, got, inboxes[key], cents, notified)
 						}
 					}
 				})
@@ -80,31 +95,31 @@ func TestOrders(t *testing.T) {
 }
 
 func TestInterest(t *testing.T) {
-	inBubble(t, plan{accounts: 2, clients: 1}, func(t *testing.T, _ *cajuntest.Cluster, tl teller) {
-		wait.For(t.Context(), 10*interestEvery+interestEvery/2)
-		if err := tl.stopInterest(t.Context()); err != nil {
+	inBubble(t, demo.Plan{Accounts: 2, Clients: 1}, func(t *testing.T, _ *cajuntest.Cluster, tl demo.Teller) {
+		sleep.For(t.Context(), 10*demo.InterestEvery+demo.InterestEvery/2)
+		if err := tl.StopInterest(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		wait.For(t.Context(), 10*interestEvery)
-		accounts, err := tl.accounts(t.Context())
+		sleep.For(t.Context(), 10*demo.InterestEvery)
+		accounts, err := tl.Accounts(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		const each = openingCents / interestPart // the interest is too small to get interest itself
-		for _, key := range tl.plan.customers() {
-			if a := accounts[key]; len(a.GetTicks()) != 10 || a.GetInterestReceived() != 10*each || a.GetCents() != openingCents+10*each {
+		const each = demo.OpeningCents / interestPart // the interest is too small to get interest itself
+		for _, key := range []string{demo.AccountKey(0), demo.AccountKey(1)} {
+			if a := accounts[key]; len(a.GetTicks()) != 10 || a.GetInterestReceived() != 10*each || a.GetCents() != demo.OpeningCents+10*each {
 				t.Errorf("%s had %d ticks, %d cents of interest, and has %d", key, len(a.GetTicks()), a.GetInterestReceived(), a.GetCents())
 			}
 		}
-		if got := accounts[treasury].GetCents(); got != openingCents-20*each {
+		if got := accounts[treasury].GetCents(); got != demo.OpeningCents-20*each {
 			t.Errorf("the treasury has %d cents", got)
 		}
 	})
 }
 
 func TestAccountsOpenOnce(t *testing.T) {
-	inBubble(t, plan{accounts: 2, clients: 1}, func(t *testing.T, _ *cajuntest.Cluster, tl teller) {
-		if err := tl.open(t.Context()); connect.CodeOf(err) != connect.CodeAlreadyExists {
+	inBubble(t, demo.Plan{Accounts: 2, Clients: 1}, func(t *testing.T, _ *cajuntest.Cluster, tl demo.Teller) {
+		if err := tl.Open(t.Context()); connect.CodeOf(err) != connect.CodeAlreadyExists {
 			t.Errorf("accounts were opened a second time: %v", err)
 		}
 	})
@@ -138,19 +153,19 @@ func TestTreasuryWithFake(t *testing.T) {
 // The slow network loses and repeats messages, so that the kills interrupt calls. Clients with a
 // short timeout retry calls that still run.
 func TestBankSurvivesKills(t *testing.T) {
-	p := plan{seed: 3, accounts: 6, clients: 4}
-	for name, attemptTimeout := range map[string]time.Duration{"patient": attemptTimeout, "impatient": 40 * time.Millisecond} {
+	p := demo.Plan{Seed: 3, Accounts: 6, Clients: 4}
+	for name, attemptTimeout := range map[string]time.Duration{"patient": patient, "impatient": 40 * time.Millisecond} {
 		t.Run(name, func(t *testing.T) {
-			inBubble(t, p, func(t *testing.T, c *cajuntest.Cluster, tl teller) {
+			inBubble(t, p, func(t *testing.T, c *cajuntest.Cluster, tl demo.Teller) {
 				opened, dir := time.Now().Add(-time.Minute), t.TempDir()
 				c.Faults(link.Faults{Seed: 1, Loss: 0.01, Duplicate: 0.05, Reorder: 0.05, Delay: 20 * time.Millisecond})
 				runWhileNodesDie(t, c, p, dir, attemptTimeout)
-				r := newReport(settings{})
-				if err := tl.close(t.Context(), dir, opened, &r); err != nil {
+				var r demo.Report
+				if err := tl.Close(t.Context(), dir, opened, &r); err != nil {
 					t.Fatal(err)
 				}
 				// Impatient clients make few orders, and there may be enough money for all of them.
-				if err := r.setVerdict(); err != nil || r.Orders.Refused == 0 && name == "patient" {
+				if err := r.SetVerdict(); err != nil || r.Orders.Refused == 0 && name == "patient" {
 					t.Errorf("%v: %+v", err, r)
 				}
 			})
@@ -159,23 +174,16 @@ func TestBankSurvivesKills(t *testing.T) {
 }
 
 // runWhileNodesDie runs the clients, and kills each node a few times.
-func runWhileNodesDie(t *testing.T, c *cajuntest.Cluster, p plan, dir string, attemptTimeout time.Duration) {
-	var all []*client
-	for i := range p.clients {
-		orders, err := openOrderLog(dir, i)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all = append(all, &client{
-			plan: p, index: i, node: c.Client(), orders: orders, attemptTimeout: attemptTimeout,
-			logger: settings{}.logger(), tell: func(uint64) {},
-		})
+func runWhileNodesDie(t *testing.T, c *cajuntest.Cluster, p demo.Plan, dir string, attemptTimeout time.Duration) {
+	all, err := newClient(c, p, attemptTimeout).Copies(dir, 0, p.Clients)
+	if err != nil {
+		t.Fatal(err)
 	}
 	enough, cancel := context.WithCancel(t.Context())
 	served := make(chan error, 1) // the test may end before it reads the result
-	go func() { served <- runClients(t.Context(), enough, all) }()
+	go func() { served <- demo.RunClients(t.Context(), enough, all) }()
 	for i := range 9 {
-		wait.For(t.Context(), time.Second)
+		sleep.For(t.Context(), time.Second)
 		c.Kill(i % 3)
 		c.Restart(i % 3)
 	}

@@ -29,11 +29,3 @@ func (m *mailbox) Notify(_ context.Context, req *bankv1.NotifyRequest) error {
 func (m *mailbox) Inbox(context.Context, *bankv1.InboxRequest) (*bankv1.InboxResponse, error) {
 	return &bankv1.InboxResponse{Orders: slices.Clone(m.state.GetOrders())}, nil
 }
-
-// hostBank returns the options of a node that hosts all actors of the bank.
-func hostBank() cajun.Option {
-	return cajun.Options(
-		bankv1cajun.HostAccount(newAccount),
-		bankv1cajun.HostMailbox(newMailbox),
-	)
-}

@@ -20,40 +20,30 @@ package main
 
 import (
 	"context"
-	"errors"
-	"flag"
-	"fmt"
 	"os"
-	"os/signal"
-	"syscall"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/examples/bank/demo"
+	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 )
 
-func main() {
-	s, err := parse(os.Args[1:], os.Stdout)
-	switch {
-	case errors.Is(err, flag.ErrHelp):
-		return
-	case err != nil:
-		fmt.Fprintln(os.Stderr, "bank:", err)
-		os.Exit(2)
-	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err = run(ctx, s)
-	stop()
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "bank:", err)
-		os.Exit(1)
-	}
+// bank returns what the demonstration needs of the application.
+func bank() demo.Bank {
+	return demo.Bank{StartNode: startNode, Transfer: transfer, SumInGo: nightlyGo, SumInSQL: nightlySQL}
 }
 
-func run(ctx context.Context, s settings) error {
-	switch s.role {
-	case roleEtcd:
-		return serveEtcd(ctx, s)
-	case roleNode:
-		return serveNode(ctx, s)
-	case roleClients:
-		return serveClients(ctx, s)
-	}
-	return demonstrate(ctx, s)
+func main() { os.Exit(demo.Run(os.Args[1:], bank())) }
+
+// startNode starts a node with the bank. The option has the stores and the names of the cluster and of the node.
+// A program of your own passes cajunpg.With(url), and then calls node.Run.
+func startNode(ctx context.Context, cluster cajun.Option) (*cajun.Node, error) {
+	return cajun.Start(ctx, cluster, hostBank())
+}
+
+// hostBank returns the options of a node that hosts all actors of the bank.
+func hostBank() cajun.Option {
+	return cajun.Options(
+		bankv1cajun.HostAccount(newAccount),
+		bankv1cajun.HostMailbox(newMailbox),
+	)
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"io"
 	"os"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/cajun-go/cajun/examples/bank/demo"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -63,11 +63,7 @@ func awaitTransfers(t *testing.T, server string) {
 
 func runWith(t *testing.T, args ...string) {
 	t.Helper()
-	s, err := parse(args, io.Discard)
-	if err == nil {
-		err = run(t.Context(), s)
-	}
-	if err != nil {
-		t.Error(err)
+	if code := demo.Run(args, bank()); code != 0 {
+		t.Errorf("the exit code is %d; the error is above", code)
 	}
 }

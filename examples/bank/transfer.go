@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"strconv"
 
 	"github.com/cajun-go/cajun"
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
@@ -23,14 +24,16 @@ func (a *account) Transfer(ctx context.Context, req *bankv1.TransferRequest) (*b
 
 // transfer does the same as Account.Transfer, but in a program without an actor. The keys let a
 // client repeat the order after a crash without a second effect.
-func transfer(ctx context.Context, node *cajun.Node, o order) error {
-	from, to := bankv1cajun.NewAccountPid(node, o.from), bankv1cajun.NewAccountPid(node, o.to)
+func transfer(ctx context.Context, node *cajun.Node, account string, req *bankv1.TransferRequest) error {
+	from, to := bankv1cajun.NewAccountPid(node, account), bankv1cajun.NewAccountPid(node, req.GetTo())
+	key := strconv.FormatUint(req.GetOrder(), 10)
 	return cajun.Atomically(ctx, node, func(ctx context.Context) error {
-		if _, err := from.Withdraw(cajun.WithIdempotencyKey(ctx, o.key()),
-			&bankv1.WithdrawRequest{Order: o.number, Cents: o.cents}); err != nil {
+		if _, err := from.Withdraw(cajun.WithIdempotencyKey(ctx, key),
+			&bankv1.WithdrawRequest{Order: req.GetOrder(), Cents: req.GetCents()}); err != nil {
 			return err
 		}
-		_, err := to.Deposit(cajun.WithIdempotencyKey(ctx, o.key()), &bankv1.DepositRequest{Order: o.number, Cents: o.cents})
+		_, err := to.Deposit(cajun.WithIdempotencyKey(ctx, key),
+			&bankv1.DepositRequest{Order: req.GetOrder(), Cents: req.GetCents()})
 		return err
 	})
 }

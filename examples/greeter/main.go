@@ -1,6 +1,6 @@
 // The greeter example starts an etcd in this process and three nodes as child processes. It greets a thousand actors at
 // all three delivery levels, and kills one node with SIGKILL during the calls. Then it compares the results of the
-// calls with the stored counters of the actors. The actor is in demo/greeter.go.
+// calls with the stored counters of the actors. The actor is in greeter.go.
 //
 //	go run ./examples/greeter
 //
@@ -28,9 +28,17 @@
 package main
 
 import (
+	"context"
 	"os"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/examples/greeter/demo"
 )
 
-func main() { os.Exit(demo.Main(os.Args[1:], demo.Adapters{})) }
+func main() { os.Exit(demo.Run(os.Args[1:], startNode)) }
+
+// startNode starts a node with greeters. The option has the stores and the name of the cluster.
+// A program of your own passes cajunpg.With(url), and then calls node.Run.
+func startNode(ctx context.Context, cluster cajun.Option, name string) (*cajun.Node, error) {
+	return cajun.Start(ctx, cluster, cajun.WithName(name), hostGreeter(name))
+}

@@ -23,33 +23,27 @@ package main
 
 import (
 	"context"
-	"errors"
-	"flag"
-	"fmt"
 	"os"
-	"os/signal"
-	"syscall"
 	_ "time/tzdata" // the time zone of the nightly report, for machines without a list of zones
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
+	"github.com/cajun-go/cajun/examples/order/demo"
 )
 
-func main() {
-	s, err := parse(os.Args[1:], os.Stdout)
-	switch {
-	case errors.Is(err, flag.ErrHelp):
-		return
-	case err != nil:
-		fmt.Fprintln(os.Stderr, "order:", err)
-		os.Exit(2)
-	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	run := demonstrate
-	if s.name != "" {
-		run = serve
-	}
-	err = run(ctx, s)
-	stop()
+func main() { os.Exit(demo.Run(os.Args[1:], startNode)) }
+
+// startNode starts a node with the shop. The option has the stores and the names of the cluster and of the node.
+// A program of your own passes cajunpg.With(url), and then calls node.Run.
+func startNode(ctx context.Context, cluster cajun.Option, servicesURL string) (*cajun.Node, error) {
+	node, err := cajun.Start(ctx, cluster, hostShop(shop{url: servicesURL}))
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "order:", err)
-		os.Exit(1)
+		return nil, err
 	}
+	return node, scheduleReport(ctx, node)
+}
+
+// hostShop returns the options of a node that hosts all actors of the shop, and runs their processes.
+func hostShop(s shop) cajun.Option {
+	return cajun.Options(shopv1cajun.HostOrder(newOrder, s), shopv1cajun.HostSales(newSales, s))
 }

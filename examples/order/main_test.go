@@ -1,11 +1,11 @@
 package main
 
 import (
-	"io"
 	"os"
 	"strings"
 	"testing"
 
+	"github.com/cajun-go/cajun/examples/order/demo"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
@@ -27,27 +27,7 @@ func TestRun(t *testing.T) {
 
 func runWith(t *testing.T, args ...string) {
 	t.Helper()
-	s, err := parse(append(args, "-duration", "6s"), io.Discard)
-	if err == nil {
-		err = demonstrate(t.Context(), s)
-	}
-	if err != nil {
-		t.Error(err)
-	}
-}
-
-func TestWrongFlags(t *testing.T) {
-	for args, want := range map[string]string{
-		"-nodes 1":                        "use 2 or more",
-		"-kill-every 1ms":                 "use 100ms or more",
-		"-duration 1s -kill-every 2s":     "use 2s or more",
-		"-console 9090":                   "use host:port",
-		"-name node-1":                    "remove them",
-		"-postgres a -etcd http://a:2379": "choose one",
-		"more":                            "unexpected argument",
-	} {
-		if _, err := parse(strings.Fields(args), io.Discard); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: the error is %v; want %q", args, err, want)
-		}
+	if code := demo.Run(append(args, "-duration", "6s"), startNode); code != 0 {
+		t.Errorf("the exit code is %d; the error is above", code)
 	}
 }

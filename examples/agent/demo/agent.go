@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"bufio"
@@ -22,19 +22,19 @@ import (
 // maxSteps ends a model that does not come to an end.
 const maxSteps = 30
 
-// agent passes the calls of a model on to the tools, and their questions to a person.
-type agent struct {
-	model model
-	// person is nil if all changes are approved.
-	person *bufio.Scanner
-	out    io.Writer
+// Agent passes the calls of a model on to the tools, and their questions to a person.
+type Agent struct {
+	Model model
+	// Person is nil if all changes are approved.
+	Person *bufio.Scanner
+	Out    io.Writer
 
 	calls, timeouts, replays int
 	// approved has the questions that were answered with yes.
 	approved []string
 }
 
-func (a *agent) work(ctx context.Context, net *network) error {
+func (a *Agent) work(ctx context.Context, net *network) error {
 	client := sdk.NewClient(&sdk.Implementation{Name: "agent"}, &sdk.ClientOptions{ElicitationHandler: a.ask})
 	session, err := client.Connect(ctx, &sdk.StreamableClientTransport{Endpoint: "http://" + net.gateways[0] + mcp.Path, HTTPClient: &http.Client{Transport: net}}, nil)
 	if err != nil {
@@ -45,26 +45,26 @@ func (a *agent) work(ctx context.Context, net *network) error {
 	if err != nil {
 		return err
 	}
-	history := []message{{Role: "user", Content: task}}
+	history := []Message{{Role: "user", Content: task}}
 	for range maxSteps {
-		next, err := a.model(ctx, history, list.Tools)
+		next, err := a.Model(ctx, history, list.Tools)
 		if err != nil || len(next.ToolCalls) == 0 {
-			fmt.Fprintf(a.out, "Model: %q\n\n", next.Content)
+			fmt.Fprintf(a.Out, "Model: %q\n\n", next.Content)
 			return err
 		}
 		history = append(history, next)
 		for _, c := range next.ToolCalls {
-			fmt.Fprintf(a.out, "Model calls %q\n", c.Function.Name+" "+c.Function.Arguments)
+			fmt.Fprintf(a.Out, "Model calls %q\n", c.Function.Name+" "+c.Function.Arguments)
 			result := a.call(ctx, session, c)
-			fmt.Fprintf(a.out, "  %q\n", result)
-			history = append(history, message{Role: "tool", ToolCallID: c.ID, Content: result})
+			fmt.Fprintf(a.Out, "  %q\n", result)
+			history = append(history, Message{Role: "tool", ToolCallID: c.ID, Content: result})
 		}
 	}
 	return fmt.Errorf("the model has not finished after %d steps", maxSteps)
 }
 
 // call returns the result of a tool for the model.
-func (a *agent) call(ctx context.Context, session *sdk.ClientSession, c toolCall) string {
+func (a *Agent) call(ctx context.Context, session *sdk.ClientSession, c toolCall) string {
 	a.calls++
 	result, err := session.CallTool(ctx, &sdk.CallToolParams{Name: c.Function.Name, Arguments: json.RawMessage(cmp.Or(c.Function.Arguments, "{}"))})
 	if errors.Is(err, os.ErrDeadlineExceeded) {
@@ -85,9 +85,9 @@ func (a *agent) call(ctx context.Context, session *sdk.ClientSession, c toolCall
 	return strings.Join(texts, " ")
 }
 
-func (a *agent) ask(_ context.Context, r *sdk.ElicitRequest) (*sdk.ElicitResult, error) {
-	fmt.Fprint(a.out, "  | ", strings.ReplaceAll(r.Params.Message, "\n", "\n  | "), "[y/N]\n")
-	if a.person != nil && (!a.person.Scan() || a.person.Text() != "y") {
+func (a *Agent) ask(_ context.Context, r *sdk.ElicitRequest) (*sdk.ElicitResult, error) {
+	fmt.Fprint(a.Out, "  | ", strings.ReplaceAll(r.Params.Message, "\n", "\n  | "), "[y/N]\n")
+	if a.Person != nil && (!a.Person.Scan() || a.Person.Text() != "y") {
 		return &sdk.ElicitResult{Action: "decline"}, nil
 	}
 	a.approved = append(a.approved, r.Params.Message)

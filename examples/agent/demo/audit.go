@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"context"
@@ -12,7 +12,8 @@ import (
 	"github.com/cajun-go/cajun/examples/internal/audit"
 )
 
-type report struct {
+// Report contains the results of the example.
+type Report struct {
 	Calls     int   `json:"tool_calls"`
 	Timeouts  int   `json:"timeouts"`
 	Replays   int   `json:"not_executed_again"`
@@ -25,8 +26,8 @@ type report struct {
 
 // auditRun compares the stored states with the approvals. Each booking and each payment to a friend is one payment of the user, and each
 // must have an approval of its own, which has shown the money before and after.
-func auditRun(ctx context.Context, node *cajun.Node, a *agent) (*report, error) {
-	r := &report{Calls: a.calls, Timeouts: a.timeouts, Replays: a.replays, Approvals: len(a.approved)}
+func auditRun(ctx context.Context, node *cajun.Node, a *Agent) (*Report, error) {
+	r := &Report{Calls: a.calls, Timeouts: a.timeouts, Replays: a.replays, Approvals: len(a.approved)}
 	total, paidStays := int64(0), 0
 	for account, err := range travelv1cajun.AccountsByKey(node).States(ctx) {
 		if err != nil {
@@ -58,7 +59,7 @@ func auditRun(ctx context.Context, node *cajun.Node, a *agent) (*report, error) 
 	return r, nil
 }
 
-func (r *report) print(w io.Writer, asJSON bool) error {
+func (r *Report) print(w io.Writer, asJSON bool) error {
 	verdict := r.Judge(nil)
 	if asJSON {
 		return errors.Join(verdict, audit.PrintJSON(w, r))

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"bytes"
@@ -14,10 +14,10 @@ import (
 )
 
 // A model returns its next message. One without calls is the last.
-type model func(ctx context.Context, history []message, tools []*sdk.Tool) (message, error)
+type model func(ctx context.Context, history []Message, tools []*sdk.Tool) (Message, error)
 
-// message and toolCall have the form of the chat completions interface.
-type message struct {
+// Message and toolCall have the form of the chat completions interface.
+type Message struct {
 	Role       string     `json:"role"`
 	Content    string     `json:"content"`
 	ToolCalls  []toolCall `json:"tool_calls,omitempty"`
@@ -35,8 +35,8 @@ type toolCall struct {
 	} `json:"function"`
 }
 
-// scripted does the task, and repeats each call after a timeout. Then it forgets that it has booked.
-func scripted(_ context.Context, history []message, _ []*sdk.Tool) (message, error) {
+// Scripted does the task, and repeats each call after a timeout. Then it forgets that it has booked.
+func Scripted(_ context.Context, history []Message, _ []*sdk.Tool) (Message, error) {
 	script := [][2]string{
 		{"Hotel_Book", `{"hotel":"lighthouse","guest":"alice","date":"2027-05-01","nights":2}`},
 		{"Account_Pay", `{"account":"alice","to":"bob","cents":"1500","purpose":"taxi"}`},
@@ -50,17 +50,17 @@ func scripted(_ context.Context, history []message, _ []*sdk.Tool) (message, err
 		}
 	}
 	if len(script) == 0 {
-		return message{Role: "assistant", Content: "The room is booked, and both taxis are paid."}, nil
+		return Message{Role: "assistant", Content: "The room is booked, and both taxis are paid."}, nil
 	}
 	c := toolCall{ID: fmt.Sprint("call-", len(history)), Type: "function"}
 	c.Function.Name, c.Function.Arguments = script[0][0], script[0][1]
-	return message{Role: "assistant", ToolCalls: []toolCall{c}}, nil
+	return Message{Role: "assistant", ToolCalls: []toolCall{c}}, nil
 }
 
-// chatModel returns a model behind the chat completions interface at an address.
-func chatModel(address, key, name string) model {
+// ChatModel returns a model behind the chat completions interface at an address.
+func ChatModel(address, key, name string) model {
 	client := &http.Client{Timeout: 2 * time.Minute}
-	return func(ctx context.Context, history []message, tools []*sdk.Tool) (next message, err error) {
+	return func(ctx context.Context, history []Message, tools []*sdk.Tool) (next Message, err error) {
 		var functions []any
 		for _, t := range tools {
 			functions = append(functions, map[string]any{"type": "function",

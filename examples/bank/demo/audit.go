@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 
 // evidence contains the data that the clients and the actors have stored.
 type evidence struct {
-	plan     plan
+	plan     Plan
 	entries  []entry
 	accounts map[string]*bankv1.AccountState
 	inboxes  map[string][]uint64
@@ -36,7 +36,7 @@ func (e *evidence) auditMoney() (found []string) {
 	}
 	for _, key := range slices.Sorted(maps.Keys(e.accounts)) {
 		a := e.accounts[key]
-		if a.GetOpen() != (key != nobody) || a.GetOpen() && a.GetOpenedWith() != openingCents || !a.GetOpen() &&
+		if a.GetOpen() != (key != Nobody) || a.GetOpen() && a.GetOpenedWith() != OpeningCents || !a.GetOpen() &&
 			a.GetCents() != 0 {
 			found = append(found, fmt.Sprintf("%s is open: %t, was opened with %s, and has %s", key, a.GetOpen(),
 				money(a.GetOpenedWith()), money(a.GetCents())))
@@ -54,7 +54,7 @@ func (e *evidence) auditMoney() (found []string) {
 }
 
 // opened returns the money with which the accounts were opened.
-func (e *evidence) opened() int64 { return int64(e.plan.accounts+1) * openingCents }
+func (e *evidence) opened() int64 { return int64(e.plan.Accounts+1) * OpeningCents }
 
 func (e *evidence) found() (cents int64) {
 	for _, a := range e.accounts {
@@ -65,7 +65,7 @@ func (e *evidence) found() (cents int64) {
 
 func (e *evidence) sum(orders []uint64) (cents int64) {
 	for _, number := range orders {
-		cents += e.plan.order(number).cents
+		cents += e.plan.order(number).Cents
 	}
 	return cents
 }
@@ -87,8 +87,8 @@ func (e *evidence) auditOrders() (found []string) {
 		}
 		known[n.number] = true
 		var from, to []string
-		if n.answer == answerDone || n.answer == "" && len(withdrawn[n.number]) > 0 {
-			from, to = []string{o.from}, []string{o.to}
+		if n.answer == AnswerDone || n.answer == "" && len(withdrawn[n.number]) > 0 {
+			from, to = []string{o.From}, []string{o.To}
 		}
 		for _, effect := range []struct {
 			name      string
@@ -144,8 +144,8 @@ func (e *evidence) auditTimers() (found []string) {
 }
 
 // String describes an order in an error of the audit.
-func (o order) String() string {
-	return fmt.Sprintf("order %d (%s from %s to %s, atomically: %t)", o.number, money(o.cents), o.from, o.to, o.atomically)
+func (o Order) String() string {
+	return fmt.Sprintf("order %d (%s from %s to %s, atomically: %t)", o.Number, money(o.Cents), o.From, o.To, o.Atomically)
 }
 
 // money is an amount in cents.
@@ -161,4 +161,4 @@ func (m money) String() string {
 }
 
 // maxTicks returns the maximum number of due times for a timer that existed for this time.
-func maxTicks(lived time.Duration) int { return int(lived / interestEvery) }
+func maxTicks(lived time.Duration) int { return int(lived / InterestEvery) }

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"strings"
@@ -15,7 +15,7 @@ type ledger struct {
 
 // newLedger returns the evidence of a bank with orders of all kinds.
 func newLedger(t *testing.T) ledger {
-	p := plan{seed: 1, accounts: 4, clients: 2}
+	p := Plan{Seed: 1, Accounts: 4, Clients: 2}
 	l := ledger{&evidence{
 		plan:     p,
 		accounts: make(map[string]*bankv1.AccountState),
@@ -23,16 +23,16 @@ func newLedger(t *testing.T) ledger {
 		maxTicks: 3,
 	}, t}
 	for _, key := range append(p.customers(), treasury) {
-		l.accounts[key] = &bankv1.AccountState{Open: true, Cents: openingCents, OpenedWith: openingCents}
+		l.accounts[key] = &bankv1.AccountState{Open: true, Cents: OpeningCents, OpenedWith: OpeningCents}
 	}
-	l.accounts[nobody] = &bankv1.AccountState{}
+	l.accounts[Nobody] = &bankv1.AccountState{}
 	l.accounts[treasury].InterestPaid = make(map[string]int64)
 	for i, key := range p.customers() {
 		l.tick(key, uint64(2*i), 10)
 		l.tick(key, uint64(2*i+1), 10)
 	}
 	for i := range 100 {
-		number := p.number(i%p.clients, i/p.clients)
+		number := p.number(i%p.Clients, i/p.Clients)
 		l.make(p.order(number), i%10 == 0, i%25 != 0)
 	}
 	return l
@@ -47,13 +47,13 @@ func (l ledger) tick(key string, id uint64, cents int64) {
 }
 
 // make executes an order, or refuses it.
-func (l ledger) make(o order, refuse, answer bool) {
-	n := entry{number: o.number, answer: answerRefused}
-	if !refuse && o.to != nobody {
-		n.answer = answerDone
+func (l ledger) make(o Order, refuse, answer bool) {
+	n := entry{number: o.Number, answer: AnswerRefused}
+	if !refuse && o.To != Nobody {
+		n.answer = AnswerDone
 		l.withdraw(o)
 		l.deposit(o)
-		l.inboxes[o.from], l.inboxes[o.to] = append(l.inboxes[o.from], o.number), append(l.inboxes[o.to], o.number)
+		l.inboxes[o.From], l.inboxes[o.To] = append(l.inboxes[o.From], o.Number), append(l.inboxes[o.To], o.Number)
 	}
 	if !answer {
 		n.answer = ""
@@ -61,33 +61,33 @@ func (l ledger) make(o order, refuse, answer bool) {
 	l.entries = append(l.entries, n)
 }
 
-func (l ledger) withdraw(o order) {
-	a := l.accounts[o.from]
-	a.Cents, a.Withdrawn = a.Cents-o.cents, append(a.Withdrawn, o.number)
+func (l ledger) withdraw(o Order) {
+	a := l.accounts[o.From]
+	a.Cents, a.Withdrawn = a.Cents-o.Cents, append(a.Withdrawn, o.Number)
 }
 
-func (l ledger) deposit(o order) {
-	a := l.accounts[o.to]
-	a.Cents, a.Deposited = a.Cents+o.cents, append(a.Deposited, o.number)
+func (l ledger) deposit(o Order) {
+	a := l.accounts[o.To]
+	a.Cents, a.Deposited = a.Cents+o.Cents, append(a.Deposited, o.Number)
 }
 
 // undo removes all effects of an order.
-func (l ledger) undo(o order) {
-	from, to := l.accounts[o.from], l.accounts[o.to]
-	from.Cents, from.Withdrawn = from.Cents+o.cents, without(from.Withdrawn, o.number)
-	to.Cents, to.Deposited = to.Cents-o.cents, without(to.Deposited, o.number)
-	l.inboxes[o.from], l.inboxes[o.to] = without(l.inboxes[o.from], o.number), without(l.inboxes[o.to], o.number)
+func (l ledger) undo(o Order) {
+	from, to := l.accounts[o.From], l.accounts[o.To]
+	from.Cents, from.Withdrawn = from.Cents+o.Cents, without(from.Withdrawn, o.Number)
+	to.Cents, to.Deposited = to.Cents-o.Cents, without(to.Deposited, o.Number)
+	l.inboxes[o.From], l.inboxes[o.To] = without(l.inboxes[o.From], o.Number), without(l.inboxes[o.To], o.Number)
 }
 
 // some returns the first order with this answer.
-func (l ledger) some(a answer) (order, *entry) {
+func (l ledger) some(a Answer) (Order, *entry) {
 	for i := range l.entries {
 		if l.entries[i].answer == a {
 			return l.plan.order(l.entries[i].number), &l.entries[i]
 		}
 	}
 	l.t.Fatalf("no order has the answer %q: choose another seed", a)
-	return order{}, nil
+	return Order{}, nil
 }
 
 // without returns the list without an order.
@@ -103,7 +103,7 @@ func without(list []uint64, number uint64) []uint64 {
 
 // TestAuditFinds checks that the audit finds each of these errors.
 func TestAuditFinds(t *testing.T) {
-	first := accountKey(0)
+	first := AccountKey(0)
 	for name, test := range map[string]struct {
 		plant func(ledger)
 		want  string
@@ -112,48 +112,48 @@ func TestAuditFinds(t *testing.T) {
 		"a cent made":              {func(l ledger) { l.accounts[treasury].Cents++ }, "all accounts together"},
 		"money of another account": {func(l ledger) { l.accounts[first].Cents--; l.accounts[treasury].Cents++ }, "but its orders and its interest"},
 		"an account lost":          {func(l ledger) { l.accounts[first].Reset() }, "is open: false"},
-		"a withdrawal twice":       {func(l ledger) { o, _ := l.some(answerDone); l.withdraw(o) }, "was withdrawn from"},
-		"a deposit twice":          {func(l ledger) { o, _ := l.some(answerDone); l.deposit(o) }, "was deposited to"},
+		"a withdrawal twice":       {func(l ledger) { o, _ := l.some(AnswerDone); l.withdraw(o) }, "was withdrawn from"},
+		"a deposit twice":          {func(l ledger) { o, _ := l.some(AnswerDone); l.deposit(o) }, "was deposited to"},
 		"an order twice": {func(l ledger) {
-			o, _ := l.some(answerDone)
+			o, _ := l.some(AnswerDone)
 			l.withdraw(o)
 			l.deposit(o)
 		}, "was withdrawn from"},
 		"a deposit missing": {func(l ledger) {
-			o, _ := l.some(answerDone)
-			a := l.accounts[o.to]
-			a.Cents, a.Deposited = a.Cents-o.cents, without(a.Deposited, o.number)
+			o, _ := l.some(AnswerDone)
+			a := l.accounts[o.To]
+			a.Cents, a.Deposited = a.Cents-o.Cents, without(a.Deposited, o.Number)
 		}, "all accounts together"},
 		"half of an unanswered order": {func(l ledger) {
-			o, n := l.some(answerDone)
+			o, n := l.some(AnswerDone)
 			n.answer = ""
-			a := l.accounts[o.from]
-			a.Cents, a.Withdrawn = a.Cents+o.cents, without(a.Withdrawn, o.number)
+			a := l.accounts[o.From]
+			a.Cents, a.Withdrawn = a.Cents+o.Cents, without(a.Withdrawn, o.Number)
 		}, `was answered "", but was deposited to`},
 		"an acknowledged order missing": {func(l ledger) {
-			o, _ := l.some(answerDone)
+			o, _ := l.some(AnswerDone)
 			l.undo(o)
 		}, `was answered "done", but was withdrawn from []`},
 		"a refused order made": {func(l ledger) {
-			o, _ := l.some(answerRefused)
+			o, _ := l.some(AnswerRefused)
 			l.withdraw(o)
 			l.deposit(o)
 		}, `was answered "refused", but was withdrawn from`},
 		"a notification lost": {func(l ledger) {
-			o, _ := l.some(answerDone)
-			l.inboxes[o.to] = without(l.inboxes[o.to], o.number)
+			o, _ := l.some(AnswerDone)
+			l.inboxes[o.To] = without(l.inboxes[o.To], o.Number)
 		}, "was notified to"},
 		"a notification of a refused order": {func(l ledger) {
-			o, _ := l.some(answerRefused)
-			l.inboxes[o.from] = append(l.inboxes[o.from], o.number)
+			o, _ := l.some(AnswerRefused)
+			l.inboxes[o.From] = append(l.inboxes[o.From], o.Number)
 		}, "was notified to"},
 		"a notification twice": {func(l ledger) {
-			o, _ := l.some(answerDone)
-			l.inboxes[o.to] = append(l.inboxes[o.to], o.number)
+			o, _ := l.some(AnswerDone)
+			l.inboxes[o.To] = append(l.inboxes[o.To], o.Number)
 		}, "was notified to"},
 		"money of nobody": {func(l ledger) {
-			l.accounts[accountKey(0)].Cents--
-			l.accounts[nobody].Cents++
+			l.accounts[AccountKey(0)].Cents--
+			l.accounts[Nobody].Cents++
 		}, "nobody is open: false, was opened with 0.00, and has 0.01"},
 		"an order that nobody made": {func(l ledger) {
 			o := l.plan.order(l.plan.number(0, 1000))
@@ -191,12 +191,12 @@ func TestAuditAcceptsCorrectEvidence(t *testing.T) {
 	for name, change := range map[string]func(ledger){
 		"all is well": func(ledger) {},
 		"an unanswered order had no effect": func(l ledger) {
-			o, n := l.some(answerDone)
+			o, n := l.some(AnswerDone)
 			l.undo(o)
 			n.answer = ""
 		},
-		"an unanswered order was made": func(l ledger) { _, n := l.some(answerDone); n.answer = "" },
-		"one more tick":                func(l ledger) { l.tick(accountKey(0), 100, 0) },
+		"an unanswered order was made": func(l ledger) { _, n := l.some(AnswerDone); n.answer = "" },
+		"one more tick":                func(l ledger) { l.tick(AccountKey(0), 100, 0) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLedger(t)

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"context"
@@ -13,9 +13,9 @@ import (
 	"github.com/cajun-go/cajun"
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
-	"github.com/cajun-go/cajun/examples/internal/process"
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 const (
@@ -30,22 +30,24 @@ const (
 	answeredLine = "answered"
 )
 
-// client makes one order at a time.
-type client struct {
-	plan   plan
+// Client makes one order at a time.
+type Client struct {
+	Bank   Bank
+	Plan   Plan
+	Node   *cajun.Node
+	Logger *slog.Logger
+	// AttemptTimeout is the timeout of one attempt.
+	AttemptTimeout time.Duration
+	// Tell is called with the number of each answered order.
+	Tell func(number uint64)
+
 	index  int
-	node   *cajun.Node
 	orders *orderLog
-	logger *slog.Logger
-	// attemptTimeout is the timeout of one attempt.
-	attemptTimeout time.Duration
-	// tell is called with the number of each answered order.
-	tell func(number uint64)
 }
 
 // serveClients runs some of the clients until standard input ends and all orders have an answer.
-func serveClients(ctx context.Context, s settings) error {
-	node, err := s.startNode(ctx, cajun.WithClientOnly())
+func serveClients(ctx context.Context, s settings, bank Bank) error {
+	node, err := s.StartClient(ctx, s.Name)
 	if err != nil {
 		return err
 	}
@@ -56,24 +58,32 @@ func serveClients(ctx context.Context, s settings) error {
 		<-node.Done()
 		giveUp(errors.Join(errors.New("the node of the clients has ended"), node.Err()))
 	}()
-	tell := func(number uint64) { fmt.Println(answeredLine, number) }
-	all := make([]*client, 0, s.until-s.first)
-	for i := s.first; i < s.until; i++ {
-		orders, err := openOrderLog(s.dir, i)
-		if err != nil {
-			return err
-		}
-		all = append(all, &client{
-			plan: s.plan(), index: i, node: node, orders: orders, attemptTimeout: attemptTimeout,
-			logger: s.logger().With("client", i), tell: tell,
-		})
+	all, err := Client{
+		Bank: bank, Plan: s.plan(), Node: node, Logger: s.Logger(), AttemptTimeout: attemptTimeout,
+		Tell: func(number uint64) { fmt.Println(answeredLine, number) },
+	}.Copies(s.dir, s.first, s.until)
+	if err != nil {
+		return err
 	}
-	fmt.Println(process.ReadyLine, s.name)
-	return runClients(ctx, process.UntilStdinEnds(ctx), all)
+	fmt.Println(harness.ReadyLine, s.Name)
+	return RunClients(ctx, harness.UntilStdinEnds(ctx), all)
 }
 
-// runClients runs clients concurrently.
-func runClients(ctx, enough context.Context, all []*client) error {
+// Copies returns the clients with the indexes from first to before until. Their order logs are in dir.
+func (c Client) Copies(dir string, first, until int) (all []*Client, err error) {
+	for i := first; i < until; i++ {
+		next := c
+		next.index, next.Logger = i, c.Logger.With("client", i)
+		if next.orders, err = openOrderLog(dir, i); err != nil {
+			return nil, err
+		}
+		all = append(all, &next)
+	}
+	return all, nil
+}
+
+// RunClients runs clients concurrently.
+func RunClients(ctx, enough context.Context, all []*Client) error {
 	var running sync.WaitGroup
 	errs := make([]error, len(all))
 	for i, c := range all {
@@ -85,56 +95,56 @@ func runClients(ctx, enough context.Context, all []*client) error {
 
 // run makes orders until enough ends. It then waits for the answer to the last order, unless ctx
 // ends.
-func (c *client) run(ctx, enough context.Context) error {
+func (c *Client) run(ctx, enough context.Context) error {
 	for {
 		number, pending := c.orders.pending()
 		if !pending {
 			if enough.Err() != nil {
 				return nil
 			}
-			number = c.plan.number(c.index, len(c.orders.entries))
+			number = c.Plan.number(c.index, len(c.orders.entries))
 			if err := c.orders.begin(number); err != nil {
 				return err
 			}
 		}
-		a, err := c.submit(ctx, c.plan.order(number))
+		a, err := c.Submit(ctx, c.Plan.order(number))
 		if err != nil {
 			return err
 		}
 		if err := c.orders.end(a); err != nil {
 			return err
 		}
-		c.tell(number)
-		wait.For(enough, thinkTime)
+		c.Tell(number)
+		sleep.For(enough, thinkTime)
 	}
 }
 
-// submit retries an order until there is an answer.
-func (c *client) submit(ctx context.Context, o order) (answer, error) {
+// Submit retries an order until there is an answer.
+func (c *Client) Submit(ctx context.Context, o Order) (Answer, error) {
 	for {
 		err := c.attempt(ctx, o)
 		switch {
 		case err == nil:
-			return answerDone, nil
+			return AnswerDone, nil
 		case ctx.Err() != nil:
 			return "", context.Cause(ctx)
 		case connect.CodeOf(err) == connect.CodeFailedPrecondition && cajun.OutcomeOf(err) == guarantee.Answered:
-			return answerRefused, nil
+			return AnswerRefused, nil
 		}
-		c.logger.Info("an order is repeated", "order", o.number, "outcome", cajun.OutcomeOf(err), "error", err)
-		wait.For(ctx, attemptPause)
+		c.Logger.Info("an order is repeated", "order", o.Number, "outcome", cajun.OutcomeOf(err), "error", err)
+		sleep.For(ctx, attemptPause)
 	}
 }
 
 // attempt sends an order once. All attempts have the same key.
-func (c *client) attempt(ctx context.Context, o order) error {
-	ctx, cancel := context.WithTimeout(ctx, c.attemptTimeout)
+func (c *Client) attempt(ctx context.Context, o Order) error {
+	ctx, cancel := context.WithTimeout(ctx, c.AttemptTimeout)
 	defer cancel()
-	if o.atomically {
-		return transfer(ctx, c.node, o)
+	req := &bankv1.TransferRequest{Order: o.Number, To: o.To, Cents: o.Cents}
+	if o.Atomically {
+		return c.Bank.Transfer(ctx, c.Node, o.From, req)
 	}
 	ctx = cajun.WithIdempotencyKey(ctx, o.key())
-	_, err := bankv1cajun.NewAccountPid(c.node, o.from).Transfer(ctx,
-		&bankv1.TransferRequest{Order: o.number, To: o.to, Cents: o.cents})
+	_, err := bankv1cajun.NewAccountPid(c.Node, o.From).Transfer(ctx, req)
 	return err
 }

@@ -1,4 +1,5 @@
-package main
+// Package demo demonstrates the bank: it runs clients, kills processes, and audits every cent.
+package demo
 
 import (
 	"context"
@@ -11,58 +12,78 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/examples/internal/progress"
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
+	"github.com/cajun-go/cajun/examples/internal/audit"
+	"github.com/cajun-go/cajun/examples/internal/harness"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-const (
-	// tickTimeout is the time for each timer to fire after the last kill. auditTimeout is the time
-	// for accepted messages to arrive.
-	tickTimeout  = 20 * time.Second
-	auditTimeout = time.Minute
-	// auditPause is the pause between two audits. After an audit without errors, the next one is secondLook later, to
-	// find late duplicates.
-	auditPause = 250 * time.Millisecond
-	secondLook = 2 * time.Second
-)
+// tickTimeout is the time for each timer to fire after the last kill.
+const tickTimeout = 20 * time.Second
+
+// Bank is the application.
+type Bank struct {
+	StartNode harness.StartNode
+	// Transfer moves money from an account in a client.
+	Transfer func(ctx context.Context, node *cajun.Node, account string, req *bankv1.TransferRequest) error
+	// SumInGo and SumInSQL add up all money. SumInSQL has a %s for the schema.
+	SumInGo  func(context.Context, *cajun.Node) (cents int64, err error)
+	SumInSQL string
+}
+
+// Run runs the program, and returns its exit code.
+func Run(args []string, bank Bank) int {
+	s, err := parse(args, os.Stdout)
+	return harness.Main("bank", err, func(ctx context.Context) error {
+		switch s.role {
+		case roleEtcd:
+			return serveEtcd(ctx, s)
+		case roleNode:
+			return s.Serve(ctx, bank.StartNode)
+		case roleClients:
+			return serveClients(ctx, s, bank)
+		}
+		return demonstrate(ctx, s, bank)
+	})
+}
 
 // demonstrate runs the example: the bank, its clients, the kills, and the audit.
-func demonstrate(ctx context.Context, s settings) error {
+func demonstrate(ctx context.Context, s settings, bank Bank) error {
 	began := time.Now()
 	removeDir, err := s.prepareDir()
 	if err != nil {
 		return err
 	}
 	defer removeDir()
-	progress.Say("Starting %d nodes of cluster %s; -seed %d …", s.nodes, s.cluster, s.seed)
+	harness.Say("Starting %d nodes of cluster %s; -seed %d …", s.Nodes, s.Cluster, s.seed)
 	c := &processes{settings: s}
 	defer c.stop()
 	if err := c.start(ctx); err != nil {
 		return err
 	}
-	progress.Say("Opening %d accounts …", s.accounts)
+	harness.Say("Opening %d accounts …", s.accounts)
 	opened := time.Now()
-	if err := c.settings.withTeller(ctx, teller.open); err != nil {
+	if err := c.settings.withTeller(ctx, Teller.Open); err != nil {
 		return err
 	}
-	progress.Say("Moving money, while a node is killed every %v …", s.killEvery)
+	harness.Say("Moving money, while a node is killed every %v …", s.KillEvery)
 	r := newReport(s)
-	if err := c.runClientsAndKill(ctx, &r.Nightly); err != nil {
+	if err := c.runClientsAndKill(ctx, bank, &r.Nightly); err != nil {
 		return err
 	}
 	if c.clientErr != nil {
-		progress.Say("Some clients did not finish: %v", c.clientErr)
+		harness.Say("Some clients did not finish: %v", c.clientErr)
 	}
-	progress.Say("Auditing …")
+	harness.Say("Auditing …")
 	r.countExits(c)
 	r.AddViolations(r.Nightly.violations(s)...)
-	err = c.settings.withTeller(ctx, func(t teller, ctx context.Context) error { return t.close(ctx, s.dir, opened, &r) })
+	err = c.settings.withTeller(ctx, func(t Teller, ctx context.Context) error { return t.Close(ctx, s.dir, opened, &r) })
 	if err != nil {
 		return err
 	}
 	r.Elapsed = time.Since(began).Milliseconds()
-	err = r.setVerdict()
-	return errors.Join(r.print(os.Stdout, s.json), err)
+	err = r.SetVerdict()
+	return errors.Join(r.print(os.Stdout, s.JSON), err)
 }
 
 // prepareDir ensures that there is an empty folder for the child processes.
@@ -86,26 +107,25 @@ func (s *settings) prepareDir() (remove func(), err error) {
 }
 
 // withTeller calls do with a node that hosts no actors.
-func (s settings) withTeller(ctx context.Context, do func(teller, context.Context) error) error {
-	s.name = "teller"
-	node, err := s.startNode(ctx, cajun.WithClientOnly())
+func (s settings) withTeller(ctx context.Context, do func(Teller, context.Context) error) error {
+	node, err := s.StartClient(ctx, "teller")
 	if err != nil {
 		return err
 	}
 	defer node.Close()
-	return do(teller{plan: s.plan(), node: node}, ctx)
+	return do(Teller{Plan: s.plan(), Node: node}, ctx)
 }
 
 // runClientsAndKill runs the clients and kills processes. It returns after all clients have
 // finished.
-func (c *processes) runClientsAndKill(ctx context.Context, reports *nightly) error {
+func (c *processes) runClientsAndKill(ctx context.Context, bank Bank, reports *nightly) error {
 	var reporting sync.WaitGroup
 	defer reporting.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	s := c.settings
-	reporting.Go(func() { reports.repeat(ctx, s) })
-	defer progress.Show(os.Stderr, c.progress)()
+	reporting.Go(func() { reports.repeat(ctx, s, bank) })
+	defer harness.ShowProgress(c.progress)()
 	if err := c.startClients(ctx); err != nil {
 		return err
 	}
@@ -119,22 +139,23 @@ func (c *processes) runClientsAndKill(ctx context.Context, reports *nightly) err
 	return ctx.Err()
 }
 
-// close checks that timers still fire, stops them, and audits the bank.
-func (t teller) close(ctx context.Context, dir string, opened time.Time, r *report) error {
+// Close checks that timers still fire, stops them, and audits the bank.
+func (t Teller) Close(ctx context.Context, dir string, opened time.Time, r *Report) error {
 	silent, err := t.awaitTicks(ctx)
 	if err != nil {
 		return err
 	}
-	if err := t.stopInterest(ctx); err != nil {
+	if err := t.StopInterest(ctx); err != nil {
 		return err
 	}
 	most := maxTicks(time.Since(opened))
-	entries, err := readOrderLogs(dir, t.plan.clients)
+	entries, err := readOrderLogs(dir, t.Plan.Clients)
 	if err != nil {
 		return err
 	}
 	began := time.Now()
-	e, found, err := t.auditUntilConsistent(ctx, entries, most)
+	e, found, err := audit.Repeat(ctx, func(ctx context.Context) (*evidence, error) { return t.collect(ctx, entries, most) },
+		(*evidence).audit)
 	if err != nil {
 		return err
 	}
@@ -146,14 +167,14 @@ func (t teller) close(ctx context.Context, dir string, opened time.Time, r *repo
 
 // awaitTicks waits until every timer has fired again. It returns an error text for each timer that
 // has not.
-func (t teller) awaitTicks(ctx context.Context) (silent []string, err error) {
+func (t Teller) awaitTicks(ctx context.Context) (silent []string, err error) {
 	deadline := time.Now().Add(tickTimeout)
-	before, err := t.accounts(ctx)
+	before, err := t.Accounts(ctx)
 	for err == nil {
-		wait.For(ctx, auditPause)
+		sleep.For(ctx, audit.Pause)
 		silent = nil
-		now, e := t.accounts(ctx)
-		for _, key := range t.plan.customers() {
+		now, e := t.Accounts(ctx)
+		for _, key := range t.Plan.customers() {
 			if len(now[key].GetTicks()) <= len(before[key].GetTicks()) {
 				silent = append(silent, fmt.Sprintf("the timer of %s has not fired for %v since the kills", key, tickTimeout))
 			}
@@ -163,32 +184,6 @@ func (t teller) awaitTicks(ctx context.Context) (silent []string, err error) {
 		}
 	}
 	return nil, err
-}
-
-// auditUntilConsistent repeats the audit until two audits in a row find no errors, because some accepted messages may
-// still be in transit. A failed message or tick is even retried after some time. After auditTimeout it returns the errors.
-func (t teller) auditUntilConsistent(ctx context.Context, entries []entry, maxTicks int) (*evidence, []string, error) {
-	deadline := time.Now().Add(auditTimeout)
-	for wasClean := false; ; {
-		e, err := t.collect(ctx, entries)
-		if err != nil {
-			return nil, nil, err
-		}
-		e.maxTicks = maxTicks
-		found := e.audit()
-		isClean := len(found) == 0
-		if isClean && wasClean || time.Now().After(deadline) {
-			return e, found, nil
-		}
-		if wasClean = isClean; isClean {
-			wait.For(ctx, secondLook)
-		} else {
-			wait.For(ctx, auditPause)
-		}
-		if ctx.Err() != nil {
-			return nil, nil, context.Cause(ctx)
-		}
-	}
 }
 
 // readOrderLogs reads the order logs of all clients.

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"bytes"
@@ -25,17 +25,18 @@ type entry struct {
 	number uint64
 	begun  time.Time
 	// answer is the answer of the bank, or "" before there is one.
-	answer   answer
+	answer   Answer
 	answered time.Time
 }
 
-// answer is the bank's answer to an order.
-type answer string
+// Answer is the bank's answer to an order.
+type Answer string
 
+// These are the answers.
 const (
-	answerDone answer = "done"
-	// answerRefused means that no money was moved.
-	answerRefused answer = "refused"
+	AnswerDone Answer = "done"
+	// AnswerRefused means that no money was moved.
+	AnswerRefused Answer = "refused"
 	// begun marks an order without an answer.
 	begun = "begun"
 )
@@ -85,7 +86,7 @@ func readEntries(path string) ([]entry, int64, error) {
 		case last < 0 || entries[last].number != number || entries[last].answer != "":
 			return nil, 0, fmt.Errorf("%s: the line %q answers no order", path, line)
 		default:
-			entries[last].answer, entries[last].answered = answer(word), time.UnixMilli(ms)
+			entries[last].answer, entries[last].answered = Answer(word), time.UnixMilli(ms)
 		}
 	}
 	return entries, int64(len(data)), nil
@@ -107,7 +108,7 @@ func (b *orderLog) begin(number uint64) error {
 }
 
 // end records the answer to the pending order.
-func (b *orderLog) end(a answer) error {
+func (b *orderLog) end(a Answer) error {
 	now := time.Now()
 	last := &b.entries[len(b.entries)-1]
 	last.answer, last.answered = a, now

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"os"
@@ -15,7 +15,7 @@ func TestOrderLogOutlivesItsClient(t *testing.T) {
 	}
 	for _, step := range []func() error{
 		func() error { return b.begin(3) },
-		func() error { return b.end(answerRefused) },
+		func() error { return b.end(AnswerRefused) },
 		func() error { return b.begin(11) },
 		func() error { return os.WriteFile(orderLogPath(dir, 1), append(content(t, dir), "11 do"...), 0o600) },
 	} {
@@ -27,11 +27,11 @@ func TestOrderLogOutlivesItsClient(t *testing.T) {
 	if number, pending := b.pending(); !pending || number != 11 {
 		t.Fatalf("%d is pending: %t; want 11", number, pending)
 	}
-	if err := b.end(answerDone); err != nil {
+	if err := b.end(AnswerDone); err != nil {
 		t.Fatal(err)
 	}
 	b = reopen(t, dir)
-	if _, pending := b.pending(); pending || len(b.entries) != 2 || b.entries[0].answer != answerRefused || b.entries[1].answer != answerDone {
+	if _, pending := b.pending(); pending || len(b.entries) != 2 || b.entries[0].answer != AnswerRefused || b.entries[1].answer != AnswerDone {
 		t.Errorf("the entries are %v, and one is pending: %t", b.entries, pending)
 	}
 	if b.entries[1].answered.Before(b.entries[1].begun) {

@@ -1,10 +1,10 @@
-package main
+package demo
 
 import "testing"
 
 // TestOrdersAreFunctionsOfTheirNumbers checks that a restarted client repeats the same order.
 func TestOrdersAreFunctionsOfTheirNumbers(t *testing.T) {
-	p, other := plan{seed: 7, accounts: 3, clients: 2}, plan{seed: 8, accounts: 3, clients: 2}
+	p, other := Plan{Seed: 7, Accounts: 3, Clients: 2}, Plan{Seed: 8, Accounts: 3, Clients: 2}
 	seen := make(map[uint64]bool)
 	same, atomically, toNobody := 0, 0, 0
 	const orders = 1000
@@ -21,13 +21,13 @@ func TestOrdersAreFunctionsOfTheirNumbers(t *testing.T) {
 		if o == other.order(number) {
 			same++
 		}
-		if o.from == o.to || o.cents <= 0 || o.cents > maxCents {
+		if o.From == o.To || o.Cents <= 0 || o.Cents > maxCents {
 			t.Fatalf("%v moves nothing, or too much", o)
 		}
-		if o.atomically {
+		if o.Atomically {
 			atomically++
 		}
-		if o.to == nobody {
+		if o.To == Nobody {
 			toNobody++
 		}
 	}

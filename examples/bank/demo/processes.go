@@ -1,17 +1,18 @@
-package main
+package demo
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
-	"github.com/cajun-go/cajun/examples/internal/process"
-	"github.com/cajun-go/cajun/examples/internal/store"
+	"github.com/cajun-go/cajun/examples/internal/harness"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
 const (
@@ -28,9 +29,9 @@ const (
 // processes are all child processes of the example.
 type processes struct {
 	settings settings
-	etcd     process.Group // empty with -etcd or -postgres
-	nodes    process.Group
-	clients  process.Group
+	etcd     harness.Group // empty with -etcd or -postgres
+	nodes    harness.Group
+	clients  harness.Group
 	// clientErr is the error of clients that did not finish.
 	clientErr error
 	// answered counts the answers that clients have received.
@@ -41,36 +42,29 @@ type processes struct {
 
 // start starts the nodes, and waits until they are ready. Without -etcd and -postgres, it first starts an etcd. After
 // an error, stop stops the processes that were started.
-func (c *processes) start(ctx context.Context) error {
-	if c.settings.store == (store.Address{}) {
+func (c *processes) start(ctx context.Context) (err error) {
+	if c.settings.Store == (harness.Store{}) {
 		if err := c.startEtcd(ctx); err != nil {
 			return err
 		}
 	}
-	for i := range c.settings.nodes {
-		name := fmt.Sprintf("node-%d", i+1)
-		s, err := process.Supervise(ctx, name, nil, append(c.settings.forChild(roleNode, name), c.settings.store.Args()...)...)
-		if err != nil {
-			return err
-		}
-		c.nodes = append(c.nodes, s)
-	}
-	return c.nodes.AwaitReady(ctx)
+	c.nodes, err = c.settings.StartNodes(ctx, c.settings.forRole(roleNode)...)
+	return err
 }
 
 // startEtcd starts etcd, and waits until it is ready.
 func (c *processes) startEtcd(ctx context.Context) error {
 	const name = "etcd"
-	etcd, err := process.Supervise(ctx, name, nil, c.settings.forChild(roleEtcd, name)...)
+	etcd, err := harness.Supervise(ctx, name, nil, c.settings.ChildArgs(name, c.settings.forRole(roleEtcd)...)...)
 	if err != nil {
 		return err
 	}
-	c.etcd = process.Group{etcd}
+	c.etcd = harness.Group{etcd}
 	endpoint, err := etcd.AwaitReady(ctx)
 	if err != nil {
 		return err
 	}
-	c.settings.store.Etcd = endpoint
+	c.settings.Store.Etcd = endpoint
 	// After a restart, etcd must have the same address.
 	etcd.AddArguments("-listen", strings.TrimPrefix(endpoint, "http://"))
 	return nil
@@ -86,8 +80,8 @@ func (c *processes) startClients(ctx context.Context) error {
 	for i := range clientProcesses {
 		first, until := i*c.settings.clients/clientProcesses, (i+1)*c.settings.clients/clientProcesses
 		name := fmt.Sprintf("clients-%d", i+1)
-		args := append(c.settings.forChild(roleClients, name), c.settings.store.Args()...)
-		s, err := process.Supervise(ctx, name, tell, append(args, "-first", fmt.Sprint(first), "-until", fmt.Sprint(until))...)
+		args := c.settings.ChildArgs(name, c.settings.forRole(roleClients)...)
+		s, err := harness.Supervise(ctx, name, tell, append(args, "-first", fmt.Sprint(first), "-until", fmt.Sprint(until))...)
 		if err != nil {
 			return err
 		}
@@ -100,31 +94,20 @@ func (c *processes) startClients(ctx context.Context) error {
 // process in some rounds, and etcd once.
 func (c *processes) killRandomly(ctx context.Context) error {
 	rnd := rand.New(rand.NewPCG(c.settings.seed, 0))
-	rounds := int(c.settings.duration / c.settings.killEvery)
-	ticker := time.NewTicker(c.settings.killEvery)
-	defer ticker.Stop()
-	for round := 1; round <= rounds; round++ {
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
+	return c.settings.KillInRounds(ctx, func(round int) error {
 		err := kill(c.nodes[rnd.IntN(len(c.nodes))], &c.killed.nodes)
 		if round%clientsEvery == clientsEvery-1 {
 			err = errors.Join(err, kill(c.clients[rnd.IntN(len(c.clients))], &c.killed.clients))
 		}
-		if round == rounds/2 && len(c.etcd) > 0 {
+		if round == c.settings.Rounds()/2 && len(c.etcd) > 0 {
 			err = errors.Join(err, kill(c.etcd[0], &c.killed.etcd))
 		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+		return err
+	})
 }
 
 // kill kills a process and counts it.
-func kill(s *process.Supervisor, count *atomic.Int64) error {
+func kill(s *harness.Supervisor, count *atomic.Int64) error {
 	done, err := s.Kill()
 	if done {
 		count.Add(1)
@@ -145,10 +128,7 @@ func (c *processes) stop() {
 	for _, s := range c.clients {
 		s.Cancel()
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), grace+5*time.Second)
-	defer cancel()
-	_ = c.nodes.Finish(ctx) // the exit status no longer matters
-	_ = c.etcd.Finish(ctx)
+	harness.Stop(c.nodes, c.etcd)
 }
 
 // exits counts the processes that ended without a kill, and how many of them have crashed.
@@ -160,4 +140,16 @@ func (c *processes) exits() (unexpected, crashed int) {
 func (c *processes) progress() string {
 	return fmt.Sprintf("  %5d orders answered; killed: %d nodes, %d client processes, %d etcd",
 		c.answered.Load(), c.killed.nodes.Load(), c.killed.clients.Load(), c.killed.etcd.Load())
+}
+
+// serveEtcd runs etcd until standard input ends.
+func serveEtcd(ctx context.Context, s settings) error {
+	server, err := embedetcd.Start(ctx, filepath.Join(s.dir, "etcd"), embedetcd.WithClientAddress(s.listen),
+		embedetcd.WithLogger(s.Logger()))
+	if err != nil {
+		return err
+	}
+	fmt.Println(harness.ReadyLine, server.Config().Endpoints[0])
+	<-harness.UntilStdinEnds(ctx).Done()
+	return server.Close()
 }

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"errors"
@@ -9,8 +9,8 @@ import (
 	"github.com/cajun-go/cajun/examples/internal/audit"
 )
 
-// report contains the results of the example.
-type report struct {
+// Report contains the results of the example.
+type Report struct {
 	Seed     uint64 `json:"seed"`
 	Nodes    int    `json:"nodes"`
 	Clients  int    `json:"clients"`
@@ -60,12 +60,12 @@ type report struct {
 	audit.Findings
 }
 
-func newReport(s settings) report {
-	return report{Seed: s.seed, Nodes: s.nodes, Clients: s.clients, Accounts: s.accounts}
+func newReport(s settings) Report {
+	return Report{Seed: s.seed, Nodes: s.Nodes, Clients: s.clients, Accounts: s.accounts}
 }
 
 // countExits counts the processes that have ended.
-func (r *report) countExits(c *processes) {
+func (r *Report) countExits(c *processes) {
 	r.Killed.Nodes, r.Killed.Clients, r.Killed.Etcd = c.killed.nodes.Load(), c.killed.clients.Load(), c.killed.etcd.Load()
 	if r.Unexpected, r.Crashed = c.exits(); r.Crashed > 0 {
 		r.AddViolations(fmt.Sprintf("%d processes have crashed; their output is above", r.Crashed))
@@ -74,7 +74,7 @@ func (r *report) countExits(c *processes) {
 
 // describe sets the numbers from the evidence. The entries must be sorted by the time of their
 // answers.
-func (r *report) describe(e *evidence) {
+func (r *Report) describe(e *evidence) {
 	r.Orders.Asked = len(e.entries)
 	var lastAnswer time.Time
 	for _, n := range e.entries {
@@ -84,9 +84,9 @@ func (r *report) describe(e *evidence) {
 		}
 		r.Orders.Answered++
 		switch {
-		case n.answer == answerRefused:
+		case n.answer == AnswerRefused:
 			r.Orders.Refused++
-		case e.plan.order(n.number).atomically:
+		case e.plan.order(n.number).Atomically:
 			r.Orders.Atomically++
 		default:
 			r.Orders.Transfers++
@@ -114,8 +114,8 @@ func (r *report) describe(e *evidence) {
 	}
 }
 
-// setVerdict sets the verdict. It returns nil if there were no errors.
-func (r *report) setVerdict() error {
+// SetVerdict sets the verdict. It returns nil if there were no errors.
+func (r *Report) SetVerdict() error {
 	switch {
 	case r.Orders.Unanswered > 0:
 		return r.Judge(fmt.Errorf("%d orders have no answer", r.Orders.Unanswered))
@@ -125,12 +125,12 @@ func (r *report) setVerdict() error {
 	return r.Judge(nil)
 }
 
-func (r *report) print(w io.Writer, asJSON bool) error {
+func (r *Report) print(w io.Writer, asJSON bool) error {
 	if asJSON {
 		return audit.PrintJSON(w, r)
 	}
 	row := audit.Rowf
-	return r.Print(w, r.setVerdict(),
+	return r.Print(w, r.SetVerdict(),
 		row("Killed with SIGKILL", "%d nodes, %d client processes, %d etcd", r.Killed.Nodes, r.Killed.Clients, r.Killed.Etcd),
 		row("Ended without a kill", "%d, %d of them by a crash", r.Unexpected, r.Crashed),
 		row("Orders", "%d made, %d answered", r.Orders.Asked, r.Orders.Answered),

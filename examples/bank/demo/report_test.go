@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"encoding/json"
@@ -12,25 +12,25 @@ import (
 
 func TestVerdict(t *testing.T) {
 	for name, test := range map[string]struct {
-		observe    func(*report)
+		observe    func(*Report)
 		verdict    string
 		violations int
 	}{
-		"all kept":            {func(*report) {}, audit.Kept, 0},
-		"broken":              {func(r *report) { r.AddViolations("one", "two") }, audit.Broken, 2},
-		"never answered":      {func(r *report) { r.Orders.Unanswered = 1 }, audit.Open, 0},
-		"broken and open":     {func(r *report) { r.Orders.Unanswered = 1; r.AddViolations("one") }, audit.Broken, 1},
-		"none by a handler":   {func(r *report) { r.Orders.Transfers = 0 }, audit.Open, 0},
-		"none by Atomically":  {func(r *report) { r.Orders.Atomically = 0 }, audit.Open, 0},
-		"no tick":             {func(r *report) { r.Ticks.All = 0 }, audit.Open, 0},
-		"more than told":      {func(r *report) { r.AddViolations(make([]string, 2*audit.MaxComplaints)...) }, audit.Broken, 2 * audit.MaxComplaints},
-		"more than told, too": {func(r *report) { r.AddViolations("one"); r.AddViolations(make([]string, audit.MaxComplaints)...) }, audit.Broken, 1 + audit.MaxComplaints},
+		"all kept":            {func(*Report) {}, audit.Kept, 0},
+		"broken":              {func(r *Report) { r.AddViolations("one", "two") }, audit.Broken, 2},
+		"never answered":      {func(r *Report) { r.Orders.Unanswered = 1 }, audit.Open, 0},
+		"broken and open":     {func(r *Report) { r.Orders.Unanswered = 1; r.AddViolations("one") }, audit.Broken, 1},
+		"none by a handler":   {func(r *Report) { r.Orders.Transfers = 0 }, audit.Open, 0},
+		"none by Atomically":  {func(r *Report) { r.Orders.Atomically = 0 }, audit.Open, 0},
+		"no tick":             {func(r *Report) { r.Ticks.All = 0 }, audit.Open, 0},
+		"more than told":      {func(r *Report) { r.AddViolations(make([]string, 2*audit.MaxComplaints)...) }, audit.Broken, 2 * audit.MaxComplaints},
+		"more than told, too": {func(r *Report) { r.AddViolations("one"); r.AddViolations(make([]string, audit.MaxComplaints)...) }, audit.Broken, 1 + audit.MaxComplaints},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newReport(settings{})
 			r.Orders.Transfers, r.Orders.Atomically, r.Ticks.All = 1, 1, 1
 			test.observe(&r)
-			if err := r.setVerdict(); (err == nil) != (test.verdict == audit.Kept) {
+			if err := r.SetVerdict(); (err == nil) != (test.verdict == audit.Kept) {
 				t.Errorf("the error is %v", err)
 			}
 			var out strings.Builder
@@ -54,11 +54,11 @@ func TestVerdict(t *testing.T) {
 
 func TestTextReport(t *testing.T) {
 	for name, test := range map[string]struct {
-		observe func(*report)
+		observe func(*Report)
 		want    string
 	}{
-		"kept":   {func(*report) {}, "no errors found"},
-		"broken": {func(r *report) { r.AddViolations("a cent is gone") }, "FAILED: the audit found 1 errors, the first: a cent is gone"},
+		"kept":   {func(*Report) {}, "no errors found"},
+		"broken": {func(r *Report) { r.AddViolations("a cent is gone") }, "FAILED: the audit found 1 errors, the first: a cent is gone"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newReport(settings{seed: 42})
@@ -84,12 +84,12 @@ func TestDescribe(t *testing.T) {
 	at := func(ms int64) time.Time { return time.UnixMilli(1000 + ms) }
 	l.entries = []entry{
 		{number: 9, begun: at(300)},
-		{number: 1, begun: at(0), answer: answerDone, answered: at(10)},
-		{number: 2, begun: at(0), answer: answerDone, answered: at(90)},
-		{number: 6, begun: at(10), answer: answerDone, answered: at(100)},
-		{number: 4, begun: at(10), answer: answerRefused, answered: at(150)},
+		{number: 1, begun: at(0), answer: AnswerDone, answered: at(10)},
+		{number: 2, begun: at(0), answer: AnswerDone, answered: at(90)},
+		{number: 6, begun: at(10), answer: AnswerDone, answered: at(100)},
+		{number: 4, begun: at(10), answer: AnswerRefused, answered: at(150)},
 	}
-	l.tick(accountKey(0), 100, 5)
+	l.tick(AccountKey(0), 100, 5)
 	r := newReport(settings{})
 	r.describe(l.evidence)
 	got := fmt.Sprint(r.Orders, r.Silence, r.Slowest, r.Ticks, r.Cents)

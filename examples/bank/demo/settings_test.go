@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"errors"
@@ -65,12 +65,12 @@ func TestChildrenGetTheSettings(t *testing.T) {
 	if err != nil || parent.seed == 0 {
 		t.Fatalf("the seed is %d: %v", parent.seed, err)
 	}
-	child, err := parse(append(parent.forChild(roleNode, "n"), "-postgres", "p"), io.Discard)
+	child, err := parse(append(parent.ChildArgs("n", parent.forRole(roleNode)...), "-postgres", "p"), io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := parent
-	want.role, want.name, want.store.Postgres = roleNode, "n", "p"
+	want.role, want.Name, want.Store.Postgres = roleNode, "n", "p"
 	if child != want {
 		t.Errorf("a child has %+v; want %+v", child, want)
 	}

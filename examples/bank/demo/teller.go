@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"context"
@@ -14,8 +14,10 @@ import (
 )
 
 const (
-	// interestEvery is the interval of the interest timers.
-	interestEvery = time.Second
+	// treasury is the key of the account that pays the interest.
+	treasury = "treasury"
+	// InterestEvery is the interval of the interest timers.
+	InterestEvery = time.Second
 	// maxTellerCalls is the number of concurrent calls of the teller.
 	maxTellerCalls = 16
 	// tellerTimeout is the timeout of one call of the teller. The teller makes calls only while no
@@ -23,63 +25,63 @@ const (
 	tellerTimeout = 20 * time.Second
 )
 
-// teller opens the accounts before the clients start. At the end it collects the state of all
+// Teller opens the accounts before the clients start. At the end it collects the state of all
 // actors.
-type teller struct {
-	plan plan
-	node *cajun.Node
+type Teller struct {
+	Plan Plan
+	Node *cajun.Node
 }
 
 // everyAccount returns the keys of all accounts, including the one that is never opened.
-func (t teller) everyAccount() []string { return append(t.plan.customers(), treasury, nobody) }
+func (t Teller) everyAccount() []string { return append(t.Plan.customers(), treasury, Nobody) }
 
-// open opens all accounts.
-func (t teller) open(ctx context.Context) error {
-	return forEach(ctx, append(t.plan.customers(), treasury), func(ctx context.Context, key string) error {
-		req := &bankv1.OpenRequest{Cents: openingCents, InterestEveryMs: interestEvery.Milliseconds()}
+// Open opens all accounts.
+func (t Teller) Open(ctx context.Context) error {
+	return forEach(ctx, append(t.Plan.customers(), treasury), func(ctx context.Context, key string) error {
+		req := &bankv1.OpenRequest{Cents: OpeningCents, InterestEveryMs: InterestEvery.Milliseconds()}
 		if key == treasury {
 			req.InterestEveryMs = 0
 		}
-		_, err := bankv1cajun.NewAccountPid(t.node, key).Open(ctx, req)
+		_, err := bankv1cajun.NewAccountPid(t.Node, key).Open(ctx, req)
 		return err
 	})
 }
 
-// stopInterest removes all timers.
-func (t teller) stopInterest(ctx context.Context) error {
-	return forEach(ctx, t.plan.customers(), func(ctx context.Context, key string) error {
-		_, err := bankv1cajun.NewAccountPid(t.node, key).StopInterest(ctx, &bankv1.StopInterestRequest{})
+// StopInterest removes all timers.
+func (t Teller) StopInterest(ctx context.Context) error {
+	return forEach(ctx, t.Plan.customers(), func(ctx context.Context, key string) error {
+		_, err := bankv1cajun.NewAccountPid(t.Node, key).StopInterest(ctx, &bankv1.StopInterestRequest{})
 		return err
 	})
 }
 
-// accounts returns the state of all accounts.
-func (t teller) accounts(ctx context.Context) (map[string]*bankv1.AccountState, error) {
+// Accounts returns the state of all accounts.
+func (t Teller) Accounts(ctx context.Context) (map[string]*bankv1.AccountState, error) {
 	return queryAll(ctx, t.everyAccount(), func(ctx context.Context, key string) (*bankv1.AccountState, error) {
-		reply, err := bankv1cajun.NewAccountPid(t.node, key).Statement(ctx, &bankv1.StatementRequest{})
+		reply, err := bankv1cajun.NewAccountPid(t.Node, key).Statement(ctx, &bankv1.StatementRequest{})
 		return reply.GetAccount(), err
 	})
 }
 
-// inboxes returns the notifications of all mailboxes.
-func (t teller) inboxes(ctx context.Context) (map[string][]uint64, error) {
+// Inboxes returns the notifications of all mailboxes.
+func (t Teller) Inboxes(ctx context.Context) (map[string][]uint64, error) {
 	return queryAll(ctx, t.everyAccount(), func(ctx context.Context, key string) ([]uint64, error) {
-		reply, err := bankv1cajun.NewMailboxPid(t.node, key).Inbox(ctx, &bankv1.InboxRequest{})
+		reply, err := bankv1cajun.NewMailboxPid(t.Node, key).Inbox(ctx, &bankv1.InboxRequest{})
 		return reply.GetOrders(), err
 	})
 }
 
 // collect returns the state of all actors as evidence.
-func (t teller) collect(ctx context.Context, entries []entry) (*evidence, error) {
-	accounts, err := t.accounts(ctx)
+func (t Teller) collect(ctx context.Context, entries []entry, maxTicks int) (*evidence, error) {
+	accounts, err := t.Accounts(ctx)
 	if err != nil {
 		return nil, err
 	}
-	inboxes, err := t.inboxes(ctx)
+	inboxes, err := t.Inboxes(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return &evidence{plan: t.plan, entries: entries, accounts: accounts, inboxes: inboxes}, nil
+	return &evidence{plan: t.Plan, entries: entries, accounts: accounts, inboxes: inboxes, maxTicks: maxTicks}, nil
 }
 
 // queryAll calls a function for all keys, some at the same time, and returns the results.

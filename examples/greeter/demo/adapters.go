@@ -39,13 +39,13 @@ func checkScheme[F any](flag, url string, adapters map[string]F) error {
 
 // clusterOptions returns the options that all nodes of the cluster have in common.
 func (s settings) clusterOptions() cajun.Option {
-	opts := []cajun.Option{cajun.WithCluster(s.cluster), cajun.WithLeaseTTL(s.leaseTTL), cajun.WithLogger(s.logger()),
+	opts := []cajun.Option{cajun.WithCluster(s.Cluster), cajun.WithLeaseTTL(s.LeaseTTL), cajun.WithLogger(s.logger()),
 		s.gatewayOption()}
 	if s.link != "" {
 		opts = append(opts, cajun.WithTransport(s.adapters.Links[scheme(s.link)](s.link)))
 	}
 	if s.metadata == "" {
-		return cajun.Options(append(opts, s.store.Option())...)
+		return cajun.Options(append(opts, s.Store.Option())...)
 	}
-	return cajun.Options(append(opts, s.store.State(), s.adapters.Stores[scheme(s.metadata)](s.metadata))...)
+	return cajun.Options(append(opts, s.Store.State(), s.adapters.Stores[scheme(s.metadata)](s.metadata))...)
 }

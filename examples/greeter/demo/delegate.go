@@ -1,25 +1,26 @@
 package demo
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 
-	"github.com/cajun-go/cajun/examples/internal/progress"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
 // delegate runs the program of examples/adapters with the same arguments, and returns its exit code. That program is in
 // a module of its own, because this module does not depend on the clients of brokers and other databases.
-func delegate(ctx context.Context, args []string) int {
+func delegate(args []string) int {
+	ctx, stop := harness.UntilSignal()
+	defer stop()
 	module := filepath.Join("examples", "adapters")
 	if _, err := os.Stat(filepath.Join(module, "go.mod")); err != nil {
 		fmt.Fprintf(os.Stderr, "greeter: %v: with -link or -metadata, run the example in the root of the repository\n", err)
 		return 2
 	}
-	progress.Say("Compiling the example with the clients of brokers and databases …")
+	harness.Say("Compiling the example with the clients of brokers and databases …")
 	// "go tool -n" compiles the program and prints its path. As a child of the go command, it could miss a signal.
 	compile := exec.CommandContext(ctx, "go", "tool", "-n", "greeter")
 	compile.Dir, compile.Stderr = module, os.Stderr

@@ -1,48 +1,41 @@
-// Package demo is the program of the greeter example. The file greeter.go contains the actor.
+// Package demo demonstrates the greeter: it starts nodes, sends greetings, kills a node, and checks the counters.
 package demo
 
 import (
 	"context"
-	"errors"
-	"flag"
-	"fmt"
 	"os"
-	"os/signal"
-	"syscall"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
-// Main runs the program, and returns its exit code. Without adapters, it lets the program in examples/adapters do the
-// work if the flags need one.
-func Main(args []string, adapters Adapters) int {
-	s, err := parse(args, adapters, os.Stdout)
-	switch {
-	case errors.Is(err, flag.ErrHelp):
-		return 0
-	case err != nil:
-		fmt.Fprintln(os.Stderr, "greeter:", err)
-		return 2
-	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	if adapters.Links == nil && (s.link != "" || s.metadata != "") {
-		return delegate(ctx, args)
-	}
-	if err := run(ctx, s); err != nil {
-		fmt.Fprintln(os.Stderr, "greeter:", err)
-		return 1
-	}
-	return 0
+// StartNode starts a node with greeters.
+type StartNode func(ctx context.Context, cluster cajun.Option, name string) (*cajun.Node, error)
+
+// Run runs the program, and returns its exit code. It lets the program in examples/adapters do the work if the flags
+// need an adapter.
+func Run(args []string, start StartNode) int { return runMain(args, Adapters{}, start) }
+
+// The program in examples/adapters cannot import the actor, which is in a package main. So this package has a copy.
+//
+//go:generate sh -c "sed 's|^package main$DOLLAR|// Code generated from ../greeter.go. DO NOT EDIT.\\n\\npackage demo|' ../greeter.go > greeter.gen.go"
+
+// Main is Run for a program with adapters. Its nodes host a copy of the greeter.
+func Main(args []string, adapters Adapters) int { return runMain(args, adapters, startCopy) }
+
+func startCopy(ctx context.Context, cluster cajun.Option, name string) (*cajun.Node, error) {
+	return cajun.Start(ctx, cluster, cajun.WithName(name), hostGreeter(name))
 }
 
-func run(ctx context.Context, s settings) error {
-	if s.serve {
-		return serve(ctx, s)
+func runMain(args []string, adapters Adapters, start StartNode) int {
+	s, err := parse(args, adapters, os.Stdout)
+	if err == nil && adapters.Links == nil && (s.link != "" || s.metadata != "") {
+		return delegate(args)
 	}
-	address, stop, err := s.store.Open(ctx, "")
-	if err != nil {
-		return err
-	}
-	defer stop()
-	s.store = address
-	return demonstrate(ctx, s)
+	return harness.Main("greeter", err, func(ctx context.Context) error {
+		if s.serve {
+			return serve(ctx, s, start)
+		}
+		return demonstrate(ctx, s)
+	})
 }

@@ -84,10 +84,20 @@ func runWith(t *testing.T, args ...string) (links int) {
 	t.Helper()
 	s, err := parse(args, adapters(&links), io.Discard)
 	if err == nil {
-		err = run(t.Context(), s)
+		err = demonstrate(t.Context(), s)
 	}
 	if err != nil {
 		t.Error(err)
 	}
 	return links
+}
+
+// TestCopy checks that the program with adapters has the same actor as the example.
+func TestCopy(t *testing.T) {
+	original, err1 := os.ReadFile("../greeter.go")
+	copied, err2 := os.ReadFile("greeter.gen.go")
+	_, want, _ := strings.Cut(string(original), "package main")
+	if _, got, _ := strings.Cut(string(copied), "package demo"); got != want || err1 != nil || err2 != nil {
+		t.Errorf("greeter.gen.go differs from ../greeter.go: run go generate ./examples/greeter/demo (%v, %v)", err1, err2)
+	}
 }

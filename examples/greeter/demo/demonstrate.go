@@ -10,25 +10,29 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/examples/internal/process"
-	"github.com/cajun-go/cajun/examples/internal/progress"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
 var errInterrupted = errors.New("interrupted")
 
 // demonstrate runs the example: nodes, greetings, a kill, and the check.
 func demonstrate(ctx context.Context, s settings) error {
-	began := time.Now()
-	if s.nodes == 0 {
-		progress.Say("Using the running nodes of cluster %s …", s.cluster)
-	} else {
-		progress.Say("Starting %d node processes …", s.nodes)
-	}
-	children, err := startChildren(ctx, s)
+	stop, err := s.Store.Open(ctx, "")
 	if err != nil {
 		return err
 	}
-	defer stopChildren(children)
+	defer stop()
+	began := time.Now()
+	if s.Nodes == 0 {
+		harness.Say("Using the running nodes of cluster %s …", s.Cluster)
+	} else {
+		harness.Say("Starting %d node processes …", s.Nodes)
+	}
+	children, err := startChildren(ctx, s)
+	defer harness.FinishAll(children, harness.Grace+5*time.Second)
+	if err != nil {
+		return err
+	}
 
 	// The node of this process hosts no actors.
 	node, err := cajun.Start(ctx, s.clusterOptions(), cajun.WithName("caller"), cajun.WithClientOnly())
@@ -37,16 +41,16 @@ func demonstrate(ctx context.Context, s settings) error {
 	}
 	defer node.Close()
 	if hosts(node) == 0 {
-		return fmt.Errorf("no node of cluster %s hosts greeters: start one with -serve %s", s.cluster, s.joinFlags())
+		return fmt.Errorf("no node of cluster %s hosts greeters: start one with -serve %s", s.Cluster, s.joinFlags())
 	}
 
 	load := newLoad(s, node)
 	r := report{Run: load.id, Nodes: hosts(node), Actors: s.actors}
-	progress.Say("Greeting %d actors …", s.actors)
+	harness.Say("Greeting %d actors …", s.actors)
 	if err := load.greetAll(ctx, children, &r); err != nil {
 		return err
 	}
-	progress.Say("Reading the counters of all actors …")
+	harness.Say("Reading the counters of all actors …")
 	if err := load.audit(ctx, &r); err != nil {
 		return err
 	}
@@ -54,12 +58,12 @@ func demonstrate(ctx context.Context, s settings) error {
 	r.PlacementAfter = load.placement()
 	r.Elapsed = time.Since(began).Milliseconds()
 	err = r.setVerdict()
-	return errors.Join(r.print(os.Stdout, s.json), err)
+	return errors.Join(r.print(os.Stdout, s.JSON), err)
 }
 
 // greetAll sends all greetings. It kills a child during the second half.
-func (l *load) greetAll(ctx context.Context, children []*process.Process, r *report) error {
-	stopProgress := progress.Show(os.Stderr, l.progress)
+func (l *load) greetAll(ctx context.Context, children []*harness.Process, r *report) error {
+	stopProgress := harness.ShowProgress(l.progress)
 	defer stopProgress()
 	half := l.settings.calls / 2
 	l.run(ctx, half)
@@ -84,12 +88,32 @@ func (l *load) greetAll(ctx context.Context, children []*process.Process, r *rep
 }
 
 // killOne kills the node with the most actors, like kill -9.
-func (l *load) killOne(children []*process.Process, r *report) error {
-	victim := slices.MaxFunc(children, func(a, b *process.Process) int {
+func (l *load) killOne(children []*harness.Process, r *report) error {
+	victim := slices.MaxFunc(children, func(a, b *harness.Process) int {
 		return cmp.Compare(r.PlacementBefore[a.Name()], r.PlacementBefore[b.Name()])
 	})
 	l.expectMove(move{from: victim.Name(), actors: l.owned(victim.Name())})
 	r.Killed = victim.Name()
 	l.killed.Store(time.Now().UnixNano())
 	return victim.Kill()
+}
+
+// startChildren starts the node processes and waits until all of them are ready. Nobody restarts them, so that the
+// report shows where the actors of the killed node have gone. Finish them also after an error.
+func startChildren(ctx context.Context, s settings) (children []*harness.Process, err error) {
+	for i := range s.Nodes {
+		name := fmt.Sprintf("node-%d", i+1)
+		c, err := harness.Start(name, readyLine, nil, s.ChildArgs(name, "-serve", "-until-stdin-ends",
+			"-link", s.link, "-metadata", s.metadata, "-lease", s.LeaseTTL.String())...)
+		if err != nil {
+			return children, err
+		}
+		children = append(children, c)
+	}
+	for _, c := range children {
+		if _, err := c.AwaitReady(ctx); err != nil {
+			return children, err
+		}
+	}
+	return children, nil
 }

@@ -1,12 +1,13 @@
 package demo
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
 	"text/tabwriter"
+
+	"github.com/cajun-go/cajun/examples/internal/audit"
 )
 
 // report contains the results of the example.
@@ -29,22 +30,13 @@ type report struct {
 		Applied  int64 `json:"applied"`
 	} `json:"exactly_once"`
 	Elapsed int64 `json:"elapsed_ms"`
-	// Verdict is one of the verdicts below, and Violations is the number of actors with a wrong
-	// counter.
+	// Verdict is a verdict of package audit, and Violations is the number of actors with a wrong counter.
 	Verdict    string `json:"verdict"`
 	Violations int    `json:"violations"`
 
 	// firstViolation describes the first wrong counter.
 	firstViolation string
 }
-
-const (
-	verdictKept   = "kept"
-	verdictBroken = "broken"
-	// verdictOpen is the verdict if no greeting reached an actor of the killed node, because such a
-	// run proves nothing.
-	verdictOpen = "open"
-)
 
 // counts contains the results of calls.
 type counts struct {
@@ -84,21 +76,19 @@ func (r *report) addViolation(format string, args ...any) {
 func (r *report) setVerdict() error {
 	switch {
 	case r.Violations > 0:
-		r.Verdict = verdictBroken
+		r.Verdict = audit.Broken
 		return fmt.Errorf("%d counters are wrong, the first: %s", r.Violations, r.firstViolation)
-	case r.Killed != "" && r.Failover == 0:
-		r.Verdict = verdictOpen
+	case r.Killed != "" && r.Failover == 0: // such a run proves nothing
+		r.Verdict = audit.Open
 		return fmt.Errorf("no actor of %s was reached after the kill: use more -calls", r.Killed)
 	}
-	r.Verdict = verdictKept
+	r.Verdict = audit.Kept
 	return nil
 }
 
 func (r *report) print(w io.Writer, asJSON bool) error {
 	if asJSON {
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		return e.Encode(r)
+		return audit.PrintJSON(w, r)
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(t, "\nNODE\tROLE\tACTORS BEFORE\tACTORS AFTER")

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/examples/internal/audit"
 )
 
 func TestVerdict(t *testing.T) {
@@ -12,21 +14,21 @@ func TestVerdict(t *testing.T) {
 		verdict    string
 		violations int
 	}{
-		"nothing killed":         {func(r *report) { r.check("a", 4, 4, 4) }, verdictKept, 0},
-		"within the unknown":     {func(r *report) { r.check("a", 5, 4, 5) }, verdictKept, 0},
-		"one too few":            {func(r *report) { r.check("a", 3, 4, 5) }, verdictBroken, 1},
-		"one too many":           {func(r *report) { r.check("a", 6, 4, 5) }, verdictBroken, 1},
-		"repeated":               {func(r *report) { r.checkAtLeast("a", 9, 4) }, verdictKept, 0},
-		"lost":                   {func(r *report) { r.checkAtLeast("a", 3, 4) }, verdictBroken, 1},
-		"two actors":             {func(r *report) { r.check("a", 3, 4, 5); r.checkAtLeast("b", 3, 4) }, verdictBroken, 2},
-		"killed and moved":       {func(r *report) { r.Killed, r.Failover = "n", 7 }, verdictKept, 0},
-		"killed and not noticed": {func(r *report) { r.Killed = "n" }, verdictOpen, 0},
-		"killed and broken":      {func(r *report) { r.Killed = "n"; r.check("a", 3, 4, 5) }, verdictBroken, 1},
+		"nothing killed":         {func(r *report) { r.check("a", 4, 4, 4) }, audit.Kept, 0},
+		"within the unknown":     {func(r *report) { r.check("a", 5, 4, 5) }, audit.Kept, 0},
+		"one too few":            {func(r *report) { r.check("a", 3, 4, 5) }, audit.Broken, 1},
+		"one too many":           {func(r *report) { r.check("a", 6, 4, 5) }, audit.Broken, 1},
+		"repeated":               {func(r *report) { r.checkAtLeast("a", 9, 4) }, audit.Kept, 0},
+		"lost":                   {func(r *report) { r.checkAtLeast("a", 3, 4) }, audit.Broken, 1},
+		"two actors":             {func(r *report) { r.check("a", 3, 4, 5); r.checkAtLeast("b", 3, 4) }, audit.Broken, 2},
+		"killed and moved":       {func(r *report) { r.Killed, r.Failover = "n", 7 }, audit.Kept, 0},
+		"killed and not noticed": {func(r *report) { r.Killed = "n" }, audit.Open, 0},
+		"killed and broken":      {func(r *report) { r.Killed = "n"; r.check("a", 3, 4, 5) }, audit.Broken, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var r report
 			test.observe(&r)
-			if err := r.setVerdict(); (err == nil) != (test.verdict == verdictKept) {
+			if err := r.setVerdict(); (err == nil) != (test.verdict == audit.Kept) {
 				t.Errorf("the error is %v", err)
 			}
 			var out strings.Builder

@@ -1,22 +1,19 @@
 package demo
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"os"
 	"strings"
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/console"
-	"github.com/cajun-go/cajun/examples/internal/flags"
-	"github.com/cajun-go/cajun/examples/internal/store"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -25,44 +22,40 @@ const defaultCluster = "greeter"
 
 // settings contains the flags.
 type settings struct {
-	nodes, actors, calls, callers int
-	store                         store.Address
-	cluster, name, listen         string
-	gateway, console              string
-	link, metadata                string // URLs
-	adapters                      Adapters
-	leaseTTL                      time.Duration
-	serve, child, json, verbose   bool
+	harness.Settings
+	actors, calls, callers int
+	listen, gateway        string
+	link, metadata         string // URLs
+	adapters               Adapters
+	serve, child           bool
 }
 
 // parse reads and checks the flags. For -help, it writes the help text and returns flag.ErrHelp.
 func parse(args []string, adapters Adapters, help io.Writer) (settings, error) {
 	s := settings{adapters: adapters}
 	f := flag.NewFlagSet("greeter", flag.ContinueOnError)
-	f.IntVar(&s.nodes, "nodes", 3,
+	f.IntVar(&s.Nodes, "nodes", 3,
 		"number of node processes to start, 2 or more; 0 uses running nodes (needs -etcd or -postgres)")
 	f.IntVar(&s.actors, "actors", 1000, "number of actors")
 	f.IntVar(&s.calls, "calls", 12000, "total number of greetings")
 	f.IntVar(&s.callers, "callers", 64, "number of concurrent greetings")
-	s.store.AddFlags(f)
 	f.StringVar(&s.link, "link", "", "URL of a broker that transports the calls between nodes, such as "+
 		"nats://127.0.0.1:4222, amqp://127.0.0.1:5672 or kafka://127.0.0.1:9092; default: the nodes connect directly")
 	f.StringVar(&s.metadata, "metadata", "", "URL of a store for the members of the cluster, such as "+
 		"zookeeper://127.0.0.1:2181 or redis://127.0.0.1:6379, which needs the setting appendonly; "+
 		"default: the store of the actors, see -etcd and -postgres")
-	f.StringVar(&s.cluster, "cluster", defaultCluster, "name of the cluster")
-	f.DurationVar(&s.leaseTTL, "lease", 2*time.Second, "how long the cluster waits for a silent node")
+	f.StringVar(&s.Cluster, "cluster", defaultCluster, "name of the cluster")
+	f.DurationVar(&s.LeaseTTL, "lease", 2*time.Second, "how long the cluster waits for a silent node")
 	f.StringVar(&s.gateway, "gateway", "",
 		"address for calls with curl and other clients, such as 127.0.0.1:8080; default: no gateway")
-	f.StringVar(&s.console, "console", "",
+	f.StringVar(&s.Console, "console", "",
 		"with -serve: address of the web console, such as 127.0.0.1:9090; default: no console")
-	f.BoolVar(&s.json, "json", false, "print the result as one JSON object")
-	f.BoolVar(&s.verbose, "v", false, "write the logs of the nodes")
+	f.BoolVar(&s.Verbose, "v", false, "write the logs of the nodes")
 	f.BoolVar(&s.serve, "serve", false, "run one node until it is interrupted")
-	f.StringVar(&s.name, "name", "", "with -serve: name of the node")
+	f.StringVar(&s.Name, "name", "", "with -serve: name of the node")
 	f.StringVar(&s.listen, "listen", "", "with -serve: address for other nodes; default: a free loopback port")
 	f.BoolVar(&s.child, "until-stdin-ends", false, "with -serve: stop when standard input ends, as child processes do")
-	if err := flags.Parse(f, args, help); err != nil {
+	if err := s.Parse(f, args, help); err != nil {
 		return s, err
 	}
 	return s, s.check()
@@ -70,43 +63,29 @@ func parse(args []string, adapters Adapters, help io.Writer) (settings, error) {
 
 // check returns an error for the first invalid flag.
 func (s settings) check() error {
-	if s.leaseTTL < member.MinTTL {
-		return fmt.Errorf("-lease %v: use %v or more", s.leaseTTL, member.MinTTL)
-	}
-	if _, err := metadata.NewSpace(s.cluster); err != nil {
-		return fmt.Errorf("-cluster %q: %w", s.cluster, err)
-	}
-	if err := s.store.Check(); err != nil {
-		return err
-	}
-	if err := checkScheme("link", s.link, s.adapters.Links); err != nil {
-		return err
-	}
-	if err := checkScheme("metadata", s.metadata, s.adapters.Stores); err != nil {
-		return err
-	}
-	for name, address := range map[string]string{"gateway": s.gateway, "console": s.console} {
-		if _, _, err := net.SplitHostPort(address); address != "" && err != nil {
-			return fmt.Errorf("-%s %s: use host:port: %w", name, address, err)
-		}
-	}
+	_, err := metadata.NewSpace(s.Cluster)
+	err = cmp.Or(s.CheckLease(), harness.Refuse(err != nil, "-cluster %q: %w", s.Cluster, err), s.Store.Check(),
+		checkScheme("link", s.link, s.adapters.Links), checkScheme("metadata", s.metadata, s.adapters.Stores),
+		harness.CheckAddress("gateway", s.gateway), harness.CheckAddress("console", s.Console))
 	switch {
+	case err != nil:
+		return err
 	case s.serve && s.listen != "" && s.link != "":
 		return fmt.Errorf("-listen %s: nodes do not listen if a broker connects them: remove -listen or -link", s.listen)
 	case s.serve:
 		return nil
-	case s.name != "":
-		return fmt.Errorf("-name %s: only a node has a name: add -serve", s.name)
+	case s.Name != "":
+		return fmt.Errorf("-name %s: only a node has a name: add -serve", s.Name)
 	case s.listen != "":
 		return fmt.Errorf("-listen %s: only a node listens: add -serve", s.listen)
-	case s.console != "":
-		return fmt.Errorf("-console %s: only a node has a console: add -serve", s.console)
+	case s.Console != "":
+		return fmt.Errorf("-console %s: only a node has a console: add -serve", s.Console)
 	case s.child:
 		return errors.New("-until-stdin-ends: only for a node: add -serve")
-	case s.nodes == 0 && s.store == store.Address{}:
+	case s.Nodes == 0 && s.Store == harness.Store{}:
 		return errors.New("-nodes 0 uses running nodes: set the address of their store with -etcd or -postgres")
-	case s.nodes < 0, s.nodes == 1:
-		return fmt.Errorf("-nodes %d: use 2 or more, because the example kills one, or 0 for running nodes", s.nodes)
+	case s.Nodes < 0, s.Nodes == 1:
+		return fmt.Errorf("-nodes %d: use 2 or more, because the example kills one, or 0 for running nodes", s.Nodes)
 	case s.actors < len(levels):
 		return fmt.Errorf("-actors %d: use %d or more, one for each delivery level", s.actors, len(levels))
 	case s.calls < s.actors:
@@ -120,7 +99,7 @@ func (s settings) check() error {
 // joinFlags returns the flags with which other processes join the cluster, for messages. A URL may contain a password
 // before an "@" or after a "?". Then a placeholder replaces it.
 func (s settings) joinFlags() string {
-	flags := s.store.String()
+	flags := s.Store.String()
 	for _, f := range [][2]string{{"-link", s.link}, {"-metadata", s.metadata}} {
 		if strings.ContainsAny(f[1], "@?") {
 			f[1] = "URL"
@@ -129,8 +108,8 @@ func (s settings) joinFlags() string {
 			flags += " " + f[0] + " " + f[1]
 		}
 	}
-	if s.cluster != defaultCluster {
-		flags += fmt.Sprintf(" -cluster %q", s.cluster)
+	if s.Cluster != defaultCluster {
+		flags += fmt.Sprintf(" -cluster %q", s.Cluster)
 	}
 	return flags
 }
@@ -138,7 +117,7 @@ func (s settings) joinFlags() string {
 // logger logs to standard error: everything with -v, and otherwise only errors.
 func (s settings) logger() *slog.Logger {
 	level := slog.LevelError
-	if s.verbose {
+	if s.Verbose {
 		level = slog.LevelInfo
 	}
 	return slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: level}))
@@ -150,12 +129,4 @@ func (s settings) gatewayOption() cajun.Option {
 		return nil
 	}
 	return gateway.With(s.gateway)
-}
-
-// consoleOption returns the option for the node's web console, if -console is set.
-func (s settings) consoleOption() cajun.Option {
-	if s.console == "" {
-		return nil
-	}
-	return console.With(s.console)
 }

@@ -2,10 +2,14 @@
 package audit
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
 	"text/tabwriter"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // These are the verdicts.
@@ -76,4 +80,36 @@ func PrintJSON(w io.Writer, report any) error {
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	return e.Encode(report)
+}
+
+const (
+	// timeout is the time for accepted work to end, and Pause the pause between two audits. After an audit without errors,
+	// the next one is secondLook later, to find late duplicates.
+	timeout    = time.Minute
+	Pause      = 250 * time.Millisecond
+	secondLook = 2 * time.Second
+)
+
+// Repeat collects evidence and checks it until two audits in a row find no errors, because accepted messages may still
+// be in transit, and failed work is retried after some time. After a minute it returns the errors.
+func Repeat[E any](ctx context.Context, collect func(context.Context) (E, error), check func(E) []string) (E, []string, error) {
+	deadline := time.Now().Add(timeout)
+	for wasClean := false; ; {
+		e, err := collect(ctx)
+		if err != nil {
+			return e, nil, err
+		}
+		found := check(e)
+		isClean := len(found) == 0
+		if isClean && wasClean || time.Now().After(deadline) {
+			return e, found, nil
+		}
+		pause := Pause
+		if wasClean = isClean; isClean {
+			pause = secondLook
+		}
+		if !sleep.For(ctx, pause) {
+			return e, nil, context.Cause(ctx)
+		}
+	}
 }

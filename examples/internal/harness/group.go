@@ -1,9 +1,10 @@
-package process
+package harness
 
 import (
 	"context"
 	"errors"
 	"sync"
+	"time"
 )
 
 // Group contains the supervisors of similar processes.
@@ -38,4 +39,13 @@ func (g Group) Exits() (unexpected, crashed int) {
 		s.mu.Unlock()
 	}
 	return unexpected, crashed
+}
+
+// Stop ends the groups normally, one after the other. It kills processes that need too long.
+func Stop(groups ...Group) {
+	ctx, cancel := context.WithTimeout(context.Background(), Grace+5*time.Second)
+	defer cancel()
+	for _, g := range groups {
+		_ = g.Finish(ctx) // the exit status no longer matters
+	}
 }

@@ -1,4 +1,4 @@
-package store
+package harness
 
 import (
 	"context"
@@ -10,11 +10,11 @@ import (
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
-// Open returns the address of the cluster's store. The zero Address starts an etcd at the given address, or on a free port
-// if that is empty.
-func (a Address) Open(ctx context.Context, address string) (Address, func(), error) {
-	if a != (Address{}) {
-		return a, func() {}, nil
+// Open starts an etcd if the Store is zero, and stores its address. The etcd listens on the given address, or on a free
+// port if that is empty.
+func (a *Store) Open(ctx context.Context, address string) (stop func(), err error) {
+	if *a != (Store{}) {
+		return func() {}, nil
 	}
 	var opts []embedetcd.Option
 	if address != "" {
@@ -26,7 +26,8 @@ func (a Address) Open(ctx context.Context, address string) (Address, func(), err
 		if listen := (*net.OpError)(nil); address != "" && errors.As(err, &listen) && listen.Op == "listen" {
 			err = fmt.Errorf("%w: if another cluster runs there, join it with -etcd http://%s", err, address)
 		}
-		return Address{}, nil, err
+		return nil, err
 	}
-	return Address{Etcd: strings.Join(server.Config().Endpoints, ",")}, func() { server.Close() }, nil
+	a.Etcd = strings.Join(server.Config().Endpoints, ",")
+	return func() { server.Close() }, nil
 }

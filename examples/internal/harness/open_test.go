@@ -1,4 +1,4 @@
-package store
+package harness
 
 import (
 	"net"
@@ -15,7 +15,7 @@ func TestTakenAddressTellsHowToJoin(t *testing.T) {
 	}
 	defer taken.Close()
 	address := taken.Addr().String()
-	_, _, err = Address{}.Open(t.Context(), address)
+	_, err = new(Store).Open(t.Context(), address)
 	if want := "if another cluster runs there, join it with -etcd http://" + address; err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("the error is %v; want %q", err, want)
 	}

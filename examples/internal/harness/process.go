@@ -1,6 +1,4 @@
-// Package process runs the child processes of an example. They run the example's own program, can
-// be killed, and end with their parent.
-package process
+package harness
 
 import (
 	"bufio"

@@ -1,5 +1,4 @@
-// Package progress shows the progress of an example.
-package progress
+package harness
 
 import (
 	"fmt"
@@ -18,9 +17,10 @@ const (
 // Say prints a message to standard error. Standard output is for the result.
 func Say(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
 
-// Show writes the result of line to w regularly, until the returned function is called. On a
-// terminal it updates a single line.
-func Show(w *os.File, line func() string) (stop func()) {
+// ShowProgress writes the result of line to standard error regularly, until the returned function is called.
+// On a terminal it updates a single line.
+func ShowProgress(line func() string) (stop func()) {
+	w := os.Stderr
 	every, begin, end := lineEvery, "", "\n"
 	if isTerminal(w) {
 		every, begin, end = redrawEvery, "\r", ""

@@ -1,5 +1,4 @@
-// Package store contains the flags that choose the stores of an example's cluster.
-package store
+package harness
 
 import (
 	"errors"
@@ -15,18 +14,18 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 )
 
-// Address is the address of an etcd or of a PostgreSQL database. The zero Address stands for an etcd that the example
+// Store is the address of an etcd or of a PostgreSQL database. The zero Store stands for an etcd that the example
 // has to start.
-type Address struct{ Etcd, Postgres string }
+type Store struct{ Etcd, Postgres string }
 
-// AddFlags adds the flags -etcd and -postgres.
-func (a *Address) AddFlags(f *flag.FlagSet) {
+// addFlags adds the flags -etcd and -postgres.
+func (a *Store) addFlags(f *flag.FlagSet) {
 	f.StringVar(&a.Etcd, "etcd", "", "endpoints of etcd, separated by commas; default: start an etcd")
 	f.StringVar(&a.Postgres, "postgres", "", "URL of a PostgreSQL database, to use in place of etcd")
 }
 
 // Check returns an error if the flags are invalid.
-func (a Address) Check() error {
+func (a Store) Check() error {
 	switch {
 	case a.Etcd != "" && a.Postgres != "":
 		return errors.New("-etcd and -postgres: choose one of them")
@@ -37,7 +36,7 @@ func (a Address) Check() error {
 }
 
 // Args returns the flags for another process of the cluster.
-func (a Address) Args() []string {
+func (a Store) Args() []string {
 	if a.Postgres != "" {
 		return []string{"-postgres", a.Postgres}
 	}
@@ -45,7 +44,7 @@ func (a Address) Args() []string {
 }
 
 // String returns the flags for messages. A URL may contain a password, so a placeholder replaces it.
-func (a Address) String() string {
+func (a Store) String() string {
 	if a.Postgres != "" {
 		return "-postgres URL"
 	}
@@ -53,7 +52,7 @@ func (a Address) String() string {
 }
 
 // Option returns the option for a node whose metadata and state are at the address.
-func (a Address) Option() cajun.Option {
+func (a Store) Option() cajun.Option {
 	if a.Postgres != "" {
 		return cajunpg.With(a.Postgres)
 	}
@@ -61,14 +60,14 @@ func (a Address) Option() cajun.Option {
 }
 
 // State returns the option for a node whose metadata is in another store.
-func (a Address) State() cajun.Option {
+func (a Store) State() cajun.Option {
 	if a.Postgres != "" {
 		return cajunpg.State(a.Postgres)
 	}
 	return cajunetcd.State(clientv3.Config{Endpoints: a.endpoints()})
 }
 
-func (a Address) endpoints() []string {
+func (a Store) endpoints() []string {
 	endpoints := strings.Split(a.Etcd, ",")
 	for i := range endpoints {
 		endpoints[i] = strings.TrimSpace(endpoints[i])

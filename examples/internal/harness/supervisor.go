@@ -1,4 +1,4 @@
-package process
+package harness
 
 import (
 	"context"
@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // ReadyLine begins the line that a supervised process prints when it is ready.
@@ -94,7 +94,7 @@ func (s *Supervisor) restartLoop(ctx context.Context) {
 			s.err = fmt.Errorf("%s does not start again: %w", s.name, p.Err())
 			return
 		} else {
-			wait.For(ctx, restartPause)
+			sleep.For(ctx, restartPause)
 		}
 		if p, s.err = s.start(); s.err != nil {
 			return

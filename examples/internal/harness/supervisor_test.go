@@ -1,4 +1,4 @@
-package process
+package harness
 
 import (
 	"context"
@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // take runs this test binary as a supervised child process.
@@ -58,7 +58,7 @@ func TestKilledChildrenAreRestarted(t *testing.T) {
 			if time.Now().After(deadline) {
 				t.Fatal("the killed child was not restarted")
 			}
-			wait.For(t.Context(), time.Millisecond)
+			sleep.For(t.Context(), time.Millisecond)
 		}
 	}
 	ready(t, s)

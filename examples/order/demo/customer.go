@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"context"
@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // returnPeriod is how long a customer may return an order. In a real shop, it takes weeks.
@@ -48,7 +48,7 @@ func (c *customer) buy(ctx context.Context, node *cajun.Node) error {
 	if err != nil || c.isPoor() || rand.IntN(2) == 0 {
 		return err
 	}
-	wait.For(ctx, rand.N(2*returnPeriod))
+	sleep.For(ctx, rand.N(2*returnPeriod))
 	approved := rand.IntN(4) > 0
 	_, err = order.DecideRefund(ctx, &shopv1.DecideRefundRequest{Refund: approved})
 	if connect.CodeOf(err) == connect.CodeFailedPrecondition {

@@ -1,4 +1,4 @@
-package main
+package demo
 
 import (
 	"io"
@@ -27,8 +27,6 @@ type foreign struct {
 	// refused counts the requests that failed without an effect, and lied those that failed after it.
 	requests, refused, lied int
 }
-
-func newForeign() *foreign { return &foreign{answers: make(map[string]string)} }
 
 // payment is the money that was taken from a card.
 type payment struct {

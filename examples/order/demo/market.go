@@ -1,9 +1,10 @@
-package main
+package demo
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -11,7 +12,9 @@ import (
 	"github.com/cajun-go/cajun"
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
-	"github.com/cajun-go/cajun/examples/internal/wait"
+	"github.com/cajun-go/cajun/examples/internal/audit"
+	"github.com/cajun-go/cajun/examples/internal/harness"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 const (
@@ -19,16 +22,17 @@ const (
 	// until 2:00 for the end of the example.
 	orderEvery = 100 * time.Millisecond
 	nightEvery = 3 * time.Second
-	// auditTimeout is the time for the last orders to end. auditPause is the pause between two audits. After an audit without
-	// errors, the next one is secondLook later, to find late duplicates.
-	auditTimeout = time.Minute
-	auditPause   = 250 * time.Millisecond
-	secondLook   = 2 * time.Second
+
+	// The customers and the audit expect these of the shop: the key of its sales, the receiver of its reports, and their text.
+	shopName   = "shop"
+	owner      = "owner@shop.example"
+	reportText = "%d payments and %d refunds, %d cents in total, until %s"
 )
 
-// market has the customers of the shop, and the services of other companies.
-type market struct {
-	node    *cajun.Node
+// Market has the customers of the shop, and the services of other companies.
+type Market struct {
+	// Node makes the calls of the customers.
+	Node    *cajun.Node
 	foreign *foreign
 
 	mu        sync.Mutex
@@ -36,17 +40,78 @@ type market struct {
 	kills     []kill
 }
 
+// NewMarket returns a market without a node.
+func NewMarket() *Market { return &Market{foreign: &foreign{answers: make(map[string]string)}} }
+
+// Services returns the services of other companies.
+func (m *Market) Services() http.Handler { return m.foreign }
+
+// Open sells things while faults runs, and audits the result after the nodes are ready again.
+func (m *Market) Open(ctx context.Context, nodes harness.Group, faults func() error) (*Report, error) {
+	nights, cancel := context.WithCancel(ctx)
+	reporting := make(chan struct{})
+	go func() { defer close(reporting); m.nights(nights) }()
+	defer func() { cancel(); <-reporting }()
+
+	enough, enoughSold := context.WithCancel(ctx)
+	sold := make(chan error, 1)
+	go func() { sold <- m.sell(ctx, enough) }()
+	err := faults()
+	enoughSold()
+	if err := errors.Join(err, <-sold, ctx.Err()); err != nil {
+		return nil, err
+	}
+	if err := nodes.AwaitReady(ctx); err != nil {
+		return nil, err
+	}
+	harness.Say("Waiting for the last orders …")
+	e, found, err := audit.Repeat(ctx, m.collect, (*evidence).audit)
+	if err != nil {
+		return nil, err
+	}
+	return newReport(m, e, found, nodes), nil
+}
+
+// Kill kills a node with a function, and records the time, because the audit allows a copy of a mail after a kill.
+func (m *Market) Kill(node func() (killed bool, err error)) error {
+	began := time.Now()
+	killed, err := node()
+	if killed {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.kills = append(m.kills, kill{began, time.Now()})
+	}
+	return err
+}
+
+// progress describes the progress of the orders and the kills.
+func (m *Market) progress() string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return fmt.Sprintf("  %3d orders made; %2d nodes killed", len(m.customers), len(m.kills))
+}
+
+// Mails returns the text of each mail that was sent, without copies.
+func (m *Market) Mails() (texts []string) {
+	m.foreign.mu.Lock()
+	defer m.foreign.mu.Unlock()
+	for _, mail := range latestMails(m.foreign.mails) {
+		texts = append(texts, mail.text)
+	}
+	return texts
+}
+
 // sell has customers make orders until enough ends, and waits until all of them have what they want.
-func (m *market) sell(ctx, enough context.Context) error {
+func (m *Market) sell(ctx, enough context.Context) error {
 	var buying sync.WaitGroup
 	var errs []error
-	for number := 1; wait.For(enough, orderEvery); number++ {
+	for number := 1; sleep.For(enough, orderEvery); number++ {
 		c := &customer{number: number}
 		m.mu.Lock()
 		m.customers = append(m.customers, c)
 		m.mu.Unlock()
 		buying.Go(func() {
-			if err := c.buy(ctx, m.node); err != nil {
+			if err := c.buy(ctx, m.Node); err != nil {
 				m.mu.Lock()
 				defer m.mu.Unlock()
 				errs = append(errs, fmt.Errorf("order %d: %w", c.number, err))
@@ -58,41 +123,17 @@ func (m *market) sell(ctx, enough context.Context) error {
 }
 
 // nights has the sales reported often until ctx ends. Anybody can start a process that has a timer.
-func (m *market) nights(ctx context.Context) {
-	for wait.For(ctx, nightEvery) {
-		_ = shopv1cajun.NewSalesPid(m.node, shopName).Report(ctx, &shopv1.ReportRequest{}) // the next night tries it again
-	}
-}
-
-// audit repeats the audit until two audits in a row find no errors, because the last orders need some time. After
-// auditTimeout it returns the errors.
-func (m *market) audit(ctx context.Context) (*evidence, []string, error) {
-	deadline := time.Now().Add(auditTimeout)
-	for wasClean := false; ; {
-		e, err := m.collect(ctx)
-		if err != nil {
-			return nil, nil, err
-		}
-		found := e.audit()
-		isClean := len(found) == 0
-		if isClean && wasClean || time.Now().After(deadline) {
-			return e, found, nil
-		}
-		pause := auditPause
-		if wasClean = isClean; isClean {
-			pause = secondLook
-		}
-		if !wait.For(ctx, pause) {
-			return nil, nil, context.Cause(ctx)
-		}
+func (m *Market) nights(ctx context.Context) {
+	for sleep.For(ctx, nightEvery) {
+		_ = shopv1cajun.NewSalesPid(m.Node, shopName).Report(ctx, &shopv1.ReportRequest{}) // the next night tries it again
 	}
 }
 
 // collect returns what the actors and the services have stored.
-func (m *market) collect(ctx context.Context) (*evidence, error) {
+func (m *Market) collect(ctx context.Context) (*evidence, error) {
 	e := &evidence{customers: m.customers, kills: m.kills, orders: make(map[int]*shopv1.OrderState)}
 	for _, c := range m.customers {
-		state, err := shopv1cajun.NewOrderPid(m.node, c.order()).Show(ctx, &shopv1.ShowRequest{})
+		state, err := shopv1cajun.NewOrderPid(m.Node, c.order()).Show(ctx, &shopv1.ShowRequest{})
 		if err != nil {
 			return nil, fmt.Errorf("order %d: %w", c.number, err)
 		}

@@ -1,15 +1,15 @@
-package main
+package demo
 
 import (
 	"errors"
 	"io"
 
 	"github.com/cajun-go/cajun/examples/internal/audit"
-	"github.com/cajun-go/cajun/examples/internal/process"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
-// report contains the results of the example.
-type report struct {
+// Report contains the results of the example.
+type Report struct {
 	Killed int `json:"killed"`
 	// Unexpected counts nodes that ended without a kill, and Crashed those of them that ended because of a panic or a signal.
 	Unexpected int `json:"ended_unasked"`
@@ -37,8 +37,8 @@ type report struct {
 	audit.Findings
 }
 
-func newReport(m *market, e *evidence, found []string, nodes process.Group) *report {
-	r := &report{Killed: len(e.kills), Payments: len(e.payments)}
+func newReport(m *Market, e *evidence, found []string, nodes harness.Group) *Report {
+	r := &Report{Killed: len(e.kills), Payments: len(e.payments)}
 	r.Unexpected, r.Crashed = nodes.Exits()
 	for _, c := range e.customers {
 		r.Orders.All++
@@ -66,20 +66,20 @@ func newReport(m *market, e *evidence, found []string, nodes process.Group) *rep
 	return r
 }
 
-// setVerdict sets the verdict. It returns nil if there were no errors.
-func (r *report) setVerdict() error {
+// SetVerdict sets the verdict. It returns nil if there were no errors.
+func (r *Report) SetVerdict() error {
 	if r.Killed == 0 || r.Requests.Lied == 0 || r.Orders.Refunded == 0 || r.Reports == 0 {
 		return r.Judge(errors.New("too little has happened to prove anything: use a longer -duration"))
 	}
 	return r.Judge(nil)
 }
 
-func (r *report) print(w io.Writer, asJSON bool) error {
+func (r *Report) print(w io.Writer, asJSON bool) error {
 	if asJSON {
 		return audit.PrintJSON(w, r)
 	}
 	row := audit.Rowf
-	return r.Print(w, r.setVerdict(),
+	return r.Print(w, r.SetVerdict(),
 		row("Killed with SIGKILL", "%d nodes", r.Killed),
 		row("Ended without a kill", "%d nodes, %d of them by a crash", r.Unexpected, r.Crashed),
 		row("Orders", "%d: %d declined, %d refunded", r.Orders.All, r.Orders.Declined, r.Orders.Refunded),
