@@ -10,7 +10,6 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -57,7 +56,7 @@ func NewStream[Req, Event proto.Message](kind *Kind, name string, opts MethodOpt
 // Call calls the method of an actor and returns the reply. An error is always a *connect.Error.
 // [OutcomeOf] returns whether the call was executed.
 func (m *Method[Req, Res]) Call(ctx context.Context, p Pid, req Req) (Res, error) {
-	reply, err := dispatch.Invoke(ctx, p.pid, m.method, req)
+	reply, err := p.pid.Invoke(ctx, m.method, req)
 	if err != nil {
 		var none Res
 		return none, err
@@ -68,7 +67,7 @@ func (m *Method[Req, Res]) Call(ctx context.Context, p Pid, req Req) (Res, error
 // Send calls the one-way method of an actor. At AT_MOST_ONCE, nil means that the call was sent,
 // but not that it has arrived. At higher levels, nil means that the call is stored.
 func (m *OneWay[Req]) Send(ctx context.Context, p Pid, req Req) error {
-	_, err := dispatch.Invoke(ctx, p.pid, m.method, req)
+	_, err := p.pid.Invoke(ctx, m.method, req)
 	return err
 }
 
@@ -80,7 +79,7 @@ func (m *OneWay[Req]) Send(ctx context.Context, p Pid, req Req) error {
 // memory, or if its node fails. The code is then Unavailable, and a new stream finds the actor. No event before
 // the error is lost or repeated. All errors are a *connect.Error.
 func (m *Stream[Req, Event]) Open(ctx context.Context, p Pid, req Req) (iter.Seq2[Event, error], error) {
-	events, err := dispatch.Open(ctx, p.pid, m.method, req)
+	events, err := p.pid.Open(ctx, m.method, req)
 	if err != nil {
 		return nil, err
 	}

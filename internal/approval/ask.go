@@ -52,7 +52,7 @@ func Find(ctx context.Context, n *cajun.Node, c effect.Proposal) (Answer, error)
 
 // idOf returns the ID of the question about a call on a day. An equal call on a later day has a record of its own.
 func idOf(c effect.Proposal, day time.Time) (string, error) {
-	hash, err := effect.Identity(c, c.Name)
+	hash, err := c.Identity(c.Name)
 	return fmt.Sprintf("%s-%.10x", day.UTC().Format("20060102"), hash), err
 }
 
@@ -115,7 +115,7 @@ func subjects(actors []state.Actor) (all []*approvalv1.Subject) {
 
 // seal encrypts what is needed to make a call later.
 func seal(ctx context.Context, n *cajun.Node, id string, c effect.Proposal) ([]byte, error) {
-	aead, err := effect.Cipher(ctx, n.Runtime().Effects())
+	aead, err := n.Runtime().Effects().Cipher(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 	if c, err = newCall(ctx, n, r.GetKind(), r.GetMethod()); err != nil {
 		return c, err
 	}
-	aead, err := effect.Cipher(ctx, n.Runtime().Effects())
+	aead, err := n.Runtime().Effects().Cipher(ctx)
 	if err != nil {
 		return c, err
 	}

@@ -54,7 +54,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 		result.Fail = o.visit(ctx, r.to)
 	default:
 		s.noteWait(o, r.to.Session)
-		result = callRemote(ctx, o, r)
+		result = o.callRemote(ctx, r)
 	}
 	if result.Fail != nil && result.Fail.Redirect != nil {
 		s.followRedirect(o, r, result.Fail.Redirect)
@@ -74,7 +74,7 @@ func (s *sender) noteWait(o *outgoing, session string) {
 }
 
 // callRemote makes an attempt at an actor of another node.
-func callRemote(ctx context.Context, o *outgoing, r route) rpc.Result {
+func (o *outgoing) callRemote(ctx context.Context, r route) rpc.Result {
 	o.prepareAttempt()
 	o.sent, o.Epoch, o.Resend = true, r.epoch, 0
 	if o.Level > guarantee.AtMostOnce && o.Method.CallRetry().Allows(o.tries+2) {

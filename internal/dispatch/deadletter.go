@@ -47,7 +47,7 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 			return
 		}
 		read := func(a state.Actor, agenda state.Agenda) bool {
-			return agenda.Dead == 0 || deadOf(ctx, from, kind, a.Key, yield)
+			return agenda.Dead == 0 || yieldDeadLetters(ctx, from, kind, a.Key, yield)
 		}
 		if err := state.Agendas(ctx, d.State, known.Identity, state.Actor{}, read); err != nil {
 			yield(DeadLetter{}, rpc.CallerError(ctx, time.Time{},
@@ -56,22 +56,22 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 	}
 }
 
-// deadOf lists the dead letters of one actor. It returns false when the list has ended.
-func deadOf(ctx context.Context, from Caller, kind, key string, yield func(DeadLetter, error) bool) bool {
+// yieldDeadLetters lists the dead letters of one actor. It returns false when the list has ended.
+func yieldDeadLetters(ctx context.Context, from Caller, kind, key string, yield func(DeadLetter, error) bool) bool {
 	list, err := deadLetterTask(ctx, from, kind, key, link.Task{Kind: link.TaskListDead})
 	if err != nil {
 		yield(DeadLetter{}, err)
 		return false
 	}
 	for _, row := range list.GetLetters() {
-		if !yield(deadLetter(kind, key, row), nil) {
+		if !yield(decodeDeadLetter(kind, key, row), nil) {
 			return false
 		}
 	}
 	return true
 }
 
-func deadLetter(kind, key string, row *statev1.StoredTask) DeadLetter {
+func decodeDeadLetter(kind, key string, row *statev1.StoredTask) DeadLetter {
 	m, t := row.GetMessage(), row.GetRetry()
 	l := DeadLetter{
 		Kind: kind, Key: key, ID: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
@@ -109,7 +109,7 @@ func Change(ctx context.Context, from Caller, kind, key string, task link.Task) 
 
 func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task) (*statev1.DeadList, error) {
 	k := &rpc.Kind{Name: kind}
-	reply, err := invokeTask(ctx, NewPid(from, k, key), rpc.TaskMethod(k), new(statev1.Message), task)
+	reply, err := NewPid(from, k, key).invokeTask(ctx, rpc.TaskMethod(k), new(statev1.Message), task)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // Invoke calls a method of an actor. All generated code uses it. The reply is nil for one-way methods.
-func Invoke(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (proto.Message, error) {
+func (p Pid) Invoke(ctx context.Context, spec *rpc.Method, req proto.Message) (proto.Message, error) {
 	o, err := p.newCall(ctx, spec, req, link.TaskCall)
 	if err != nil {
 		return nil, err
@@ -25,7 +25,7 @@ func Invoke(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (pr
 }
 
 // invokeTask is Invoke for a request with another task for the actor's owner than to run the method.
-func invokeTask(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task link.Task) (proto.Message, error) {
+func (p Pid) invokeTask(ctx context.Context, spec *rpc.Method, req proto.Message, task link.Task) (proto.Message, error) {
 	o, err := p.newCall(ctx, spec, req, task.Kind)
 	if err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func (p Pid) newCall(ctx context.Context, spec *rpc.Method, req proto.Message, t
 //  4. send brings it to the owner of the actor, and retries failed attempts.
 func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message, err error) {
 	if d.Tracer != nil {
-		if ctx = startSpan(ctx, d.Tracer, o); o.span != nil {
+		if ctx = o.startSpan(ctx, d.Tracer); o.span != nil {
 			defer func() { o.span.EndWith(err) }()
 		}
 	}
@@ -175,7 +175,7 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 	case o.isStored():
 		r.Fail = o.turn.Store(&o.Call)
 	case o.Method.Streams:
-		r.Fail = sendOpening(ctx, d, o)
+		r.Fail = d.sendOpening(ctx, o)
 	case o.joined != nil:
 		r = d.sendInTransaction(ctx, o)
 	default:

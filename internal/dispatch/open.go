@@ -14,8 +14,8 @@ import (
 )
 
 // Open calls a method of an actor that replies with a stream, and returns the events.
-func Open(ctx context.Context, p Pid, m *rpc.Method, req proto.Message) (iter.Seq2[proto.Message, error], error) {
-	r, err := openStream(ctx, p, m, req)
+func (p Pid) Open(ctx context.Context, m *rpc.Method, req proto.Message) (iter.Seq2[proto.Message, error], error) {
+	r, err := p.openStream(ctx, m, req)
 	if err != nil {
 		return nil, err
 	}
@@ -23,7 +23,7 @@ func Open(ctx context.Context, p Pid, m *rpc.Method, req proto.Message) (iter.Se
 }
 
 // openStream calls a method that replies with a stream, and returns its reader.
-func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
+func (p Pid) openStream(ctx context.Context, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
 	o, err := p.newCall(ctx, spec, req, link.TaskCall)
 	if err != nil {
 		return nil, err
@@ -39,8 +39,8 @@ func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message)
 	return o.events, nil
 }
 
-// sendOpening is Dispatcher.send for a call that opens a stream.
-func sendOpening(ctx context.Context, d *Dispatcher, o *outgoing) *rpc.Failure {
+// sendOpening is send for a call that opens a stream.
+func (d *Dispatcher) sendOpening(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.events != nil {
 		o.events.Close() // an interceptor repeats the call
 	}

@@ -55,19 +55,19 @@ func Schedule(ctx context.Context, f func(context.Context) error, t Timer) error
 		return rpc.Refuse(connect.CodeInvalidArgument,
 			"Schedule got a function that makes no one-way call: pass a one-way method of a Pid, such as pid.Notify").Err()
 	}
-	_, err := invokeTask(ctx, c.pid, c.spec, c.req, task)
+	_, err := c.pid.invokeTask(ctx, c.spec, c.req, task)
 	return err
 }
 
 // Unschedule removes a timer of an actor.
-func Unschedule(ctx context.Context, p Pid, name string) error {
+func (p Pid) Unschedule(ctx context.Context, name string) error {
 	if fail := checkTimerName(name); fail != nil {
 		return fail.Err()
 	}
 	if p.kind == nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "Unschedule got an empty Pid: pass the Pid of the timer's actor").Err()
 	}
-	_, err := invokeTask(ctx, p, rpc.TaskMethod(p.kind), new(statev1.Message),
+	_, err := p.invokeTask(ctx, rpc.TaskMethod(p.kind), new(statev1.Message),
 		link.Task{Kind: link.TaskUnschedule, Name: name})
 	return err
 }

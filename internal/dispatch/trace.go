@@ -10,7 +10,7 @@ import (
 )
 
 // startSpan gives a call a span if its trace is sampled. The returned context and the headers of the call then name the span.
-func startSpan(ctx context.Context, tracer *telemetry.Tracer, o *outgoing) context.Context {
+func (o *outgoing) startSpan(ctx context.Context, tracer *telemetry.Tracer) context.Context {
 	if telemetry.IsUnsampled(ctx) {
 		return ctx
 	}

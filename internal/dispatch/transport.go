@@ -237,7 +237,7 @@ func (s *unaryStream) Receive(msg any) error {
 	spec := s.transport.typed(s.spec, s.desc, req, reply)
 	replayed := false
 	ctx := NoteReplay(s.options(), &replayed)
-	got, err := Invoke(ctx, NewPid(s.transport.from, spec.Kind, s.transport.key), spec, req)
+	got, err := NewPid(s.transport.from, spec.Kind, s.transport.key).Invoke(ctx, spec, req)
 	if replayed && s.info != nil {
 		s.info.ResponseHeader().Set(ReplayedHeader, "true")
 	}
@@ -329,7 +329,7 @@ func (s *eventStream) open() {
 	}
 	spec := s.transport.typed(s.spec, s.desc, req, nil)
 	pid := NewPid(s.transport.from, spec.Kind, s.transport.key)
-	if s.reader, s.err = openStream(s.options(), pid, spec, req); s.err != nil {
+	if s.reader, s.err = pid.openStream(s.options(), spec, req); s.err != nil {
 		s.end()
 	}
 }

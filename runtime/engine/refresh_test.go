@@ -116,20 +116,20 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 	stored := slices.Clone(p.stored)
 	p.mu.Unlock()
 	found := make(map[string]bool)
-	r := state.Range{Limit: 500}
-	for {
-		page, err := query.Find(testContext(p.t), p.Node(node).Runtime(), &rpc.Kind{Name: probev1cajun.CounterKind},
-			rpc.Index{Name: index}, r)
+	from, kind := p.Node(node).Runtime(), &rpc.Kind{Name: probev1cajun.CounterKind}
+	q := query.ByKey(from, kind)
+	if index != journal.Directory {
+		q = query.New(from, kind, rpc.Index{Name: index})
+	}
+	for token, more := "", true; more; more = token != "" {
+		page, next, err := q.Limit(500).Page(testContext(p.t), token)
 		if err != nil {
 			return 0, false
 		}
-		if len(page) == 0 {
-			break
+		for _, key := range page {
+			found[key] = true
 		}
-		for _, entry := range page {
-			found[entry.Actor.Key] = true
-		}
-		r.From = page[len(page)-1].Position().Next()
+		token = next
 		time.Sleep(rand.N(200 * time.Millisecond)) // the members may change meanwhile
 	}
 	for _, key := range stored {

@@ -42,8 +42,8 @@ func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *fl
 	return ahead
 }
 
-// link makes one group of the groups of these actors, which have staged more turns. The caller has locked all of them.
-func link(joined []*Participant, more journal.Size) {
+// mergeGroups makes one group of the groups of these actors, which have staged more turns. The caller has locked all of them.
+func mergeGroups(joined []*Participant, more journal.Size) {
 	g := joined[0].in.Load()
 	for _, m := range joined[1:] {
 		if other := m.in.Load(); len(other.participants) > len(g.participants) {

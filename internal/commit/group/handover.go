@@ -14,7 +14,7 @@ type Called struct {
 	*Participant
 	// Position is the position of the actor's journal when the transaction called it.
 	Position uint64
-	// Commit is the ID of the prepared turn that the transaction keeps, or nil if it has not changed the actor.
+	// Commit is the ID of the prepared turn that the transaction stores, or nil if it has not changed the actor.
 	Commit []byte
 	// IsLocked is true if the transaction has locked the actor.
 	IsLocked bool
@@ -75,7 +75,7 @@ func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) 
 	for _, p := range called {
 		switch {
 		case p.failed != nil || p.Journal.Position() != p.Position,
-			p.Commit != nil && !p.keep():
+			p.Commit != nil && !p.undoLaterTurns():
 			return nil, ErrOutdated
 		case p.Commit != nil || p.IsUnstored():
 			joined = append(joined, p.Participant)
@@ -108,12 +108,12 @@ func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) 
 	if shared != nil {
 		shared.Staged()
 	}
-	link(joined, size)
+	mergeGroups(joined, size)
 	return nil, nil
 }
 
-// keep undoes the prepared turns that the transaction does not keep. It returns false if those to keep are gone.
-func (p *Called) keep() bool {
+// undoLaterTurns undoes the prepared turns after the one that the transaction stores. It returns false if that one is gone.
+func (p *Called) undoLaterTurns() bool {
 	_, ok := p.Journal.Restore(p.Commit)
 	return ok
 }

@@ -19,7 +19,7 @@ func Entries(names ...string) (func(encoded []byte) []state.IndexEntry, error) {
 	indexes := make([][]column, len(names))
 	positions := make([][]int, len(names)) // of the values of each index
 	for i, name := range names {
-		columns, err := parse(name)
+		columns, err := parseColumns(name)
 		if err != nil {
 			return nil, err
 		}

@@ -94,7 +94,7 @@ func Unique(name string) string { return state.UniqueMark + name }
 
 // IsValid reports whether an index can have this name.
 func IsValid(name string) bool {
-	_, err := parse(name)
+	_, err := parseColumns(name)
 	return err == nil
 }
 
@@ -102,8 +102,8 @@ func IsValid(name string) bool {
 var errName = errors.New("this is not the name of an index: generate the code of the actor again, with the plugin of " +
 	"this version")
 
-// parse returns the columns of an index.
-func parse(name string) ([]column, error) {
+// parseColumns returns the columns of an index.
+func parseColumns(name string) ([]column, error) {
 	parts := strings.Split(strings.TrimPrefix(name, state.UniqueMark), ",")
 	if len(parts) > MaxFields || len(name) > state.MaxIndexBytes {
 		return nil, fmt.Errorf("%q: %w", name, errName)
@@ -135,7 +135,7 @@ type Values struct{ columns []column }
 
 // ValuesOf returns the encoder for the index with this name.
 func ValuesOf(name string) (Values, error) {
-	columns, err := parse(name)
+	columns, err := parseColumns(name)
 	return Values{columns}, err
 }
 

@@ -209,7 +209,7 @@ func (a *Actor) CheckSize(t Delta) error {
 	if t.Clear {
 		c.DeletePrefixes = clearedRows()
 	}
-	rows := len(t.Changes) + c.RowCount() + 1 + stateRows(a) // one more for the reply
+	rows := len(t.Changes) + c.RowCount() + 1 + a.stateRows() // one more for the reply
 	return checkTogether(a.journal.store.Limits(), a.id, rows, size, slices.Concat(t.With, t.Others))
 }
 
@@ -244,7 +244,7 @@ func (a *Actor) HasRoom(more Size) bool {
 func (a *Actor) size(s *stage, t Delta) Size {
 	size := Size{Turns: 1, Commits: len(t.Reads), Rows: len(t.Changes) + a.indexRows(t.State) - s.indexRows}
 	if s.size.Turns == 0 {
-		size.Commits, size.Rows = size.Commits+1, size.Rows+1+stateRows(a) // one for the agenda
+		size.Commits, size.Rows = size.Commits+1, size.Rows+1+a.stateRows() // one for the agenda
 	}
 	size.own = len(t.State) - len(s.state)
 	if t.Reply != nil {
@@ -299,7 +299,7 @@ func (a *Actor) add(s *stage, t Delta, size Size) {
 	case t.Reply == nil:
 	case t.Call.Key != "":
 		name := keyName(t.Method, t.Call.Key)
-		a.keys.remember(name, &statev1.KeyRow{Reply: t.Reply, Expires: expiry(a.journal.clock)})
+		a.keys.remember(name, &statev1.KeyRow{Reply: t.Reply, Expires: keyExpiry(a.journal.clock)})
 		s.keys = appendNew(s.keys, name)
 	default:
 		w := a.callers.window(t.Call.Session)

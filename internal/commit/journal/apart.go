@@ -21,12 +21,12 @@ const (
 )
 
 // isApart reports whether the next commit stores this state in a row.
-func isApart(a *Actor, encoded []byte) bool {
+func (a *Actor) isApart(encoded []byte) bool {
 	return len(a.bySequence) > 0 && len(encoded) >= minApart
 }
 
 // stateRows returns how many rows putState may change.
-func stateRows(a *Actor) int { return min(len(a.bySequence), 1) }
+func (a *Actor) stateRows() int { return min(len(a.bySequence), 1) }
 
 // withoutState returns a record without its state, if that is in a row.
 func withoutState(r *statev1.ActorRecord, apart bool) *statev1.ActorRecord {
@@ -37,8 +37,8 @@ func withoutState(r *statev1.ActorRecord, apart bool) *statev1.ActorRecord {
 }
 
 // putState adds the row with the state to a commit if that has changed, or removes it.
-func putState(a *Actor, c *state.Commit, encoded []byte) {
-	switch apart := isApart(a, encoded); {
+func (a *Actor) putState(c *state.Commit, encoded []byte) {
+	switch apart := a.isApart(encoded); {
 	case apart && !(a.apart && bytes.Equal(encoded, a.state)):
 		c.Put = append(c.Put, state.Row{Name: StateRow, Value: encoded})
 	case !apart && a.apart:

@@ -56,7 +56,7 @@ func (a *Actor) encode(s *stage) (state.Commit, []byte, error) {
 		return c, nil, notEncoded(err)
 	}
 	if s.cleared || len(s.changes) > 0 {
-		if err := itemRows(s, &c); err != nil {
+		if err := s.addItemRows(&c); err != nil {
 			return c, nil, notEncoded(err)
 		}
 	}
@@ -65,8 +65,8 @@ func (a *Actor) encode(s *stage) (state.Commit, []byte, error) {
 	}
 	record := a.record(id, s.state, s.used)
 	if a.apart || len(a.bySequence) > 0 {
-		putState(a, &c, s.state)
-		record = withoutState(record, isApart(a, s.state))
+		a.putState(&c, s.state)
+		record = withoutState(record, a.isApart(s.state))
 	}
 	if c.Record, err = proto.Marshal(record); err != nil {
 		return c, nil, notEncoded(err)
@@ -115,8 +115,8 @@ func (a *Actor) replyRows(s *stage) (rows []state.Row, err error) {
 	return rows, nil
 }
 
-// itemRows adds the changes of items to a commit.
-func itemRows(s *stage, c *state.Commit) error {
+// addItemRows adds the changes of items to a commit.
+func (s *stage) addItemRows(c *state.Commit) error {
 	if s.cleared {
 		c.DeletePrefixes = clearedRows()
 	}
@@ -165,7 +165,7 @@ func (a *Actor) sweep(c *state.Commit, rows, bytes int) {
 // applied makes a commit the base of the next one, before it is stored. After a failure, the actor is loaded again.
 func (a *Actor) applied(c state.Commit) {
 	a.version++
-	a.state, a.apart = a.staged.state, isApart(a, a.staged.state)
+	a.state, a.apart = a.staged.state, a.isApart(a.staged.state)
 	a.life.used = a.staged.used
 	a.index.stored = a.index.entries(a.state)
 	if len(a.index.unclaimed) > 0 {

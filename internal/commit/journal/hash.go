@@ -18,7 +18,7 @@ func RequestHash(method string, req proto.Message) ([]byte, error) {
 		return nil, err
 	}
 	if req != nil && len(req.ProtoReflect().GetUnknown()) > 0 {
-		b = byNumber(b)
+		b = sortFields(b)
 	}
 	h := sha256.New()
 	h.Write(append([]byte(method), 0))
@@ -26,8 +26,8 @@ func RequestHash(method string, req proto.Message) ([]byte, error) {
 	return h.Sum(nil)[:16], nil
 }
 
-// byNumber sorts the fields of an encoded message by their numbers.
-func byNumber(b []byte) []byte {
+// sortFields sorts the fields of an encoded message by their numbers.
+func sortFields(b []byte) []byte {
 	type field struct {
 		number protowire.Number
 		bytes  []byte

@@ -59,27 +59,27 @@ func (c Change) IsAboutSame(other Change) bool {
 
 // PutOutbox stores a message to another actor. The receiver identifies the message by its sequence.
 func PutOutbox(sequence uint64, row *statev1.StoredTask) Change {
-	return Change{numbered(outboxRow, sequence), row}
+	return Change{numberedName(outboxRow, sequence), row}
 }
 
 // RemoveOutbox removes a message that was delivered or has become a dead letter.
-func RemoveOutbox(sequence uint64) Change { return Change{name: numbered(outboxRow, sequence)} }
+func RemoveOutbox(sequence uint64) Change { return Change{name: numberedName(outboxRow, sequence)} }
 
 // PutInbox stores a message that the actor must handle.
 func PutInbox(sequence uint64, row *statev1.StoredTask) Change {
-	return Change{numbered(inboxRow, sequence), row}
+	return Change{numberedName(inboxRow, sequence), row}
 }
 
 // RemoveInbox removes a message that was handled or has become a dead letter.
-func RemoveInbox(sequence uint64) Change { return Change{name: numbered(inboxRow, sequence)} }
+func RemoveInbox(sequence uint64) Change { return Change{name: numberedName(inboxRow, sequence)} }
 
 // PutDead stores a dead letter.
 func PutDead(sequence uint64, row *statev1.StoredTask) Change {
-	return Change{numbered(deadRow, sequence), row}
+	return Change{numberedName(deadRow, sequence), row}
 }
 
 // RemoveDead removes a dead letter.
-func RemoveDead(sequence uint64) Change { return Change{name: numbered(deadRow, sequence)} }
+func RemoveDead(sequence uint64) Change { return Change{name: numberedName(deadRow, sequence)} }
 
 // PutTimer sets a timer, and replaces a timer with the same name. It removes the timer if row is nil.
 func PutTimer(name string, row *statev1.StoredTask) Change { return Change{timerRow + name, row} }
@@ -87,7 +87,7 @@ func PutTimer(name string, row *statev1.StoredTask) Change { return Change{timer
 // RemoveTimer removes a timer.
 func RemoveTimer(name string) Change { return Change{name: timerRow + name} }
 
-func numbered(prefix string, sequence uint64) string {
+func numberedName(prefix string, sequence uint64) string {
 	return string(binary.BigEndian.AppendUint64([]byte(prefix), sequence))
 }
 
@@ -96,7 +96,7 @@ func (it *items) apply(c Change) {
 	it.reorder(c)
 	prefix, rest := c.name[:2], c.name[2:]
 	if table := it.table(prefix); table != nil {
-		*table = assign(it, *table, number(rest), c.row)
+		*table = assignRow(it, *table, numberInName(rest), c.row)
 	}
 	switch prefix {
 	case deadRow:
@@ -107,15 +107,15 @@ func (it *items) apply(c Change) {
 		if IsPaused(it.timers[rest]) {
 			it.paused--
 		}
-		it.timers = assign(it, it.timers, rest, c.row)
+		it.timers = assignRow(it, it.timers, rest, c.row)
 		if IsPaused(c.row) {
 			it.paused++
 		}
 		if c.row != nil {
-			it.due.set(tick{wake(c.row), rest}, it.wakeOf, len(it.timers))
+			it.due.set(tick{wakeTime(c.row), rest}, it.wakeOf, len(it.timers))
 		}
 	case stepRow:
-		setStep(it, rest, c.row)
+		it.setStep(rest, c.row)
 	case unfinishedRow:
 		it.unfinished = nil
 	}
@@ -142,7 +142,7 @@ func (it *items) table(prefix string) *map[uint64]*statev1.StoredTask {
 func (it *items) row(name string) *statev1.StoredTask {
 	switch prefix, rest := name[:2], name[2:]; {
 	case it.table(prefix) != nil:
-		return (*it.table(prefix))[number(rest)]
+		return (*it.table(prefix))[numberInName(rest)]
 	case prefix == stepRow:
 		return it.step(rest)
 	default:
@@ -150,8 +150,8 @@ func (it *items) row(name string) *statev1.StoredTask {
 	}
 }
 
-// assign puts a row into a table, or removes the row if row is nil.
-func assign[K comparable](it *items, table map[K]*statev1.StoredTask, key K,
+// assignRow puts a row into a table, or removes the row if row is nil.
+func assignRow[K comparable](it *items, table map[K]*statev1.StoredTask, key K,
 	row *statev1.StoredTask) map[K]*statev1.StoredTask {
 	if old, ok := table[key]; ok {
 		it.bytes -= proto.Size(old)
@@ -168,7 +168,7 @@ func assign[K comparable](it *items, table map[K]*statev1.StoredTask, key K,
 	return table
 }
 
-func number(name string) uint64 { return binary.BigEndian.Uint64([]byte(name)) }
+func numberInName(name string) uint64 { return binary.BigEndian.Uint64([]byte(name)) }
 
 // clearedRows returns the prefixes of the rows that Delta.Clear removes.
 func clearedRows() []string { return []string{timerRow, deadRow, processRow, stepRow, pastRow} }
@@ -194,7 +194,7 @@ func (it *items) clearable() []string {
 	}
 	for _, prefix := range []string{deadRow, processRow, pastRow} {
 		for sequence := range *it.table(prefix) {
-			names = append(names, numbered(prefix, sequence))
+			names = append(names, numberedName(prefix, sequence))
 		}
 	}
 	for process := range it.steps {
@@ -268,7 +268,7 @@ const AtOnce = 1
 // wakeOf returns the time at which a timer is due or retried, or 0 if there is no timer with this name.
 func (it *items) wakeOf(name string) int64 {
 	if row, ok := it.timers[name]; ok {
-		return wake(row)
+		return wakeTime(row)
 	}
 	return 0
 }
@@ -285,15 +285,15 @@ func (it *items) retries(inbox bool) *schedule {
 // meaning as for retries.
 func (it *items) retryOf(inbox bool) func(name string) int64 {
 	return func(name string) int64 {
-		if row := it.dead[number(name)]; row.GetInbox() == inbox {
+		if row := it.dead[numberInName(name)]; row.GetInbox() == inbox {
 			return row.GetRetry().GetRetryNanos()
 		}
 		return 0
 	}
 }
 
-// wake returns the time at which a timer is due or retried.
-func wake(row *statev1.StoredTask) int64 {
+// wakeTime returns the time at which a timer is due or retried.
+func wakeTime(row *statev1.StoredTask) int64 {
 	return max(row.GetDueNanos(), row.GetRetry().GetRetryNanos())
 }
 
@@ -418,7 +418,7 @@ func (it *items) Retry(now int64, inbox bool) (sequence uint64, row *statev1.Sto
 	if at == 0 || at > now {
 		return 0, nil, at
 	}
-	sequence = number((*c)[0].name)
+	sequence = numberInName((*c)[0].name)
 	if !inbox {
 		heap.Pop(c)
 	}

@@ -82,8 +82,8 @@ func (k *keys) expire(clock Clock) (rows []string) {
 	return rows
 }
 
-// expiry returns the expiry time of a key that is stored now, in seconds of the clock.
-func expiry(clock Clock) int64 {
+// keyExpiry returns the expiry time of a key that is stored now, in seconds of the clock.
+func keyExpiry(clock Clock) int64 {
 	return (clock.Elapsed() + int64(KeyRetention+time.Second-1)) / int64(time.Second)
 }
 

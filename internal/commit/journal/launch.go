@@ -128,7 +128,7 @@ func (l *Launched) addOthers(with, reads []state.Commit) error {
 // in the search for an unknown outcome, but not the write itself.
 func (l *Launched) Write(contexts []context.Context) error {
 	if len(l.claims) > 0 {
-		if err := prepareClaims(l.journal, l.claims); err != nil {
+		if err := l.journal.prepareClaims(l.claims); err != nil {
 			return err
 		}
 	}
@@ -170,7 +170,7 @@ func (l *Launched) write(overdue bool) error {
 }
 
 // prepareClaims makes the node and the store accept claims.
-func prepareClaims(j *Journal, all []claim) error {
+func (j *Journal) prepareClaims(all []claim) error {
 	ctx, cancel := context.WithTimeout(j.ctx, writeTimeout)
 	defer cancel()
 	for i := 0; i < len(all) && j.Unique.Admit != nil; i++ {

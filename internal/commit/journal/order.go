@@ -90,12 +90,12 @@ func (p *processes) WaitsForTurn(method, timer string) bool {
 func (it *items) reorder(c Change) {
 	switch prefix, rest := c.name[:2], c.name[2:]; prefix {
 	case inboxRow:
-		it.received.set(number(rest), c.row != nil)
+		it.received.set(numberInName(rest), c.row != nil)
 	case processRow:
-		it.lineUp(number(rest), it.bySequence[number(rest)], c.row)
+		it.lineUp(numberInName(rest), it.bySequence[numberInName(rest)], c.row)
 	case timerRow:
 	case deadRow:
-		if it.dead[number(rest)].GetStartedNanos() != 0 {
+		if it.dead[numberInName(rest)].GetStartedNanos() != 0 {
 			it.stopped--
 		}
 		if c.row.GetStartedNanos() != 0 {

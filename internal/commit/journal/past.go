@@ -16,7 +16,7 @@ const MaxPast = 100
 
 // PutPast stores what remains of a process after its end.
 func PutPast(sequence uint64, row *statev1.StoredTask) Change {
-	return Change{numbered(pastRow, sequence), row}
+	return Change{numberedName(pastRow, sequence), row}
 }
 
 // Past returns the ended processes, ordered by start.
@@ -41,7 +41,7 @@ func (p *processes) ForgetPast(now int64, most int) (changes []Change) {
 			break
 		}
 		left--
-		changes = append(changes, Change{name: numbered(pastRow, sequence)})
+		changes = append(changes, Change{name: numberedName(pastRow, sequence)})
 	}
 	return changes
 }

@@ -58,7 +58,7 @@ func (a *Actor) Prepare(t Delta) (Prepared, error) {
 	}
 	for _, c := range t.Changes {
 		if removesSteps(c.name) {
-			changed = append(changed, a.items.stepRows(number(c.name[len(stepRow):]))...)
+			changed = append(changed, a.items.stepRows(numberInName(c.name[len(stepRow):]))...)
 			continue
 		}
 		changed = append(changed, c.name)

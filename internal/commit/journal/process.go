@@ -30,25 +30,25 @@ type processes struct {
 
 // PutProcess stores a process that has started, or changes its row.
 func PutProcess(sequence uint64, row *statev1.StoredTask) Change {
-	return Change{numbered(processRow, sequence), row}
+	return Change{numberedName(processRow, sequence), row}
 }
 
 // RemoveProcess removes a process, but not its steps.
-func RemoveProcess(sequence uint64) Change { return Change{name: numbered(processRow, sequence)} }
+func RemoveProcess(sequence uint64) Change { return Change{name: numberedName(processRow, sequence)} }
 
 // PutStep stores a step of a process. The name is not empty.
 func PutStep(process uint64, name string, row *statev1.StoredTask) Change {
-	return Change{numbered(stepRow, process) + name, row}
+	return Change{numberedName(stepRow, process) + name, row}
 }
 
 // RemoveStep removes a step, so that it runs again.
 func RemoveStep(process uint64, name string) Change {
-	return Change{name: numbered(stepRow, process) + name}
+	return Change{name: numberedName(stepRow, process) + name}
 }
 
 // RemoveSteps removes all steps of a process. It counts as one row, however many steps there are. A turn with this change
 // has no other one about steps of the process.
-func RemoveSteps(process uint64) Change { return Change{name: numbered(stepRow, process)} }
+func RemoveSteps(process uint64) Change { return Change{name: numberedName(stepRow, process)} }
 
 // removesSteps reports whether the name of a changed row stands for all steps of a process.
 func removesSteps(name string) bool {
@@ -56,21 +56,21 @@ func removesSteps(name string) bool {
 }
 
 // splitStep returns the parts of the name of a step's row, without the prefix.
-func splitStep(rest string) (process uint64, name string) { return number(rest), rest[8:] }
+func splitStep(rest string) (process uint64, name string) { return numberInName(rest), rest[8:] }
 
 // setStep puts or removes a step, or removes all steps if the name is empty.
-func setStep(it *items, rest string, row *statev1.StoredTask) {
+func (it *items) setStep(rest string, row *statev1.StoredTask) {
 	process, name := splitStep(rest)
 	p := &it.processes
 	if name == "" {
 		for each := range p.steps[process] {
-			assign(it, p.steps[process], each, nil)
+			assignRow(it, p.steps[process], each, nil)
 		}
 	} else {
 		if p.steps == nil {
 			p.steps = make(map[uint64]map[string]*statev1.StoredTask)
 		}
-		p.steps[process] = assign(it, p.steps[process], name, row)
+		p.steps[process] = assignRow(it, p.steps[process], name, row)
 	}
 	if len(p.steps[process]) == 0 {
 		delete(p.steps, process)
@@ -86,7 +86,7 @@ func (p *processes) step(rest string) *statev1.StoredTask {
 // stepRows returns the names of the rows with the steps of a process.
 func (p *processes) stepRows(process uint64) (names []string) {
 	for name := range p.steps[process] {
-		names = append(names, numbered(stepRow, process)+name)
+		names = append(names, numberedName(stepRow, process)+name)
 	}
 	return names
 }

@@ -91,15 +91,15 @@ func (c *Copy) Work(idle int64) Work {
 	c.items.eachPlanned(func(at int64, row *statev1.StoredTask) {
 		if w.Due = min(w.Due, at); at != 0 && at == row.GetRetry().GetRetryNanos() && !IsPaused(row) {
 			w.Retries++
-			at = nanos.Add(at, lateness(row, idle))
+			at = nanos.Add(at, retryLateness(row, idle))
 		}
 		w.Latest = min(w.Latest, at)
 	})
 	return w
 }
 
-// lateness returns how late the retry of a row is in Work.Latest.
-func lateness(row *statev1.StoredTask, idle int64) time.Duration {
+// retryLateness returns how late the retry of a row is in Work.Latest.
+func retryLateness(row *statev1.StoredTask, idle int64) time.Duration {
 	t := row.GetRetry()
 	since := t.GetRetryNanos() - idle - t.GetFirstNanos()
 	if t.GetFirstNanos() == 0 { // an operator has set the time
@@ -127,7 +127,7 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 		first([3]string{2: row.GetSender()}, row)
 	}
 	for _, row := range it.timers {
-		f(wake(row), row)
+		f(wakeTime(row), row)
 	}
 	for _, row := range it.dead {
 		if at := row.GetRetry().GetRetryNanos(); at != 0 {

@@ -73,7 +73,7 @@ func (v *View) Add(parts []Part, limits state.Limits) error {
 	}
 	commits, rows, bytes := len(all), 0, 0
 	for _, p := range all {
-		commits += claims(p.Commit)
+		commits += countClaims(p.Commit)
 		rows, bytes = rows+p.Commit.RowCount(), bytes+p.Commit.Size()
 	}
 	if commits > limits.Commits || rows > limits.Rows || bytes > limits.Bytes {
@@ -84,8 +84,8 @@ func (v *View) Add(parts []Part, limits state.Limits) error {
 	return nil
 }
 
-// claims returns how many commits more the journal needs, because an actor takes or releases values of unique fields.
-func claims(c state.Commit) (n int) {
+// countClaims returns how many commits more the journal needs, because an actor takes or releases values of unique fields.
+func countClaims(c state.Commit) (n int) {
 	for _, entries := range [][]state.IndexEntry{c.PutIndex, c.DeleteIndex} {
 		for _, e := range entries {
 			if e.IsUnique() {

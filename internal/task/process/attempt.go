@@ -87,7 +87,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		span.EndWith(err)
 	}()
 	returned := make(chan outcome, 1)
-	go runStep(r, returned, func() ([]byte, error) { return f(ctx, key) })
+	go r.runStep(returned, func() ([]byte, error) { return f(ctx, key) })
 	select {
 	case o := <-returned:
 		return o.value, o.err
@@ -106,7 +106,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 // runStep runs the function of a step, and gives its place back. identify finds it by its name.
 //
 //go:noinline
-func runStep(r *Run, returned chan<- outcome, f func() ([]byte, error)) {
+func (r *Run) runStep(returned chan<- outcome, f func() ([]byte, error)) {
 	o := outcome{err: errors.New("it has ended its goroutine without a result")}
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -175,7 +175,7 @@ func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 			return nil, tooLarge(s.name, value)
 		}
 		ended = s.ended(value, nil)
-		return r.progress(a, row, s.name, ended)
+		return r.progressChanges(a, row, s.name, ended)
 	})
 	if err != nil { // after errStopped, the turn may still run
 		return s.conclude(nil, err)

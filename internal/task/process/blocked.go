@@ -55,7 +55,7 @@ func (r *Run) lingers(site uint32) bool {
 	}
 	found := false
 	for label, record := range labelledGoroutines {
-		found = found || label == r.label && !strings.Contains(record, "/internal/task/process.runCode")
+		found = found || label == r.label && !strings.Contains(record, "/internal/task/process.(*Branch).runCode")
 	}
 	r.process.lingering[site] = had || found
 	return found

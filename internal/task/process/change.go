@@ -52,7 +52,7 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 		return nil, rpc.FailedPrecondition("the process %d has not stopped before an unknown step, so there is nothing to allow", number)
 	}
 	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
-	changes := []journal.Change{journal.PutProcess(number, restarted(row, latestPlace(number, j)))}
+	changes := []journal.Change{journal.PutProcess(number, restartedRow(row, latestPlace(number, j)))}
 	if j.Dead(number) != nil {
 		changes = append(changes, journal.RemoveDead(number))
 	}
@@ -63,13 +63,13 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 // again, although later steps may be stored.
 func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journal.Change {
 	if failed := dead.GetFailedStep(); failed != "" {
-		return []journal.Change{journal.PutProcess(number, restarted(dead, latestPlace(number, j))), journal.RemoveStep(number, failed)}
+		return []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j))), journal.RemoveStep(number, failed)}
 	}
-	return []journal.Change{journal.PutProcess(number, restarted(dead, dead.GetAllowedNanos()))}
+	return []journal.Change{journal.PutProcess(number, restartedRow(dead, dead.GetAllowedNanos()))}
 }
 
-// restarted returns the row of a process without its failures. New steps may run before the places up to allowed.
-func restarted(row *statev1.StoredTask, allowed int64) *statev1.StoredTask {
+// restartedRow returns the row of a process without its failures. New steps may run before the places up to allowed.
+func restartedRow(row *statev1.StoredTask, allowed int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(), AllowedNanos: allowed}
 }
 

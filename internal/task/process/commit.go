@@ -25,7 +25,7 @@ func (s *step) store(value []byte, failure *statev1.Failure) bool {
 		var ended *statev1.Step
 		err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 			ended = s.ended(value, failure)
-			return r.progress(a, row, s.name, ended)
+			return r.progressChanges(a, row, s.name, ended)
 		})
 		switch {
 		case err == nil:
@@ -56,9 +56,9 @@ func (s *step) save(row *statev1.Step) {
 	s.row, s.run.unsaved[s.name] = row, row
 }
 
-// progress returns the changes that store a step. They also forget the failures of earlier runs. It returns an error if the
+// progressChanges returns the changes that store a step. They also forget the failures of earlier runs. It returns an error if the
 // actor has no room for the step.
-func (r *Run) progress(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) ([]journal.Change, error) {
+func (r *Run) progressChanges(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) ([]journal.Change, error) {
 	if err := a.Room(proto.Size(s)); err != nil {
 		return nil, Mistake("the result of the step %q cannot be stored: %w", name, err)
 	}
@@ -71,8 +71,8 @@ func (r *Run) progress(a Actor, row *statev1.StoredTask, name string, s *statev1
 	return append(changes, journal.PutProcess(r.process.number, next)), nil
 }
 
-// awake returns the row of a process that runs, to store unsaved steps with it.
-func (r *Run) awake(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+// awakeChanges returns the row of a process that runs, to store unsaved steps with it.
+func (r *Run) awakeChanges(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 	next := proto.CloneOf(row)
 	next.WaitsNanos = 0
 	return []journal.Change{journal.PutProcess(r.process.number, next)}, nil
@@ -96,7 +96,7 @@ func (r *Run) commit(step string, f changer) error {
 		if isAll {
 			return r.commitWith(unsaved, step, f)
 		}
-		if err := r.commitWith(unsaved, "", r.awake); err != nil {
+		if err := r.commitWith(unsaved, "", r.awakeChanges); err != nil {
 			return err
 		}
 	}

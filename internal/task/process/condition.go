@@ -209,7 +209,7 @@ func (s *search) end() {
 // changed the state waits for it, since the next turn may take the change back.
 func (p *process) searchConditions(a Actor) {
 	row, steps := a.Process(p.number), a.Steps(p.number)
-	r := newRun(p, row, steps)
+	r := p.newRun(row, steps)
 	r.search = &search{missing: make(map[string]bool), done: make(chan struct{})}
 	p.mu.Lock()
 	for name, c := range p.conditions {
@@ -237,8 +237,8 @@ func (p *process) searchConditions(a Actor) {
 	}
 }
 
-// found passes the condition of a wait from a search to its process.
-func (r *Run) found(c *condition) {
+// reportCondition passes the condition of a wait from a search to its process.
+func (r *Run) reportCondition(c *condition) {
 	p := r.process
 	p.mu.Lock()
 	if old := p.conditions[c.name]; old != nil {

@@ -58,8 +58,8 @@ func (b *Branch) lost() <-chan struct{} {
 
 func (b *Branch) isLost() bool { return b.over != nil && b.over.Err() != nil }
 
-// pass notes the result of a step. A wait whose time is over has got it at its due time, also if no node ran then. r.mu is held.
-func (b *Branch) pass(s *statev1.Step) {
+// noteResult notes the result of a step. A wait whose time is over has got it at its due time, also if no node ran then. r.mu is held.
+func (b *Branch) noteResult(s *statev1.Step) {
 	if s.GetElapsed() || s.GetKind() == statev1.Step_KIND_SLEEP {
 		b.last = max(b.last, s.GetDueNanos())
 	} else if s.GetKind() != statev1.Step_KIND_MARK {
@@ -74,7 +74,7 @@ func (s *step) drop() {
 	r.failing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s })
 	if r.over == nil && s.row.GetDueNanos() != 0 && s.row.GetEndedNanos() == 0 {
 		row := proto.CloneOf(s.row)
-		row.EndedNanos, row.Elapsed = r.tick(), true
+		row.EndedNanos, row.Elapsed = r.nextTime(), true
 		r.unsaved[s.name] = row
 	}
 }
@@ -124,7 +124,7 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 	r.mu.Unlock()
 	for i, f := range branches {
 		all[i] = &Branch{run: r, ctx: ctx, first: s.name, index: uint32(i), over: over}
-		go runBranch(all[i], f, ended)
+		go all[i].runBranch(f, ended)
 	}
 	var chosen *Branch
 	select {
@@ -184,7 +184,7 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 // runBranch runs a branch of First. identify finds it by its name.
 //
 //go:noinline
-func runBranch(b *Branch, f func(*Branch) error, ended chan<- struct{}) {
+func (b *Branch) runBranch(f func(*Branch) error, ended chan<- struct{}) {
 	r := b.run
 	var result error
 	hasReturned := false

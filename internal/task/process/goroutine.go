@@ -74,11 +74,11 @@ func identify() (c caller) {
 // roleOf returns the role of a goroutine that runs the function with this name.
 func roleOf(function string) role {
 	switch name := function[strings.LastIndexByte(function, '/')+1:]; {
-	case name == "process.runCode":
+	case name == "process.(*Branch).runCode":
 		return inCode
-	case name == "process.runBranch":
+	case name == "process.(*Branch).runBranch":
 		return inBranch
-	case name == "process.runStep":
+	case name == "process.(*Run).runStep":
 		return inStep
 	case name == "process.runInTurn":
 		return inTurn
@@ -148,8 +148,8 @@ func (g *goroutines) noteSpawned() {
 	g.mayHaveSpawned = g.mayHaveSpawned || goroutinesCreated() != g.created
 }
 
-// meet notes the goroutine of a step.
-func (g *goroutines) meet(c caller) {
+// noteCaller notes the goroutine of a step.
+func (g *goroutines) noteCaller(c caller) {
 	if c.role == inCode {
 		return
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
-// main runs the process until it ends, fails, or only waits, and stores which of them.
-func (p *process) main() {
+// runAndConclude runs the process until it ends, fails, or only waits, and stores which of them.
+func (p *process) runAndConclude() {
 	for {
 		r := p.run
 		err := r.execute()
@@ -58,7 +58,7 @@ func (p *process) leave(waits bool) {
 
 // replace replaces a run that has ended by the next one. It returns false if the process has ended meanwhile.
 func (p *process) replace(r *Run, l lessons) bool {
-	next := newRun(p, r.row, r.allSteps())
+	next := p.newRun(r.row, r.allSteps())
 	r.mu.Lock()
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
@@ -95,9 +95,9 @@ func (r *Run) conclude(end error) error {
 			case errDone:
 				changes = r.process.ended(r.process.number, row, steps, a.ForgetPast(), false)
 			case errWaits:
-				changes, err = r.sleeps(a, row, true)
+				changes, err = r.sleepChanges(a, row, true)
 			default:
-				changes, dead = r.failed(row, end)
+				changes, dead = r.failureChanges(row, end)
 			}
 			return changes, err
 		})
@@ -127,9 +127,9 @@ func (r *Run) allSteps() map[string]*statev1.Step {
 	return all
 }
 
-// failed returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
+// failureChanges returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
 // too. The steps of a dead letter stay, so that it can continue.
-func (r *Run) failed(row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
+func (r *Run) failureChanges(row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
 	p := r.process
 	r.method.Metrics.Failed()
 	next := outbox.AddTaskFailure(p.Clock, row, &outbox.FailedAttempt{Reason: cause.Error(), Timeout: time.Second})

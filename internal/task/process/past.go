@@ -13,8 +13,8 @@ import (
 // maxPastSteps is the maximum number of steps in the record of an ended process.
 const maxPastSteps = 50
 
-// past returns what remains of a process with these steps after its end: names and times, without the request and without results.
-func past(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int64) *statev1.StoredTask {
+// pastRow returns what remains of a process with these steps after its end: names and times, without the request and without results.
+func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int64) *statev1.StoredTask {
 	past := &statev1.PastProcess{EndedNanos: ended}
 	for _, name := range slices.SortedFunc(maps.Keys(steps), func(x, y string) int {
 		return cmp.Or(cmp.Compare(steps[x].GetBeganNanos(), steps[y].GetBeganNanos()), cmp.Compare(x, y))

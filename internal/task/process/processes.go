@@ -97,7 +97,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64) (next int64, 
 		switch {
 		case p != nil && p.run != nil:
 			run := p.run // it may have ended when everything is stored
-			ready = append(ready, func(error) { run.poke() })
+			ready = append(ready, func(error) { run.wakeWaits() })
 		case s.isDraining():
 		case at <= now && outbox.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && (s.Method(row.GetMessage().GetMethod()) == nil || !s.takePlace(key)):
@@ -152,7 +152,7 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 	if p == nil {
 		p = s.add(key, number, row, steps)
 	}
-	p.run = newRun(p, row, steps)
+	p.run = p.newRun(row, steps)
 	p.metrics.Add(1, -1)
 	s.running++
 	return func(err error) {
@@ -160,7 +160,7 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 			p.leave(false)
 			return
 		}
-		s.Go(p.main)
+		s.Go(p.runAndConclude)
 	}
 }
 
@@ -228,7 +228,7 @@ func (s *Processes) End(key string, cause error, numbers ...uint64) {
 func (s *Processes) ended(number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step, forget []journal.Change, cancelled bool) []journal.Change {
 	changes := append(forget, journal.RemoveProcess(number), journal.RemoveSteps(number))
 	if s.KeepsPast > 0 {
-		past := past(row, steps, s.Clock.Now())
+		past := pastRow(row, steps, s.Clock.Now())
 		past.Past.Cancelled = cancelled
 		changes = append(changes, journal.PutPast(number, past))
 	}
@@ -247,7 +247,7 @@ func (s *Processes) Forget(key string) {
 }
 
 // Rearm makes the runs that wait look at the clock, because the cluster's time has jumped.
-func (s *Processes) Rearm() { s.eachRun((*Run).poke) }
+func (s *Processes) Rearm() { s.eachRun((*Run).wakeWaits) }
 
 // eachRun calls f for each run, while it holds s.mu.
 func (s *Processes) eachRun(f func(*Run)) {

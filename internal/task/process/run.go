@@ -103,7 +103,7 @@ var (
 	errDone = errors.New("the process has ended")
 )
 
-func newRun(p *process, row *statev1.StoredTask, steps map[string]*statev1.Step) *Run {
+func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step) *Run {
 	r := &Run{process: p, method: p.Method(row.GetMessage().GetMethod()), row: row, steps: steps, stored: len(steps),
 		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]bool)}, active: make(map[*step]bool),
 		nudged: make(chan struct{}, 1), changed: make(chan struct{}), closed: make(chan struct{}), since: time.Now(),
@@ -122,7 +122,7 @@ func (r *Run) execute() error {
 	defer cancel()
 	r.own = 1
 	r.label, r.labelled = newLabel()
-	go runCode(&Branch{run: r, ctx: ctx})
+	go (&Branch{run: r, ctx: ctx}).runCode()
 	r.watch()
 	if final, ok := errors.AsType[*Final](r.over); ok && final.mistake { // other steps may wait for the one that cannot begin
 		cancel()
@@ -136,9 +136,9 @@ func (r *Run) execute() error {
 	case r.ctx.Err() != nil:
 		return errStopped
 	case r.over == errDone && r.hasSkipped() && r.doubts < maxDoubts:
-		return r.doubt()
+		return r.endAfterMiss()
 	case isUnknown:
-		return r.judge(unknown)
+		return r.endAtUnknown(unknown)
 	case !hasEnded && r.over == errWaits && !r.isPatient: // the next run ends its goroutines in another way
 		return again{lessons{isPatient: true}}
 	case !hasEnded && r.over == errWaits:
@@ -151,7 +151,7 @@ func (r *Run) execute() error {
 // runCode runs the code of a process. identify finds it by its name.
 //
 //go:noinline
-func runCode(b *Branch) {
+func (b *Branch) runCode() {
 	r := b.run
 	result := errors.New("the process has called runtime.Goexit: return an error instead")
 	defer func() {
@@ -212,8 +212,8 @@ func (r *Run) nudge() {
 	}
 }
 
-// tick returns the time for the begin or the end of a step. r.mu is held.
-func (r *Run) tick() int64 {
+// nextTime returns the time for the begin or the end of a step. r.mu is held.
+func (r *Run) nextTime() int64 {
 	r.latest = max(r.latest+1, r.process.Clock.Now())
 	return r.latest
 }

@@ -100,7 +100,7 @@ func (s *step) enter() error {
 		r.deferred = s
 		return errDeferred
 	}
-	r.meet(s.caller)
+	r.noteCaller(s.caller)
 	if r.over == nil {
 		if err := s.check(); err != nil {
 			r.finishLocked(err)
@@ -177,7 +177,7 @@ func (s *step) start() bool {
 		return false
 	}
 	isNew := s.row == nil
-	if s.began = r.tick(); isNew {
+	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.site, First: s.first, Branch: s.index}
 		if s.kind != statev1.Step_KIND_MARK { // it does not tell which stored steps are those of its goroutine
 			s.row.Strand = r.strandOf(s.caller, s.began)
@@ -192,7 +192,7 @@ func (s *step) start() bool {
 	r.isAsleep = false
 	s.setWorking(true)
 	r.mu.Unlock()
-	return !announces && !wakes || s.succeeded(r.commit("", r.awake))
+	return !announces && !wakes || s.succeeded(r.commit("", r.awakeChanges))
 }
 
 // isAttempted reports whether steps of a kind run a function that can fail.
@@ -227,7 +227,7 @@ func (s *step) ended(value []byte, failure *statev1.Failure) *statev1.Step {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	row := proto.CloneOf(s.row)
-	row.Value, row.Failure, row.EndedNanos = value, failure, r.tick()
+	row.Value, row.Failure, row.EndedNanos = value, failure, r.nextTime()
 	return row
 }
 
@@ -263,7 +263,7 @@ func (s *step) exit(ran bool) bool {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s.Branch.pass(s.row)
+	s.Branch.noteResult(s.row)
 	r.hasRefusal = r.hasRefusal || s.row.GetFailure() != nil && s.role.isOfProgram()
 	if !r.active[s] {
 		return true

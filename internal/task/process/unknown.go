@@ -14,7 +14,7 @@ import (
 // This file keeps new code from running steps in the past of a process.
 //
 // An unknown step does not run while the code may still reach a stored one. If no goroutine gets further, the run ends. The rest of
-// its code then runs without steps, and judge decides from what it reaches: the stored steps were removed, or they were only held up,
+// its code then runs without steps, and endAtUnknown decides from what it reaches: the stored steps were removed, or they were only held up,
 // or the process must stop.
 
 // stopped begins the reason of a process that has stopped before an unknown step.
@@ -33,8 +33,8 @@ const maxReruns, maxParallelReruns = 64, 3
 // misses them in every second run.
 const maxDoubts = 32
 
-// doubt returns the end of a run that has missed the latest stored steps, perhaps by chance. r.mu is held.
-func (r *Run) doubt() error {
+// endAfterMiss returns the end of a run that has missed the latest stored steps, perhaps by chance. r.mu is held.
+func (r *Run) endAfterMiss() error {
 	next := r.lessons
 	next.doubts++
 	return again{next}
@@ -189,8 +189,8 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 // isDecided reports whether the rest of the code can show nothing more. r.mu is held.
 func (u *unknownStep) isDecided() bool { return u.isUnclear || u.reached == len(u.blockers) }
 
-// judge returns how a run ends that has stopped before an unknown step. r.mu is held.
-func (r *Run) judge(u *unknownStep) error {
+// endAtUnknown returns how a run ends that has stopped before an unknown step. r.mu is held.
+func (r *Run) endAtUnknown(u *unknownStep) error {
 	wasHeld, isRenamed, isSameLoop := !u.isUnclear && u.reached == len(u.blockers), false, false
 	for name := range u.blockers {
 		isRenamed = isRenamed || r.steps[name].GetKind() == u.kind
@@ -200,7 +200,7 @@ func (r *Run) judge(u *unknownStep) error {
 	next := r.lessons
 	switch {
 	case isRemoved && r.doubts < maxDoubts:
-		return r.doubt()
+		return r.endAfterMiss()
 	case wasHeld, isRemoved, isSameLoop && r.reruns > 0 && !slices.Equal(r.unknown, u.all): // the same code has another order: a loop over a map
 		next.isAllowed = true
 	case HasStopped(r.row) && !r.hasProgressed: // the runs below were made before
@@ -239,7 +239,7 @@ func sortOf(k statev1.Step_Kind) string {
 func (s *step) resume() {
 	if r := s.run; r.isAllowed || placeOf(s.row) <= r.row.GetAllowedNanos() {
 		s.row = proto.CloneOf(s.row)
-		s.row.ResumedNanos = r.tick()
+		s.row.ResumedNanos = r.nextTime()
 		r.unsaved[s.name] = s.row
 	}
 }
@@ -259,7 +259,7 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		mayHavePassed := len(r.blockers(s)) > 0 || r.row.GetRetry().GetCrashes() > 0 && !r.hasProgressed
 		r.mu.Unlock()
 		s.save(s.ended(fmt.Append(nil, !mayHavePassed), nil))
-		return mayHavePassed || r.search != nil || s.succeeded(r.commit("", r.awake)) // so the answer stays after such a crash
+		return mayHavePassed || r.search != nil || s.succeeded(r.commit("", r.awakeChanges)) // so the answer stays after such a crash
 	})
 	return isNew
 }

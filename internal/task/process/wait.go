@@ -47,7 +47,7 @@ func (s *step) wait(limit Limit, check Check) bool {
 	}
 	c := &condition{name: s.name, row: s.row, check: check, run: r}
 	if r.search != nil {
-		r.found(c)
+		r.reportCondition(c)
 		return false
 	}
 	for {
@@ -55,7 +55,7 @@ func (s *step) wait(limit Limit, check Check) bool {
 		if ended, err := s.look(c); ended || err != nil {
 			return s.succeeded(err)
 		}
-		if !s.rest(changed) {
+		if !s.awaitChange(changed) {
 			return false
 		}
 	}
@@ -68,8 +68,8 @@ func (r *Run) changes() <-chan struct{} {
 	return r.changed
 }
 
-// poke makes the waits of the run look again.
-func (r *Run) poke() {
+// wakeWaits makes the waits of the run look again.
+func (r *Run) wakeWaits() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	close(r.changed)
@@ -97,16 +97,16 @@ func (s *step) look(c *condition) (bool, error) {
 		r.mu.Lock()
 		isAlone := len(r.unsaved) == 0 || len(r.unsaved) == 1 && r.unsaved[s.name] != nil
 		if ended != nil {
-			ended.EndedNanos = r.tick()
+			ended.EndedNanos = r.nextTime()
 		}
 		r.mu.Unlock()
 		if ended != nil {
-			return r.progress(a, row, s.name, ended)
+			return r.progressChanges(a, row, s.name, ended)
 		}
 		if p.register(c); isAlone {
 			return nil, nil
 		}
-		return r.awake(ctx, a, row) // the steps before it must not be stored after its result
+		return r.awakeChanges(ctx, a, row) // the steps before it must not be stored after its result
 	})
 	if err != nil || ended == nil {
 		return false, err
@@ -116,8 +116,8 @@ func (s *step) look(c *condition) (bool, error) {
 	return true, nil
 }
 
-// rest returns true when the wait has to look again, and false when its run or its branch has ended.
-func (s *step) rest(changed <-chan struct{}) bool {
+// awaitChange returns true when the wait has to look again, and false when its run or its branch has ended.
+func (s *step) awaitChange(changed <-chan struct{}) bool {
 	r := s.run
 	r.mu.Lock()
 	s.setWorking(false)
@@ -154,9 +154,9 @@ func (r *Run) nextDue() (next int64) {
 	return next
 }
 
-// sleeps returns the changes that store the waits of a process. If isIdle is true, nobody runs it before one of them has ended.
+// sleepChanges returns the changes that store the waits of a process. If isIdle is true, nobody runs it before one of them has ended.
 // It returns again if that has happened meanwhile.
-func (r *Run) sleeps(a Actor, row *statev1.StoredTask, isIdle bool) ([]journal.Change, error) {
+func (r *Run) sleepChanges(a Actor, row *statev1.StoredTask, isIdle bool) ([]journal.Change, error) {
 	p := r.process
 	waits := make(map[string]bool)
 	r.mu.Lock()

@@ -57,8 +57,8 @@ func (r *Run) watch() {
 	}
 }
 
-// graded returns one of three times: for a run that has one goroutine, that may have more, and that has more. r.mu is held.
-func (r *Run) graded(alone, unsure, parallel time.Duration) time.Duration {
+// byGoroutines returns one of three times: for a run that has one goroutine, that may have more, and that has more. r.mu is held.
+func (r *Run) byGoroutines(alone, unsure, parallel time.Duration) time.Duration {
 	switch {
 	case r.isParallel():
 		return parallel
@@ -89,10 +89,10 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 	case r.result != nil && r.hasForgotten():
 		r.finishLocked(errUnwaited)
 	case r.result != nil && r.working+len(r.queue)+len(r.failing) == 0: // goroutines that only wait are not needed any more
-		if hasPassed(r.graded(0, time.Millisecond, time.Millisecond), r.since) {
+		if hasPassed(r.byGoroutines(0, time.Millisecond, time.Millisecond), r.since) {
 			r.finishLocked(errDone)
 		}
-	case len(r.failing) > 0 && hasPassed(r.graded(0, startTime, shortHold), r.failing[0].failedAt),
+	case len(r.failing) > 0 && hasPassed(r.byGoroutines(0, startTime, shortHold), r.failing[0].failedAt),
 		len(r.failing) > 0 && isIdle && r.isRoutine() && hasPassed(startTime, r.since):
 		r.finishLocked(r.failing[0].failure)
 	case len(r.failing) == 0 && r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
@@ -102,16 +102,16 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		r.since = time.Now()
 		r.nudge()
 	case r.search != nil:
-		if r.search.isDone || isIdle && hasPassed(r.graded(0, shortHold, shortHold), r.since) {
+		if r.search.isDone || isIdle && hasPassed(r.byGoroutines(0, shortHold, shortHold), r.since) {
 			r.search.end()
 			if !r.hasForeign || hasPassed(longHold, r.since) { // its end would outdate the conditions
 				r.finishLocked(errWaits)
 			}
 		}
 	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
-	case hasPassed(r.graded(shortHold, longHold, longHold), r.since):
+	case hasPassed(r.byGoroutines(shortHold, longHold, longHold), r.since):
 		return pause, r.endIdle
-	case !r.isAsleep && hasPassed(r.graded(0, startTime, settleTime), r.since):
+	case !r.isAsleep && hasPassed(r.byGoroutines(0, startTime, settleTime), r.since):
 		if r.isAsleep = r.nextDue() > r.process.Clock.Now()+int64(shortHold); r.isAsleep {
 			return pause, r.fallAsleep
 		}
@@ -159,10 +159,10 @@ func (r *Run) fallAsleep() time.Duration {
 			return nil, nil
 		}
 		// A goroutine may only be slow, and nothing would wake it after a crash. But the time of a test cluster must go on.
-		return r.sleeps(a, row, isIdle || r.process.SkipsWaits)
+		return r.sleepChanges(a, row, isIdle || r.process.SkipsWaits)
 	})
 	if errors.As(err, new(again)) {
-		r.poke()
+		r.wakeWaits()
 	} else if err != nil {
 		r.finish(err)
 	}
@@ -211,7 +211,7 @@ func (r *Run) interrupt() {
 	}
 	r.mu.Unlock()
 	if found {
-		_ = r.commit("", r.awake) // the move must not fail because of that
+		_ = r.commit("", r.awakeChanges) // the move must not fail because of that
 	}
 }
 

@@ -67,8 +67,8 @@ func (n node) append(b []byte) []byte {
 	return append(b, n.text...)
 }
 
-// parse returns the first node in b, and the bytes after it.
-func parse(b []byte, depth int) (n node, rest []byte, ok bool) {
+// parseNode returns the first node in b, and the bytes after it.
+func parseNode(b []byte, depth int) (n node, rest []byte, ok bool) {
 	if len(b) < 2 || depth > 2*maxDepth {
 		return n, nil, false
 	}
@@ -82,7 +82,7 @@ func parse(b []byte, depth int) (n node, rest []byte, ok bool) {
 	}
 	for range length {
 		var part node
-		if part, b, ok = parse(b, depth+1); !ok {
+		if part, b, ok = parseNode(b, depth+1); !ok {
 			return n, nil, false
 		}
 		n.parts = append(n.parts, part)

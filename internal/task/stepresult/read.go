@@ -30,7 +30,7 @@ func (r *reader) read(n node, v reflect.Value) *refusal {
 	case n.kind == kindNil && slices.Contains([]reflect.Kind{reflect.Pointer, reflect.Interface, reflect.Slice, reflect.Map,
 		reflect.Func, reflect.Chan, reflect.UnsafePointer}, k):
 		return nil
-	case is[time.Time](t), is[*time.Location](t):
+	case isType[time.Time](t), isType[*time.Location](t):
 		return r.readTime(n, v)
 	case k == reflect.Pointer:
 		if n.kind == kindPointer && len(n.parts) == 1 {
@@ -167,7 +167,7 @@ func (r *reader) readStruct(n node, v reflect.Value) *refusal {
 }
 
 func readMessage(n node, v reflect.Value) *refusal {
-	if is[dynamicpb.Message](v.Type()) {
+	if isType[dynamicpb.Message](v.Type()) {
 		if n.kind != kindDynamic || len(n.parts) != 2 || descriptorOf(n.parts[0].text) == nil {
 			return misfit(v)
 		}
@@ -210,7 +210,7 @@ func (r *reader) readTime(n node, v reflect.Value) *refusal {
 		}
 		r.zones[name] = zone
 	}
-	if is[time.Time](v.Type()) {
+	if isType[time.Time](v.Type()) {
 		v.Set(reflect.ValueOf(time.Unix(seconds, nanos).In(zone)))
 	} else {
 		v.Set(reflect.ValueOf(zone))

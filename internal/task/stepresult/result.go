@@ -60,7 +60,7 @@ func decode(b []byte, v reflect.Value) error {
 		}
 		return checkJSON(b, v)
 	}
-	tree, rest, ok := parse(b, 0)
+	tree, rest, ok := parseNode(b, 0)
 	if !ok || len(rest) > 0 {
 		return errDamaged
 	}
@@ -90,17 +90,17 @@ func decodePlain(b []byte, v reflect.Value) error {
 }
 
 func marshalJSON(v reflect.Value) (b []byte, err error) {
-	defer catch(&err)
+	defer recoverAsError(&err)
 	return json.Marshal(v.Interface())
 }
 
 func unmarshalJSON(b []byte, v reflect.Value) (err error) {
-	defer catch(&err)
+	defer recoverAsError(&err)
 	return json.Unmarshal(b, v.Addr().Interface())
 }
 
-// catch makes an error of a panic in a method of the result. For example, a nil embedded pointer panics in MarshalJSON.
-func catch(err *error) {
+// recoverAsError makes an error of a panic in a method of the result. For example, a nil embedded pointer panics in MarshalJSON.
+func recoverAsError(err *error) {
 	if cause := recover(); cause != nil {
 		*err = fmt.Errorf("a method of the result panicked: %v", cause)
 	}

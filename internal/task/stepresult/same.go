@@ -98,7 +98,7 @@ func (c *comparison) sameElements(was, back reflect.Value, trusted bool) bool {
 func (c *comparison) sameStruct(was, back reflect.Value, trusted bool) bool {
 	t := was.Type()
 	switch {
-	case is[time.Time](t):
+	case isType[time.Time](t):
 		return sameTime(was.Interface().(time.Time), back.Interface().(time.Time))
 	case isMessage(t):
 		return proto.Equal(messageOf(was), messageOf(back))
@@ -130,10 +130,10 @@ func sameTime(was, back time.Time) bool {
 
 // saysEqual asks the method Equal, Cmp or Compare of a type. For example, a decimal has several forms of one number.
 func saysEqual(a, b reflect.Value) (equal bool) {
-	if is[big.Float](a.Type()) { // Cmp ignores the precision, which later calculations use
+	if isType[big.Float](a.Type()) { // Cmp ignores the precision, which later calculations use
 		return false
 	}
-	defer catch(new(error))
+	defer recoverAsError(new(error))
 	// The names are constants, because the linker otherwise keeps all methods of the program.
 	p := a.Addr()
 	for _, m := range []reflect.Value{p.MethodByName("Equal"), p.MethodByName("Cmp"), p.MethodByName("Compare")} {

@@ -61,7 +61,7 @@ func oldEncode(v reflect.Value) ([]byte, error) {
 
 // oldDecode is how v0.3.0 decodes them.
 func oldDecode(t reflect.Type, b []byte) (v reflect.Value, err error) {
-	defer catch(&err)
+	defer recoverAsError(&err)
 	v = reflect.New(t).Elem()
 	if m, ok := v.Interface().(proto.Message); ok {
 		m = m.ProtoReflect().New().Interface()

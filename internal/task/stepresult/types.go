@@ -16,16 +16,18 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 )
 
-func is[T any](t reflect.Type) bool { return t == reflect.TypeFor[T]() }
+func isType[T any](t reflect.Type) bool { return t == reflect.TypeFor[T]() }
 
-// has reports whether a pointer to t has the methods of I.
-func has[I any](t reflect.Type) bool { return reflect.PointerTo(t).Implements(reflect.TypeFor[I]()) }
+// implements reports whether a pointer to t has the methods of I.
+func implements[I any](t reflect.Type) bool {
+	return reflect.PointerTo(t).Implements(reflect.TypeFor[I]())
+}
 
 // embeds reports whether t may have the methods of I only from an embedded field. They know nothing of the other fields.
 func embeds[I any](t reflect.Type) bool {
 	if t.Kind() == reflect.Struct {
 		for f := range t.Fields() {
-			if f.Anonymous && (has[I](f.Type) || f.Type.Implements(reflect.TypeFor[I]())) {
+			if f.Anonymous && (implements[I](f.Type) || f.Type.Implements(reflect.TypeFor[I]())) {
 				return true
 			}
 		}
@@ -35,28 +37,28 @@ func embeds[I any](t reflect.Type) bool {
 
 // isMessage reports whether t is the struct of a message.
 func isMessage(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && has[proto.Message](t) && !embeds[proto.Message](t)
+	return t.Kind() == reflect.Struct && implements[proto.Message](t) && !embeds[proto.Message](t)
 }
 
 // isGenerated reports whether t is a pointer to a message that knows its descriptor.
 func isGenerated(t reflect.Type) bool {
-	return t.Kind() == reflect.Pointer && isMessage(t.Elem()) && !is[dynamicpb.Message](t.Elem())
+	return t.Kind() == reflect.Pointer && isMessage(t.Elem()) && !isType[dynamicpb.Message](t.Elem())
 }
 
 func messageOf(v reflect.Value) proto.Message { return v.Addr().Interface().(proto.Message) }
 
 // readsItself reports whether package json calls a method to read t.
 func readsItself(t reflect.Type) bool {
-	return has[json.Unmarshaler](t) || has[encoding.TextUnmarshaler](t)
+	return implements[json.Unmarshaler](t) || implements[encoding.TextUnmarshaler](t)
 }
 
 // encodesItself reports whether t has its own methods for both directions.
 func encodesItself(t reflect.Type) bool {
-	return readsItself(t) && (has[json.Marshaler](t) || has[encoding.TextMarshaler](t)) &&
+	return readsItself(t) && (implements[json.Marshaler](t) || implements[encoding.TextMarshaler](t)) &&
 		!embeds[json.Marshaler](t) && !embeds[encoding.TextMarshaler](t)
 }
 
-func isMutex(t reflect.Type) bool { return is[sync.Mutex](t) || is[sync.RWMutex](t) }
+func isMutex(t reflect.Type) bool { return isType[sync.Mutex](t) || isType[sync.RWMutex](t) }
 
 // A field is a field of a struct that belongs to a result.
 type field struct {
@@ -84,7 +86,7 @@ func (s *structs) fields(t reflect.Type) []field {
 	uses := make(map[string]int)
 	for i := range t.NumField() {
 		f := t.Field(i)
-		if f.Name == "_" || isMutex(f.Type) || is[sync.Once](f.Type) || is[sync.WaitGroup](f.Type) {
+		if f.Name == "_" || isMutex(f.Type) || isType[sync.Once](f.Type) || isType[sync.WaitGroup](f.Type) {
 			continue
 		}
 		tag := f.Tag.Get("json")

@@ -36,9 +36,9 @@ func (w *writer) write(v reflect.Value) (node, *refusal) {
 		return node{}, refuse("is in a result that is too large or too deep: return where the data are")
 	}
 	switch t := v.Type(); {
-	case is[time.Time](t):
+	case isType[time.Time](t):
 		return writeTime(v.Interface().(time.Time)), nil
-	case is[*time.Location](t) && !v.IsNil():
+	case isType[*time.Location](t) && !v.IsNil():
 		return writeTime(time.Unix(0, 0).In(v.Interface().(*time.Location))), nil
 	case isMessage(t):
 		return writeMessage(messageOf(v))
@@ -178,7 +178,7 @@ func (w *writer) writeStruct(v, back reflect.Value) (node, *refusal) {
 	if isMutex(t) {
 		return n, nil
 	}
-	if isHandle(t.PkgPath()) || is[time.Timer](t) || is[time.Ticker](t) {
+	if isHandle(t.PkgPath()) || isType[time.Timer](t) || isType[time.Ticker](t) {
 		if !v.IsZero() {
 			return n, refuse("is a %v, which has a meaning only in this run: %s", t, leaveOut)
 		}

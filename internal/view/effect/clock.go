@@ -33,8 +33,8 @@ func (c *clock) text(t time.Time) string {
 	if c.given[t.UnixNano()] {
 		return ""
 	}
-	d, ok := distance(t, c.began, c.ended)
-	if other, also := distance(t, c.began.Add(c.ahead), c.ended.Add(c.ahead)); also && (!ok || other.Abs() < d.Abs()) {
+	d, ok := roundDistance(t, c.began, c.ended)
+	if other, also := roundDistance(t, c.began.Add(c.ahead), c.ended.Add(c.ahead)); also && (!ok || other.Abs() < d.Abs()) {
 		d, ok = other, true
 	}
 	switch {
@@ -43,13 +43,13 @@ func (c *clock) text(t time.Time) string {
 	case d == 0:
 		return "now"
 	case d > 0:
-		return "now+" + span(d)
+		return "now+" + shortDuration(d)
 	}
-	return "now" + span(d)
+	return "now" + shortDuration(d)
 }
 
-// distance returns how far t is from a run, if that is a round duration.
-func distance(t, began, ended time.Time) (time.Duration, bool) {
+// roundDistance returns how far t is from a run, if that is a round duration.
+func roundDistance(t, began, ended time.Time) (time.Duration, bool) {
 	if t.Sub(ended).Abs() > longTime {
 		return 0, false
 	}
@@ -101,8 +101,8 @@ func (c *clock) string(s string) string {
 	return ""
 }
 
-// span returns a duration without zeros at its end, such as 24h.
-func span(d time.Duration) string {
+// shortDuration returns a duration without zeros at its end, such as 24h.
+func shortDuration(d time.Duration) string {
 	text := d.String()
 	for _, end := range []string{"m0s", "h0m"} {
 		if strings.HasSuffix(text, end) {

@@ -36,13 +36,13 @@ func (c *comparison) messages(path string, before, after protoreflect.Message) {
 		case f.IsList():
 			c.lists(name, f, b.List(), a.List())
 		default:
-			c.values(name, f, present(before, f), present(after, f))
+			c.values(name, f, presentValue(before, f), presentValue(after, f))
 		}
 	}
 }
 
-// present returns the value of a field. It is invalid if a field that can be absent is not set.
-func present(m protoreflect.Message, f protoreflect.FieldDescriptor) (v protoreflect.Value) {
+// presentValue returns the value of a field. It is invalid if a field that can be absent is not set.
+func presentValue(m protoreflect.Message, f protoreflect.FieldDescriptor) (v protoreflect.Value) {
 	if m.Has(f) || !f.HasPresence() {
 		return m.Get(f)
 	}
@@ -80,7 +80,7 @@ func (c *comparison) lists(name string, f protoreflect.FieldDescriptor, before, 
 		b, a = b-1, a-1
 	}
 	at := func(i int) string { return fmt.Sprintf("%s[%d]", name, i) }
-	if oldest := dropped(before, after); oldest > 0 && first < min(b, a) {
+	if oldest := countDropped(before, after); oldest > 0 && first < min(b, a) {
 		for i := range oldest {
 			c.values(at(i), f, before.Get(i), protoreflect.Value{})
 		}
@@ -103,8 +103,8 @@ func (c *comparison) lists(name string, f protoreflect.FieldDescriptor, before, 
 	}
 }
 
-// dropped returns how many elements a history has lost at its beginning, if it has otherwise only got new ones. If not, it returns 0.
-func dropped(before, after protoreflect.List) int {
+// countDropped returns how many elements a history has lost at its beginning, if it has otherwise only got new ones. If not, it returns 0.
+func countDropped(before, after protoreflect.List) int {
 	for n := 1; n < min(before.Len(), 16); n++ {
 		kept := 0
 		for n+kept < before.Len() && kept < after.Len() && before.Get(n+kept).Equal(after.Get(kept)) {

@@ -159,7 +159,7 @@ func (d *description) effect(hides bool, secrets secrets) *effectv1.Effect {
 		}
 		out := &effectv1.Actor{Kind: nameOf(a.kind), Key: a.key, IsDeleted: a.GetIsDeleted(), Publishes: a.GetPublishes(), Changes: c.changes}
 		for i, task := range a.GetTasks() {
-			out.Tasks = append(out.Tasks, describeTask(c.writer, task, a.receivers[i], secrets))
+			out.Tasks = append(out.Tasks, c.writer.describeTask(task, a.receivers[i], secrets))
 		}
 		if c.isIncomplete {
 			e.Refusal = "those of " + out.Kind + " have fields that this node does not know: try again when all nodes run one version"
@@ -171,10 +171,10 @@ func (d *description) effect(hides bool, secrets secrets) *effectv1.Effect {
 	return e
 }
 
-func describeTask(w *writer, shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
+func (w *writer) describeTask(shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
 	m := shown.GetMessage()
 	if m == nil {
-		return describeStatement(w, shown.GetStatement(), secrets)
+		return w.describeStatement(shown.GetStatement(), secrets)
 	}
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
 	if link.TaskKind(m.GetTask()) == link.TaskUnschedule {
@@ -199,16 +199,16 @@ func describeTask(w *writer, shown *linkv1.ShownTask, to receiver, secrets secre
 	case m.GetDueNanos() != 0:
 		t.Due = "at " + strings.Trim(w.string(time.Unix(0, m.GetDueNanos()).UTC().Format(time.RFC3339Nano)), `"`)
 	default:
-		t.Due = "in " + span(time.Duration(shown.GetAfterNanos()))
+		t.Due = "in " + shortDuration(time.Duration(shown.GetAfterNanos()))
 	}
 	if m.GetEveryNanos() != 0 {
-		t.Due += ", every " + span(time.Duration(m.GetEveryNanos()))
+		t.Due += ", every " + shortDuration(time.Duration(m.GetEveryNanos()))
 	}
 	return t
 }
 
 // describeStatement hides the arguments that contain a secret.
-func describeStatement(w *writer, s *linkv1.Statement, secrets secrets) *effectv1.Task {
+func (w *writer) describeStatement(s *linkv1.Statement, secrets secrets) *effectv1.Task {
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_STATEMENT, Sql: strings.ToValidUTF8(s.GetSql(), "?")}
 	for _, arg := range s.GetArgs() {
 		text := w.string(string(arg.GetValue()))

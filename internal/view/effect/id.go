@@ -26,7 +26,7 @@ import (
 type secret []byte
 
 // loadSecret returns the secret of the cluster, which the first node that needs it writes.
-func loadSecret(ctx context.Context, r *Runner) (secret, error) {
+func (r *Runner) loadSecret(ctx context.Context) (secret, error) {
 	if known := r.secret.Load(); known != nil {
 		return *known, nil
 	}
@@ -100,8 +100,8 @@ func (i id) approves(key secret, call []byte, whole *effectv1.Effect) bool {
 }
 
 // Cipher returns the cipher for requests that are stored until their approval. They may have hidden fields.
-func Cipher(ctx context.Context, r *Runner) (cipher.AEAD, error) {
-	s, err := loadSecret(ctx, r)
+func (r *Runner) Cipher(ctx context.Context) (cipher.AEAD, error) {
+	s, err := r.loadSecret(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -72,7 +72,7 @@ func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Conte
 	if name == "" {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the name of the calls is empty: use one that identifies them, such as a request number").Err()
 	}
-	key, err := loadSecret(ctx, r)
+	key, err := r.loadSecret(ctx)
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func Text(e *effectv1.Effect) string {
 	}
 	for _, a := range e.GetActors() {
 		b.WriteString(ActorName(a.GetKind(), a.GetKey()) + "\n")
-		for _, line := range lines(a) {
+		for _, line := range actorLines(a) {
 			b.WriteString("  " + line + "\n")
 		}
 	}
@@ -37,18 +37,18 @@ func ActorName(kind, key string) string {
 	if kind == "" {
 		return "an internal actor"
 	}
-	return kind + "/" + plain(key)
+	return kind + "/" + quoteUnlessWord(key)
 }
 
-// plain quotes a text unless it is one visible word.
-func plain(text string) string {
+// quoteUnlessWord quotes a text unless it is one visible word.
+func quoteUnlessWord(text string) string {
 	if quoted := strconv.Quote(text); len(quoted) != len(text)+2 || strings.Contains(text, " ") {
 		return quoted
 	}
 	return text
 }
 
-func lines(a *effectv1.Actor) (all []string) {
+func actorLines(a *effectv1.Actor) (all []string) {
 	if a.GetIsHidden() {
 		return []string{"changes, but you may not see how"}
 	}
@@ -82,9 +82,9 @@ func taskLine(t *effectv1.Task) string {
 	case effectv1.Task_TYPE_PROCESS:
 		return "starts the process " + call
 	case effectv1.Task_TYPE_SET_TIMER:
-		return "sets the timer " + plain(t.GetTimer()) + " " + t.GetDue() + ": " + call
+		return "sets the timer " + quoteUnlessWord(t.GetTimer()) + " " + t.GetDue() + ": " + call
 	case effectv1.Task_TYPE_REMOVE_TIMER:
-		return "removes the timer " + plain(t.GetTimer()) + " of " + call
+		return "removes the timer " + quoteUnlessWord(t.GetTimer()) + " of " + call
 	case effectv1.Task_TYPE_STATEMENT:
 		return "runs " + strconv.Quote(strings.Join(strings.Fields(t.GetSql()), " ")) + " with [" + strings.Join(t.GetArguments(), ", ") + "]"
 	}

@@ -82,7 +82,7 @@ type trial struct {
 
 // Try makes a call, and stores it if its effect is approved. Otherwise the effect in the result has an ID for the approval.
 func (r *Runner) Try(ctx context.Context, c Proposal) (TryResult, error) {
-	t, err := newTrial(ctx, r, c)
+	t, err := r.newTrial(ctx, c)
 	if err != nil {
 		return TryResult{}, err
 	}
@@ -112,12 +112,12 @@ func (r *Runner) Try(ctx context.Context, c Proposal) (TryResult, error) {
 	return t.result, nil
 }
 
-func newTrial(ctx context.Context, r *Runner, c Proposal) (t *trial, err error) {
+func (r *Runner) newTrial(ctx context.Context, c Proposal) (t *trial, err error) {
 	if c.Method.Streams() {
 		return nil, rpc.FailedPrecondition("%s replies with a stream, which has no preview", c.Method.Spec().Path()).WithCause(ErrNoPreview).Err()
 	}
 	t = &trial{Proposal: c, runner: r}
-	if t.key, err = loadSecret(ctx, r); err != nil {
+	if t.key, err = r.loadSecret(ctx); err != nil {
 		return nil, err
 	}
 	if t.approval, err = parseID(c.Approved); err != nil {
@@ -127,12 +127,12 @@ func newTrial(ctx context.Context, r *Runner, c Proposal) (t *trial, err error) 
 	if name == "" {
 		name = "id " + string(t.approval.name[:])
 	}
-	t.identity, err = Identity(c, name)
+	t.identity, err = c.Identity(name)
 	return t, err
 }
 
 // Identity returns a hash of a call, its principal and a name. It is the same on all nodes.
-func Identity(c Proposal, name string) ([]byte, error) {
+func (c Proposal) Identity(name string) ([]byte, error) {
 	request := dynamicpb.NewMessage(c.Request.ProtoReflect().Descriptor()) // generated code encodes fields in another order
 	if err := rpc.Recode(request, c.Request); err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request cannot be encoded: %v", err).Err()

@@ -105,7 +105,7 @@ func (w *writer) message(m protoreflect.Message) string {
 		return w.string(time.Unix(get(1).Int(), get(2).Int()).UTC().Format(time.RFC3339Nano))
 	case column.Duration:
 		if seconds := get(1).Int(); max(seconds, -seconds) < 1<<32 {
-			return `"` + span(time.Duration(seconds)*time.Second+time.Duration(get(2).Int())) + `"`
+			return `"` + shortDuration(time.Duration(seconds)*time.Second+time.Duration(get(2).Int())) + `"`
 		}
 	case "google.protobuf.Any":
 		return w.packed(get(1).String(), get(2).Bytes())

@@ -209,7 +209,7 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 		reply.Messages, reply.More = append(reply.Messages, a.GetMessages()...), reply.More || a.GetMore()
 		reply.SlowSteps = append(reply.SlowSteps, a.GetSlowSteps()...)
 	}
-	shorten(reply)
+	shortenFailing(reply)
 	return reply, nil
 }
 
@@ -262,7 +262,7 @@ func (c *Cluster) changeDeadLetters(
 		}
 		found, err := c.changeActor(ctx, l.GetKind(), l.GetKey(), link.Task{Kind: change, Sequence: l.GetId()})
 		if err != nil {
-			return n, partly(n, err)
+			return n, partialError(n, err)
 		}
 		if found == nil || *found {
 			n++
@@ -271,8 +271,8 @@ func (c *Cluster) changeDeadLetters(
 	return n, nil
 }
 
-// partly returns the error of a request that has changed n dead letters before.
-func partly(n uint32, err error) error {
+// partialError returns the error of a request that has changed n dead letters before.
+func partialError(n uint32, err error) error {
 	if n == 0 {
 		return err
 	}

@@ -29,7 +29,7 @@ func sortBusy(list []*adminv1.Actor) {
 		switch {
 		case a.GetWaitsFor() != nil:
 			return 2
-		case since(a) <= long || a.GetBlocks() > 0:
+		case busySince(a) <= long || a.GetBlocks() > 0:
 			return 0
 		case a.GetQueued() > 0:
 			return 1
@@ -38,10 +38,10 @@ func sortBusy(list []*adminv1.Actor) {
 	}
 	slices.SortFunc(list, func(x, y *adminv1.Actor) int {
 		if c := cmp.Or(cmp.Compare(rank(x), rank(y)), cmp.Compare(y.GetBlocks(), x.GetBlocks()),
-			cmp.Compare(y.GetQueued(), x.GetQueued()), cmp.Compare(since(x), since(y))); c != 0 {
+			cmp.Compare(y.GetQueued(), x.GetQueued()), cmp.Compare(busySince(x), busySince(y))); c != 0 {
 			return c
 		}
-		return strings.Compare(token(x.GetKind(), x.GetKey()), token(y.GetKind(), y.GetKey()))
+		return strings.Compare(actorToken(x.GetKind(), x.GetKey()), actorToken(y.GetKind(), y.GetKey()))
 	})
 }
 
@@ -52,7 +52,7 @@ type leftOut map[string]*adminv1.ActorWait
 func (l leftOut) add(actors []*adminv1.Actor) {
 	for _, a := range actors {
 		w := a.GetWaitsFor()
-		to := token(w.GetKind(), w.GetKey())
+		to := actorToken(w.GetKind(), w.GetKey())
 		if w != nil && l[to] == nil && len(l) < maxPage {
 			l[to] = w
 		}
@@ -66,9 +66,9 @@ func (l leftOut) add(actors []*adminv1.Actor) {
 func findCauses(list []*adminv1.Actor, omitted []*adminv1.ActorWait) {
 	byName := make(map[string]*adminv1.Actor, len(list))
 	for _, a := range list {
-		byName[token(a.GetKind(), a.GetKey())] = a
+		byName[actorToken(a.GetKind(), a.GetKey())] = a
 	}
-	awaited := func(w *adminv1.ActorWait) *adminv1.Actor { return byName[token(w.GetKind(), w.GetKey())] }
+	awaited := func(w *adminv1.ActorWait) *adminv1.Actor { return byName[actorToken(w.GetKind(), w.GetKey())] }
 	for _, a := range list {
 		w := a.GetWaitsFor()
 		if w == nil {
@@ -98,7 +98,7 @@ func findCauses(list []*adminv1.Actor, omitted []*adminv1.ActorWait) {
 	for _, a := range list {
 		if cause := end(a.GetWaitsFor()); cause != nil && cause != a {
 			a.Cause = &adminv1.ActorWait{Kind: cause.GetKind(), Key: cause.GetKey()}
-			count(cause, 1, timestamppb.New(time.Unix(0, since(a))))
+			count(cause, 1, timestamppb.New(time.Unix(0, busySince(a))))
 		}
 	}
 	for _, w := range omitted {

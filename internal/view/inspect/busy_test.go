@@ -40,7 +40,7 @@ func TestRareFailureStays(t *testing.T) {
 		r.Messages = append(r.Messages, &adminv1.FailingMessages{Count: 1, Since: ago(time.Hour),
 			Error: fmt.Sprintf("no parcel for %c%c%c", 'a'+i%26, 'a'+i/26%26, 'a'+i/676)})
 	}
-	shorten(r)
+	shortenFailing(r)
 	total := uint32(0)
 	for _, m := range r.GetMessages() {
 		total += m.GetCount() + m.GetLeftOut()

@@ -189,7 +189,7 @@ func (c *Cluster) ListActors(ctx context.Context, r *adminv1.ListActorsRequest) 
 	var unread *rpc.Failure
 	var reading sync.WaitGroup
 	if !r.GetBusy() && r.GetNode() == "" {
-		reading.Go(func() { stored, unread = storedActors(ctx, c, kinds, r) })
+		reading.Go(func() { stored, unread = c.storedActors(ctx, kinds, r) })
 	}
 	answers, missing := askAll[adminv1.ListActorsResponse](ctx, c.Local, func(m *member.Member) proto.Message {
 		if m.ClientOnly || r.GetNode() != "" && r.GetNode() != m.Name && r.GetNode() != m.Session {
@@ -206,7 +206,7 @@ func (c *Cluster) ListActors(ctx context.Context, r *adminv1.ListActorsRequest) 
 	if unread != nil {
 		reply.NotStored = unread.Message
 	}
-	reply.Actors = merge(reply.Actors, stored)
+	reply.Actors = mergeStored(reply.Actors, stored)
 	if r.GetBusy() {
 		findCauses(reply.Actors, omitted)
 	}
@@ -214,7 +214,7 @@ func (c *Cluster) ListActors(ctx context.Context, r *adminv1.ListActorsRequest) 
 	if len(reply.Actors) > size {
 		reply.Actors = reply.Actors[:size]
 		if last := reply.Actors[size-1]; !r.GetBusy() {
-			reply.NextPageToken = token(last.GetKind(), last.GetKey())
+			reply.NextPageToken = actorToken(last.GetKind(), last.GetKey())
 		}
 	}
 	return reply, nil

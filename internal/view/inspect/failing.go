@@ -18,28 +18,28 @@ func (l *Local) failing() *adminv1.ListFailingMessagesResponse {
 	reply := new(adminv1.ListFailingMessagesResponse)
 	for f := range l.Actors.Failing {
 		reply.Messages = append(reply.Messages, &adminv1.FailingMessages{Kind: f.Kind, Key: f.Key, Method: f.Method,
-			Count: uint32(f.Count), Attempts: uint32(f.Attempts), Error: f.Reason, Since: moment(f.Since),
-			NextAttempt: moment(f.Next), Node: l.Node})
+			Count: uint32(f.Count), Attempts: uint32(f.Attempts), Error: f.Reason, Since: timestampOf(f.Since),
+			NextAttempt: timestampOf(f.Next), Node: l.Node})
 		if len(reply.Messages) >= 4*maxPage { // bounds the memory of a long list
-			shorten(reply)
+			shortenFailing(reply)
 		}
 	}
 	for kind, step := range l.Actors.SlowSteps(slowStep) {
 		reply.SlowSteps = append(reply.SlowSteps, &adminv1.SlowStep{Kind: kind, Key: step.Key, Method: step.Method,
-			Step: step.Name, Since: at(step.Since), Node: l.Node})
+			Step: step.Name, Since: timestampOfNanos(step.Since), Node: l.Node})
 	}
-	shorten(reply)
+	shortenFailing(reply)
 	return reply
 }
 
 // maxSorts is how many sorts of errors of one method are sure to be in a reply.
 const maxSorts = 20
 
-// shorten sorts the lists of a reply by time, and keeps as many elements as it may have. It takes the oldest ones of each method
+// shortenFailing sorts the lists of a reply by time, and keeps as many elements as it may have. It takes the oldest ones of each method
 // and sort of errors in turn, so that one frequent error does not push out all others.
-func shorten(r *adminv1.ListFailingMessagesResponse) {
-	byTime(r.Messages)
-	byTime(r.SlowSteps)
+func shortenFailing(r *adminv1.ListFailingMessagesResponse) {
+	sortByTime(r.Messages)
+	sortByTime(r.SlowSteps)
 	if len(r.Messages) > maxPage {
 		var groups [][]*adminv1.FailingMessages
 		for _, method := range errorsort.By(r.Messages, func(m *adminv1.FailingMessages) string { return m.GetKind() + " " + m.GetMethod() }) {
@@ -47,7 +47,7 @@ func shorten(r *adminv1.ListFailingMessagesResponse) {
 				return errorsort.Of(m.GetError(), m.GetKey())
 			})...)
 		}
-		r.More, r.Messages = true, inTurn(groups, func(kept, omitted *adminv1.FailingMessages) {
+		r.More, r.Messages = true, pageInTurns(groups, func(kept, omitted *adminv1.FailingMessages) {
 			kept.LeftOut += omitted.GetCount() + omitted.GetLeftOut()
 		})
 	}
@@ -55,19 +55,19 @@ func shorten(r *adminv1.ListFailingMessagesResponse) {
 		groups := errorsort.By(r.SlowSteps, func(s *adminv1.SlowStep) string {
 			return s.GetKind() + " " + s.GetMethod() + " " + errorsort.Of(s.GetStep(), s.GetKey())
 		})
-		r.More, r.SlowSteps = true, inTurn(groups, func(_, _ *adminv1.SlowStep) {})
+		r.More, r.SlowSteps = true, pageInTurns(groups, func(_, _ *adminv1.SlowStep) {})
 	}
 }
 
 type timed interface{ GetSince() *timestamppb.Timestamp }
 
-func byTime[T timed](list []T) {
+func sortByTime[T timed](list []T) {
 	slices.SortStableFunc(list, func(x, y T) int { return x.GetSince().AsTime().Compare(y.GetSince().AsTime()) })
 }
 
-// inTurn returns a page with the first elements of all groups, then the second ones, and so on, sorted by time. It calls omit for
+// pageInTurns returns a page with the first elements of all groups, then the second ones, and so on, sorted by time. It calls omit for
 // each other element, with the first one of its group.
-func inTurn[T timed](groups [][]T, omit func(kept, omitted T)) (page []T) {
+func pageInTurns[T timed](groups [][]T, omit func(kept, omitted T)) (page []T) {
 	for i := 0; len(groups) > 0; i++ {
 		for _, g := range groups {
 			if len(page) < maxPage {
@@ -78,6 +78,6 @@ func inTurn[T timed](groups [][]T, omit func(kept, omitted T)) (page []T) {
 		}
 		groups = slices.DeleteFunc(groups, func(g []T) bool { return len(g) == i+1 })
 	}
-	byTime(page)
+	sortByTime(page)
 	return page
 }

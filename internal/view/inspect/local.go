@@ -82,7 +82,7 @@ func (l *Local) Dispatcher() *dispatch.Dispatcher { return l.Calls }
 
 // Handle answers a request of another node.
 func (l *Local) Handle(from *peer.Peer, r *link.Request) *rpc.Failure {
-	request, fail := decode(r.Payload)
+	request, fail := decodeRequest(r.Payload)
 	if fail != nil {
 		return fail
 	}
@@ -101,8 +101,8 @@ func (l *Local) Handle(from *peer.Peer, r *link.Request) *rpc.Failure {
 	return nil
 }
 
-// decode decodes a request from another node.
-func decode(payload []byte) (proto.Message, *rpc.Failure) {
+// decodeRequest decodes a request from another node.
+func decodeRequest(payload []byte) (proto.Message, *rpc.Failure) {
 	packed := new(anypb.Any)
 	if err := proto.Unmarshal(payload, packed); err != nil {
 		return nil, rpc.Unreadable(err)
@@ -226,12 +226,12 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 	}
 	for s := range l.Actors.Actors(info.Identity) {
 		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || r.GetBusy() && s.Queued == 0 && s.Running == "" ||
-			!r.GetBusy() && token(s.Kind, s.Key) <= r.GetPageToken() {
+			!r.GetBusy() && actorToken(s.Kind, s.Key) <= r.GetPageToken() {
 			continue
 		}
 		a := l.describe(s, failures)
 		if w := s.WaitsFor; w.Kind != "" && r.GetBusy() {
-			a.WaitsFor = &adminv1.ActorWait{Kind: w.Kind, Key: w.Key, Since: moment(w.Since), IsLock: w.IsLock}
+			a.WaitsFor = &adminv1.ActorWait{Kind: w.Kind, Key: w.Key, Since: timestampOf(w.Since), IsLock: w.IsLock}
 		}
 		if list = append(list, a); len(list) >= 2*size+64 { // bounds the memory of a long list
 			cut()
@@ -241,8 +241,8 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 	return &adminv1.ListActorsResponse{Actors: list, LeftOut: slices.Collect(maps.Values(omitted))}
 }
 
-// token returns the position of an actor in the list of all actors.
-func token(kind, key string) string { return kind + "/" + key }
+// actorToken returns the position of an actor in the list of all actors.
+func actorToken(kind, key string) string { return kind + "/" + key }
 
 // sortActors sorts a list in the order of ListActors.
 func sortActors(list []*adminv1.Actor, busy bool) {
@@ -251,13 +251,13 @@ func sortActors(list []*adminv1.Actor, busy bool) {
 		return
 	}
 	slices.SortFunc(list, func(x, y *adminv1.Actor) int {
-		return strings.Compare(token(x.GetKind(), x.GetKey()), token(y.GetKind(), y.GetKey()))
+		return strings.Compare(actorToken(x.GetKind(), x.GetKey()), actorToken(y.GetKind(), y.GetKey()))
 	})
 }
 
-// since returns the time for which an actor has been busy, in nanoseconds since 1970. It is the highest number without
+// busySince returns the time for which an actor has been busy, in nanoseconds since 1970. It is the highest number without
 // a time.
-func since(a *adminv1.Actor) int64 {
+func busySince(a *adminv1.Actor) int64 {
 	first := int64(1<<63 - 1)
 	for _, t := range []*timestamppb.Timestamp{a.GetWaitingSince(), a.GetRunningSince()} {
 		if t != nil {
@@ -271,8 +271,8 @@ func since(a *adminv1.Actor) int64 {
 func (l *Local) describe(s actor.Status, failures map[state.Actor]actor.PastCall) *adminv1.Actor {
 	a := &adminv1.Actor{
 		Kind: s.Kind, Key: s.Key, Node: l.Node, Session: l.Session.ID(), Shard: s.Shard, InMemory: true,
-		Queued: uint32(s.Queued), WaitingSince: moment(s.WaitingSince), Running: s.Running,
-		RunningSince: moment(s.RunningSince),
+		Queued: uint32(s.Queued), WaitingSince: timestampOf(s.WaitingSince), Running: s.Running,
+		RunningSince: timestampOf(s.RunningSince),
 		Locked:       s.Locked, Streams: uint32(s.Streams),
 	}
 	if c, ok := failures[state.Actor{Shard: state.Shard{Kind: s.Kind, Number: s.Shard}, Key: s.Key}]; ok {

@@ -15,14 +15,14 @@ import (
 // maxShownSteps is the maximum number of steps of a process in a reply.
 const maxShownSteps = 50
 
-// processes returns the processes of an actor, with those that have ended first.
-func processes(found actor.Inspection, now int64) (list []*adminv1.Process) {
+// describeProcesses returns the processes of an actor, with those that have ended first.
+func describeProcesses(found actor.Inspection, now int64) (list []*adminv1.Process) {
 	j, running := found.Stored, found.Steps
 	for _, row := range j.Past(now) {
-		p := &adminv1.Process{Method: row.GetMessage().GetMethod(), Started: at(row.GetStartedNanos()),
-			Status: adminv1.Process_STATUS_ENDED, Ended: at(row.GetPast().GetEndedNanos()), OmittedSteps: row.GetPast().GetOmitted()}
+		p := &adminv1.Process{Method: row.GetMessage().GetMethod(), Started: timestampOfNanos(row.GetStartedNanos()),
+			Status: adminv1.Process_STATUS_ENDED, Ended: timestampOfNanos(row.GetPast().GetEndedNanos()), OmittedSteps: row.GetPast().GetOmitted()}
 		for _, s := range row.GetPast().GetSteps() {
-			p.Steps = append(p.Steps, processStep(s.GetName(), s))
+			p.Steps = append(p.Steps, describeStep(s.GetName(), s))
 		}
 		if row.GetPast().GetCancelled() {
 			p.Status = adminv1.Process_STATUS_CANCELLED
@@ -35,7 +35,7 @@ func processes(found actor.Inspection, now int64) (list []*adminv1.Process) {
 	}
 	add := func(number uint64, row *statev1.StoredTask, dead bool) {
 		retry := row.GetRetry()
-		p := &adminv1.Process{Id: number, Method: row.GetMessage().GetMethod(), Started: at(row.GetStartedNanos()),
+		p := &adminv1.Process{Id: number, Method: row.GetMessage().GetMethod(), Started: timestampOfNanos(row.GetStartedNanos()),
 			Status: adminv1.Process_STATUS_RUNNING, Attempts: retry.GetAttempts(), Error: retry.GetReason(),
 			CanAllowSteps: process.HasStopped(row)}
 		switch {
@@ -46,14 +46,14 @@ func processes(found actor.Inspection, now int64) (list []*adminv1.Process) {
 		case row.GetWaitsNanos() > now:
 			p.Status, p.CanSkipWait = adminv1.Process_STATUS_WAITING, found.SkipsWaits
 		case retry.GetAttempts() > 0:
-			p.Status, p.NextRun = adminv1.Process_STATUS_FAILING, at(retry.GetRetryNanos())
+			p.Status, p.NextRun = adminv1.Process_STATUS_FAILING, timestampOfNanos(retry.GetRetryNanos())
 		}
 		for name, s := range j.Steps(number) {
-			p.Steps = append(p.Steps, processStep(name, s))
+			p.Steps = append(p.Steps, describeStep(name, s))
 		}
 		for name, began := range running[number] {
 			if j.Step(number, name) == nil {
-				p.Steps = append(p.Steps, &adminv1.ProcessStep{Name: name, Began: at(began)})
+				p.Steps = append(p.Steps, &adminv1.ProcessStep{Name: name, Began: timestampOfNanos(began)})
 			}
 		}
 		slices.SortFunc(p.Steps, func(x, y *adminv1.ProcessStep) int {
@@ -75,8 +75,9 @@ func processes(found actor.Inspection, now int64) (list []*adminv1.Process) {
 	return list
 }
 
-func processStep(name string, s *statev1.Step) *adminv1.ProcessStep {
-	step := &adminv1.ProcessStep{Name: name, Began: at(s.GetBeganNanos()), Ended: at(s.GetEndedNanos()), Due: at(s.GetDueNanos()),
+func describeStep(name string, s *statev1.Step) *adminv1.ProcessStep {
+	step := &adminv1.ProcessStep{Name: name, Began: timestampOfNanos(s.GetBeganNanos()), Ended: timestampOfNanos(s.GetEndedNanos()),
+		Due:     timestampOfNanos(s.GetDueNanos()),
 		Elapsed: s.GetElapsed()}
 	if f := s.GetFailure(); f != nil {
 		step.Error = cmp.Or(f.GetMessage(), connect.Code(f.GetCode()).String())

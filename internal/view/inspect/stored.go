@@ -29,7 +29,7 @@ func (l *Local) getActor(ctx context.Context, r *adminv1.GetActorRequest) (*admi
 	reply.Actor.InMemory = found.InMemory
 	if found.Stored != nil {
 		addStored(reply, found.Stored)
-		reply.Processes = processes(found, l.Actors.Clock.Now())
+		reply.Processes = describeProcesses(found, l.Actors.Clock.Now())
 	}
 	for _, c := range l.Actors.Calls(id) {
 		reply.RecentCalls = append(reply.RecentCalls, l.pastCall(c))
@@ -57,21 +57,21 @@ func addStored(reply *adminv1.GetActorResponse, j *journal.Actor) {
 	kind, key := reply.GetActor().GetKind(), reply.GetActor().GetKey()
 	reply.Version, reply.RememberedCalls = j.Check().Version, uint32(j.Remembered())
 	for name, row := range j.Timers {
-		reply.Timers = append(reply.Timers, storedTimer(kind, key, name, row))
+		reply.Timers = append(reply.Timers, describeTimer(kind, key, name, row))
 	}
 	for _, row := range j.Received {
-		reply.Received = append(reply.Received, message(row))
+		reply.Received = append(reply.Received, describeMessage(row))
 	}
 	for _, out := range j.Outbox() {
-		reply.Sent = append(reply.Sent, message(out.Row))
+		reply.Sent = append(reply.Sent, describeMessage(out.Row))
 	}
 	for id, row := range j.DeadLetters {
-		reply.DeadLetters = append(reply.DeadLetters, deadLetter(kind, key, id, row))
+		reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(kind, key, id, row))
 	}
 }
 
-func storedTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Timer {
-	t := &adminv1.Timer{Kind: kind, Key: key, Name: name, Method: row.GetMessage().GetMethod(), Due: at(row.GetDueNanos()),
+func describeTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Timer {
+	t := &adminv1.Timer{Kind: kind, Key: key, Name: name, Method: row.GetMessage().GetMethod(), Due: timestampOfNanos(row.GetDueNanos()),
 		Calendar: row.GetMessage().GetCalendar(), Paused: journal.IsPaused(row)}
 	if every := row.GetEveryNanos(); every > 0 {
 		t.Interval = durationpb.New(time.Duration(every))
@@ -79,31 +79,31 @@ func storedTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Timer
 	return t
 }
 
-func message(row *statev1.StoredTask) *adminv1.StoredMessage {
+func describeMessage(row *statev1.StoredTask) *adminv1.StoredMessage {
 	m, retry := row.GetMessage(), row.GetRetry()
 	return &adminv1.StoredMessage{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Attempts: retry.GetAttempts(),
-		Error: retry.GetReason(), NextAttempt: at(retry.GetRetryNanos())}
+		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos())}
 }
 
-func deadLetter(kind, key string, id uint64, row *statev1.StoredTask) *adminv1.DeadLetter {
+func describeDeadLetter(kind, key string, id uint64, row *statev1.StoredTask) *adminv1.DeadLetter {
 	m, retry := row.GetMessage(), row.GetRetry()
 	return &adminv1.DeadLetter{
 		Kind: kind, Key: key, Id: id, ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
 		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
-		NextAttempt: at(retry.GetRetryNanos()), MaybeExecuted: retry.GetMaybe(),
+		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: retry.GetMaybe(),
 	}
 }
 
-// moment returns a time, or nil for the zero time.
-func moment(t time.Time) *timestamppb.Timestamp {
+// timestampOf returns a time, or nil for the zero time.
+func timestampOf(t time.Time) *timestamppb.Timestamp {
 	if t.IsZero() {
 		return nil
 	}
 	return timestamppb.New(t)
 }
 
-// at returns a stored time, or nil for 0.
-func at(nanos int64) *timestamppb.Timestamp {
+// timestampOfNanos returns a stored time, or nil for 0.
+func timestampOfNanos(nanos int64) *timestamppb.Timestamp {
 	if nanos == 0 {
 		return nil
 	}

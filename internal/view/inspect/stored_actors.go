@@ -17,17 +17,17 @@ import (
 
 // storedActors returns the first stored actors of kinds that fit, with one more than the page has. After a failure it returns
 // those that it has read.
-func storedActors(ctx context.Context, c *Cluster, kinds []placement.KindInfo, r *adminv1.ListActorsRequest) ([]*adminv1.Actor, *rpc.Failure) {
+func (c *Cluster) storedActors(ctx context.Context, kinds []placement.KindInfo, r *adminv1.ListActorsRequest) ([]*adminv1.Actor, *rpc.Failure) {
 	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
 	slices.SortFunc(kinds, func(x, y placement.KindInfo) int {
-		return cmp.Compare(token(x.Identity, ""), token(y.Identity, ""))
+		return cmp.Compare(actorToken(x.Identity, ""), actorToken(y.Identity, ""))
 	})
 	var list []*adminv1.Actor
 	for _, info := range kinds {
-		after, inKind := strings.CutPrefix(r.GetPageToken(), token(info.Identity, ""))
+		after, inKind := strings.CutPrefix(r.GetPageToken(), actorToken(info.Identity, ""))
 		if !inKind {
-			if after = ""; token(info.Identity, "") < r.GetPageToken() {
+			if after = ""; actorToken(info.Identity, "") < r.GetPageToken() {
 				continue // the page before has the end of this kind
 			}
 		}
@@ -39,7 +39,7 @@ func storedActors(ctx context.Context, c *Cluster, kinds []placement.KindInfo, r
 			if err != nil {
 				return list, rpc.HandlerError(err)
 			}
-			if list = append(list, storedActor(c, info, key)); len(list) > int(r.GetPageSize()) {
+			if list = append(list, c.storedActor(info, key)); len(list) > int(r.GetPageSize()) {
 				return list, nil
 			}
 		}
@@ -48,7 +48,7 @@ func storedActors(ctx context.Context, c *Cluster, kinds []placement.KindInfo, r
 }
 
 // storedActor describes an actor that is not in memory. Its node is the owner of its shard, if there is one.
-func storedActor(c *Cluster, info placement.KindInfo, key string) *adminv1.Actor {
+func (c *Cluster) storedActor(info placement.KindInfo, key string) *adminv1.Actor {
 	a := &adminv1.Actor{Kind: info.Identity, Key: key, Shard: placement.ShardOf(key, info.Shards)}
 	if rec, ok := c.Table.Lookup(info.Identity, a.GetShard()); ok {
 		if owner := c.View.Find(rec.Owner); owner != nil {
@@ -58,14 +58,14 @@ func storedActor(c *Cluster, info placement.KindInfo, key string) *adminv1.Actor
 	return a
 }
 
-// merge adds the stored actors that are not in memory.
-func merge(inMemory, stored []*adminv1.Actor) []*adminv1.Actor {
+// mergeStored adds the stored actors that are not in memory.
+func mergeStored(inMemory, stored []*adminv1.Actor) []*adminv1.Actor {
 	known := make(map[string]bool, len(inMemory))
 	for _, a := range inMemory {
-		known[token(a.GetKind(), a.GetKey())] = true
+		known[actorToken(a.GetKind(), a.GetKey())] = true
 	}
 	for _, a := range stored {
-		if !known[token(a.GetKind(), a.GetKey())] {
+		if !known[actorToken(a.GetKind(), a.GetKey())] {
 			inMemory = append(inMemory, a)
 		}
 	}

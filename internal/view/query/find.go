@@ -17,9 +17,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// MaxFound is the maximum number of index entries that one call of Find returns. It bounds the memory of a query and
+// maxFound is the maximum number of index entries that one call of Query.find returns. It bounds the memory of a query and
 // the size of a frame between two nodes.
-const MaxFound = 1024
+const maxFound = 1024
 
 // askTimeout bounds the answer of one node. Then the next node is asked.
 const askTimeout = 5 * time.Second
@@ -55,9 +55,8 @@ type searchFunc func(context.Context, *search) *rpc.Failure
 // runSearch answers a question with the node's state store, or else with the help of another node. It sets r.Kind and r.Index.
 // The answer contains every change that was acknowledged before the call, and in a handler all earlier turns of its actor.
 // Without a timeout, that of calls applies.
-func runSearch(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range, timeout time.Duration,
-	here, elsewhere searchFunc) error {
-	d, identity, err := dispatch.ResolveKind(from, kind)
+func (q Query) runSearch(ctx context.Context, r state.Range, timeout time.Duration, here, elsewhere searchFunc) error {
+	d, identity, err := dispatch.ResolveKind(q.caller, q.kind)
 	if err != nil {
 		return err
 	}
@@ -66,7 +65,7 @@ func runSearch(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.
 			return fail.Err()
 		}
 	}
-	r.Kind, r.Index = identity, x.Name
+	r.Kind, r.Index = identity, q.index.Name
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))
 	defer cancel()
 	s := &search{Dispatcher: d, part: r}
@@ -75,7 +74,7 @@ func runSearch(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.
 	}
 	fail := here(limited, s)
 	if s.building != nil {
-		building := &IndexBuildingError{Kind: kind.Name, Index: x.Fields, Done: int(s.building.GetDone()), Total: int(s.building.GetShards())}
+		building := &IndexBuildingError{Kind: q.kind.Name, Index: q.index.Fields, Done: int(s.building.GetDone()), Total: int(s.building.GetShards())}
 		fail = rpc.Unavailable("%v", building).WithCause(building)
 	}
 	return rpc.CallerError(ctx, time.Time{}, fail.Err())
@@ -143,25 +142,25 @@ func decodeSearch(d *dispatch.Dispatcher, r *adminv1.FindActors) *search {
 	}}
 }
 
-func encodeFound(f Found) *adminv1.FoundActor {
+func encodeFound(f entry) *adminv1.FoundActor {
 	return &adminv1.FoundActor{Value: []byte(f.Value), Shard: f.Actor.Shard.Number, Key: f.Actor.Key, State: f.State}
 }
 
-func (s *search) decodeFound(f *adminv1.FoundActor) Found {
+func (s *search) decodeFound(f *adminv1.FoundActor) entry {
 	actor := state.Actor{Shard: state.Shard{Kind: s.part.Kind, Number: f.GetShard()}, Key: f.GetKey()}
-	return Found{state.Found{Value: string(f.GetValue()), Actor: actor}, f.GetState()}
+	return entry{state.Found{Value: string(f.GetValue()), Actor: actor}, f.GetState()}
 }
 
-// Found is an entry of an index. Read adds the encoded state of its actor.
-type Found struct {
+// entry is an entry of an index. Query.readEntries adds the encoded state of its actor.
+type entry struct {
 	state.Found
 	State []byte
 }
 
-// Find returns the entries of an index in a range, at most MaxFound.
-func Find(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (found []state.Found, err error) {
-	r.Limit = min(r.Limit, MaxFound)
-	err = runSearch(ctx, from, kind, x, r, 0, func(ctx context.Context, s *search) (fail *rpc.Failure) {
+// find returns the first entries in a range of the index, at most size and maxFound. A shorter list contains the last entries.
+func (q Query) find(ctx context.Context, r state.Range, size int) (found []state.Found, err error) {
+	r.Limit = min(size, maxFound)
+	err = q.runSearch(ctx, r, 0, func(ctx context.Context, s *search) (fail *rpc.Failure) {
 		found, fail = s.find(ctx)
 		return fail
 	}, func(ctx context.Context, s *search) *rpc.Failure {
@@ -187,25 +186,25 @@ func (s *search) find(ctx context.Context) (found []state.Found, fail *rpc.Failu
 	return found, nil
 }
 
-// AnswerFind answers the request of another node's Find.
+// AnswerFind answers the request of another node's Query.find.
 func AnswerFind(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.FindActors) (proto.Message, *rpc.Failure) {
 	s := decodeSearch(d, r)
-	s.part.Limit = min(s.part.Limit, MaxFound)
+	s.part.Limit = min(s.part.Limit, maxFound)
 	found, fail := s.find(ctx)
 	if fail != nil {
 		return nil, fail
 	}
 	reply := &adminv1.FindActorsReply{Building: s.building}
 	for _, f := range found {
-		reply.Found = append(reply.Found, encodeFound(Found{Found: f}))
+		reply.Found = append(reply.Found, encodeFound(entry{Found: f}))
 	}
 	return reply, nil
 }
 
-// Count returns the number of entries of an index in a range. It ignores r.Limit.
-func Count(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range) (n int, err error) {
+// count returns the number of entries in a range of the index. It ignores r.Limit.
+func (q Query) count(ctx context.Context, r state.Range) (n int, err error) {
 	r.Limit = 1
-	err = runSearch(ctx, from, kind, x, r, MaxReading, func(ctx context.Context, s *search) (fail *rpc.Failure) {
+	err = q.runSearch(ctx, r, maxReading, func(ctx context.Context, s *search) (fail *rpc.Failure) {
 		n, fail = s.count(ctx)
 		return fail
 	}, func(ctx context.Context, s *search) *rpc.Failure {
@@ -228,7 +227,7 @@ func (s *search) count(ctx context.Context) (n int, fail *rpc.Failure) {
 	return n, fail
 }
 
-// AnswerCount answers the request of another node's Count.
+// AnswerCount answers the request of another node's Query.count.
 func AnswerCount(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.CountActors) (proto.Message, *rpc.Failure) {
 	s := decodeSearch(d, r.GetRange())
 	n, fail := s.count(ctx)

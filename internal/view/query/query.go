@@ -152,7 +152,7 @@ func (q Query) Count(ctx context.Context) (int, error) {
 	if q.fail != nil {
 		return 0, q.fail.Err()
 	}
-	n, err := Count(ctx, q.caller, q.kind, q.index, q.part())
+	n, err := q.count(ctx, q.part())
 	return min(n, cmp.Or(q.limit, n)), err
 }
 

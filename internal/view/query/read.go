@@ -22,22 +22,22 @@ import (
 )
 
 const (
-	// MaxReading bounds Read with its loop, because a store cannot clean up while it keeps a moment for a reader.
-	MaxReading = time.Minute
+	// maxReading bounds readEntries with its loop, because a store cannot clean up while it keeps a moment for a reader.
+	maxReading = time.Minute
 	// maxCursors bounds how many loops of other nodes a node serves.
 	maxCursors = 64
 	// maxBatch is the size in bytes up to which a reply to another node gets more states.
 	maxBatch = 512 << 10
 )
 
-// Read calls yield with the entries of an index in a range and the states of their actors, until it returns false. All are as of
-// one moment. r.Limit may be 0 for all.
-func Read(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index, r state.Range, yield func(Found) bool) error {
+// readEntries calls yield with the entries in a range of the index and the states of their actors, until it returns false. All
+// are as of one moment. r.Limit may be 0 for all.
+func (q Query) readEntries(ctx context.Context, r state.Range, yield func(entry) bool) error {
 	// A store may have read ahead. The limit holds then, too, so that it does not depend on the number of actors.
-	inTime := func(read func(*search, context.Context, func(Found) bool) *rpc.Failure) searchFunc {
+	inTime := func(read func(*search, context.Context, func(entry) bool) *rpc.Failure) searchFunc {
 		return func(limited context.Context, s *search) *rpc.Failure {
 			isLate, hasLeft := false, false
-			fail := read(s, limited, func(f Found) bool {
+			fail := read(s, limited, func(f entry) bool {
 				isLate = limited.Err() != nil
 				hasLeft = !isLate && !yield(f)
 				return !isLate && !hasLeft
@@ -49,17 +49,17 @@ func Read(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, x rpc.Index
 			case !isLate && (fail == nil || limited.Err() == nil):
 				return fail
 			case ctx.Err() != nil:
-				return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while the states of "+kind.Name+" were read")
+				return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while the states of "+q.kind.Name+" were read")
 			}
 			return rpc.Refuse(connect.CodeDeadlineExceeded, "the loop over the states of %s has not ended within %v: collect what "+
-				"you need in the loop and work afterwards, or use StatesPage", kind.Name, MaxReading)
+				"you need in the loop and work afterwards, or use StatesPage", q.kind.Name, maxReading)
 		}
 	}
-	return runSearch(ctx, from, kind, x, r, MaxReading, inTime((*search).read), inTime((*search).readElsewhere))
+	return q.runSearch(ctx, r, maxReading, inTime((*search).read), inTime((*search).readElsewhere))
 }
 
-// read is Read with the node's state store.
-func (s *search) read(ctx context.Context, yield func(Found) bool) *rpc.Failure {
+// read is Query.readEntries with the node's state store.
+func (s *search) read(ctx context.Context, yield func(entry) bool) *rpc.Failure {
 	s.part.Limit = cmp.Or(s.part.Limit, math.MaxInt32)
 	hasYielded := false
 	return s.whileComplete(ctx, func(ctx context.Context) (damage error) {
@@ -71,18 +71,18 @@ func (s *search) read(ctx context.Context, yield func(Found) bool) *rpc.Failure 
 			if hasYielded = true; err != nil {
 				damage = fmt.Errorf("the actor %q: %w", a.Actor.Key, err)
 			}
-			return err == nil && yield(Found{a.Found, encoded})
+			return err == nil && yield(entry{a.Found, encoded})
 		})
 		return cmp.Or(damage, err)
 	})
 }
 
 // readElsewhere is read for a node without a state store. Another node keeps a cursor for it.
-func (s *search) readElsewhere(ctx context.Context, yield func(Found) bool) *rpc.Failure {
+func (s *search) readElsewhere(ctx context.Context, yield func(entry) bool) *rpc.Failure {
 	cursor, reply := rand.Text(), new(adminv1.ReadActorsReply)
 	to, fail := s.askAny(ctx, &adminv1.ReadActors{Cursor: cursor, Range: s.encode()}, reply)
 	defer func() {
-		if reply.GetMore() { // without an answer, the cursor ends after MaxReading
+		if reply.GetMore() { // without an answer, the cursor ends after maxReading
 			_ = s.ask(context.WithoutCancel(ctx), to, &adminv1.ReadActors{Cursor: cursor, Close: true}, reply)
 		}
 	}()
@@ -101,7 +101,7 @@ func (s *search) readElsewhere(ctx context.Context, yield func(Found) bool) *rpc
 	return fail
 }
 
-// Cursors serves the loops of Read on other nodes. The zero value is ready for use.
+// Cursors serves the loops of Query.readEntries on other nodes. The zero value is ready for use.
 type Cursors struct {
 	mu   sync.Mutex
 	open map[string]*cursor
@@ -114,7 +114,7 @@ type cursor struct {
 	cancel  context.CancelFunc
 }
 
-// Answer answers the request of another node's Read.
+// Answer answers the request of another node's Query.readEntries.
 func (cs *Cursors) Answer(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.ReadActors) (proto.Message, *rpc.Failure) {
 	c, fail := cs.find(d, r)
 	switch {
@@ -148,7 +148,7 @@ func (cs *Cursors) find(d *dispatch.Dispatcher, r *adminv1.ReadActors) (*cursor,
 	case cs.open == nil:
 		cs.open = make(map[string]*cursor)
 	}
-	ctx, cancel := context.WithTimeout(d.Context, MaxReading)
+	ctx, cancel := context.WithTimeout(d.Context, maxReading)
 	c := &cursor{replies: make(chan rpc.Result), ended: ctx.Done(), cancel: cancel}
 	cs.open[r.GetCursor()] = c
 	d.Tasks.Go(func() {
@@ -172,7 +172,7 @@ func (c *cursor) fill(ctx context.Context, s *search) {
 		}
 	}
 	reply, size, isOpen := new(adminv1.ReadActorsReply), 0, true
-	fail := s.read(ctx, func(f Found) bool {
+	fail := s.read(ctx, func(f entry) bool {
 		found := encodeFound(f)
 		if size += proto.Size(found) + 8; size > min(maxBatch, s.MaxMessage) && len(reply.Found) > 0 {
 			reply.More = true

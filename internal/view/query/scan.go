@@ -46,15 +46,9 @@ func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
 				return
 			}
 			part = part.Behind(page[len(page)-1].Position())
-			size = min(2*size, MaxFound)
+			size = min(2*size, maxFound)
 		}
 	}
-}
-
-// find returns the first entries in a part of the index, at most size. A shorter list contains the last entries.
-func (q Query) find(ctx context.Context, part state.Range, size int) ([]state.Found, error) {
-	part.Limit = size
-	return Find(ctx, q.caller, q.kind, q.index, part)
 }
 
 // Stored is an actor with its state.
@@ -69,7 +63,7 @@ type Stored struct {
 // read calls yield for the actors in a part of the index, until it returns false. Then it returns nil.
 func (q Query) read(ctx context.Context, part state.Range, t protoreflect.MessageType,
 	yield func(Stored) bool) (damage error) {
-	err := Read(ctx, q.caller, q.kind, q.index, part, func(f Found) bool {
+	err := q.readEntries(ctx, part, func(f entry) bool {
 		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
 		if err := (proto.UnmarshalOptions{AllowPartial: true}).Unmarshal(f.State, a.State); err != nil {
 			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", q.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()

@@ -130,7 +130,7 @@ func (m *Method) Call(ctx context.Context, from dispatch.Caller, key string, req
 	}
 	var reply Reply
 	ctx = dispatch.NoteReplay(ctx, &reply.Replayed)
-	message, err := dispatch.Invoke(ctx, dispatch.NewPid(from, spec.Kind, key), spec, req)
+	message, err := dispatch.NewPid(from, spec.Kind, key).Invoke(ctx, spec, req)
 	if err == nil && message == nil {
 		message = new(emptypb.Empty) // the reply of a one-way method
 	}
@@ -152,7 +152,7 @@ func (m *Method) Open(
 	if fail != nil {
 		return nil, fail.Err()
 	}
-	return dispatch.Open(ctx, dispatch.NewPid(from, spec.Kind, key), spec, req)
+	return dispatch.NewPid(from, spec.Kind, key).Open(ctx, spec, req)
 }
 
 // Streams reports whether the method replies with a stream of events.
