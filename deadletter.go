@@ -1,14 +1,10 @@
 package cajun
 
-import (
-	"time"
-
-	"github.com/cajun-go/cajun/internal/task/outbox"
-)
+import "time"
 
 // RetryPeriod is how long a stored one-way call, or a call of a timer, is retried while its
 // handler fails. The option max_attempts of the method replaces the period by a number of attempts.
-const RetryPeriod = outbox.RetryPeriod
+const RetryPeriod = 24 * time.Hour
 
 // DeadLetter is a stored one-way call, or a call of a timer, whose handler has failed several
 // times. The calls behind it go on. The node retries it for [RetryPeriod], and removes it when

@@ -37,7 +37,13 @@ func (k *DynamicKind) Method(name string) (*DynamicMethod, bool) {
 // DynamicMethod is a method of a [DynamicKind]. It is immutable.
 type DynamicMethod schema.Method
 
-// Reply is the result of [DynamicMethod.Call].
+// Reply is the result of [DynamicMethod.Call]. The fields are:
+//
+//	Message  proto.Message // the reply, or nil after an error
+//	Replayed bool          // the reply or the error was stored for an earlier call with the same idempotency key
+//
+// Message is an Empty for a one-way method. It is also an Empty, with the reply as its unknown fields, if
+// [DynamicMethod.NewRequest] has returned one.
 type Reply = schema.Reply
 
 // Descriptor returns the descriptor of the method.

@@ -20,13 +20,46 @@ import (
 // Update the module and its plugin together.
 const GeneratedV1 = true
 
-// Kind describes an actor's service.
+// Kind describes an actor's service. Generated code makes one for each service, and nobody may change it afterwards.
+// A field that is zero stands for the default of its option in cajun/v1/options.proto. The fields are:
+//
+//	Name            string                       // the full name of the service
+//	Aliases         []string                     // other full names of the same actors
+//	Delivery        guarantee.Level              // the level of methods that declare none
+//	IdleTimeout     time.Duration                // how long an unused actor stays in memory
+//	TTL             time.Duration                // the time without a call after which an actor is deleted; 0 is never
+//	MailboxCapacity int                          // how many calls can wait for one actor
+//	Shards          int                          // the number of shards
+//	Schema          *protoreflect.FileDescriptor // the file of the service; without it, only generated code can call the kind
+//	Indexes         []Index                      // the indexes over fields of the state
+//	Comments        map[string]string            // the comments of the service, its methods and their requests' fields, by full name
+//
+// The methods of a *Kind are:
+//
+//	Idle() time.Duration                             // IdleTimeout, or DefaultIdleTimeout
+//	Mailbox() int                                    // MailboxCapacity, or DefaultMailboxCapacity
+//	ShardCount() int                                 // Shards, or DefaultShards
+//	Service() (protoreflect.ServiceDescriptor, bool) // the descriptor of the service; false without a Schema
+//	HasSQLCopy() bool                                // whether the service has the option sql_copy
+//	Internal() []string                              // the names that the option internal hides from gateways
 type Kind = rpc.Kind
 
-// MethodOptions are the options of a method in its proto file.
+// MethodOptions are the options of a method in its proto file. The fields are:
+//
+//	Delivery      guarantee.Level          // the declared level, or Unspecified
+//	Timeout       time.Duration            // bounds calls whose context has no deadline
+//	Retry         guarantee.RetryPolicy    // the pauses between attempts, and the number of attempts
+//	NoSideEffects bool                     // the method changes nothing
+//	Immutable     bool                     // local calls pass pointers to requests and replies, and no copies
+//	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
 type MethodOptions = rpc.MethodOptions
 
-// Index is an index over fields of an actor's state.
+// Index is an index over fields of an actor's state. Programs read it with a [Query]. The fields are:
+//
+//	Name   string // identifies the index in the state store; the generator makes it from the numbers and types of the fields
+//	Fields string // the names of the fields for people, such as "phase, ends"
+//
+// Its method IsUnique() bool reports whether no two actors may have the same value.
 type Index = rpc.Index
 
 // Method is a method with one reply.

@@ -1,29 +1,30 @@
 package cajun
 
-import (
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
-)
+import "time"
 
+// The defaults of the options idle_timeout, mailbox_capacity and shards of a service.
 const (
 	// DefaultIdleTimeout is how long an unused actor stays in memory.
-	DefaultIdleTimeout = rpc.DefaultIdleTimeout
+	DefaultIdleTimeout = 60 * time.Second
 	// DefaultMailboxCapacity is how many calls can wait for one actor.
-	DefaultMailboxCapacity = rpc.DefaultMailboxCapacity
+	DefaultMailboxCapacity = 1024
 	// DefaultShards is the number of shards of a kind.
-	DefaultShards = rpc.DefaultShards
+	DefaultShards = 1024
+)
 
+// The limits of messages and timers. The page docs/limits.md has all limits.
+const (
 	// MaxSends is how many one-way calls and changes of timers one handler run can make.
-	MaxSends = storedtask.MaxSends
+	MaxSends = 64
 	// MaxOutbox is how many stored one-way calls of one actor can wait for their delivery.
-	MaxOutbox = storedtask.MaxOutbox
+	MaxOutbox = 4096
 	// MaxInbox is how many stored one-way calls can wait at one actor.
-	MaxInbox = storedtask.MaxInbox
+	MaxInbox = 1024
 	// MaxTimers is the maximum number of timers of one actor.
-	MaxTimers = storedtask.MaxTimers
+	MaxTimers = 131_072
 	// MaxPending is how many bytes the stored calls and timers of one actor can take together.
-	MaxPending = storedtask.MaxPending
+	MaxPending = 32 << 20
 	// MaxHops is how many stored one-way calls can follow from each other. The next one becomes a dead
 	// letter, because such a chain may be endless.
-	MaxHops = storedtask.MaxHops
+	MaxHops = 100
 )

@@ -1,12 +1,9 @@
 package cajun
 
-import (
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/dispatch"
-)
+import "github.com/cajun-go/cajun/internal/dispatch"
 
 // MaxKey is the maximum length of an actor's key, in bytes.
-const MaxKey = rpc.MaxKey
+const MaxKey = 512
 
 // Pid is the address of one actor. Generated Pids embed it, and have the methods of the actor's
 // service. A Pid is a value: copy it, compare it, keep it. The actor need not exist before the first call.

@@ -7,7 +7,13 @@ import (
 	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
-// Effect is what a transaction changes. Its field Text is for people. The page docs/preview.md describes it.
+// Effect is what a transaction changes. The page docs/preview.md describes it. It is a protobuf message with these fields:
+//
+//	Text      string            // all changes, for people
+//	Actors    []*effectv1.Actor // the changed fields, messages, timers and deletions of each actor, sorted by kind and key
+//	Id        string            // stands for exactly these changes; empty if they cannot be approved
+//	Refusal   string            // the reason why Id is empty
+//	IsUnknown bool              // the called actor has no state, so the call was not run
 type Effect = effectv1.Effect
 
 // ErrNoPreview is the error of a preview with a call that nobody can undo. Find it with errors.Is.

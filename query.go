@@ -75,7 +75,14 @@ func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next s
 func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.Count(ctx) }
 
 // IndexBuildingError is the error of a query whose index is being built, because it was added to a kind that already
-// has data. Find it with errors.As. The error of the query has the code Unavailable.
+// has data. Find it with errors.As. The error of the query has the code Unavailable, so try again later.
+//
+// A *IndexBuildingError has the method Error, and these fields:
+//
+//	Kind  string // the full name of the kind
+//	Index string // the indexed fields; empty for a query by keys
+//	Done  int    // the number of shards whose actors are in the index
+//	Total int    // the number of all shards
 type IndexBuildingError = query.IndexBuildingError
 
 // ListOption selects actors by their keys, for generated functions such as ListAccounts.

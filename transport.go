@@ -8,10 +8,10 @@ import (
 
 const (
 	// IdempotencyKeyHeader is the request header that has the same effect as [WithIdempotencyKey].
-	IdempotencyKeyHeader = dispatch.IdempotencyKeyHeader
+	IdempotencyKeyHeader = "Idempotency-Key"
 	// ReplayedHeader is a response header. Its value is "true" if an earlier call with the same key got
 	// this reply.
-	ReplayedHeader = dispatch.ReplayedHeader
+	ReplayedHeader = "Idempotency-Replayed"
 )
 
 // NewTransport returns a transport for clients that protoc-gen-connect-go has generated. With it

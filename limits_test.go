@@ -1,0 +1,47 @@
+package cajun
+
+import (
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/runtime/engine"
+)
+
+// TestConstantsMatchEngine checks the values and types of the constants. This package repeats them as literals, so that go doc
+// shows them.
+func TestConstantsMatchEngine(t *testing.T) {
+	for name, c := range map[string]struct{ public, engine any }{
+		"DefaultCallTimeout":     {DefaultCallTimeout, engine.DefaultCallTimeout},
+		"DefaultCluster":         {DefaultCluster, engine.DefaultCluster},
+		"DefaultIdleTimeout":     {DefaultIdleTimeout, rpc.DefaultIdleTimeout},
+		"DefaultMailboxCapacity": {DefaultMailboxCapacity, rpc.DefaultMailboxCapacity},
+		"DefaultShards":          {DefaultShards, rpc.DefaultShards},
+		"IdempotencyKeyHeader":   {IdempotencyKeyHeader, dispatch.IdempotencyKeyHeader},
+		"MaxDelay":               {MaxDelay, dispatch.MaxDelay},
+		"MaxHeader":              {MaxHeader, dispatch.MaxHeader},
+		"MaxHops":                {MaxHops, storedtask.MaxHops},
+		"MaxInbox":               {MaxInbox, storedtask.MaxInbox},
+		"MaxKey":                 {MaxKey, rpc.MaxKey},
+		"MaxOutbox":              {MaxOutbox, storedtask.MaxOutbox},
+		"MaxPending":             {MaxPending, storedtask.MaxPending},
+		"MaxProcesses":           {MaxProcesses, actor.MaxProcesses},
+		"MaxSends":               {MaxSends, storedtask.MaxSends},
+		"MaxStepName":            {MaxStepName, process.MaxName},
+		"MaxStepResult":          {MaxStepResult, process.MaxResult},
+		"MaxSteps":               {MaxSteps, process.MaxStored},
+		"MaxTimerName":           {MaxTimerName, dispatch.MaxTimerName},
+		"MaxTimers":              {MaxTimers, storedtask.MaxTimers},
+		"MinEvery":               {MinEvery, dispatch.MinEvery},
+		"ReplayedHeader":         {ReplayedHeader, dispatch.ReplayedHeader},
+		"RetryPeriod":            {RetryPeriod, outbox.RetryPeriod},
+	} {
+		if c.public != c.engine {
+			t.Errorf("%s is the %[2]T %[2]v, but the engine uses the %[3]T %[3]v", name, c.public, c.engine)
+		}
+	}
+}
