@@ -4,6 +4,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 const (
@@ -40,9 +42,9 @@ type inlinePolicy struct {
 	limit     int32
 
 	mu sync.Mutex
-	// suspension is the length of the latest suspension, and resumes its end.
-	suspension time.Duration
-	resumes    time.Time
+	// suspensions counts the latest suspensions in a row, and resumes is the end of the last one.
+	suspensions int
+	resumes     time.Time
 }
 
 // isQuick reports whether the next turn of the method is expected to be quick.
@@ -105,11 +107,11 @@ func (p *inlinePolicy) suspend(began, ended time.Time) {
 	case began.Before(p.resumes):
 		return
 	case ended.Sub(p.resumes) > maxSuspension:
-		p.suspension = firstSuspension
+		p.suspensions = 1
 	default:
-		p.suspension = min(2*p.suspension, maxSuspension)
+		p.suspensions++
 	}
-	p.resumes = ended.Add(p.suspension)
+	p.resumes = ended.Add(sleep.Backoff{First: firstSuspension, Longest: maxSuspension}.Pause(p.suspensions))
 }
 
 // runInline runs the turn of a call on the caller's goroutine. It returns true if the result is

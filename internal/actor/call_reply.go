@@ -2,7 +2,6 @@ package actor
 
 import (
 	"cmp"
-	"math/rand/v2"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -11,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // This file sends the results of turns. Changes that are not stored must not be visible outside: neither in the reply of their
@@ -133,7 +133,7 @@ func (c *call) mustRetry(r rpc.Result) bool {
 
 // turnBackoff is the backoff of a turn that was undone because its transaction was in the way of
 // others. The first retry follows at once.
-var turnBackoff = guarantee.RetryPolicy{InitialBackoff: time.Millisecond, MaxBackoff: 200 * time.Millisecond}
+var turnBackoff = sleep.Backoff{First: time.Millisecond, Longest: 200 * time.Millisecond, Jitter: sleep.BelowStep}
 
 // retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.
 // The caller keeps waiting.
@@ -175,5 +175,5 @@ func (c *call) retryTurn() {
 		put()
 		return
 	}
-	time.AfterFunc(turnBackoff.Pause(next.attempt-1, rand.Float64()), put)
+	time.AfterFunc(turnBackoff.Pause(next.attempt-1), put)
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/goroutines"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
@@ -223,7 +224,7 @@ const (
 )
 
 // recoveryBackoff is the backoff of a new owner that cannot read stored data.
-var recoveryBackoff = guarantee.RetryPolicy{InitialBackoff: 50 * time.Millisecond, MaxBackoff: 5 * time.Second}
+var recoveryBackoff = sleep.Backoff{First: 50 * time.Millisecond, Longest: 5 * time.Second, Jitter: sleep.BelowStep}
 
 // Peer is another node that calls actors of this one. Package dispatch implements it.
 type Peer interface {

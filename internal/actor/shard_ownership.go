@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -45,7 +44,7 @@ func (s *Shard) takeOver() {
 		case err != nil:
 			s.node.Logger.Warn("the agenda of a shard cannot be read; trying again",
 				"kind", s.id.Kind, "shard", s.id.Number, "epoch", s.epoch, "error", err)
-			if attempts++; !sleep.For(s.ctx, recoveryBackoff.Pause(attempts, rand.Float64())) {
+			if attempts++; !recoveryBackoff.Wait(s.ctx, attempts) {
 				return
 			}
 		case e.Agenda.Due == journal.AtOnce || e.Agenda.Dead > 0:

@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"math/rand/v2"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -159,7 +158,7 @@ func (a *activation) retryBackground() {
 		return
 	}
 	a.background.retryPlanned = true
-	time.AfterFunc(recoveryBackoff.Pause(int(a.failures.Add(1)), rand.Float64()), func() {
+	time.AfterFunc(recoveryBackoff.Pause(int(a.failures.Add(1))), func() {
 		a.mu.Lock()
 		a.background.retryPlanned, a.background.hasFailedAgain = false, false
 		a.mu.Unlock()

@@ -17,7 +17,6 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -71,7 +70,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNotShown).WithOutcome(guarantee.NotCommitted).Err()
 		}
 		refusesStorer = refusesStorer || s.refusesStorer()
-		if ctx.Err() != nil || attempt > 0 && !sleep.For(ctx, turnBackoff.Pause(attempt, rand.Float64())) {
+		if ctx.Err() != nil || attempt > 0 && !turnBackoff.Wait(ctx, attempt) {
 			late := rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotCommitted,
 				"while other transactions were in the way: "+retry.Message)
 			return rpc.CallerError(ctx, time.Time{}, late.Err())

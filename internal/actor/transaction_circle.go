@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -69,9 +70,9 @@ type Wait struct {
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
 	timer   *time.Timer
-	// pause is the time before the next search. Only searches use these two fields.
-	pause   time.Duration
-	breaker circle.Breaker
+	// searches counts the searches so far. Only they use these two fields.
+	searches int
+	breaker  circle.Breaker
 }
 
 // BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
@@ -89,16 +90,22 @@ func (t *Turn) beginWaitForMessages(o *rpc.Call) *Wait {
 }
 
 func (n *node) beginWait(w *Wait) *Wait {
-	if w.node, w.id, w.pause = n, rand.Uint64(), searchOutside; w.isJoined || w.stores {
-		w.pause = searchInside
-	}
-	w.began = time.Now()
+	w.node, w.id, w.began = n, rand.Uint64(), time.Now()
 	ws, key := &n.waits, w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	ws.of[key] = append(ws.of[key], w)
-	w.timer = time.AfterFunc(w.pause, func() { w.node.Tasks.Go(w.search) })
+	w.timer = time.AfterFunc(w.pause(), func() { w.node.Tasks.Go(w.search) })
 	return w
+}
+
+// pause returns the time before the next search.
+func (w *Wait) pause() time.Duration {
+	backoff := sleep.Backoff{First: searchOutside, Longest: maxSearchPause}
+	if w.isJoined || w.stores {
+		backoff.First = searchInside
+	}
+	return backoff.Pause(w.searches + 1)
 }
 
 func (w *Wait) waiter() waiter {
@@ -131,10 +138,11 @@ func (w *Wait) End() {
 // search looks for a circle with this call, breaks it, and plans the next search.
 func (w *Wait) search() {
 	n, ws := w.node, &w.node.waits
-	if w.pause = min(2*w.pause, maxSearchPause); w.pause > searchInside && w.turn != nil {
+	w.searches++
+	pause := w.pause()
+	if pause > searchInside && w.turn != nil {
 		ws.noteSharing(w, w.turn.scope())
 	}
-	pause := w.pause
 	if own := w.describe(); own != nil && ws.searches.Try() {
 		if w.breaker.Break(n.Context, n.askAboutWait, own) {
 			pause = circle.AlertPause

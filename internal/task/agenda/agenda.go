@@ -3,11 +3,10 @@ package agenda
 
 import (
 	"container/heap"
-	"math/rand/v2"
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
@@ -47,7 +46,7 @@ type entry struct {
 
 // slotBackoff is the backoff of an agenda while all slots to load actors are in use. An outage of the state store
 // blocks all slots, and then every shard of the node waits.
-var slotBackoff = guarantee.RetryPolicy{InitialBackoff: 10 * time.Millisecond, MaxBackoff: time.Second}
+var slotBackoff = sleep.Backoff{First: 10 * time.Millisecond, Longest: time.Second, Jitter: sleep.BelowStep}
 
 // Set replaces the time of an actor. 0 removes the actor.
 func (g *Agenda) Set(key string, at int64) {
@@ -120,7 +119,7 @@ func (g *Agenda) fire() {
 	for len(g.queue) > 0 && g.queue[0].at <= now && !g.stopped {
 		if !g.loader.TryLoadSlot() {
 			g.refused++
-			pause = slotBackoff.Pause(g.refused, rand.Float64())
+			pause = slotBackoff.Pause(g.refused)
 			break
 		}
 		g.refused = 0

@@ -2,21 +2,24 @@ package outbox
 
 import (
 	"context"
-	"math/rand/v2"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // fullBackoff is the backoff of a message that its receiver has no room to remember. This state
 // lasts as long as the receiver cannot be reached.
-var fullBackoff = guarantee.RetryPolicy{InitialBackoff: 10 * time.Millisecond, MaxBackoff: 500 * time.Millisecond}
+var fullBackoff = sleep.Backoff{First: 10 * time.Millisecond, Longest: 500 * time.Millisecond, Jitter: sleep.BelowStep}
+
+// awaitedBackoff bounds the pause of a message that a call waits for. It is the default of calls.
+var awaitedBackoff = sleep.Backoff{First: guarantee.DefaultInitialBackoff, Longest: guarantee.DefaultMaxBackoff, Jitter: sleep.BelowStep}
 
 // deliveryBackoff is the backoff between the attempts to deliver a message.
-var deliveryBackoff = guarantee.RetryPolicy{InitialBackoff: 100 * time.Millisecond, MaxBackoff: 10 * time.Second}
+var deliveryBackoff = sleep.Backoff{First: 100 * time.Millisecond, Longest: 10 * time.Second, Jitter: sleep.BelowStep}
 
 // queueID names the queue from one actor to another. A dead letter that is sent again has a queue of its
 // own, so that it blocks no other message.
@@ -85,7 +88,7 @@ func (q *queue) schedule(pause time.Duration) {
 		q.resumed, pause = false, 0
 	}
 	if q.waits > 0 {
-		pause = min(pause, (guarantee.RetryPolicy{}).Pause(q.failures, rand.Float64()))
+		pause = min(pause, awaitedBackoff.Pause(q.failures))
 	}
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
 		pause = max(pause, o.Clock.Until(due))
@@ -126,7 +129,7 @@ func (q *queue) deliver() {
 	}
 	if !o.Sequencer.hasRoom(q.id.receiver, first.sequence) {
 		q.full++
-		q.release(fullBackoff.Pause(q.full, rand.Float64()))
+		q.release(fullBackoff.Pause(q.full))
 		return
 	}
 	q.full = 0
@@ -166,7 +169,7 @@ func (q *queue) conclude(first *entry, failure *FailedAttempt) {
 		o.Logger.Log(context.Background(), logLevel(q.failures), "a message cannot be delivered; trying again",
 			o.about(first.message, o.callID(first.sequence), "attempts", q.failures, "error", failure.Reason)...)
 		q.unmark(first)
-		q.release(deliveryBackoff.Pause(q.failures, rand.Float64()))
+		q.release(deliveryBackoff.Pause(q.failures))
 	default:
 		q.handlerFailed(first, failure)
 	}
