@@ -41,6 +41,11 @@ func TestLinks(t *testing.T) {
 	for _, other := range []string{"docs/model/README.md", "docs/model/handover.md", "bench/README.md", "README.md", "CONTRIBUTING.md"} {
 		documents = append(documents, filepath.Join(root, other))
 	}
+	examples, err := filepath.Glob(filepath.Join(root, "examples", "*", "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	documents = append(append(documents, examples...), filepath.Join(root, "examples", "README.md"))
 	found := 0
 	link := regexp.MustCompile(`\]\(([^)#]*)(?:#([^)]*))?\)`)
 	for _, document := range documents {
