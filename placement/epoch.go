@@ -21,9 +21,9 @@ const (
 	ownerMask = 1<<ownerBits - 1
 )
 
-// highest returns the latest time and the highest number of the given epochs, as an epoch. The next owner has this epoch
-// plus 1.
-func highest(epochs ...uint64) uint64 {
+// highestEpoch returns the latest time and the highest number of the given epochs, as an epoch. The next owner has this
+// epoch plus 1.
+func highestEpoch(epochs ...uint64) uint64 {
 	var at, owner uint64
 	for _, e := range epochs {
 		at, owner = max(at, e&^ownerMask), max(owner, e&ownerMask)

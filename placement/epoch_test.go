@@ -19,7 +19,7 @@ func TestEpochs(t *testing.T) {
 		"a record behind the fence": {epochAt(day.Add(-time.Hour)) + 1, epochAt(day.Add(-time.Minute)) + 9000},
 		"an owner of a release without times after one with times": {epochAt(day.Add(-time.Hour)) + 900_000, 4},
 	} {
-		next := highest(append(earlier, epochAt(day))...) + 1
+		next := highestEpoch(append(earlier, epochAt(day))...) + 1
 		for _, e := range append(earlier, epochAt(day)) {
 			if next <= e || guarantee.FirstSequence(next) <= guarantee.FirstSequence(e) {
 				t.Errorf("%s: the epoch after %d is %d", name, e, next)

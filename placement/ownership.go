@@ -63,7 +63,7 @@ func (m *Manager) claim(sl *slot, rec Record, found bool) {
 				"such shards above the stored epoch",
 				"shard", sl.shard.String(), "epoch", mine.Epoch, "fence", fenced.Current.Epoch)
 		})
-		sl.floor = highest(fenced.Current.Epoch, mine.Epoch)
+		sl.floor = highestEpoch(fenced.Current.Epoch, mine.Epoch)
 		sl.pauseAfterRefusal(m.ctx)
 	default:
 		m.releaseUnsealed(sl, mine, err)

@@ -56,7 +56,7 @@ func checkBounds(t *testing.T, owners []string, cs []Candidate) {
 	sum := 0.0
 	for _, c := range cs {
 		if !c.Draining {
-			sum += weight(c)
+			sum += c.effectiveWeight()
 		}
 	}
 	for _, c := range cs {
@@ -67,7 +67,7 @@ func checkBounds(t *testing.T, owners []string, cs []Candidate) {
 			delete(loads, c.Session)
 			continue
 		}
-		mean := float64(claimed) * weight(c) / sum
+		mean := float64(claimed) * c.effectiveWeight() / sum
 		if off := math.Abs(float64(loads[c.Session]) - mean); off > max(mean*Slack, 1)+1e-9 {
 			t.Errorf("%s has %d shards, and its share is %.2f", c.Session, loads[c.Session], mean)
 		}

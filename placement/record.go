@@ -55,7 +55,7 @@ type Record struct {
 // Claimed returns the record with which the session by claims the shard. The new epoch is above the record's epoch and
 // above all floors. Use the zero Record if there is no record.
 func (r Record) Claimed(by string, floors ...uint64) Record {
-	return Record{Owner: by, Epoch: highest(append(floors, r.Epoch)...) + 1, Phase: Open}
+	return Record{Owner: by, Epoch: highestEpoch(append(floors, r.Epoch)...) + 1, Phase: Open}
 }
 
 // Unowned returns the record of a shard that any node may claim, although no earlier record is known. A fence in the

@@ -72,7 +72,7 @@ type ranked struct {
 }
 
 func (c Candidate) rank(salt uint64) ranked {
-	return ranked{c.Session, weigh(unit(salt, xxhash.Sum64String(c.Session)), weight(c))}
+	return ranked{c.Session, weightedScore(unitHash(salt, xxhash.Sum64String(c.Session)), c.effectiveWeight())}
 }
 
 func (t ranked) compare(other ranked) int {
@@ -82,7 +82,8 @@ func (t ranked) compare(other ranked) int {
 	return cmp.Compare(t.session, other.session)
 }
 
-func weight(c Candidate) float64 {
+// effectiveWeight returns Weight, or 1 if it is not set.
+func (c Candidate) effectiveWeight() float64 {
 	if c.Weight == 0 {
 		return 1
 	}
@@ -91,24 +92,24 @@ func weight(c Candidate) float64 {
 
 // shardSalt returns the shard's part of its scores.
 func shardSalt(kind string, shard uint32) uint64 {
-	return mix(xxhash.Sum64String(kind) + uint64(shard))
+	return mixBits(xxhash.Sum64String(kind) + uint64(shard))
 }
 
-// unit maps a shard and a member to a pseudo-random number in (0,1). session is the hash of the member's session.
-func unit(salt, session uint64) float64 {
-	return (float64(mix(salt^session)>>unitShift) + 0.5) / (1 << (64 - unitShift))
+// unitHash maps a shard and a member to a pseudo-random number in (0,1). session is the hash of the member's session.
+func unitHash(salt, session uint64) float64 {
+	return (float64(mixBits(salt^session)>>unitShift) + 0.5) / (1 << (64 - unitShift))
 }
 
 // unitShift is the number of bits of a hash that do not fit into a float64.
 const unitShift = 11
 
-// weigh converts such a number into the weighted rendezvous score. The probability that a member has the highest score
-// is proportional to its weight.
-func weigh(u, weight float64) float64 { return -weight / math.Log(u) }
+// weightedScore converts such a number into the weighted rendezvous score. The probability that a member has the
+// highest score is proportional to its weight.
+func weightedScore(u, weight float64) float64 { return -weight / math.Log(u) }
 
-// mix is a bijection in which every input bit changes every output bit with probability 1/2 (the finalizer of
+// mixBits is a bijection in which every input bit changes every output bit with probability 1/2 (the finalizer of
 // SplitMix64).
-func mix(x uint64) uint64 {
+func mixBits(x uint64) uint64 {
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
 	x = (x ^ x>>27) * 0x94d049bb133111eb
 	return x ^ x>>31

@@ -46,8 +46,8 @@ var (
 		Help: "Connections to other nodes that broke."}
 )
 
-// observe registers the values that are read from the parts of a node.
-func observe(n *Node) {
+// observeMetrics registers the values that are read from the parts of a node.
+func (n *Node) observeMetrics() {
 	value := func(yield func(telemetry.Sample), m *telemetry.Metric, v float64, attributes ...attribute.KeyValue) {
 		yield(telemetry.Sample{Metric: m, Value: v, Attributes: attributes})
 	}
@@ -60,8 +60,8 @@ func observe(n *Node) {
 			value(yield, &membersSeen, float64(count), attribute.String("cajun.member.state", name))
 		}
 		leader, _ := n.leader.Leader()
-		value(yield, &isLeader, number(leader == n.ID()))
-		value(yield, &isReady, number(n.Ready() == nil))
+		value(yield, &isLeader, oneIfTrue(leader == n.ID()))
+		value(yield, &isReady, oneIfTrue(n.Ready() == nil))
 		value(yield, &leaseLeft, n.session.LeaseLeft().Seconds())
 		session, _ := n.session.State()
 		value(yield, &suspensions, float64(session.Suspensions))
@@ -101,8 +101,8 @@ func statesOf(members *member.Snapshot) map[string]int {
 	return states
 }
 
-// number returns 1 for true.
-func number(b bool) float64 {
+// oneIfTrue returns 1 for true.
+func oneIfTrue(b bool) float64 {
 	if b {
 		return 1
 	}

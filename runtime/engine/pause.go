@@ -20,7 +20,7 @@ const resumeInterval = time.Second
 // The node is a member already, and owns no shard yet. Each node becomes a member before it reads whether the cluster is
 // paused. A node that begins the pause writes this before it looks for other members. So of two nodes that start at the
 // same time, one notices the other.
-func joinPause(ctx context.Context, n *Node) (paused bool, err error) {
+func (n *Node) joinPause(ctx context.Context) (paused bool, err error) {
 	c := n.config
 	if c.State == nil {
 		if c.Recovery.Pause {
@@ -34,7 +34,7 @@ func joinPause(ctx context.Context, n *Node) (paused bool, err error) {
 		return false, err
 	}
 	if status != pause.Paused && c.Recovery.Pause {
-		other, err := findUnpaused(ctx, n)
+		other, err := n.findUnpaused(ctx)
 		if err != nil {
 			return false, err
 		}
@@ -43,7 +43,7 @@ func joinPause(ctx context.Context, n *Node) (paused bool, err error) {
 				return false, err
 			}
 			status = pause.Paused
-			if other, err = findUnpaused(ctx, n); err != nil {
+			if other, err = n.findUnpaused(ctx); err != nil {
 				return false, err
 			}
 		}
@@ -63,11 +63,11 @@ func joinPause(ctx context.Context, n *Node) (paused bool, err error) {
 	if err := n.session.Update(ctx, func(m *member.Member) { m.Paused = paused }); err != nil {
 		return false, err
 	}
-	return paused, syncView(ctx, n) // operators read the pause from the view
+	return paused, n.syncView(ctx) // operators read the pause from the view
 }
 
 // syncView waits until the node's view of the members has everything that is stored now.
-func syncView(ctx context.Context, n *Node) error {
+func (n *Node) syncView(ctx context.Context) error {
 	now, err := n.config.Metadata.List(ctx, n.space.Member(n.ID()))
 	if err == nil {
 		_, err = n.view.Sync(ctx, now.Revision)
@@ -77,8 +77,8 @@ func syncView(ctx context.Context, n *Node) error {
 
 // findUnpaused returns the name of another node that runs timers and stored messages, or "". It waits for the end of
 // nodes that may have been killed, because a restored metadata store still contains them.
-func findUnpaused(ctx context.Context, n *Node) (name string, err error) {
-	if err := syncView(ctx, n); err != nil {
+func (n *Node) findUnpaused(ctx context.Context) (name string, err error) {
+	if err := n.syncView(ctx); err != nil {
 		return "", err
 	}
 	waiting, cancel := context.WithTimeout(ctx, n.config.LeaseTTL+leaveMargin)
@@ -99,7 +99,7 @@ func findUnpaused(ctx context.Context, n *Node) (name string, err error) {
 }
 
 // awaitResume waits until an operator has ended the pause. Then the node runs its timers and stored messages.
-func awaitResume(n *Node) {
+func (n *Node) awaitResume() {
 	n.logger.Warn(`timers and stored messages are paused; "cajun resume" continues them`)
 	for sleep.For(n.ctx, resumeInterval) {
 		ctx, cancel := context.WithTimeout(n.ctx, startStepTimeout)

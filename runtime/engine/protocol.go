@@ -14,7 +14,7 @@ const leaveMargin = 2 * time.Second
 
 // followMembers begins to follow the members as soon as there is a metadata store, and does nothing later. It returns an
 // error if a member cannot work with this version. So it must run before this node changes a store.
-func followMembers(ctx context.Context, n *Node) (err error) {
+func (n *Node) followMembers(ctx context.Context) (err error) {
 	c := n.config
 	if n.view != nil || c.Metadata == nil {
 		return nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/metadata"
@@ -16,23 +15,17 @@ import (
 // Start returns this error before it writes anything. See WithRecovery.
 var ErrMetadataLost = errors.New("cajun: the state store belongs to a cluster that the metadata store does not know")
 
-// binding binds the state store of a node to the ID of its cluster. The store then refuses other clusters.
-type binding struct {
-	*Config
-	key    string // of the ID in the metadata store
-	logger *slog.Logger
-}
-
-// bind binds the state store, unless the node has none.
-func (b binding) bind(ctx context.Context) error {
-	if b.State == nil {
+// bindState binds the state store, if the node has one, to the ID of its cluster. The store then refuses other
+// clusters.
+func (n *Node) bindState(ctx context.Context) error {
+	if n.config.State == nil {
 		return nil
 	}
-	id, err := b.clusterID(ctx)
+	id, err := n.clusterID(ctx)
 	if err != nil {
 		return err
 	}
-	err = b.State.Bind(ctx, id)
+	err = n.config.State.Bind(ctx, id)
 	if other := new(state.ClusterError); errors.As(err, &other) {
 		return fmt.Errorf("%w; if the metadata store was lost and has got a new ID since, see docs/backup.md", err)
 	}
@@ -40,12 +33,12 @@ func (b binding) bind(ctx context.Context) error {
 }
 
 // clusterID returns the cluster's ID. The first node creates it.
-func (b binding) clusterID(ctx context.Context) (string, error) {
-	store, key := b.Metadata, b.key
+func (n *Node) clusterID(ctx context.Context) (string, error) {
+	store, key := n.config.Metadata, n.space.ClusterID()
 	for {
 		// A node writes the ID into the metadata store before it binds the state store.
 		// So an ID that is read here can be missing below only if it was lost.
-		bound, err := b.State.Cluster(ctx)
+		bound, err := n.config.State.Cluster(ctx)
 		if err != nil {
 			return "", err
 		}
@@ -55,13 +48,13 @@ func (b binding) clusterID(ctx context.Context) (string, error) {
 		}
 		if found {
 			if bound == "" {
-				b.logger.Warn("the state store is empty, although the cluster exists: "+
+				n.logger.Warn("the state store is empty, although the cluster exists: "+
 					"this is normal only while the first nodes of a new cluster start; "+
-					"otherwise stop the node, because it has the wrong state store, or the data was lost", "cluster", b.Cluster)
+					"otherwise stop the node, because it has the wrong state store, or the data was lost", "cluster", n.config.Cluster)
 			}
 			return string(e.Value), nil
 		}
-		id, err := b.newClusterID(bound)
+		id, err := n.newClusterID(bound)
 		if err != nil {
 			return "", err
 		}
@@ -81,8 +74,8 @@ func (b binding) clusterID(ctx context.Context) (string, error) {
 // newClusterID returns the ID for a metadata store without one. It is a new ID, or the ID of the
 // state store if the user has confirmed that with WithRecovery. The parameter bound is the ID of
 // the state store, or "".
-func (b binding) newClusterID(bound string) (string, error) {
-	wanted := b.Recovery.Cluster
+func (n *Node) newClusterID(bound string) (string, error) {
+	wanted := n.config.Recovery.Cluster
 	switch {
 	case bound == "" && wanted == "":
 		return member.NewID(), nil
@@ -90,12 +83,12 @@ func (b binding) newClusterID(bound string) (string, error) {
 		return "", fmt.Errorf("cajun.WithRecovery(%q): the state store is new and belongs to no cluster: "+
 			"give the node the state store of the lost cluster, or leave the option out", wanted)
 	case bound == wanted:
-		b.logger.Warn("the metadata store has no cluster ID; this node writes the one that the state store has",
-			"cluster", b.Cluster, "id", bound)
+		n.logger.Warn("the metadata store has no cluster ID; this node writes the one that the state store has",
+			"cluster", n.config.Cluster, "id", bound)
 		return bound, nil
 	}
 	return "", fmt.Errorf("%w: its ID is %q, and cluster %q has no ID. "+
 		"If another cluster uses this state store, give this one its own. If the metadata store was lost, "+
 		"stop all nodes, and restore it or start with cajun.WithRecovery(%q): see docs/backup.md",
-		ErrMetadataLost, bound, b.Cluster, bound)
+		ErrMetadataLost, bound, n.config.Cluster, bound)
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // keepViews lets SQL read the hosted kinds, if the state store can do that. The start does not wait for it.
-func keepViews(n *Node) {
+func (n *Node) keepViews() {
 	viewer, canView := n.config.State.(state.Viewer)
 	var tables []state.Table
 	for _, identity := range slices.Sorted(maps.Keys(n.hosted)) {

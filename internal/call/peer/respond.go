@@ -37,7 +37,7 @@ func (p *Peer) Respond(id uint64, r rpc.Result) {
 	frame := &s.frame
 	*frame = link.Response{ID: id}
 	if err := fillResponse(frame, r); err != nil {
-		frame = unsendable(frame, err)
+		frame = replaceUnsendable(frame, err)
 	}
 	s.sending = deadline.Context{Context: p.Context, MaxWait: promptSendTimeout}
 	err := p.send(&s.sending, frame)
@@ -52,14 +52,14 @@ func (p *Peer) send(ctx context.Context, frame *link.Response) error {
 	to := p.linkPeer()
 	err := p.Endpoint.Send(ctx, to, link.Frame{Response: frame})
 	if errors.Is(err, link.ErrTooLarge) || errors.Is(err, link.ErrMalformed) {
-		err = p.Endpoint.Send(ctx, to, link.Frame{Response: unsendable(frame, err)})
+		err = p.Endpoint.Send(ctx, to, link.Frame{Response: replaceUnsendable(frame, err)})
 	}
 	return err
 }
 
-// unsendable returns an error to send in place of a response that the link refuses. Without it, the
+// replaceUnsendable returns an error to send in place of a response that the link refuses. Without it, the
 // caller would wait until its deadline.
-func unsendable(frame *link.Response, why error) *link.Response {
+func replaceUnsendable(frame *link.Response, why error) *link.Response {
 	instead := &link.Response{ID: frame.ID, Code: uint32(connect.CodeInternal), Outcome: guarantee.MaybeExecuted,
 		Part: frame.Part, Last: frame.Part > 0}
 	what := "reply"

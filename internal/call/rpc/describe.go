@@ -17,7 +17,7 @@ func DescribeKind(service protoreflect.ServiceDescriptor, name string) (*Kind, b
 	if actor == nil {
 		return nil, false
 	}
-	return &Kind{Name: name, Aliases: actor.GetAliases(), Delivery: level(actor.GetDelivery()),
+	return &Kind{Name: name, Aliases: actor.GetAliases(), Delivery: levelOf(actor.GetDelivery()),
 		Shards: int(actor.GetShards())}, true
 }
 
@@ -30,7 +30,7 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 	spec := Method{Kind: kind, Name: string(method.Name())}
 	spec.OneWay, spec.Streams = options.GetOneWay() || options.GetProcess(), method.IsStreamingServer()
 	spec.Options = MethodOptions{
-		Delivery: level(options.GetDelivery()),
+		Delivery: levelOf(options.GetDelivery()),
 		Timeout:  options.GetTimeout().AsDuration(),
 		Retry: guarantee.RetryPolicy{
 			InitialBackoff: retry.GetInitialBackoff().AsDuration(), MaxBackoff: retry.GetMaxBackoff().AsDuration(),
@@ -59,9 +59,9 @@ func KeyFieldOf(request protoreflect.MessageDescriptor) protoreflect.FieldDescri
 	return nil
 }
 
-// level converts a declared delivery level. An unknown level, from a newer version, becomes
+// levelOf converts a declared delivery level. An unknown level, from a newer version, becomes
 // EXACTLY_ONCE.
-func level(d cajunv1.Delivery) guarantee.Level {
+func levelOf(d cajunv1.Delivery) guarantee.Level {
 	if l := guarantee.Level(d); d >= 0 && l.Valid() {
 		return l
 	}
@@ -94,7 +94,7 @@ func KeyIn(field protoreflect.FieldDescriptor, req proto.Message) (string, bool)
 			return "", false // the actor's node will refuse the request
 		}
 		if num == field.Number() {
-			if v := scalar(field.Kind(), typ, b[n:n+size]); v.IsValid() {
+			if v := decodeKeyField(field.Kind(), typ, b[n:n+size]); v.IsValid() {
 				found = v // protobuf uses the last value of a repeated field number
 			}
 		}
@@ -106,8 +106,8 @@ func KeyIn(field protoreflect.FieldDescriptor, req proto.Message) (string, bool)
 	return keyText(field, found), true
 }
 
-// scalar decodes the value of a key field. The result is invalid if b encodes another type.
-func scalar(kind protoreflect.Kind, typ protowire.Type, b []byte) (none protoreflect.Value) {
+// decodeKeyField decodes the value of a key field. The result is invalid if b encodes another type.
+func decodeKeyField(kind protoreflect.Kind, typ protowire.Type, b []byte) (none protoreflect.Value) {
 	switch {
 	case kind == protoreflect.StringKind && typ == protowire.BytesType:
 		v, _ := protowire.ConsumeString(b)

@@ -62,8 +62,8 @@ func (l *lifetime) reason() *rpc.Failure {
 	return fail
 }
 
-// broken returns the failure of a stream that has begun, and whose handler has made a mistake.
-func broken(format string, args ...any) *rpc.Failure {
+// handlerFailure returns the failure of a stream that has begun, and whose handler has made a mistake.
+func handlerFailure(format string, args ...any) *rpc.Failure {
 	fail := rpc.Refuse(connect.CodeInternal, format, args...)
 	fail.Outcome = guarantee.MaybeExecuted
 	return fail

@@ -143,7 +143,7 @@ func (p *Producer) Start(fail *rpc.Failure) bool {
 
 // run sends all events and the end of the stream.
 func (p *Producer) run() {
-	fail := broken("the events of %s ended their goroutine instead of returning", p.Method.Path())
+	fail := handlerFailure("the events of %s ended their goroutine instead of returning", p.Method.Path())
 	defer func() {
 		p.sendEnd(fail)
 		p.cancel(errNoReader)
@@ -177,7 +177,7 @@ func (p *Producer) pump() (fail *rpc.Failure) {
 		if panicked := recover(); panicked != nil {
 			p.Logger.Error("the events of a stream panicked",
 				p.About("panic", panicked, "stack", string(debug.Stack()))...)
-			fail = broken("the events of %s panicked; the stack is in the log of node %s", p.Method.Path(), p.Node)
+			fail = handlerFailure("the events of %s panicked; the stack is in the log of node %s", p.Method.Path(), p.Node)
 		}
 	}()
 	for event, err := range p.events {
@@ -214,7 +214,7 @@ func (p *Producer) forward(event proto.Message, err error) (more bool, fail *rpc
 // check refuses events that no reader can receive.
 func (p *Producer) check(event proto.Message) (size int, fail *rpc.Failure) {
 	if event == nil || !event.ProtoReflect().IsValid() {
-		return 0, broken("an event of %s is nil: yield an empty message instead", p.Method.Path())
+		return 0, handlerFailure("an event of %s is nil: yield an empty message instead", p.Method.Path())
 	}
 	if size = proto.Size(event); size > p.MaxEvent {
 		fail = rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 const (
@@ -27,8 +28,8 @@ type Reader struct {
 	method *rpc.Method
 	ctx    context.Context // the context of the caller
 	node   context.Context // ends when this node stops
-	ready  chan struct{}   // has a token when the caller may find an event
-	room   chan struct{}   // has a token when the caller has taken an event
+	ready  sleep.Bell      // rings when the caller may find an event
+	room   sleep.Bell      // rings when the caller has taken an event
 
 	mu    sync.Mutex
 	queue []event
@@ -62,7 +63,7 @@ type event struct {
 // NewReader returns the reader of a stream that a method returns. The stream ends with ctx, and with the context of the
 // node.
 func NewReader(ctx, node context.Context, m *rpc.Method) *Reader {
-	return &Reader{method: m, ctx: ctx, node: node, ready: make(chan struct{}, 1), room: make(chan struct{}, 1)}
+	return &Reader{method: m, ctx: ctx, node: node, ready: sleep.NewBell(), room: sleep.NewBell()}
 }
 
 // Deadline returns the deadline of the caller's context, which ends the stream, or zero.
@@ -164,7 +165,7 @@ func (r *Reader) take() (event, bool) {
 	r.consumed++
 	line := r.source
 	r.mu.Unlock()
-	signal(r.room)
+	r.room.Ring()
 	if line != nil && !e.last {
 		line.Acknowledge(e.size)
 	}
@@ -178,7 +179,7 @@ func (r *Reader) Fail(f *rpc.Failure) {
 		r.failed = f
 	}
 	r.mu.Unlock()
-	signal(r.ready)
+	r.ready.Ring()
 }
 
 // Close ends the stream on the side of the reader.
@@ -231,12 +232,4 @@ func dequeue[T any](queue *[]T) T {
 		*queue = nil
 	}
 	return first
-}
-
-// signal puts a token into a channel with one slot, unless the channel has one.
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
 }

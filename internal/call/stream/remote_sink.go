@@ -32,7 +32,7 @@ type remoteSink struct {
 	id     uint64
 	method *rpc.Method
 	life   *lifetime
-	room   chan struct{} // has a token when the reader has confirmed parts
+	room   sleep.Bell // rings when the reader has confirmed parts
 
 	mu sync.Mutex
 	// kept are the parts that the reader has not received. The other fields are numbers of parts: the
@@ -52,7 +52,7 @@ type remoteSink struct {
 }
 
 func newRemoteSink(set *Set, id uint64, m *rpc.Method, l *lifetime) *remoteSink {
-	return &remoteSink{set: set, id: id, method: m, life: l, room: make(chan struct{}, 1), consumed: 1}
+	return &remoteSink{set: set, id: id, method: m, life: l, room: sleep.NewBell(), consumed: 1}
 }
 
 // open implements sink. After it, a cancel of the reader ends the stream and not the turn. open
@@ -176,7 +176,7 @@ func (s *remoteSink) progress(p link.Progress) {
 	}
 	done := s.ended && s.received == s.sent
 	s.mu.Unlock()
-	signal(s.room)
+	s.room.Ring()
 	if done {
 		s.leave()
 		return

@@ -64,7 +64,7 @@ func (s *localSink) put(ctx context.Context, message proto.Message, size int) *r
 		case closed:
 			return rpc.Interrupted(errNoReader, guarantee.MaybeExecuted, "while the stream was open")
 		case fits:
-			signal(s.r.ready)
+			s.r.ready.Ring()
 			return nil
 		}
 		select {
@@ -79,10 +79,10 @@ func (s *localSink) end(f *rpc.Failure) {
 	s.r.mu.Lock()
 	s.r.accept(event{last: true, fail: f})
 	s.r.mu.Unlock()
-	signal(s.r.ready)
+	s.r.ready.Ring()
 }
 
 // unreadableEvent returns the failure of a stream with an event that protobuf cannot encode.
 func unreadableEvent(spec *rpc.Method, err error) *rpc.Failure {
-	return broken("an event of %s cannot be encoded: %v", spec.Path(), err)
+	return handlerFailure("an event of %s cannot be encoded: %v", spec.Path(), err)
 }

@@ -104,7 +104,7 @@ func (s *remoteSource) Receive(f *link.Response) {
 	finished := len(r.queue) > 0 && r.queue[len(r.queue)-1].last
 	p := s.progress(f.Probe)
 	r.mu.Unlock()
-	signal(r.ready)
+	r.ready.Ring()
 	if finished {
 		s.set.removeReader(s.id) // the stream is complete
 	}

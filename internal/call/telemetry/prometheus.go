@@ -71,7 +71,7 @@ func (s *Sample) write(w *bufio.Writer, name string) {
 	for i, n := range d.Counts {
 		limit := "+Inf"
 		if i < len(d.Limits) {
-			limit = format(d.Limits[i])
+			limit = formatFloat(d.Limits[i])
 		}
 		total += n
 		writeSample(w, name+"_bucket", append(labels[:len(labels):len(labels)], `le="`+limit+`"`), float64(total))
@@ -84,10 +84,10 @@ func writeSample(w *bufio.Writer, name string, labels []string, value float64) {
 	if len(labels) > 0 {
 		name += "{" + strings.Join(labels, ",") + "}"
 	}
-	fmt.Fprintln(w, name, format(value))
+	fmt.Fprintln(w, name, formatFloat(value))
 }
 
-func format(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
+func formatFloat(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
 
 // helpEscaper and valueEscaper escape texts as the text format demands.
 var (

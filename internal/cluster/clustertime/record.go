@@ -28,7 +28,7 @@ func (c *Clock) next() *statev1.ClusterTime {
 		// the first to write the record. If it is dead, this node continues after its lease has expired.
 		return nil
 	}
-	return c.afterOutage(rank != 0 || youngest(members).Session != c.cfg.Session.ID(), now, wall)
+	return c.afterOutage(rank != 0 || youngestKeeper(members).Session != c.cfg.Session.ID(), now, wall)
 }
 
 // rank returns the number of keepers that are older than this node, up to maxRank, and the oldest keeper. All members
@@ -53,8 +53,8 @@ func (c *Clock) rank(members *member.Snapshot) (rank int, oldest *member.Member)
 	return rank, oldest
 }
 
-// youngest returns the youngest keeper, or nil.
-func youngest(members *member.Snapshot) *member.Member {
+// youngestKeeper returns the youngest keeper, or nil.
+func youngestKeeper(members *member.Snapshot) *member.Member {
 	for m := range members.Youngest() {
 		if !m.ClientOnly {
 			return m
@@ -98,7 +98,7 @@ func (c *Clock) renewed(members *member.Snapshot, rank int, now, wall int64) *st
 	}
 	age := c.machine.read() - c.seen
 	old := c.revision == 0 || age >= maxAge
-	joined := rank == 0 && age >= gatherJoins && youngest(members).Created > c.revision
+	joined := rank == 0 && age >= gatherJoins && youngestKeeper(members).Created > c.revision
 	if !old && !joined {
 		return nil
 	}

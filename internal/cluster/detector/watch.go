@@ -218,7 +218,7 @@ func (w *watch) updateReport(began time.Time, refused bool, err error) {
 		return
 	}
 	m, _ := w.d.cfg.View.Get(w.session)
-	found := member.Unreached{Refused: refused, Linked: w.d.cfg.Prober.Connected(w.session), Reason: reason(err)}
+	found := member.Unreached{Refused: refused, Linked: w.d.cfg.Prober.Connected(w.session), Reason: reasonOf(err)}
 	if refused {
 		found.Record, found.Ended = m.Modified, m.HasEnded()
 	}
@@ -240,8 +240,8 @@ func (w *watch) updateReport(began time.Time, refused bool, err error) {
 	w.d.set(w, &found)
 }
 
-// reason returns the text of an error for a report.
-func reason(err error) string {
+// reasonOf returns the text of an error for a report.
+func reasonOf(err error) string {
 	text := strings.ToValidUTF8(err.Error(), "?")
 	if len(text) > maxReason {
 		text = strings.ToValidUTF8(text[:maxReason], "") + "…"

@@ -125,7 +125,7 @@ func (m Member) Encode() ([]byte, error) {
 		rec.Kinds = append(rec.Kinds, &statev1.HostedKind{Identity: kind, Methods: m.Kinds[kind], Schema: m.Schemas[kind],
 			Features: m.Features[kind]})
 	}
-	if err := validate(rec); err != nil {
+	if err := checkRecord(rec); err != nil {
 		return nil, fmt.Errorf("member: cannot store the record of session %q: %w", m.Session, err)
 	}
 	return proto.MarshalOptions{Deterministic: true}.Marshal(rec)
@@ -150,7 +150,7 @@ func Decode(session string, e metadata.Entry) (Member, error) {
 	var rec statev1.Member
 	err := proto.Unmarshal(e.Value, &rec)
 	if err == nil {
-		err = validate(&rec)
+		err = checkRecord(&rec)
 	}
 	if err == nil && rec.GetSession() != session {
 		err = fmt.Errorf("it names the session %q", rec.GetSession())
@@ -199,7 +199,7 @@ func Decode(session string, e metadata.Entry) (Member, error) {
 	return m, nil
 }
 
-func validate(rec *statev1.Member) error {
+func checkRecord(rec *statev1.Member) error {
 	if rec.GetSession() == "" || strings.Contains(rec.GetSession(), "/") {
 		return fmt.Errorf("the session name %q is invalid: it must not be empty or contain a slash", rec.GetSession())
 	}

@@ -19,10 +19,10 @@ const minRefusals = 2
 
 // IsDead reports whether the refusals prove that a member's process is gone. That needs two watchers whose connections
 // are refused, or one watcher on the same machine that sees that the process has ended.
-func IsDead(refusals []Refusal) bool { return proof(refusals) != nil }
+func IsDead(refusals []Refusal) bool { return proofOfDeath(refusals) != nil }
 
-// proof returns refusals that are sufficient to remove a member, or nil.
-func proof(refusals []Refusal) []Refusal {
+// proofOfDeath returns refusals that are sufficient to remove a member, or nil.
+func proofOfDeath(refusals []Refusal) []Refusal {
 	if i := slices.IndexFunc(refusals, func(r Refusal) bool { return r.Ended }); i >= 0 {
 		return refusals[i : i+1]
 	}
@@ -48,7 +48,7 @@ func RemoveDead(ctx context.Context, store metadata.Store, space metadata.Space,
 		If:   []metadata.Cond{metadata.ModifiedAt(key, dead.Modified)},
 		Then: []metadata.Op{metadata.Delete(key)},
 	}
-	for _, r := range proof(refusals) {
+	for _, r := range proofOfDeath(refusals) {
 		txn.If = append(txn.If, r.conditions(space)...)
 	}
 	res, err := store.Commit(ctx, txn)

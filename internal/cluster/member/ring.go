@@ -28,11 +28,12 @@ type ring struct {
 	members *table
 }
 
-// turned returns the place of a host in order n. Each order rotates the hash of the session by another number of bits.
-func turned(hash uint64, n int) uint64 { return bits.RotateLeft64(hash, n*64/watchersPerMember) }
+// placeInOrder returns the place of a host in order n. Each order rotates the hash of the session by another number of
+// bits.
+func placeInOrder(hash uint64, n int) uint64 { return bits.RotateLeft64(hash, n*64/watchersPerMember) }
 
-// turnedBack is the inverse of turned.
-func turnedBack(place uint64, n int) uint64 {
+// hashAtPlace is the inverse of placeInOrder.
+func hashAtPlace(place uint64, n int) uint64 {
 	return bits.RotateLeft64(place, -(n * 64 / watchersPerMember))
 }
 
@@ -49,7 +50,7 @@ func newRing(members *table) ring {
 		}
 		hash := hashOf(m.Session)
 		for n := range r.orders {
-			r.orders[n] = append(r.orders[n], turned(hash, n))
+			r.orders[n] = append(r.orders[n], placeInOrder(hash, n))
 		}
 	}
 	for _, order := range r.orders {
@@ -87,7 +88,7 @@ func (r *ring) set(session string, m *Member) {
 	}
 	hash := hashOf(session)
 	for n, order := range r.orders {
-		at := turned(hash, n)
+		at := placeInOrder(hash, n)
 		i, found := slices.BinarySearch(order, at)
 		if host := m != nil && !m.ClientOnly; host && !found {
 			r.orders[n] = slices.Insert(order, i, at)
@@ -126,9 +127,9 @@ func (r ring) neighbour(n, host, distance int) int {
 	if n == 0 {
 		return (host + distance + hosts) % hosts
 	}
-	i, _ := slices.BinarySearch(r.orders[n], turned(r.orders[0][host], n))
+	i, _ := slices.BinarySearch(r.orders[n], placeInOrder(r.orders[0][host], n))
 	next := r.orders[n][(i+distance+hosts)%hosts]
-	i, _ = slices.BinarySearch(r.orders[0], turnedBack(next, n))
+	i, _ = slices.BinarySearch(r.orders[0], hashAtPlace(next, n))
 	return i
 }
 
@@ -224,7 +225,7 @@ func (r ring) arcsOf(session string) arcs {
 		return a
 	}
 	for n := range r.orders {
-		at, first := turned(r.orders[0][i], n), turned(r.orders[0][r.neighbour(n, i, -n-1)], n)
+		at, first := placeInOrder(r.orders[0][i], n), placeInOrder(r.orders[0][r.neighbour(n, i, -n-1)], n)
 		a[n].from, a[n].length = first, at-first // modulo 2^64, because the orders are circles
 	}
 	return a
@@ -234,7 +235,7 @@ func (r ring) arcsOf(session string) arcs {
 func (a *arcs) have(session string) bool {
 	hash := hashOf(session)
 	for n := range a {
-		if a[n].length == 0 || turned(hash, n)-a[n].from <= a[n].length {
+		if a[n].length == 0 || placeInOrder(hash, n)-a[n].from <= a[n].length {
 			return true
 		}
 	}

@@ -122,10 +122,10 @@ func Join(ctx context.Context, cfg Config) (*Session, error) {
 		return nil, errors.Join(fmt.Errorf("member: cannot write the member key: %w", err), cfg.Store.Revoke(ctx, lease.ID))
 	}
 	self.Created, self.Modified, self.Lease = res.Revision, res.Revision, lease.ID
-	return start(ctx, cfg, self, lease, sent), nil
+	return startSession(ctx, cfg, self, lease, sent), nil
 }
 
-func start(ctx context.Context, cfg Config, self Member, lease metadata.Lease, sent grant) *Session {
+func startSession(ctx context.Context, cfg Config, self Member, lease metadata.Lease, sent grant) *Session {
 	s := &Session{
 		store:   cfg.Store,
 		clock:   cfg.Clock,

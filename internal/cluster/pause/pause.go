@@ -45,11 +45,11 @@ const (
 
 // Read returns the status of the cluster whose state is in the store.
 func Read(ctx context.Context, store state.Store) (Status, error) {
-	status, _, err := read(ctx, store)
+	status, _, err := loadStatus(ctx, store)
 	return status, err
 }
 
-func read(ctx context.Context, store state.Store) (status Status, version uint64, err error) {
+func loadStatus(ctx context.Context, store state.Store) (status Status, version uint64, err error) {
 	snap, err := store.Load(ctx, actor, fence)
 	fenced := new(state.FencedError)
 	switch {
@@ -75,23 +75,23 @@ func Begin(ctx context.Context, store state.Store) error {
 			return fmt.Errorf("pause: cannot prepare the state store: %w", err)
 		}
 	}
-	_, err := change(ctx, store, true)
+	_, err := setPaused(ctx, store, true)
 	return err
 }
 
 // End resumes the cluster. It returns false if the cluster was not paused.
 func End(ctx context.Context, store state.Store) (wasPaused bool, err error) {
-	return change(ctx, store, false)
+	return setPaused(ctx, store, false)
 }
 
-// change begins or ends the pause, unless that is done already. It tries again if another node has written since.
-func change(ctx context.Context, store state.Store, paused bool) (changed bool, err error) {
+// setPaused begins or ends the pause, unless that is done already. It tries again if another node has written since.
+func setPaused(ctx context.Context, store state.Store, paused bool) (changed bool, err error) {
 	value, err := proto.Marshal(&statev1.Pause{Paused: paused})
 	if err != nil {
 		return false, err
 	}
 	for {
-		status, version, err := read(ctx, store)
+		status, version, err := loadStatus(ctx, store)
 		if err != nil || (status == Paused) == paused {
 			return false, err
 		}
