@@ -14,6 +14,9 @@ import (
 // decoder decodes the records of members for a View. Every node decodes every record of its cluster, and most nodes
 // host the same kinds. So the decoder remembers the kinds of earlier records, and decodes the few other fields by hand.
 // It passes unusual records to Decode.
+//
+// With Decode alone, the view of 200 members with 20 kinds takes 2.4 MB instead of 60 KB in each node, and 200 nodes
+// with two kinds in one process (BenchmarkStartNodes in bench) take about twice the processor time to start and stop.
 type decoder struct {
 	// hosted contains Kinds, Schemas, Features, Internal and Version. The key is their encoded fields.
 	hosted map[string]*Member
