@@ -12,7 +12,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/bufbuild/protocompile"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 	"google.golang.org/protobuf/encoding/prototext"
@@ -22,6 +21,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
@@ -50,13 +50,7 @@ func declare(t testing.TB, kind, source string) state.Table {
 	if !strings.HasPrefix(source, "syntax") && !strings.HasPrefix(source, "edition") {
 		source = `syntax = "proto3"; package t; message State {` + source + `}`
 	}
-	files := protocompile.SourceAccessorFromMap(map[string]string{"t.proto": source})
-	compiler := protocompile.Compiler{Resolver: protocompile.WithStandardImports(&protocompile.SourceResolver{Accessor: files})}
-	compiled, err := compiler.Compile(t.Context(), "t.proto")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return state.Table{Kind: kind, Name: kind, State: compiled[0].Messages().ByName("State")}
+	return state.Table{Kind: kind, Name: kind, State: protosource.Compile(t, source).Messages().ByName("State")}
 }
 
 // keeper returns the views of a node that has just started.

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/bufbuild/protocompile"
 	"google.golang.org/protobuf/encoding/prototext"
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/internal/view/query"
 )
 
@@ -22,12 +22,7 @@ message State { optional string s = 1; optional int32 tries = 2 [default = 3]; o
 // export returns some columns of states as CSV, or the error.
 func export(t *testing.T, columns string, isExact bool, states ...string) string {
 	t.Helper()
-	files := &protocompile.SourceResolver{Accessor: protocompile.SourceAccessorFromMap(map[string]string{"t.proto": source})}
-	compiled, err := (&protocompile.Compiler{Resolver: protocompile.WithStandardImports(files)}).Compile(t.Context(), "t.proto")
-	if err != nil {
-		t.Fatal(err)
-	}
-	state, types := dynamicpb.NewMessageType(compiled[0].Messages().Get(0)), new(protoregistry.Types)
+	state, types := dynamicpb.NewMessageType(protosource.Compile(t, source).Messages().Get(0)), new(protoregistry.Types)
 	if err := types.RegisterMessage(state); err != nil {
 		t.Fatal(err)
 	}
