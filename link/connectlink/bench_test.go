@@ -11,21 +11,17 @@ import (
 	"io"
 	"net"
 	"sync"
-	"syscall"
 	"testing"
-	"time"
 
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/protobuf/encoding/protowire"
 
-	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/internal/test/echo"
 	"github.com/cajun-go/cajun/link"
 )
 
 // BenchmarkEcho measures request and response over loopback. It compares this link with plain TCP with the same
-// batches, which is the limit, and with one grpc-go request per call. Both ends share the process, so only the ratios
-// are meaningful. On a busy machine, the CPU time per call is more reliable than the elapsed time.
+// batches, which is the limit. internal/test/grpclink has the same benchmark with one grpc-go request per call. Both
+// ends share the process, so only the ratios are meaningful.
 func BenchmarkEcho(b *testing.B) {
 	secure := mutualTLS(b)
 	for _, callers := range []int{1, 64, 256, 1024} {
@@ -37,43 +33,12 @@ func BenchmarkEcho(b *testing.B) {
 			{"connectlink", func(b *testing.B, callers int) func(int) error { return startLink(b, callers, nil) }},
 			{"connectlink-tls", func(b *testing.B, callers int) func(int) error { return startLink(b, callers, secure) }},
 			{"connectlink-grpc", func(b *testing.B, callers int) func(int) error { return startLink(b, callers, nil, WithGRPC()) }},
-			{"grpc", startGRPC},
 		} {
 			b.Run(fmt.Sprintf("callers=%d/%s", callers, impl.name), func(b *testing.B) {
-				call := impl.start(b, callers)
-				if err := call(0); err != nil {
-					b.Fatal(err)
-				}
-				b.ReportAllocs()
-				b.ResetTimer()
-				before := cpuTime(b)
-				var wg sync.WaitGroup
-				for c := range callers {
-					wg.Go(func() {
-						for i := c; i < b.N; i += callers {
-							if err := call(c); err != nil {
-								b.Error(err)
-								return
-							}
-						}
-					})
-				}
-				wg.Wait()
-				b.StopTimer()
-				b.ReportMetric(float64(cpuTime(b)-before)/float64(b.N), "cpu-ns/call")
-				b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "calls/s")
+				echo.Measure(b, callers, impl.start(b, callers))
 			})
 		}
 	}
-}
-
-// cpuTime returns the CPU time that this process has used.
-func cpuTime(b *testing.B) time.Duration {
-	var usage syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
-		b.Fatal(err)
-	}
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
 // waiters passes replies to callers.
@@ -89,18 +54,6 @@ func newWaiters(n int) waiters {
 
 func (w waiters) Receive(_ string, f link.Frame) { w[f.Response.ID-1] <- struct{}{} }
 func (waiters) PeerDown(string, error)           {}
-
-// requests returns one request per caller.
-func requests(callers int) []link.Request {
-	rs := make([]link.Request, callers)
-	for i := range rs {
-		rs[i] = link.Request{
-			ID: uint64(i + 1), Kind: "bank.v1.Account", Key: fmt.Sprintf("account-%d", i), Method: "Deposit",
-			Shard: uint32(i), Epoch: 7, Payload: make([]byte, 32),
-		}
-	}
-	return rs
-}
 
 type echoer struct {
 	link.Endpoint
@@ -132,7 +85,7 @@ func startLink(b *testing.B, callers int, secure *tls.Config, opts ...Option) fu
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = e.Close() })
-	to, rs := link.Peer{Session: "server", Address: server.Address()}, requests(callers)
+	to, rs := link.Peer{Session: "server", Address: server.Address()}, echo.Requests(callers)
 	return func(c int) error {
 		if err := e.Send(context.Background(), to, link.Frame{Request: &rs[c]}); err != nil {
 			return err
@@ -178,7 +131,7 @@ func startTCP(b *testing.B, callers int) func(int) error {
 		toNear.close(true)
 		wg.Wait()
 	})
-	rs := requests(callers)
+	rs := echo.Requests(callers)
 	return func(c int) error {
 		if err := toFar.add(context.Background(), &link.Frame{Request: &rs[c]}); err != nil {
 			return err
@@ -228,50 +181,5 @@ func tcpRead(r io.Reader, receive func(link.Frame)) {
 			}
 			return err
 		})
-	}
-}
-
-// startGRPC sends each call as a unary request with generated messages.
-func startGRPC(b *testing.B, callers int) func(int) error {
-	const method = "/bench.Echo/Echo"
-	server := grpc.NewServer()
-	server.RegisterService(&grpc.ServiceDesc{
-		ServiceName: "bench.Echo",
-		HandlerType: (*any)(nil),
-		Methods: []grpc.MethodDesc{{
-			MethodName: "Echo",
-			Handler: func(_ any, _ context.Context, decode func(any) error, _ grpc.UnaryServerInterceptor) (any, error) {
-				var in linkv1.Request
-				if err := decode(&in); err != nil {
-					return nil, err
-				}
-				return &linkv1.Response{Id: in.Id, Payload: in.Payload}, nil
-			},
-		}},
-	}, struct{}{})
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		b.Fatal(err)
-	}
-	var wg sync.WaitGroup
-	wg.Go(func() { _ = server.Serve(listener) })
-	conn, err := grpc.NewClient(listener.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()))
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.Cleanup(func() {
-		_ = conn.Close()
-		server.Stop()
-		wg.Wait()
-	})
-	rs := make([]*linkv1.Request, callers)
-	for i, r := range requests(callers) {
-		rs[i] = &linkv1.Request{
-			Id: r.ID, Kind: r.Kind, Key: r.Key, Method: r.Method, Shard: r.Shard, Epoch: r.Epoch, Payload: r.Payload,
-		}
-	}
-	return func(c int) error {
-		var reply linkv1.Response
-		return conn.Invoke(context.Background(), method, rs[c], &reply)
 	}
 }

@@ -11,8 +11,6 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/link"
@@ -68,47 +66,6 @@ func TestOtherClients(t *testing.T) {
 				return down
 			})
 		})
-	}
-}
-
-// TestGRPCClient connects a gRPC client.
-func TestGRPCClient(t *testing.T) {
-	node := openNode(t, "node", nil)
-	conn, err := grpc.NewClient(node.Address(), grpc.WithTransportCredentials(insecure.NewCredentials()))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-	hello := &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "other", To: "node"}
-	receive, err := conn.NewStream(t.Context(), &grpc.StreamDesc{ServerStreams: true}, receiveProcedure)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var batch linkv1.Batch
-	err = errors.Join(receive.SendMsg(&linkv1.ReceiveRequest{Hello: hello}), receive.CloseSend(), receive.RecvMsg(&batch))
-	if err != nil {
-		t.Fatal(err)
-	}
-	hello.Token = batch.GetHello().GetToken()
-	send, err := conn.NewStream(t.Context(), &grpc.StreamDesc{ClientStreams: true}, sendProcedure)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := send.SendMsg(&linkv1.Batch{Hello: hello, Requests: []*linkv1.Request{{Id: 8}}}); err != nil {
-		t.Fatal(err)
-	}
-	eventually(t, "the frame", func() bool { return len(node.received()) == 1 })
-	if err := node.send(link.Peer{Session: "other"}, 9); err != nil {
-		t.Fatal(err)
-	}
-	if err := receive.RecvMsg(&batch); err != nil || batch.GetRequests()[0].GetId() != 9 {
-		t.Fatalf("the node sends %v, %v", &batch, err)
-	}
-	if err := errors.Join(send.CloseSend(), send.RecvMsg(&linkv1.SendResponse{})); err != nil {
-		t.Errorf("the end of Send: %v", err)
-	}
-	if err := receive.RecvMsg(&batch); err != io.EOF {
-		t.Errorf("the end of Receive: %v", err)
 	}
 }
 

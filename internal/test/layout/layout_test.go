@@ -75,7 +75,7 @@ var groups = []group{
 	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit"}},
 	{"command", []string{"cmd/cajun"}, []string{"cluster", "commit", "clients", "metadata", "state"}},
 	{"examples", []string{"examples"}, []string{"console", "mcp", "gateway", "stores", "cajun", "link", "metadata", "state"}},
-	{"tests", []string{"internal/test", "runtime/internal"}, []string{"examples", "gateway", "stores", "cajun", "commit", "metadata", "state", "test basics"}},
+	{"tests", []string{"internal/test", "runtime/internal"}, []string{"examples", "gateway", "stores", "cajun", "commit", "link", "metadata", "state", "test basics"}},
 }
 
 // pkg is the output of `go list -json` for a package.
