@@ -10,9 +10,6 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// degree is the number of children of a node in a sorted list.
-const degree = 16
-
 // agenda is the agenda of one actor.
 type agenda struct {
 	actor state.Actor
@@ -67,15 +64,14 @@ func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, lim
 	defer unlock()
 	var list []state.Entry
 	from := agenda{actor: state.Actor{Shard: shard, Key: after}}
-	s.agendas.AscendGreaterOrEqual(from, func(a agenda) bool {
+	for a := range s.agendas.from(from) {
 		if a.actor.Shard != shard || len(list) == limit {
-			return false
+			break
 		}
 		if a.actor.Key != after {
 			list = append(list, state.Entry{Key: a.actor.Key, Agenda: a.Agenda})
 		}
-		return true
-	})
+	}
 	return list, nil
 }
 
@@ -90,13 +86,13 @@ func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limi
 	for next := uint64(from); next <= math.MaxUint32 && len(list) < limit; {
 		found := false
 		first := agenda{actor: state.Actor{Shard: state.Shard{Kind: kind, Number: uint32(next)}}}
-		s.agendas.AscendGreaterOrEqual(first, func(a agenda) bool {
+		for a := range s.agendas.from(first) {
 			if found = a.actor.Shard.Kind == kind; found {
 				list = append(list, a.actor.Shard.Number)
 				next = uint64(a.actor.Shard.Number) + 1
 			}
-			return false
-		})
+			break
+		}
 		if !found {
 			break
 		}
@@ -124,19 +120,15 @@ func (s *Store) findLocked(r state.Range) []state.Found {
 		to = at(r.Index+"\x00", state.Position{}) // no index has a name between the two
 	}
 	var list []state.Found
-	add := func(e indexEntry) bool {
-		if len(list) == r.Limit || e.compare(from) < 0 {
-			return false
-		}
-		if e.compare(to) < 0 {
-			list = append(list, state.Found{Value: e.Value, Actor: e.actor})
-		}
-		return true
-	}
+	entries := s.index.from(from)
 	if r.Descending {
-		s.index.DescendLessOrEqual(to, add)
-	} else {
-		s.index.AscendRange(from, to, add)
+		entries = s.index.below(to)
+	}
+	for e := range entries {
+		if len(list) == r.Limit || e.compare(from) < 0 || e.compare(to) >= 0 {
+			break
+		}
+		list = append(list, state.Found{Value: e.Value, Actor: e.actor})
 	}
 	return list
 }
@@ -184,14 +176,13 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 	}
 	defer unlock()
 	var list []state.Stored
-	s.keys.AscendGreaterOrEqual(state.Actor{Shard: shard, Key: after}, func(a state.Actor) bool {
+	for a := range s.keys.from(state.Actor{Shard: shard, Key: after}) {
 		if a.Shard != shard || len(list) == limit {
-			return false
+			break
 		}
 		if a.Key != after {
 			list = append(list, state.Stored{Key: a.Key, Snapshot: s.actors[a].snapshot()})
 		}
-		return true
-	})
+	}
 	return list, nil
 }

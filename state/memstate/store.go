@@ -11,8 +11,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/google/btree"
-
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -29,9 +27,9 @@ type Store struct {
 	actors  map[state.Actor]*actor
 	// The lists are sorted. keys contains the keys of actors, agendas contains all agendas, and index contains all index
 	// entries.
-	keys    *btree.BTreeG[state.Actor]
-	agendas *btree.BTreeG[agenda]
-	index   *btree.BTreeG[indexEntry]
+	keys    sorted[state.Actor]
+	agendas sorted[agenda]
+	index   sorted[indexEntry]
 }
 
 var _ state.Store = (*Store)(nil)
@@ -47,9 +45,9 @@ func New() *Store {
 	return &Store{
 		fences:  make(map[state.Shard]state.Fence),
 		actors:  make(map[state.Actor]*actor),
-		keys:    btree.NewG(degree, func(a, b state.Actor) bool { return compareActors(a, b) < 0 }),
-		agendas: btree.NewG(degree, func(a, b agenda) bool { return compareActors(a.actor, b.actor) < 0 }),
-		index:   btree.NewG(degree, func(a, b indexEntry) bool { return a.compare(b) < 0 }),
+		keys:    sorted[state.Actor]{compare: compareActors},
+		agendas: sorted[agenda]{compare: func(a, b agenda) int { return compareActors(a.actor, b.actor) }},
+		index:   sorted[indexEntry]{compare: indexEntry.compare},
 	}
 }
 
@@ -162,19 +160,19 @@ func (s *Store) Commit(ctx context.Context, commits []state.Commit) error {
 
 func (s *Store) applyLocked(c state.Commit) {
 	for _, e := range c.DeleteIndex {
-		s.index.Delete(indexEntry{c.Actor, e})
+		s.index.delete(indexEntry{c.Actor, e})
 	}
 	if c.Remove {
 		delete(s.actors, c.Actor)
-		s.keys.Delete(c.Actor)
-		s.agendas.Delete(agenda{actor: c.Actor})
+		s.keys.delete(c.Actor)
+		s.agendas.delete(agenda{actor: c.Actor})
 		return
 	}
 	a, ok := s.actors[c.Actor]
 	if !ok {
 		a = &actor{rows: make(map[string][]byte)}
 		s.actors[c.Actor] = a
-		s.keys.ReplaceOrInsert(c.Actor)
+		s.keys.put(c.Actor)
 	}
 	a.version++
 	a.record = bytes.Clone(c.Record)
@@ -188,14 +186,14 @@ func (s *Store) applyLocked(c state.Commit) {
 		delete(a.rows, name)
 	}
 	for _, e := range c.PutIndex {
-		s.index.ReplaceOrInsert(indexEntry{c.Actor, e})
+		s.index.put(indexEntry{c.Actor, e})
 	}
 	switch {
 	case c.Agenda == nil:
 	case *c.Agenda == state.Agenda{}:
-		s.agendas.Delete(agenda{actor: c.Actor})
+		s.agendas.delete(agenda{actor: c.Actor})
 	default:
-		s.agendas.ReplaceOrInsert(agenda{c.Actor, *c.Agenda})
+		s.agendas.put(agenda{c.Actor, *c.Agenda})
 	}
 }
 

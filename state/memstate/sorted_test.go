@@ -1,0 +1,42 @@
+package memstate
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+// TestSortedEqualsSlice compares a sorted set with a plain slice, while it grows to many pages and becomes empty again.
+func TestSortedEqualsSlice(t *testing.T) {
+	type item struct{ key, value int }
+	const keys = 8 * maxPage
+	s := sorted[item]{compare: func(a, b item) int { return cmp.Compare(a.key, b.key) }}
+	var want []item
+	rnd := rand.New(rand.NewPCG(1, 2))
+	for round, puts := range []bool{true, true, false, false, true} {
+		for _, key := range rnd.Perm(keys) {
+			v := item{key, round}
+			i, found := slices.BinarySearchFunc(want, v, s.compare)
+			if found {
+				want = slices.Delete(want, i, i+1)
+			}
+			if puts {
+				want = slices.Insert(want, i, v)
+				s.put(v)
+			} else {
+				s.delete(v)
+			}
+			at := item{key: rnd.IntN(keys+2) - 1}
+			i, _ = slices.BinarySearchFunc(want, at, s.compare)
+			below := slices.Collect(s.below(at))
+			slices.Reverse(below)
+			if from := slices.Collect(s.from(at)); !slices.Equal(below, want[:i]) || !slices.Equal(from, want[i:]) {
+				t.Fatalf("round %d, at %d: got %v and %v, want %v", round, at.key, below, from, want)
+			}
+		}
+		if puts && len(s.pages) < keys/maxPage || !puts && len(s.pages) > 0 {
+			t.Errorf("round %d: %d items are on %d pages", round, len(want), len(s.pages))
+		}
+	}
+}
