@@ -3,6 +3,7 @@ package docs
 import (
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -31,24 +32,28 @@ func anchors(t *testing.T, document string) []string {
 	return all
 }
 
+// documents returns the paths of all Markdown files that git tracks, and of llms.txt. Files in testdata are not documents.
+func documents(t *testing.T) (paths []string) {
+	t.Helper()
+	root := filepath.Join("..", "..", "..")
+	if _, err := os.Stat(filepath.Join(root, ".git")); err != nil {
+		t.Skip("this copy of the module is not a checkout of git")
+	}
+	out, err := exec.Command("git", "-C", root, "ls-files", "-z", "--", "*.md", "docs/llms.txt", ":!*testdata/*").Output()
+	if err != nil {
+		t.Fatal("git ls-files:", err)
+	}
+	for name := range strings.SplitSeq(strings.TrimSuffix(string(out), "\x00"), "\x00") {
+		paths = append(paths, filepath.Join(root, filepath.FromSlash(name)))
+	}
+	return paths
+}
+
 // TestLinks checks that the files and headings exist to which the documents link.
 func TestLinks(t *testing.T) {
-	root := filepath.Join("..", "..", "..")
-	documents, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, other := range []string{"docs/model/README.md", "docs/model/handover.md", "bench/README.md", "README.md", "CONTRIBUTING.md"} {
-		documents = append(documents, filepath.Join(root, other))
-	}
-	examples, err := filepath.Glob(filepath.Join(root, "examples", "*", "README.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	documents = append(append(documents, examples...), filepath.Join(root, "examples", "README.md"))
 	found := 0
 	link := regexp.MustCompile(`\]\(([^)#]*)(?:#([^)]*))?\)`)
-	for _, document := range documents {
+	for _, document := range documents(t) {
 		content, err := os.ReadFile(document)
 		if err != nil {
 			t.Fatal(err)
@@ -77,33 +82,17 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// movedPage begins the only line of a page that has moved.
-const movedPage = "This page has moved to ["
-
-// TestIndex checks that docs/README.md links to every page that has not moved, and that no page links to one that has.
+// TestIndex checks that docs/README.md and docs/llms.txt link to every page.
 func TestIndex(t *testing.T) {
-	pages, err := os.ReadDir(filepath.Join("..", "..", "..", "docs"))
+	pages, err := filepath.Glob(filepath.Join("..", "..", "..", "docs", "*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	texts, moved := map[string]string{"../README.md": read(t, "../README.md"), "../CONTRIBUTING.md": read(t, "../CONTRIBUTING.md")}, []string{}
-	for _, page := range pages {
-		if filepath.Ext(page.Name()) != ".md" {
-			continue
-		}
-		if text := read(t, page.Name()); strings.HasPrefix(text, movedPage) {
-			moved = append(moved, page.Name())
-		} else {
-			texts[page.Name()] = text
-		}
-	}
-	for name, text := range texts {
-		if name != "README.md" && name != "../README.md" && !strings.Contains(texts["README.md"], "]("+name) {
-			t.Errorf("docs/README.md does not link to %s", name)
-		}
-		for _, old := range moved {
-			if strings.Contains(text, "]("+old) || strings.Contains(text, "](docs/"+old) {
-				t.Errorf("%s links to %s, which has moved", name, old)
+	for _, index := range []string{"README.md", "llms.txt"} {
+		text := read(t, index)
+		for _, page := range pages {
+			if name := filepath.Base(page); name != "README.md" && !strings.Contains(text, "]("+name) {
+				t.Errorf("docs/%s does not link to %s", index, name)
 			}
 		}
 	}
@@ -130,9 +119,9 @@ func TestMentions(t *testing.T) {
 		for _, match := range mention.FindAllStringSubmatch(string(text), -1) {
 			found++
 			page, anchor := match[1]+match[3], match[2]+match[4]
-			if target := read(t, page); strings.HasPrefix(target, movedPage) {
-				t.Errorf("%s mentions docs/%s, which has moved", path, page)
-			} else if anchor != "" && !slices.Contains(anchors(t, target), anchor) {
+			if target, err := os.ReadFile(filepath.Join(root, "docs", page)); err != nil {
+				t.Errorf("%s mentions docs/%s: %v", path, page, err)
+			} else if anchor != "" && !slices.Contains(anchors(t, string(target)), anchor) {
 				t.Errorf("%s mentions docs/%s, which has no heading #%s", path, page, anchor)
 			}
 		}

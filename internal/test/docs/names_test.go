@@ -97,7 +97,7 @@ func TestNames(t *testing.T) {
 	}
 	found := 0
 	name := regexp.MustCompile("`(\\w+)\\.([A-Z]\\w*(?:\\.[A-Z]\\w*)?)")
-	for _, page := range append(pages, filepath.Join(root, "README.md"), filepath.Join(root, "CHANGELOG.md")) {
+	for _, page := range append(pages, filepath.Join(root, "README.md"), filepath.Join(root, "CHANGELOG.md"), filepath.Join(root, "SECURITY.md")) {
 		content, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
