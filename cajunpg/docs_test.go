@@ -57,15 +57,15 @@ func TestDocs(t *testing.T) {
 	k.want(t, node, 2)
 	leave(node)
 	checkCopy(t, admin, as("cajun"), as("cajun_node"))
-	analyst := pgtest.Connect(t, as("analyst"))
-	if n := analyst.Number("select count(*) from cajun.readable_actors"); n != 1 {
-		t.Errorf("the analyst sees %d actors", n)
+	monitor := pgtest.Connect(t, as("monitor"))
+	if n := monitor.Number("select count(*) from cajun.readable_actors"); n != 1 {
+		t.Errorf("the monitor sees %d actors", n)
 	}
-	if n := analyst.Number("select sum(values[2]::bigint) from cajun.readable_index"); n != 5 {
-		t.Errorf("the analyst sees %d cents", n)
+	if n := monitor.Number("select sum(values[2]::bigint) from cajun.readable_index"); n != 5 {
+		t.Errorf("the monitor sees %d cents", n)
 	}
-	if _, err := analyst.Exec(t.Context(), "select * from cajun.actors"); err == nil {
-		t.Error("the analyst can read the states")
+	if _, err := monitor.Exec(t.Context(), "select * from cajun.actors"); err == nil {
+		t.Error("the monitor can read the states")
 	}
 }
 

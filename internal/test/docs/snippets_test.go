@@ -59,7 +59,6 @@ var (
 )
 
 type account struct {
-	self   *cajun.Self
 	state  *bankv1.AccountState
 	ledger interface {
 		InsertOnce(ctx context.Context, id string, cents int64) error
@@ -196,8 +195,6 @@ var more = strings.NewReplacer(
 import "google/protobuf/empty.proto";
 message WithdrawRequest { int64 cents = 1; }
 message WithdrawResponse {}
-message PayRequest { string to = 1; int64 cents = 2; }
-message PayResponse {}
 message NotifyRequest {}
 message TransferState { bool done = 1; }
 message RunRequest { string from = 1; string to = 2; int64 cents = 3; }
