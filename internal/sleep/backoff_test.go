@@ -4,8 +4,9 @@ import (
 	"context"
 	"math"
 	"testing"
-	"testing/synctest"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 func TestStepDoublesUpToLongest(t *testing.T) {
@@ -38,7 +39,7 @@ func TestJitterFillsItsRange(t *testing.T) {
 }
 
 func TestWaitEndsWithThePauseOrTheContext(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 		defer cancel()
 		b, began := Backoff{First: time.Second, Longest: time.Minute}, time.Now()
