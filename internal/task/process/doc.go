@@ -15,7 +15,7 @@
 //     step does not run before stored ones (unknown.go).
 //  3. A step runs a function (attempt.go), waits (wait.go), or chooses a branch (first.go). Its result is stored (commit.go).
 //  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go).
-//  5. Run.conclude stores how it has ended (main.go).
+//  5. Run.conclude stores how it has ended (conclude.go).
 //
 // A wait must not miss a change of the state. So the actor checks its waits in the turn that changes the state, and their
 // results are in the same commit (condition.go). After a wait has ended in this way, or its time is over, the process runs again.
