@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/deadline"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/link"
 )
@@ -148,7 +149,9 @@ func (o *outgoing) withDeadline(ctx context.Context) context.Context {
 }
 
 // resendPause returns how long an attempt waits for its answer before the next one.
-func (o *outgoing) resendPause() time.Duration { return min(firstResend<<min(o.tries, 10), maxResend) }
+func (o *outgoing) resendPause() time.Duration {
+	return sleep.Backoff{First: firstResend, Longest: maxResend}.Pause(o.tries + 1)
+}
 
 // mayRetry reports whether the call may be repeated after a failed attempt.
 func (o *outgoing) mayRetry(fail *rpc.Failure) bool {

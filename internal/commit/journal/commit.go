@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -219,8 +218,8 @@ func (a *Actor) refused(err error) *Error {
 	return e
 }
 
-// resolvePause configures the pauses between attempts to find out the outcome of a commit.
-var resolvePause = guarantee.RetryPolicy{InitialBackoff: 20 * time.Millisecond, MaxBackoff: time.Second}
+// resolvePause gives the pauses between attempts to find out the outcome of a commit.
+var resolvePause = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Second, Jitter: sleep.BelowStep}
 
 // findStored finds out which of several commits of the actor was stored, if any, and returns its ID. All of them
 // require the actor's current version, so at most one can be stored.
@@ -259,7 +258,7 @@ func (a *Actor) findStored(ctx context.Context, ids ...[]byte) (stored []byte, e
 			// was applied before the seal.
 			return nil, unknownOutcome(err)
 		}
-		if !sleep.For(ctx, resolvePause.Pause(n, rand.Float64())) {
+		if !resolvePause.Wait(ctx, n) {
 			return nil, unknownOutcome(fmt.Errorf("%w before it was known whether a commit was stored: %w", context.Cause(ctx),
 				err))
 		}

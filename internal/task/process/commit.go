@@ -3,7 +3,6 @@ package process
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -36,7 +35,7 @@ func (s *step) store(value []byte, failure *statev1.Failure) bool {
 		}
 		r.process.Logger.Warn("the result of a step cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
 			"method", r.method.Spec.Name, "error", err)
-		if !sleep.For(r.ctx, backoff.Pause(attempt, rand.Float64())) {
+		if !backoff.Wait(r.ctx, attempt) {
 			return s.succeeded(errStopped)
 		}
 	}
@@ -79,7 +78,7 @@ func (r *Run) awakeChanges(_ context.Context, _ Actor, row *statev1.StoredTask) 
 }
 
 // backoff is the backoff of commits that fail for reasons that may pass.
-var backoff = guarantee.RetryPolicy{InitialBackoff: 20 * time.Millisecond, MaxBackoff: 5 * time.Second}
+var backoff = sleep.Backoff{First: 20 * time.Millisecond, Longest: 5 * time.Second, Jitter: sleep.BelowStep}
 
 // maxUnsaved bounds how many unsaved steps a commit stores besides its own changes.
 const maxUnsaved = 32
@@ -149,7 +148,7 @@ func (r *Run) commitWith(unsaved map[string]*statev1.Step, step string, f change
 		case !fail.Retryable && !fail.RetryTransaction && fail.Outcome != guarantee.MaybeExecuted:
 			return fail.Err()
 		}
-		if !sleep.For(r.ctx, backoff.Pause(attempt, rand.Float64())) {
+		if !backoff.Wait(r.ctx, attempt) {
 			return errStopped
 		}
 	}

@@ -4,12 +4,10 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"math/rand/v2"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
@@ -112,7 +110,7 @@ func (r *Run) conclude(end error) error {
 		}
 		r.process.Logger.Warn("the end of a process cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
 			"method", r.method.Spec.Name, "error", err)
-		if !sleep.For(r.ctx, backoff.Pause(attempt, rand.Float64())) {
+		if !backoff.Wait(r.ctx, attempt) {
 			return errStopped
 		}
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -37,6 +38,7 @@ const (
 	// attempt waits.
 	typeTries      = 3
 	firstTypePause = 500 * time.Millisecond
+	maxTypePause   = 2 * time.Second
 	// maxTypeRequests bounds how many types are described for other nodes at the same time.
 	maxTypeRequests = 4096
 	// maxTypes bounds how many types are remembered per kind.
@@ -179,7 +181,9 @@ func (r *Registry) fetchType(
 ) (protoreflect.MessageType, error) {
 	call := rpc.NodeCall(ctx, link.TaskCall, nil, rpc.TypeOf[*wrapperspb.BytesValue]())
 	call.Kind, call.Key = identity, string(name)
-	for call.Resend = firstTypePause; ; call.Resend *= 2 { // each attempt waits longer for the answer
+	backoff := sleep.Backoff{First: firstTypePause, Longest: maxTypePause}
+	for attempt := 1; ; attempt++ {
+		call.Resend = backoff.Pause(attempt) // each attempt waits longer for the answer
 		got := peer.Call(ctx, r.Peers.Peer(to.Session), call, nil)
 		if got.Fail == nil {
 			d, err := decode(got.Message.(*wrapperspb.BytesValue).GetValue())
@@ -188,7 +192,7 @@ func (r *Registry) fetchType(
 			}
 			return dynamicpb.NewTypes(d.files).FindMessageByName(name)
 		}
-		if got.Fail.Outcome != guarantee.MaybeExecuted || call.Resend == firstTypePause<<(typeTries-1) || ctx.Err() != nil {
+		if got.Fail.Outcome != guarantee.MaybeExecuted || attempt == typeTries || ctx.Err() != nil {
 			return nil, got.Fail.Err()
 		}
 	}
