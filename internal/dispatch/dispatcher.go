@@ -104,7 +104,8 @@ func (d *Dispatcher) Visit(
 	return d.callWithRetries(o.withDeadline(ctx), o).Fail
 }
 
-// StoreTransaction asks an actor to store a transaction. No interceptor sees this call. It is EXACTLY_ONCE or AT_MOST_ONCE.
+// StoreTransaction hands a transaction to its storer, which is the node of the actor to. No interceptor sees this call. It is
+// EXACTLY_ONCE or AT_MOST_ONCE.
 //
 // The transaction has locked the actor, and other calls of this node may wait for that. So the call gets its number at once,
 // also if the maximum number of calls to the actor is outstanding.

@@ -66,9 +66,9 @@ func (p *payers) each(t *testing.T, n int, f func(probev1cajun.CounterPid) error
 	return time.Since(began)
 }
 
-// TestNodeOfBusyActorStores checks that an actor which callers on other nodes change is not locked until each commit is
+// TestNodeOfBusyActorIsStorer checks that an actor which callers on other nodes change is not locked until each commit is
 // stored.
-func TestNodeOfBusyActorStores(t *testing.T) {
+func TestNodeOfBusyActorIsStorer(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		p := newPayers(t)
@@ -84,7 +84,7 @@ func TestNodeOfBusyActorStores(t *testing.T) {
 	})
 }
 
-// TestBusyActorOfAnyTransaction is TestNodeOfBusyActorStores for the other ways in which transactions call a busy actor.
+// TestBusyActorOfAnyTransaction is TestNodeOfBusyActorIsStorer for the other ways in which transactions call a busy actor.
 func TestBusyActorOfAnyTransaction(t *testing.T) {
 	t.Parallel()
 	add := func(ctx context.Context, from cajun.Caller, key string, amount int64, script string) error {
@@ -182,7 +182,7 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 }
 
 // TestRootOfBusyActorIsStoredFirst checks payers that also handle calls of others. Such a turn may still wait for its commit
-// when the payer asks another node to store the next one.
+// when the payer hands the next one to a storer.
 func TestRootOfBusyActorIsStoredFirst(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {

@@ -31,7 +31,7 @@ func (b *bidder) Put(ctx context.Context, r *probev1.PutRequest) (*probev1.PutRe
 }
 
 // TestManyCallsWaitForTransaction checks that a transaction is stored although the maximum number of calls from its node to
-// the storing actor is outstanding. These calls wait for the transaction.
+// the actor at the storer is outstanding. These calls wait for the transaction.
 func TestManyCallsWaitForTransaction(t *testing.T) {
 	t.Parallel()
 	for name, pay := range map[string]func(ctx context.Context, from *cajun.Node, payer, shop string) error{

@@ -160,9 +160,9 @@ func TestCallerDiesDuringTransaction(t *testing.T) {
 	}
 }
 
-// TestStoringNodeDies kills the node that has to store a transaction of Atomically. The next owner has not stored it,
+// TestStorerDies kills the storer of a transaction of Atomically. The next owner has not stored it,
 // so the function runs again.
-func TestStoringNodeDies(t *testing.T) {
+func TestStorerDies(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()

@@ -22,7 +22,7 @@ type CallData struct {
 	// CallID is the same in every attempt of the transaction.
 	CallID string
 	// AllowsStorer allows the called actor's node to become the storer, which stores the whole transaction. See
-	// Part.IsAtStorer.
+	// Part.IsAtStorer. Its field in the message has the older name may_keep.
 	AllowsStorer bool
 	// Local is not nil if the caller is on the same node and may see changes that are not stored. It is never sent.
 	Local any

@@ -2,12 +2,12 @@
 // depends on, and the prepared commits of the participants.
 //
 // A transaction consists of the outermost handler, which is the root, and of all calls that joined it. The root's node
-// writes the commits of all participants in one atomic transaction of the state store.
+// writes the commits of all participants in one atomic transaction of the state store. A storer can do that instead: see
+// Part.IsAtStorer.
 package transaction
 
 import (
 	"cmp"
-	"math"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/state"
@@ -76,9 +76,6 @@ type Version struct {
 	Mark  uint64
 }
 
-// IsAtStorer reports whether the version belongs to a part whose commit stays at the storer, see Part.StayAtStorer.
-func (v *Version) IsAtStorer() bool { return v.Commit != CommitID{} && v.Number == storerVersion }
-
 // Part is the contribution of one actor to a transaction.
 type Part struct {
 	// ID identifies the prepared commit. It is zero if the transaction has only read the actor. Then Commit contains
@@ -97,18 +94,6 @@ type Part struct {
 
 // Writes reports whether the part changes its actor.
 func (p *Part) Writes() bool { return p.ID != CommitID{} }
-
-// storerVersion is the version of a part whose commit stays at the storer. No store accepts it, so a node that does not know such
-// parts cannot store the transaction without the change.
-const storerVersion = math.MaxInt64
-
-// StayAtStorer removes the prepared commit from the part, because only the actor's node can store it.
-func (p *Part) StayAtStorer() {
-	p.Commit = state.Commit{Actor: p.Commit.Actor, Fence: p.Commit.Fence, Version: storerVersion}
-}
-
-// IsAtStorer reports whether the actor's node is the storer: it has the prepared commit, and has to store the transaction.
-func (p *Part) IsAtStorer() bool { v := p.version(); return v.IsAtStorer() }
 
 // version returns the state of the actor after the part.
 func (p *Part) version() Version {

@@ -35,7 +35,7 @@ const (
 	// maxTypeHosts bounds how many nodes are asked for one type.
 	maxTypeHosts = 3
 	// typeTries is how often a node is asked for a type if no answer arrives. firstTypePause is how long the first
-	// attempt waits.
+	// attempt waits, and maxTypePause how long the last one does.
 	typeTries      = 3
 	firstTypePause = 500 * time.Millisecond
 	maxTypePause   = 2 * time.Second

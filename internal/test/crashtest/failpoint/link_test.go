@@ -76,8 +76,8 @@ func (e *watchedEndpoint) Send(ctx context.Context, to link.Peer, f link.Frame) 
 			if hasPrepared(f.Response) {
 				names = append(names, "prepared")
 			}
-			if hasKept(f.Response.Payload) {
-				names = append(names, "kept")
+			if hasPartAtStorer(f.Response.Payload) {
+				names = append(names, "storer")
 			}
 		case link.TaskStore:
 			names = append(names, "settled")
@@ -89,7 +89,7 @@ func (e *watchedEndpoint) Send(ctx context.Context, to link.Peer, f link.Frame) 
 		if name := map[link.TaskKind]string{link.TaskDeliver: "message", link.TaskDecide: "decision", link.TaskInquire: "inquiry"}[task]; name != "" {
 			names = append(names, name)
 		}
-		if storesKept(f.Request) {
+		if isToStorer(f.Request) {
 			names = append(names, "asked")
 		}
 		if f.Number != nil && task == link.TaskDeliver {
@@ -127,14 +127,14 @@ func hasPrepared(r *link.Response) bool {
 	return err == nil && slices.ContainsFunc(reply.Parts, func(p transaction.Part) bool { return p.Writes() })
 }
 
-// hasKept reports whether a payload has the ID of a prepared commit that the node of its actor has kept.
-func hasKept(payload []byte) bool {
+// hasPartAtStorer reports whether a payload has the ID of a prepared commit that stays at the storer.
+func hasPartAtStorer(payload []byte) bool {
 	reply, _, err := transaction.DecodeReply(payload)
 	return err == nil && slices.ContainsFunc(reply.Parts, func(p transaction.Part) bool { return p.IsAtStorer() })
 }
 
-// storesKept reports whether a request asks the node of a busy actor to store a transaction.
-func storesKept(r *link.Request) bool {
+// isToStorer reports whether a request hands a transaction to the node of a busy actor, which is its storer.
+func isToStorer(r *link.Request) bool {
 	if taskOf(r) != link.TaskStore {
 		return false
 	}
@@ -143,7 +143,7 @@ func storesKept(r *link.Request) bool {
 		return false
 	}
 	_, payload, err := transaction.DecodeCall(request.GetPayload())
-	return err == nil && hasKept(payload)
+	return err == nil && hasPartAtStorer(payload)
 }
 
 // noted records the number of a request that delivers a message.
@@ -187,7 +187,7 @@ func (e *watchedEndpoint) Receive(from string, f link.Frame) {
 	case f.Response != nil:
 		if e.take(e.requests, frameID{from, f.Response.ID}) == link.TaskDeliver {
 			names = append(names, "delivery")
-		} else if hasKept(f.Response.Payload) {
+		} else if hasPartAtStorer(f.Response.Payload) {
 			names = append(names, "returned")
 		}
 	case f.Request != nil:
@@ -198,7 +198,7 @@ func (e *watchedEndpoint) Receive(from string, f link.Frame) {
 		case link.TaskInquire:
 			e.expectAnswer(from, f.Request)
 		case link.TaskStore:
-			if storesKept(f.Request) {
+			if isToStorer(f.Request) {
 				names = append(names, "storing")
 				e.expectAnswer(from, f.Request)
 			}

@@ -52,9 +52,9 @@ var points = []point{
 	{"group.before", 20}, {"group.sent", 20}, {"group.after", 20},
 	// The commit of a transaction with actors of several nodes.
 	{"transaction.before", 5}, {"transaction.sent", 5}, {"transaction.after", 5},
-	// The node of a busy actor stores the transaction: its response without the prepared commit leaves, and arrives. The
+	// The node of a busy actor is the storer: its response without the prepared commit leaves, and arrives. The
 	// request to store the transaction leaves the node of the first actor, and arrives. The result leaves.
-	{"kept.before", 3}, {"kept.after", 3}, {"returned.before", 3}, {"returned.after", 3},
+	{"storer.before", 3}, {"storer.after", 3}, {"returned.before", 3}, {"returned.after", 3},
 	{"asked.before", 3}, {"asked.after", 3}, {"storing.before", 3}, {"storing.after", 3},
 	{"settled.before", 3}, {"settled.after", 3},
 	// The decision about a transaction leaves the node of the first actor, and arrives.
