@@ -8,7 +8,8 @@ import (
 
 // Atomically runs fn and stores together what its calls change, or nothing if fn returns an
 // error. The calls need the context that fn gets. Calls at AT_MOST_ONCE do not take part.
-// With calls that only read, fn gets a consistent view of several actors.
+// With calls that only read, fn gets a consistent view of several actors. fn itself cannot send
+// a stored message: send it afterwards, or let a handler send it.
 //
 // Atomically may run fn several times, because other transactions can be in the way. It returns
 // the error of fn, or an error of its own. [OutcomeOf] returns whether the changes may be stored.

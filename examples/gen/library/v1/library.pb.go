@@ -29,6 +29,7 @@ type BookState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The key of the reader who has the book, or empty.
 	Reader        string `protobuf:"bytes,1,opt,name=reader,proto3" json:"reader,omitempty"`
+	Likes         int64  `protobuf:"varint,2,opt,name=likes,proto3" json:"likes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -68,6 +69,13 @@ func (x *BookState) GetReader() string {
 		return x.Reader
 	}
 	return ""
+}
+
+func (x *BookState) GetLikes() int64 {
+	if x != nil {
+		return x.Likes
+	}
+	return 0
 }
 
 type LendRequest struct {
@@ -222,6 +230,78 @@ func (*ReturnResponse) Descriptor() ([]byte, []int) {
 	return file_library_v1_library_proto_rawDescGZIP(), []int{4}
 }
 
+type LikeRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LikeRequest) Reset() {
+	*x = LikeRequest{}
+	mi := &file_library_v1_library_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LikeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LikeRequest) ProtoMessage() {}
+
+func (x *LikeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_library_v1_library_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LikeRequest.ProtoReflect.Descriptor instead.
+func (*LikeRequest) Descriptor() ([]byte, []int) {
+	return file_library_v1_library_proto_rawDescGZIP(), []int{5}
+}
+
+type LikeResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LikeResponse) Reset() {
+	*x = LikeResponse{}
+	mi := &file_library_v1_library_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LikeResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LikeResponse) ProtoMessage() {}
+
+func (x *LikeResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_library_v1_library_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LikeResponse.ProtoReflect.Descriptor instead.
+func (*LikeResponse) Descriptor() ([]byte, []int) {
+	return file_library_v1_library_proto_rawDescGZIP(), []int{6}
+}
+
 type WatchRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -230,7 +310,7 @@ type WatchRequest struct {
 
 func (x *WatchRequest) Reset() {
 	*x = WatchRequest{}
-	mi := &file_library_v1_library_proto_msgTypes[5]
+	mi := &file_library_v1_library_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -242,7 +322,7 @@ func (x *WatchRequest) String() string {
 func (*WatchRequest) ProtoMessage() {}
 
 func (x *WatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[5]
+	mi := &file_library_v1_library_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -255,7 +335,7 @@ func (x *WatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchRequest.ProtoReflect.Descriptor instead.
 func (*WatchRequest) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{5}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{7}
 }
 
 type ReaderState struct {
@@ -267,7 +347,7 @@ type ReaderState struct {
 
 func (x *ReaderState) Reset() {
 	*x = ReaderState{}
-	mi := &file_library_v1_library_proto_msgTypes[6]
+	mi := &file_library_v1_library_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -279,7 +359,7 @@ func (x *ReaderState) String() string {
 func (*ReaderState) ProtoMessage() {}
 
 func (x *ReaderState) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[6]
+	mi := &file_library_v1_library_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -292,7 +372,7 @@ func (x *ReaderState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReaderState.ProtoReflect.Descriptor instead.
 func (*ReaderState) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{6}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ReaderState) GetEmail() string {
@@ -311,7 +391,7 @@ type RegisterRequest struct {
 
 func (x *RegisterRequest) Reset() {
 	*x = RegisterRequest{}
-	mi := &file_library_v1_library_proto_msgTypes[7]
+	mi := &file_library_v1_library_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -323,7 +403,7 @@ func (x *RegisterRequest) String() string {
 func (*RegisterRequest) ProtoMessage() {}
 
 func (x *RegisterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[7]
+	mi := &file_library_v1_library_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -336,7 +416,7 @@ func (x *RegisterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RegisterRequest.ProtoReflect.Descriptor instead.
 func (*RegisterRequest) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{7}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *RegisterRequest) GetEmail() string {
@@ -354,7 +434,7 @@ type RegisterResponse struct {
 
 func (x *RegisterResponse) Reset() {
 	*x = RegisterResponse{}
-	mi := &file_library_v1_library_proto_msgTypes[8]
+	mi := &file_library_v1_library_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -366,7 +446,7 @@ func (x *RegisterResponse) String() string {
 func (*RegisterResponse) ProtoMessage() {}
 
 func (x *RegisterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[8]
+	mi := &file_library_v1_library_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -379,7 +459,7 @@ func (x *RegisterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RegisterResponse.ProtoReflect.Descriptor instead.
 func (*RegisterResponse) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{8}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{10}
 }
 
 type LeaveRequest struct {
@@ -390,7 +470,7 @@ type LeaveRequest struct {
 
 func (x *LeaveRequest) Reset() {
 	*x = LeaveRequest{}
-	mi := &file_library_v1_library_proto_msgTypes[9]
+	mi := &file_library_v1_library_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -402,7 +482,7 @@ func (x *LeaveRequest) String() string {
 func (*LeaveRequest) ProtoMessage() {}
 
 func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[9]
+	mi := &file_library_v1_library_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -415,7 +495,7 @@ func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRequest) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{9}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{11}
 }
 
 type LeaveResponse struct {
@@ -426,7 +506,7 @@ type LeaveResponse struct {
 
 func (x *LeaveResponse) Reset() {
 	*x = LeaveResponse{}
-	mi := &file_library_v1_library_proto_msgTypes[10]
+	mi := &file_library_v1_library_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -438,7 +518,7 @@ func (x *LeaveResponse) String() string {
 func (*LeaveResponse) ProtoMessage() {}
 
 func (x *LeaveResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[10]
+	mi := &file_library_v1_library_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -451,7 +531,7 @@ func (x *LeaveResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveResponse.ProtoReflect.Descriptor instead.
 func (*LeaveResponse) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{10}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{12}
 }
 
 type NotifyRequest struct {
@@ -463,7 +543,7 @@ type NotifyRequest struct {
 
 func (x *NotifyRequest) Reset() {
 	*x = NotifyRequest{}
-	mi := &file_library_v1_library_proto_msgTypes[11]
+	mi := &file_library_v1_library_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -475,7 +555,7 @@ func (x *NotifyRequest) String() string {
 func (*NotifyRequest) ProtoMessage() {}
 
 func (x *NotifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[11]
+	mi := &file_library_v1_library_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -488,7 +568,7 @@ func (x *NotifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotifyRequest.ProtoReflect.Descriptor instead.
 func (*NotifyRequest) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{11}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *NotifyRequest) GetText() string {
@@ -508,7 +588,7 @@ type PurchaseState struct {
 
 func (x *PurchaseState) Reset() {
 	*x = PurchaseState{}
-	mi := &file_library_v1_library_proto_msgTypes[12]
+	mi := &file_library_v1_library_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -520,7 +600,7 @@ func (x *PurchaseState) String() string {
 func (*PurchaseState) ProtoMessage() {}
 
 func (x *PurchaseState) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[12]
+	mi := &file_library_v1_library_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -533,7 +613,7 @@ func (x *PurchaseState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PurchaseState.ProtoReflect.Descriptor instead.
 func (*PurchaseState) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{12}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *PurchaseState) GetApprovedBy() string {
@@ -559,7 +639,7 @@ type BuyRequest struct {
 
 func (x *BuyRequest) Reset() {
 	*x = BuyRequest{}
-	mi := &file_library_v1_library_proto_msgTypes[13]
+	mi := &file_library_v1_library_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -571,7 +651,7 @@ func (x *BuyRequest) String() string {
 func (*BuyRequest) ProtoMessage() {}
 
 func (x *BuyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[13]
+	mi := &file_library_v1_library_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -584,7 +664,7 @@ func (x *BuyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BuyRequest.ProtoReflect.Descriptor instead.
 func (*BuyRequest) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{13}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *BuyRequest) GetTitle() string {
@@ -603,7 +683,7 @@ type ApproveRequest struct {
 
 func (x *ApproveRequest) Reset() {
 	*x = ApproveRequest{}
-	mi := &file_library_v1_library_proto_msgTypes[14]
+	mi := &file_library_v1_library_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -615,7 +695,7 @@ func (x *ApproveRequest) String() string {
 func (*ApproveRequest) ProtoMessage() {}
 
 func (x *ApproveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[14]
+	mi := &file_library_v1_library_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -628,7 +708,7 @@ func (x *ApproveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ApproveRequest.ProtoReflect.Descriptor instead.
 func (*ApproveRequest) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{14}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ApproveRequest) GetLibrarian() string {
@@ -646,7 +726,7 @@ type ApproveResponse struct {
 
 func (x *ApproveResponse) Reset() {
 	*x = ApproveResponse{}
-	mi := &file_library_v1_library_proto_msgTypes[15]
+	mi := &file_library_v1_library_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -658,7 +738,7 @@ func (x *ApproveResponse) String() string {
 func (*ApproveResponse) ProtoMessage() {}
 
 func (x *ApproveResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_library_v1_library_proto_msgTypes[15]
+	mi := &file_library_v1_library_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -671,7 +751,7 @@ func (x *ApproveResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ApproveResponse.ProtoReflect.Descriptor instead.
 func (*ApproveResponse) Descriptor() ([]byte, []int) {
-	return file_library_v1_library_proto_rawDescGZIP(), []int{15}
+	return file_library_v1_library_proto_rawDescGZIP(), []int{17}
 }
 
 var File_library_v1_library_proto protoreflect.FileDescriptor
@@ -679,14 +759,17 @@ var File_library_v1_library_proto protoreflect.FileDescriptor
 const file_library_v1_library_proto_rawDesc = "" +
 	"\n" +
 	"\x18library/v1/library.proto\x12\n" +
-	"library.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"#\n" +
+	"library.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"9\n" +
 	"\tBookState\x12\x16\n" +
-	"\x06reader\x18\x01 \x01(\tR\x06reader\"%\n" +
+	"\x06reader\x18\x01 \x01(\tR\x06reader\x12\x14\n" +
+	"\x05likes\x18\x02 \x01(\x03R\x05likes\"%\n" +
 	"\vLendRequest\x12\x16\n" +
 	"\x06reader\x18\x01 \x01(\tR\x06reader\"\x0e\n" +
 	"\fLendResponse\"\x0f\n" +
 	"\rReturnRequest\"\x10\n" +
-	"\x0eReturnResponse\"\x0e\n" +
+	"\x0eReturnResponse\"\r\n" +
+	"\vLikeRequest\"\x0e\n" +
+	"\fLikeResponse\"\x0e\n" +
 	"\fWatchRequest\")\n" +
 	"\vReaderState\x12\x1a\n" +
 	"\x05email\x18\x01 \x01(\tB\x04\xc8\xfd\x1b\x01R\x05email\"'\n" +
@@ -706,10 +789,11 @@ const file_library_v1_library_proto_rawDesc = "" +
 	"\x05title\x18\x01 \x01(\tR\x05title\".\n" +
 	"\x0eApproveRequest\x12\x1c\n" +
 	"\tlibrarian\x18\x01 \x01(\tR\tlibrarian\"\x11\n" +
-	"\x0fApproveResponse2\xdc\x01\n" +
+	"\x0fApproveResponse2\x9f\x02\n" +
 	"\x04Book\x129\n" +
 	"\x04Lend\x12\x17.library.v1.LendRequest\x1a\x18.library.v1.LendResponse\x12?\n" +
-	"\x06Return\x12\x19.library.v1.ReturnRequest\x1a\x1a.library.v1.ReturnResponse\x12:\n" +
+	"\x06Return\x12\x19.library.v1.ReturnRequest\x1a\x1a.library.v1.ReturnResponse\x12A\n" +
+	"\x04Like\x12\x17.library.v1.LikeRequest\x1a\x18.library.v1.LikeResponse\"\x06\xb2\xfd\x1b\x02\b\x01\x12:\n" +
 	"\x05Watch\x12\x18.library.v1.WatchRequest\x1a\x15.library.v1.BookState0\x01\x1a\x1c\xaa\xfd\x1b\x18\n" +
 	"\x14library.v1.BookState\x10\x032\xfd\x01\n" +
 	"\x06Reader\x12E\n" +
@@ -735,45 +819,49 @@ func file_library_v1_library_proto_rawDescGZIP() []byte {
 	return file_library_v1_library_proto_rawDescData
 }
 
-var file_library_v1_library_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_library_v1_library_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_library_v1_library_proto_goTypes = []any{
 	(*BookState)(nil),        // 0: library.v1.BookState
 	(*LendRequest)(nil),      // 1: library.v1.LendRequest
 	(*LendResponse)(nil),     // 2: library.v1.LendResponse
 	(*ReturnRequest)(nil),    // 3: library.v1.ReturnRequest
 	(*ReturnResponse)(nil),   // 4: library.v1.ReturnResponse
-	(*WatchRequest)(nil),     // 5: library.v1.WatchRequest
-	(*ReaderState)(nil),      // 6: library.v1.ReaderState
-	(*RegisterRequest)(nil),  // 7: library.v1.RegisterRequest
-	(*RegisterResponse)(nil), // 8: library.v1.RegisterResponse
-	(*LeaveRequest)(nil),     // 9: library.v1.LeaveRequest
-	(*LeaveResponse)(nil),    // 10: library.v1.LeaveResponse
-	(*NotifyRequest)(nil),    // 11: library.v1.NotifyRequest
-	(*PurchaseState)(nil),    // 12: library.v1.PurchaseState
-	(*BuyRequest)(nil),       // 13: library.v1.BuyRequest
-	(*ApproveRequest)(nil),   // 14: library.v1.ApproveRequest
-	(*ApproveResponse)(nil),  // 15: library.v1.ApproveResponse
-	(*emptypb.Empty)(nil),    // 16: google.protobuf.Empty
+	(*LikeRequest)(nil),      // 5: library.v1.LikeRequest
+	(*LikeResponse)(nil),     // 6: library.v1.LikeResponse
+	(*WatchRequest)(nil),     // 7: library.v1.WatchRequest
+	(*ReaderState)(nil),      // 8: library.v1.ReaderState
+	(*RegisterRequest)(nil),  // 9: library.v1.RegisterRequest
+	(*RegisterResponse)(nil), // 10: library.v1.RegisterResponse
+	(*LeaveRequest)(nil),     // 11: library.v1.LeaveRequest
+	(*LeaveResponse)(nil),    // 12: library.v1.LeaveResponse
+	(*NotifyRequest)(nil),    // 13: library.v1.NotifyRequest
+	(*PurchaseState)(nil),    // 14: library.v1.PurchaseState
+	(*BuyRequest)(nil),       // 15: library.v1.BuyRequest
+	(*ApproveRequest)(nil),   // 16: library.v1.ApproveRequest
+	(*ApproveResponse)(nil),  // 17: library.v1.ApproveResponse
+	(*emptypb.Empty)(nil),    // 18: google.protobuf.Empty
 }
 var file_library_v1_library_proto_depIdxs = []int32{
 	1,  // 0: library.v1.Book.Lend:input_type -> library.v1.LendRequest
 	3,  // 1: library.v1.Book.Return:input_type -> library.v1.ReturnRequest
-	5,  // 2: library.v1.Book.Watch:input_type -> library.v1.WatchRequest
-	7,  // 3: library.v1.Reader.Register:input_type -> library.v1.RegisterRequest
-	9,  // 4: library.v1.Reader.Leave:input_type -> library.v1.LeaveRequest
-	11, // 5: library.v1.Reader.Notify:input_type -> library.v1.NotifyRequest
-	13, // 6: library.v1.Purchase.Buy:input_type -> library.v1.BuyRequest
-	14, // 7: library.v1.Purchase.Approve:input_type -> library.v1.ApproveRequest
-	2,  // 8: library.v1.Book.Lend:output_type -> library.v1.LendResponse
-	4,  // 9: library.v1.Book.Return:output_type -> library.v1.ReturnResponse
-	0,  // 10: library.v1.Book.Watch:output_type -> library.v1.BookState
-	8,  // 11: library.v1.Reader.Register:output_type -> library.v1.RegisterResponse
-	10, // 12: library.v1.Reader.Leave:output_type -> library.v1.LeaveResponse
-	16, // 13: library.v1.Reader.Notify:output_type -> google.protobuf.Empty
-	16, // 14: library.v1.Purchase.Buy:output_type -> google.protobuf.Empty
-	15, // 15: library.v1.Purchase.Approve:output_type -> library.v1.ApproveResponse
-	8,  // [8:16] is the sub-list for method output_type
-	0,  // [0:8] is the sub-list for method input_type
+	5,  // 2: library.v1.Book.Like:input_type -> library.v1.LikeRequest
+	7,  // 3: library.v1.Book.Watch:input_type -> library.v1.WatchRequest
+	9,  // 4: library.v1.Reader.Register:input_type -> library.v1.RegisterRequest
+	11, // 5: library.v1.Reader.Leave:input_type -> library.v1.LeaveRequest
+	13, // 6: library.v1.Reader.Notify:input_type -> library.v1.NotifyRequest
+	15, // 7: library.v1.Purchase.Buy:input_type -> library.v1.BuyRequest
+	16, // 8: library.v1.Purchase.Approve:input_type -> library.v1.ApproveRequest
+	2,  // 9: library.v1.Book.Lend:output_type -> library.v1.LendResponse
+	4,  // 10: library.v1.Book.Return:output_type -> library.v1.ReturnResponse
+	6,  // 11: library.v1.Book.Like:output_type -> library.v1.LikeResponse
+	0,  // 12: library.v1.Book.Watch:output_type -> library.v1.BookState
+	10, // 13: library.v1.Reader.Register:output_type -> library.v1.RegisterResponse
+	12, // 14: library.v1.Reader.Leave:output_type -> library.v1.LeaveResponse
+	18, // 15: library.v1.Reader.Notify:output_type -> google.protobuf.Empty
+	18, // 16: library.v1.Purchase.Buy:output_type -> google.protobuf.Empty
+	17, // 17: library.v1.Purchase.Approve:output_type -> library.v1.ApproveResponse
+	9,  // [9:18] is the sub-list for method output_type
+	0,  // [0:9] is the sub-list for method input_type
 	0,  // [0:0] is the sub-list for extension type_name
 	0,  // [0:0] is the sub-list for extension extendee
 	0,  // [0:0] is the sub-list for field type_name
@@ -790,7 +878,7 @@ func file_library_v1_library_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_library_v1_library_proto_rawDesc), len(file_library_v1_library_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   16,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   3,
 		},

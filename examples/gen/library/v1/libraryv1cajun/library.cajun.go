@@ -44,6 +44,13 @@ type Book interface {
 	// is stored.
 	Return(context.Context, *libraryv1.ReturnRequest) (*libraryv1.ReturnResponse, error)
 
+	// Like counts a person who likes the book. Such a call may get lost.
+	//
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
+	Like(context.Context, *libraryv1.LikeRequest) (*libraryv1.LikeResponse, error)
+
 	// Watch sends the state of the book, and then each change.
 	//
 	// Delivery: at most once. Events arrive in order and without gaps. Range over
@@ -65,6 +72,7 @@ func HostBook[A Book](spawn func(*cajun.Self, *libraryv1.BookState) (A, error)) 
 	return cajun.HostWithState(bookKind, spawn,
 		cajun.Handle(book_Lend, A.Lend),
 		cajun.Handle(book_Return, A.Return),
+		cajun.Handle(book_Like, A.Like),
 		cajun.HandleStream(book_Watch, A.Watch),
 	)
 }
@@ -97,6 +105,11 @@ func (p BookPid) Lend(ctx context.Context, req *libraryv1.LendRequest) (*library
 // Return calls [Book.Return] with exactly-once delivery.
 func (p BookPid) Return(ctx context.Context, req *libraryv1.ReturnRequest) (*libraryv1.ReturnResponse, error) {
 	return book_Return.Call(ctx, p.Pid, req)
+}
+
+// Like calls [Book.Like] with at-most-once delivery.
+func (p BookPid) Like(ctx context.Context, req *libraryv1.LikeRequest) (*libraryv1.LikeResponse, error) {
+	return book_Like.Call(ctx, p.Pid, req)
 }
 
 // Watch calls [Book.Watch] and returns its stream of events.
@@ -133,6 +146,10 @@ func (UnimplementedBook) Return(context.Context, *libraryv1.ReturnRequest) (*lib
 	return nil, cajun.Unimplemented(BookKind, "Return")
 }
 
+func (UnimplementedBook) Like(context.Context, *libraryv1.LikeRequest) (*libraryv1.LikeResponse, error) {
+	return nil, cajun.Unimplemented(BookKind, "Like")
+}
+
 func (UnimplementedBook) Watch(context.Context, *libraryv1.WatchRequest) (iter.Seq2[*libraryv1.BookState, error], error) {
 	return nil, cajun.Unimplemented(BookKind, "Watch")
 }
@@ -147,12 +164,14 @@ var (
 		Comments: map[string]string{
 			"library.v1.Book":        "Book is one book of a library. Its key is its title.",
 			"library.v1.Book.Lend":   "Lend gives the book to a reader.",
+			"library.v1.Book.Like":   "Like counts a person who likes the book. Such a call may get lost.",
 			"library.v1.Book.Return": "Return takes the book back.",
 			"library.v1.Book.Watch":  "Watch sends the state of the book, and then each change.",
 		},
 	}
 	book_Lend   = cajun.NewMethod[*libraryv1.LendRequest, *libraryv1.LendResponse](bookKind, "Lend", cajun.MethodOptions{})
 	book_Return = cajun.NewMethod[*libraryv1.ReturnRequest, *libraryv1.ReturnResponse](bookKind, "Return", cajun.MethodOptions{})
+	book_Like   = cajun.NewMethod[*libraryv1.LikeRequest, *libraryv1.LikeResponse](bookKind, "Like", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
 	book_Watch  = cajun.NewStream[*libraryv1.WatchRequest, *libraryv1.BookState](bookKind, "Watch", cajun.MethodOptions{})
 )
 

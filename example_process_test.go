@@ -1,0 +1,165 @@
+package cajun_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	libraryv1 "github.com/cajun-go/cajun/examples/gen/library/v1"
+	"github.com/cajun-go/cajun/examples/gen/library/v1/libraryv1cajun"
+)
+
+// purchase implements the service Purchase of examples/proto/library/v1/library.proto.
+type purchase struct{ state *libraryv1.PurchaseState }
+
+func newPurchase(_ *cajun.Self, state *libraryv1.PurchaseState) (*purchase, error) {
+	return &purchase{state}, nil
+}
+
+func (p *purchase) Approve(_ context.Context, r *libraryv1.ApproveRequest) (*libraryv1.ApproveResponse, error) {
+	p.state.ApprovedBy = r.GetLibrarian()
+	return &libraryv1.ApproveResponse{}, nil
+}
+
+// buyFunc makes a function the process Buy. So each example can show its own process.
+type buyFunc func(*cajun.Process[*purchase], *libraryv1.BuyRequest) error
+
+func (f buyFunc) Buy(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error { return f(p, r) }
+
+// A process pays, changes its actor, and sleeps for three days. Package cajuntest runs its code again after each step,
+// as after a crash. The process still pays once, because the result of the step is stored.
+//
+//	rpc Buy(BuyRequest) returns (google.protobuf.Empty) {
+//	  option (cajun.v1.method) = {process: true};
+//	}
+func ExampleProcess() {
+	buy := func(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error {
+		receipt, err := cajun.Step(p, "pay", func(_ context.Context, key string) (string, error) {
+			fmt.Println("pay for", r.GetTitle()) // a real step passes key to the shop, as an idempotency key
+			return "receipt 4711", nil
+		})
+		if err != nil {
+			return err
+		}
+		err = p.Turn("keep receipt", func(_ context.Context, a *purchase) error {
+			a.state.Receipt = receipt
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		p.Sleep("delivery", 3*24*time.Hour)
+		return p.Step("fetch", func(context.Context, string) error {
+			fmt.Println("fetch the book with", receipt)
+			return nil
+		})
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
+	order := libraryv1cajun.NewPurchasePid(c.Node(0), "17")
+	check(order.Buy(t.Context(), &libraryv1.BuyRequest{Title: "Emma"})) // it returns when the start is stored
+	c.Advance(2 * 24 * time.Hour)
+	fmt.Println("two days have passed")
+	c.Advance(2 * 24 * time.Hour)
+	// Output:
+	// pay for Emma
+	// two days have passed
+	// fetch the book with receipt 4711
+}
+
+// A step that fails runs again. With Final, it gives up, and the process gets the error.
+func ExampleStep() {
+	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
+		_, failure := cajun.Step(p, "pay", func(ctx context.Context, _ string) (string, error) {
+			attempt := cajun.AttemptFrom(ctx).Number
+			fmt.Println("attempt", attempt)
+			err := errors.New("the shop does not answer")
+			if attempt == 3 {
+				return "", cajun.Final(err)
+			}
+			return "", err
+		})
+		return p.Step("report", func(context.Context, string) error {
+			fmt.Println(failure)
+			return nil
+		})
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
+	check(libraryv1cajun.NewPurchasePid(c.Node(0), "17").Buy(t.Context(), &libraryv1.BuyRequest{}))
+	c.Advance(time.Hour)
+	// Output:
+	// attempt 1
+	// attempt 2
+	// attempt 3
+	// unknown: the shop does not answer
+}
+
+// Two processes wait up to a week for a person. The handler Approve sets the field that they wait for.
+func ExampleWait() {
+	const week = 7 * 24 * time.Hour
+	buy := func(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error {
+		librarian, ok := cajun.Wait(p, "approval", week, func(a *purchase) (string, bool) {
+			return a.state.GetApprovedBy(), a.state.GetApprovedBy() != ""
+		})
+		return p.Step("report", func(context.Context, string) error {
+			if ok {
+				fmt.Println(librarian, "has approved", r.GetTitle())
+			} else {
+				fmt.Println("nobody has approved", r.GetTitle())
+			}
+			return nil
+		})
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
+	first, second := libraryv1cajun.NewPurchasePid(c.Node(0), "17"), libraryv1cajun.NewPurchasePid(c.Node(0), "18")
+	check(first.Buy(t.Context(), &libraryv1.BuyRequest{Title: "Emma"}))
+	check(second.Buy(t.Context(), &libraryv1.BuyRequest{Title: "Ulysses"}))
+	c.Advance(time.Hour)
+	must(second.Approve(t.Context(), &libraryv1.ApproveRequest{Librarian: "carol"}))
+	c.Advance(week)
+	// Output:
+	// carol has approved Ulysses
+	// nobody has approved Emma
+}
+
+// A process waits for an approval, or for the end of an offer. The offer ends first.
+func ExampleFirst() {
+	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
+		winner, err := cajun.First(p, "approval or end of offer",
+			func(p *cajun.Process[*purchase]) error {
+				cajun.Wait(p, "approval", cajun.NoLimit, func(a *purchase) (string, bool) {
+					return a.state.GetApprovedBy(), a.state.GetApprovedBy() != ""
+				})
+				return nil
+			},
+			func(p *cajun.Process[*purchase]) error {
+				p.SleepUntil("end of offer", p.Started().Add(48*time.Hour))
+				return nil
+			})
+		if err != nil {
+			return err
+		}
+		return p.Step("report", func(context.Context, string) error {
+			fmt.Println([]string{"approved", "the offer has ended"}[winner])
+			return nil
+		})
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
+	check(libraryv1cajun.NewPurchasePid(c.Node(0), "17").Buy(t.Context(), &libraryv1.BuyRequest{}))
+	c.Advance(72 * time.Hour)
+	// Output: the offer has ended
+}
