@@ -90,7 +90,7 @@ func (l *actorLock) end() {
 		err = l.settle()
 	} else {
 		stored := l.decided()
-		if l.tell(stored); stored == 0 {
+		if l.endEffects(stored); stored == 0 {
 			err = errNotKnown
 		}
 	}
@@ -132,9 +132,9 @@ func (l *actorLock) settle() error {
 	}
 	d.updateFlags()
 	d.participant.Unlock()
-	shown := stored
+	inMemory := stored
 	if l.isStaged && l.writes[stored-1].of != d {
-		shown = 0 // the actor was loaded after the hand-over, so it has what has become of the write
+		inMemory = 0 // the actor was loaded after the hand-over, so it has what has become of the write
 	}
 	switch {
 	case err != nil:
@@ -142,18 +142,18 @@ func (l *actorLock) settle() error {
 		a.dropMemory()
 	case !known:
 		a.reload()
-	case l.present != shown:
-		_ = l.show(shown)
+	case l.present != inMemory:
+		_ = l.setStateTo(inMemory)
 	}
-	l.tell(stored)
+	l.endEffects(stored)
 	if err == nil && stored == 0 {
 		err = errNotStored
 	}
 	return err
 }
 
-// tell lets the effects of the stored write, and of those that it is based on, begin, and drops the others.
-func (l *actorLock) tell(stored int) {
+// endEffects lets the effects of the stored write, and of those that it is based on, begin, and drops the others.
+func (l *actorLock) endEffects(stored int) {
 	chain := l.chain(stored)
 	for i, w := range l.writes {
 		if !slices.Contains(chain, i+1) {
@@ -189,11 +189,11 @@ func (l *actorLock) restore(n int) *rpc.Failure {
 	if !ok {
 		return retryTransaction("%s has gone back to a state before the transaction's latest call", a.self.Kind())
 	}
-	return l.show(n)
+	return l.setStateTo(n)
 }
 
-// show sets the state in memory to the one after the n-th prepared write, or to the one before the lock for 0.
-func (l *actorLock) show(n int) *rpc.Failure {
+// setStateTo sets the state in memory to the one after the n-th prepared write, or to the one before the lock for 0.
+func (l *actorLock) setStateTo(n int) *rpc.Failure {
 	a := l.activation
 	d := a.durable
 	if l.present, d.base = n, l.base; n > 0 {

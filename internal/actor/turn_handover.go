@@ -21,7 +21,7 @@ func (d *durable) stageDelta(t journal.Delta, after func(error)) *rpc.Failure {
 	return d.handOver(t, after, nil, nil, nil)
 }
 
-// stageResult is stage for the turn of a call with result r, which waits for the commit. If s is not nil, it is the
+// stageResult is stageDelta for the turn of a call with result r, which waits for the commit. If s is not nil, it is the
 // transaction of the turn, and parts come from the calls of the handler. The called actors of this node are free then.
 //
 // If the store may refuse the turn because of its contents, stageResult also waits until it is stored or refused, and so do the

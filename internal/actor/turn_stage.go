@@ -93,7 +93,7 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	}
 	if fail != nil {
 		e.cancel(a.shard.outbox)
-		d.undoAnswer()
+		d.undoAfterError()
 		if a.durable != d || c.durableOneWay() { // the handler runs again
 			return r
 		}

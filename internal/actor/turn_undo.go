@@ -13,8 +13,17 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// This file undoes a turn: undoTurn drops its effects, and restores the state. The called actors of its transaction follow in
-// transaction_decision.go. Then the instance of the actor has to fit its state again:
+// This file undoes a turn. If a handler that has called other actors returns an error:
+//
+//  1. durable.stageTurn drops the messages of the turn, and restores the state with undoAfterError. A turn without an answer, for
+//     example one that has to run again, ends in undoTurn instead.
+//  2. Scope.close leaves the changes of the called actors out of the transaction. If the error is stored as a reply,
+//     rootTransaction.end calls node.Decide after that commit. Otherwise Scope.leave calls it at once.
+//  3. node.Decide sends the decision, which lists no change as stored, to the other nodes. There, runtime/engine/connect.go passes
+//     it to node.Decide again.
+//  4. actorLock.settle restores the state of each called actor, and drops its messages (transaction_decision.go).
+//
+// Then the instance of each actor has to fit its state again:
 //
 //  1. durable.restore decodes the earlier state. Before that, it asks package alias whether the instance refers to the old memory.
 //  2. The next turn calls renew. So no code of the program runs in the middle of an undo, and several undos cost one renewal.
@@ -24,7 +33,7 @@ import (
 func (a *activation) undoTurn(e *effects) {
 	e.cancel(a.shard.outbox)
 	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
-		_ = a.lock.show(a.lock.present) // the activation's change of the state goes with its messages
+		_ = a.lock.setStateTo(a.lock.present) // the activation's change of the state goes with its messages
 	} else if a.durable != nil && a.durable.rollback() != nil {
 		a.dropMemory()
 	} else if e != nil && e.hasActivated {
@@ -78,8 +87,8 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 	return finder.KeepMaps(&d.watch, d.state, decode)
 }
 
-// undoAnswer undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
-func (d *durable) undoAnswer() {
+// undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
+func (d *durable) undoAfterError() {
 	if d.restore(d.base, d.isChanged()) != nil {
 		d.activation.dropMemory()
 	}
