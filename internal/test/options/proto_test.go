@@ -1,0 +1,91 @@
+package options
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protodesc"
+	"google.golang.org/protobuf/reflect/protoregistry"
+	"google.golang.org/protobuf/types/descriptorpb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/link/memlink"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// declared returns counters whose service has these options in its proto file.
+func declared(t *testing.T, actor *cajunv1.Actor) *counters {
+	t.Helper()
+	options, message := new(descriptorpb.ServiceOptions), proto.String(".google.protobuf.Int64Value")
+	proto.SetExtension(options, cajunv1.E_Actor, actor)
+	file, err := protodesc.NewFile(&descriptorpb.FileDescriptorProto{
+		Name: proto.String("test/v1/counter.proto"), Package: proto.String("test.v1"), Syntax: proto.String("proto3"),
+		Dependency: []string{"google/protobuf/wrappers.proto"},
+		Service: []*descriptorpb.ServiceDescriptorProto{{Name: proto.String("Counter"), Options: options,
+			Method: []*descriptorpb.MethodDescriptorProto{{Name: proto.String("Add"), InputType: message, OutputType: message}}}},
+	}, protoregistry.GlobalFiles)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return newCounters(&cajun.Kind{Schema: &file}, cajun.MethodOptions{})
+}
+
+// viewer is a store that records the tables that a node asks for.
+type viewer struct {
+	*memstate.Store
+	tables []state.Table
+}
+
+func (v *viewer) View(_ context.Context, tables []state.Table, _ *slog.Logger) { v.tables = tables }
+
+// TestSQLCopy checks that the option sql_copy reaches the store. The tests of package cajunpg check the copy itself.
+func TestSQLCopy(t *testing.T) {
+	for _, want := range []bool{false, true} {
+		bubble.Test(t, func(t *testing.T) {
+			k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", SqlCopy: want})
+			store := &viewer{Store: memstate.New()}
+			if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+				t.Fatal(err)
+			}
+			synctest.Wait()
+			if len(store.tables) != 1 || store.tables[0].HasCopy != want {
+				t.Errorf("with sql_copy: %v, the store gets %+v", want, store.tables)
+			}
+		})
+	}
+}
+
+// TestRetry checks the option retry of a one-way method whose handler always fails. Each pause is random, up to an hour.
+func TestRetry(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		kind, runs := &cajun.Kind{Name: "test.v1.Mailer", Delivery: cajun.ExactlyOnce}, new(atomic.Int64)
+		send := cajun.NewOneWay[*number](kind, "Send", cajun.MethodOptions{
+			Retry: guarantee.RetryPolicy{InitialBackoff: time.Hour, MaxBackoff: time.Hour, MaxAttempts: 12}})
+		c := cajuntest.Start(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)),
+			cajun.HostWithState(kind, func(_ *cajun.Self, s *number) (*counter, error) { return &counter{s}, nil },
+				cajun.HandleOneWay(send, func(*counter, context.Context, *number) error {
+					runs.Add(1)
+					return errors.New("the mail server is away")
+				})))
+		if err := send.Send(t.Context(), cajun.NewPid(c.Node(0), kind, "a"), new(number)); err != nil {
+			t.Fatal(err)
+		}
+		if c.Advance(time.Minute); runs.Load() > 6 { // the default gives at least 10
+			t.Errorf("the handler has run %d times in the first minute", runs.Load())
+		}
+		if c.Advance(23 * time.Hour); runs.Load() != 12 {
+			t.Errorf("the handler has run %d times, want 12", runs.Load())
+		}
+	})
+}
