@@ -1,4 +1,9 @@
 // Package cajunetcd stores a cluster's metadata, the state of its actors, or both in etcd.
+//
+//	etcd := clientv3.Config{Endpoints: []string{"https://etcd-0:2379", "https://etcd-1:2379"}}
+//	node, err := cajun.Start(ctx, cajunetcd.With(etcd), bankv1cajun.HostAccount(newAccount))
+//
+// The nodes find each other through etcd, and agree there on which node hosts an actor. docs/stores.md compares etcd with PostgreSQL.
 package cajunetcd
 
 import (

@@ -33,12 +33,8 @@ func (r *regular) Greet(context.Context, *hellov1.GreetRequest) (*hellov1.GreetR
 	return &hellov1.GreetResponse{Text: fmt.Sprint(r.stamps, " stamps")}, nil
 }
 
+// The test fails if the actor forgets to compute its stamps again after an undo. t is the parameter of your test.
 func ExampleWithUndo() {
-	var t *testing.T // go test passes it to a function such as TestRegular
-	TestRegular(t)
-}
-
-func TestRegular(t *testing.T) {
 	c := cajuntest.Start(t, 1, hellov1cajun.HostVisitor(newRegular), cajuntest.WithUndo())
 	reply, err := hellov1cajun.NewVisitorPid(c.Client(), "alice").Greet(t.Context(), &hellov1.GreetRequest{})
 	if err != nil || reply.GetText() != "2 stamps" {

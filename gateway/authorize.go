@@ -8,14 +8,12 @@ import (
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
-
-	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // PrincipalHeader is the header with the principal of the call (see cajun.Principal). The function of
 // WithAuthorize returns the principal. Clients of the gateway cannot set this header. Nodes of the
 // cluster can, and are trusted.
-const PrincipalHeader = rpc.PrincipalHeader
+const PrincipalHeader = "cajun-principal"
 
 // Authorizer authorizes a call; see WithAuthorize.
 type Authorizer func(ctx context.Context, r Request) (principal string, err error)

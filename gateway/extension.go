@@ -50,7 +50,8 @@ type Detour struct {
 	principal *string
 }
 
-// DetouredCall is the call that a Detour gets.
+// DetouredCall is the call that a Detour gets. Its embedded Proposal has the Kind, the Method, the Key and the Request, the Principal
+// who calls, and the Headers for the handler. The other fields of the Proposal say how package mcp gets the call approved.
 type DetouredCall struct {
 	effect.Proposal
 	// Authorized is what the authorizer has accepted.

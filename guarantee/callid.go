@@ -53,7 +53,7 @@ func ParseShardCaller(caller string) (kind string, number uint32, ok bool) {
 
 // MaxCallTime is the maximum time of an EXACTLY_ONCE call without an idempotency key, with all its repeats. It also
 // limits the time between the first call of a transaction and its commit. After twice this time, the called actor may
-// be removed with everything that it remembers, see journal.Retention.
+// be removed with everything that it remembers.
 const MaxCallTime = 12 * time.Hour
 
 // sequenceBits is the position of the owner's epoch in the sequences of a shard. So the sequences of every owner are

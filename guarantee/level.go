@@ -1,6 +1,12 @@
 // Package guarantee defines the delivery guarantees of the framework as plain values and functions: levels, call IDs,
 // outcomes, retry backoff, and the window that detects repeated calls. The package starts no goroutine, reads no clock
 // and uses no network, so every rule can be tested by itself.
+//
+// A call can fail after its handler has run. So a program must know whether it may repeat the call:
+//
+//	if _, err := account.Withdraw(ctx, request); err != nil && cajun.OutcomeOf(err) == guarantee.NotExecuted {
+//		// The handler has not run, so another call is safe.
+//	}
 package guarantee
 
 import (

@@ -1,10 +1,6 @@
 package link
 
-import (
-	"errors"
-
-	"github.com/cajun-go/cajun/guarantee"
-)
+import "errors"
 
 // Limits of all parts of a frame except its payload, which Config.MaxMessage limits. Encoder and Decoder both enforce
 // them.
@@ -20,8 +16,8 @@ const (
 	MaxText = 64 << 10
 	// MaxChain is the maximum number of actors in Request.Chain.
 	MaxChain = 256
-	// MaxOpen is the maximum number of sequences in Request.OpenBelow.
-	MaxOpen = guarantee.MaxOpen
+	// MaxOpen is the maximum number of sequences in Request.OpenBelow. It equals guarantee.MaxOpen.
+	MaxOpen = 1024
 	// MaxHeaders is the maximum number of Request.Headers.
 	MaxHeaders = 128
 	// MaxDetails is the maximum number of Response.Details.

@@ -2,6 +2,8 @@
 //
 // A node is a member of its cluster while it renews a lease in the metadata store. cajun.WithLeaseTTL sets the length of the
 // lease, and cajun.WithClock replaces the clock in tests.
+//
+//	node, err := cajun.Start(ctx, store, cajun.WithLeaseTTL(2*member.DefaultTTL))
 package member
 
 import (

@@ -1,6 +1,8 @@
 // Package metadata defines the store for the shared metadata of a cluster: its members, its leader and its shard
 // records. The store is a small linearizable key-value store with leases, watches and transactions.
 //
+//	node, err := cajun.Start(ctx, cajun.WithMetadata(myStore))
+//
 // The package defines the interface Store. Package etcdmeta implements it with etcd, pgmeta with PostgreSQL, and
 // memmeta in the memory of one process. Package logmeta implements it with any database that can store a list. Package
 // metatest is the test suite that every implementation must pass.

@@ -1,6 +1,8 @@
 // Package brokerlink connects the nodes of a cluster through a message broker. So the nodes need no network between
 // each other. Package connectlink runs its protocol on connections that consist of messages.
 //
+//	node, err := cajun.Start(ctx, store, cajun.WithTransport(brokerlink.New(myBroker)))
+//
 // # Broker
 //
 // The adapter for a broker implements the interface Broker. The messages from one node to an inbox must arrive in

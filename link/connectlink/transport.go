@@ -2,6 +2,10 @@
 // long-lived stream, no matter which of the two has dialed. All senders write their frames into a shared batch, and
 // each batch is one protobuf message of cajun.link.v1.
 //
+// This link is the default. Name it only to change its options:
+//
+//	node, err := cajun.Start(ctx, store, cajun.WithTransport(connectlink.New(connectlink.WithGRPC())))
+//
 // # Protocol
 //
 // A stream consists of two calls of cajun.link.v1.LinkService in the Connect protocol. The node that dials calls

@@ -1,5 +1,7 @@
 // Package linktest contains the tests that every link.Transport must pass.
 //
+//	linktest.Run(t, func(testing.TB) func() link.Transport { return mylink.New })
+//
 // # What the promises of a transport protect
 //
 //   - PeerDown is called after each loss of frames. Otherwise a caller waits for its timeout.

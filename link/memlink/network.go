@@ -2,6 +2,10 @@
 // network, so limits, copying and reuse of memory are the same. It can lose, repeat, reorder and delay frames,
 // partition the network, and kill and pause nodes.
 //
+//	network := memlink.NewNetwork()
+//	node, err := cajun.Start(ctx, store, cajun.WithTransport(network.Transport()))
+//	network.SetFaults(link.Faults{Loss: 0.1})
+//
 // It uses only package time, and every wait can be interrupted. So it works with testing/synctest, where partitions and
 // delays take no real time.
 package memlink

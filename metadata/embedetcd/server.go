@@ -1,5 +1,8 @@
 // Package embedetcd runs an etcd server inside the process.
 //
+//	server, err := embedetcd.Start(ctx, "data/etcd")
+//	node, err := cajun.Start(ctx, cajunetcd.With(server.Config()))
+//
 // It runs a single server. Use it for development, for tests, and for small deployments in which one process may store
 // the metadata of the cluster. Acknowledged writes are on disk and survive a crash. But while the process is down, the
 // metadata is unavailable, and there is no replica. Any client that can connect may read and write everything. In all

@@ -1,4 +1,8 @@
 // Package etcdmeta stores the metadata of a cluster in etcd.
+//
+// Most programs use package cajunetcd instead. Use this package to share a client that the program has already:
+//
+//	node, err := cajun.Start(ctx, cajun.WithMetadata(etcdmeta.New(client)))
 package etcdmeta
 
 import (

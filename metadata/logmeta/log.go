@@ -1,4 +1,9 @@
 // Package logmeta implements metadata.Store with any database that can store a list of records.
+//
+// A [Log] is much less work to implement than a metadata.Store:
+//
+//	store, err := logmeta.Open(ctx, myLog)
+//	node, err := cajun.Start(ctx, cajun.WithMetadata(store))
 package logmeta
 
 import (

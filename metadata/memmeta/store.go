@@ -1,6 +1,8 @@
 // Package memmeta implements metadata.Store in the memory of one process, for tests and simulations. It implements the
 // whole contract, except that the data does not survive the process.
 //
+//	node, err := cajun.Start(ctx, cajun.WithMetadata(memmeta.New()))
+//
 // All nodes of a test cluster share one Store. The store uses package time, so leases use fake time inside a
 // testing/synctest bubble.
 package memmeta

@@ -1,6 +1,8 @@
 // Package metatest contains the test suite that every metadata.Store must pass. The suite does not notice a store that is
 // too slow, but a node can lose its lease then.
 //
+//	metatest.Run(t, func(t testing.TB) metadata.Store { return openMyStore(t) })
+//
 // # What the promises of a store protect
 //
 //   - A transaction is atomic, and its conditions hold at that moment. Otherwise two nodes own the same shard. The fence

@@ -1,5 +1,10 @@
 // Package pgmeta stores the metadata of clusters in PostgreSQL, version 13 or later.
 //
+// Most programs use package cajunpg instead, which also closes the store with the node.
+//
+//	store, err := pgmeta.Open(ctx, "postgres://cajun@db.example.com/app")
+//	node, err := cajun.Start(ctx, cajun.WithMetadata(store))
+//
 // All writes of a database take turns, because each has the next revision. A commit is one statement and one round
 // trip, so a node that crashes or freezes holds no lock. Renewals of leases wait for no commit. They have a connection
 // of their own, so use a separate store for the state of actors, such as package pgstate. Both can share a schema.

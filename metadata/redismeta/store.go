@@ -1,6 +1,8 @@
 // Package redismeta stores the metadata of clusters in Redis, which may lose the latest changes in a crash or failover:
 // then a shard may have two owners for a moment. The package also works with Valkey.
 //
+//	node, err := cajun.Start(ctx, redismeta.With("rediss://redis.example.com:6379"), cajunpg.State(url))
+//
 // # Lost changes
 //
 // Redis confirms a change before its replicas have it, and before it is on disk. So a server that takes over, or starts

@@ -1,6 +1,8 @@
 // Package zkmeta stores the metadata of clusters in ZooKeeper. No acknowledged change is lost as long as a majority of
 // the servers keeps its disks.
 //
+//	node, err := cajun.Start(ctx, zkmeta.With("zk-0:2181", "zk-1:2181"), cajunpg.State(url))
+//
 // # Old reads
 //
 // Every read first asks the leader of the servers for all changes. But a node that is connected to the leader itself can

@@ -1,4 +1,6 @@
 // Package memstate stores actor state in the memory of one process, for tests. The state is lost when the process ends.
+//
+//	node, err := cajun.Start(ctx, cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()))
 package memstate
 
 import (

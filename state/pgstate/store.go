@@ -1,5 +1,10 @@
 // Package pgstate stores actor state in PostgreSQL, version 13 or later.
 //
+// Most programs use package cajunpg instead, which also closes the store with the node.
+//
+//	store, err := pgstate.Open(ctx, "postgres://cajun@db.example.com/app")
+//	node, err := cajun.Start(ctx, cajunpg.Metadata(url), cajun.WithState(store))
+//
 // A commit, a group of seals and a load are one statement and one round trip each. Commits and seals call a function
 // that the package stores in the database. So no lock is held while the server waits for a client. A node that crashes,
 // freezes or is disconnected during a commit cannot block the seals of its shards.

@@ -1,4 +1,6 @@
 // Package brokertest contains the tests that every brokerlink.Broker must pass.
+//
+//	brokertest.Run(t, myBroker, myServer)
 package brokertest
 
 import (

@@ -1,6 +1,8 @@
 // Package kafkalink connects the nodes of a cluster through Kafka 2.7 or later. Package brokerlink describes what this
 // means for security and for failures.
 //
+//	node, err := cajun.Start(ctx, store, cajun.WithTransport(kafkalink.New([]string{"kafka-0:9092"})))
+//
 // Each node creates a topic with one partition, and deletes it when it stops. The name of the topic is "cajun-link-"
 // and the name of the inbox. The topic of a killed node stays until another node starts after a day and deletes it. The
 // nodes need the permissions to create, describe, read, write and delete all topics with this prefix.

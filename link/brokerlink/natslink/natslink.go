@@ -1,5 +1,7 @@
 // Package natslink connects the nodes of a cluster through NATS. See package brokerlink for failures and trust.
 //
+//	node, err := cajun.Start(ctx, store, cajun.WithTransport(natslink.New("tls://nats.example.com:4222")))
+//
 // A node receives messages with the subject "cajun.link.inbox.sender", and publishes to the same subjects. Dots in
 // names are replaced by "=". So the user of a node needs the permission to publish and to subscribe to "cajun.link.>".
 package natslink

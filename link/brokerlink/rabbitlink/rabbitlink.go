@@ -1,6 +1,8 @@
 // Package rabbitlink connects the nodes of a cluster through RabbitMQ. Package brokerlink describes what this means for
 // security and for failures.
 //
+//	node, err := cajun.Start(ctx, store, cajun.WithTransport(rabbitlink.New("amqps://rabbit.example.com")))
+//
 // Each node has one connection, and an exclusive queue with the name of its inbox. RabbitMQ deletes the queue when the
 // process of the node ends. If the network fails, it does so after about 10 s. Only then can the node connect again.
 //

@@ -1,4 +1,6 @@
 // Package logtest contains the test suite that every logmeta.Log must pass.
+//
+//	logtest.Run(t, func(t testing.TB) logmeta.Log { return openMyLog(t) })
 package logtest
 
 import (
