@@ -10,7 +10,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
-	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 )
 
