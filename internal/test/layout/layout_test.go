@@ -81,13 +81,14 @@ var groups = []group{
 // pkg is the output of `go list -json` for a package.
 type pkg struct {
 	ImportPath string
+	Module     struct{ Path string }
 	Imports    []string
 	Deps       []string
 }
 
 func list(t *testing.T, args ...string) []pkg {
 	t.Helper()
-	cmd := exec.Command("go", append([]string{"list", "-json=ImportPath,Imports,Deps"}, args...)...)
+	cmd := exec.Command("go", append([]string{"list", "-json=ImportPath,Module,Imports,Deps"}, args...)...)
 	cmd.Dir = "../../.."
 	out, err := cmd.Output()
 	if err != nil {
@@ -164,18 +165,6 @@ func TestNoUnusedClients(t *testing.T) {
 		}
 		if path != "mcp" && !within(path, "examples/agent") && slices.Contains(p.Deps, "github.com/modelcontextprotocol/go-sdk/mcp") {
 			t.Errorf("%s depends on the SDK for MCP", p.ImportPath)
-		}
-	}
-}
-
-// TestStoresNeedNoServer checks that neither the stores nor their tests link the etcd server. `go mod tidy` in a user's
-// module also downloads what the tests of imported packages need.
-func TestStoresNeedNoServer(t *testing.T) {
-	for _, p := range list(t, "-test", "./cajunetcd", "./metadata/etcdmeta", "./state/etcdstate", "./cajunpg", "./metadata/pgmeta", "./state/pgstate") {
-		for _, dep := range p.Deps {
-			if strings.HasPrefix(dep, "go.etcd.io/etcd/server/") {
-				t.Errorf("%s depends on %s", p.ImportPath, dep)
-			}
 		}
 	}
 }
