@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
-// Extension serves another protocol at a path of the gateway. It is for package mcp, and may change in every release.
+// Extension serves another protocol at a path of the gateway. It is for package mcp.
 type Extension struct {
 	// Path is refused to web pages, unless WithCORS allows their origin. Headers are added to WithCORSHeaders.
 	Path    string
@@ -22,6 +22,18 @@ type Extension struct {
 	Node  cajun.Option
 	Start func(*cajun.Node, Port) (ExtensionHandler, error)
 }
+
+// An Extension gets these types of the engine. Their names let a program implement a [Port], or fill a [DetouredCall].
+type (
+	// KindSchema describes a kind. Its fields and methods may change in every release.
+	KindSchema = schema.Kind
+	// MethodSchema describes a method. Its fields and methods may change in every release.
+	MethodSchema = schema.Method
+	// Proposal is a call of a client: its kind, method, key, request, principal and headers.
+	Proposal = effect.Proposal
+	// TryResult is what the function Then of a Proposal gets: the effect and the reply of the call.
+	TryResult = effect.TryResult
+)
 
 // ExtensionHandler serves an Extension until the gateway closes.
 type ExtensionHandler interface {
@@ -34,7 +46,7 @@ type Port interface {
 	HasAuthorizer() bool
 	MaxMessage() int
 	// Methods returns a kind and its public methods. It has none if the kind is internal.
-	Methods(ctx context.Context, kind string) (*schema.Kind, []*schema.Method, error)
+	Methods(ctx context.Context, kind string) (*KindSchema, []*MethodSchema, error)
 	// Admit returns the error of a client that may not list the methods. It sets PrincipalHeader of the request to the principal.
 	Admit(*http.Request) error
 	// Call makes a call with JSON for the client of r. key is empty if the request contains it.
@@ -53,7 +65,7 @@ type Detour struct {
 // DetouredCall is the call that a Detour gets. Its embedded Proposal has the Kind, the Method, the Key and the Request, the Principal
 // who calls, and the Headers for the handler. The other fields of the Proposal say how package mcp gets the call approved.
 type DetouredCall struct {
-	effect.Proposal
+	Proposal
 	// Authorized is what the authorizer has accepted.
 	Authorized Request
 	// ForClient returns what the client may see of an effect.

@@ -13,6 +13,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 // schemaLock is the advisory lock of all migrations in a database: "cajun" in ASCII. It is not per schema, because two
@@ -70,9 +72,9 @@ type NewerSchemaError struct {
 }
 
 func (e *NewerSchemaError) Error() string {
-	return fmt.Sprintf("schema %q has version %d, but this program supports only versions up to %d: update the "+
+	return fmt.Sprintf("schema %q has version %d, but this program with Cajun v%s supports only versions up to %d: update the "+
 		"program, or choose another schema",
-		e.Schema, e.Version, e.Known)
+		e.Schema, e.Version, protocol.Release, e.Known)
 }
 
 // PrefixEnd returns the first bytea behind all values with the prefix, or nil if there is none.

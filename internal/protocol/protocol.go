@@ -1,5 +1,6 @@
-// Package protocol numbers what the nodes of a cluster have in common: the frames between them, and the records in the
-// stores. Each node writes its Version into its member record, and into the first message of each stream.
+// Package protocol has the version of Cajun, and numbers what the nodes of a cluster have in common: the frames between
+// them, and the records in the stores. Each node writes its Version into its member record, and into the first
+// message of each stream.
 //
 // A release that changes one of them has the next number. Nodes work together if their numbers differ by at most 1, so a
 // cluster is updated one release at a time. A release that cannot work with the one before skips a number.
@@ -25,7 +26,7 @@ const (
 	V2
 	// V3 is the protocol of release v0.3.0. It adds the number itself to the member record and to Hello.
 	V3
-	// V4 adds optional fields and a task for nodes to the frames of transactions.
+	// V4 is the protocol of release v0.4.0. It adds optional fields and a task for nodes to the frames of transactions.
 	V4
 
 	// Own is the protocol of this version.
@@ -37,6 +38,6 @@ func Check(a string, va Version, b string, vb Version) error {
 	if max(va, vb)-min(va, vb) <= 1 {
 		return nil
 	}
-	return fmt.Errorf("node %s runs protocol %d, %s %d: stop all nodes first, and then start them with one version of Cajun",
+	return fmt.Errorf("node %s runs %s, %s %s: stop all nodes first, and then start them with one version of Cajun",
 		a, va, b, vb)
 }

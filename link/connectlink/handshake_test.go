@@ -45,8 +45,8 @@ func TestBadPeersAreRefused(t *testing.T) {
 		"two hellos":    {[][]byte{bytes.Repeat(hello, 2)}, connect.CodeInvalidArgument, "second Hello"},
 		"hello again":   {[][]byte{hello, hello}, connect.CodeInvalidArgument, "second Hello"},
 		"version":       {[][]byte{with(func(h *linkv1.Hello) { h.Version = 99 })}, connect.CodeFailedPrecondition, "version 99"},
-		"protocol":      {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 99 })}, connect.CodeFailedPrecondition, "runs protocol 99"},
-		"no protocol":   {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 0 })}, connect.CodeFailedPrecondition, "runs protocol 2"},
+		"protocol":      {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 99 })}, connect.CodeFailedPrecondition, "(protocol 99)"},
+		"no protocol":   {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 0 })}, connect.CodeFailedPrecondition, "runs v0.2.0"},
 		"cluster":       {[][]byte{with(func(h *linkv1.Hello) { h.Cluster = "x" })}, connect.CodeNotFound, `cluster "x"`},
 		"session":       {[][]byte{with(func(h *linkv1.Hello) { h.To = "old" })}, connect.CodeNotFound, `looks for "old"`},
 		"nobody":        {[][]byte{with(func(h *linkv1.Hello) { h.From = "" })}, connect.CodeInvalidArgument, "no session"},
@@ -93,7 +93,7 @@ func TestProtocol1IsRefused(t *testing.T) {
 	}
 	_ = wire.Send(helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "stranger", To: "node"}))
 	err = wire.Receive(new(firstBatch))
-	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs protocol 1, node 4: stop all nodes") {
+	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs v0.1.0, node v0.4.0: stop all nodes") {
 		t.Errorf("the node says %v", err)
 	}
 }

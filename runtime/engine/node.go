@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/goroutines"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/refresh"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/internal/view/inspect"
@@ -30,7 +31,7 @@ import (
 )
 
 // Version is the version of the framework. Members publish it.
-const Version = "0.1.0"
+const Version = protocol.Release
 
 // Node hosts the actors of one process and calls the actors of all nodes. Its methods are safe for
 // concurrent use.

@@ -15,7 +15,7 @@ import (
 // upgradeReport is the time between two log lines about the conversion of stored data.
 const upgradeReport = 10 * time.Second
 
-// upgradeState converts the data of an earlier release in the state store. It runs before the node becomes a member. The
+// upgradeState converts the data of release v0.1.0 in the state store. It runs before the node becomes a member. The
 // step has no timeout, because a store with a million actors takes minutes.
 func upgradeState(ctx context.Context, records state.Store, logger *slog.Logger) error {
 	old, ok := records.(state.Upgrader)
@@ -27,14 +27,14 @@ func upgradeState(ctx context.Context, records state.Store, logger *slog.Logger)
 	err := old.Upgrade(ctx, func(more int) {
 		all, before := actors.Add(int64(more)), reported.Load()
 		if now := int64(time.Since(began) / upgradeReport); now > before && reported.CompareAndSwap(before, now) {
-			logger.Info("the data of an earlier release is being converted", "actors", all)
+			logger.Info("the data of release v0.1.0 is being converted", "actors", all)
 		}
 	})
 	if err != nil {
-		return fmt.Errorf("the data of an earlier release is converted only in part; the next start continues: %w", err)
+		return fmt.Errorf("the data of release v0.1.0 is converted only in part; the next start continues: %w", err)
 	}
 	if all := actors.Load(); all > 0 {
-		logger.Info("the data of an earlier release was converted", "actors", all, "took", time.Since(began))
+		logger.Info("the data of release v0.1.0 was converted", "actors", all, "took", time.Since(began))
 	}
 	return nil
 }

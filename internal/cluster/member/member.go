@@ -39,7 +39,7 @@ type Member struct {
 	// Internal contains the sorted full names of services and methods that gateways do not serve. The kinds of this
 	// node declare them.
 	Internal []string
-	// Version is the version of the framework on the node.
+	// Version is the version of the framework that the node publishes. People get that of the method Release.
 	Version string
 	// Protocol is the protocol of the node. Join sets it. It is 0 if the record can be of V1 or of V2.
 	Protocol protocol.Version
@@ -85,6 +85,9 @@ func (m *Member) Knows(kind, method string) bool {
 	_, found := slices.BinarySearch(methods, method)
 	return found
 }
+
+// Release returns the version of Cajun on the node, also for releases that publish a wrong one.
+func (m *Member) Release() string { return protocol.ReleaseOf(m.Protocol, m.Version) }
 
 // CheckProtocol returns an error if the node cannot work with this version. The protocol may be unknown.
 func (m *Member) CheckProtocol() error {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -12,8 +13,8 @@ import (
 var ErrCorrupt = errors.New("journal: stored data cannot be read")
 
 // errNewer is the reason of ErrCorrupt for a row that this release does not know.
-var errNewer = errors.New("a newer version of Cajun has written it: update the program of this node to the version that " +
-	"the other nodes use, or restore a backup from before their update")
+var errNewer = errors.New("a newer version of Cajun than v" + protocol.Release + " has written it: update the program of this " +
+	"node to the version that the other nodes use, or restore a backup from before their update")
 
 // ErrClosed is returned if the journal was closed before the commit was written.
 var ErrClosed = errors.New("journal: closed; nothing was written")

@@ -86,7 +86,7 @@ func (s *Service) GetCluster(_ context.Context, r *adminv1.GetClusterRequest) (*
 	c := &adminv1.GetClusterResponse{Name: "shop", AnsweredBy: nodes[0]}
 	for i, name := range nodes {
 		m := &adminv1.Member{Session: "session-" + name, Name: name, Address: fmt.Sprintf("10.0.0.%d:7000", i+1),
-			Version: "0.1.0", State: adminv1.MemberState_MEMBER_STATE_ACTIVE, Leader: i == 0,
+			Version: "0.4.0", State: adminv1.MemberState_MEMBER_STATE_ACTIVE, Leader: i == 0,
 			Load: &adminv1.NodeLoad{Started: s.at(0), Shards: 42, Actors: uint64(12_000 + 100*i), Running: uint64(i),
 				Queued: uint64(4 * i), LeaseLeft: durationpb.New(4 * time.Second), HeapBytes: 200 << 20, Goroutines: 180}}
 		if i == 1 {

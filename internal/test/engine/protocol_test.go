@@ -30,15 +30,15 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 		timed  bool // the metadata store has the cluster's time
 		want   string
 	}{
-		"host of 1":             {&statev1.Member{Kinds: kinds, Phase: up}, true, "node other runs protocol 1, this one 4: stop all nodes first"},
-		"client of 1":           {&statev1.Member{ClientOnly: true, Phase: up}, false, "node other runs protocol 1, this one 4"},
-		"client of 1 or 2":      {&statev1.Member{ClientOnly: true, Phase: up}, true, "node other runs protocol 2, this one 4"},
-		"host of 2":             {&statev1.Member{Kinds: kinds, Phase: up, Process: "p"}, true, "node other runs protocol 2, this one 4"},
-		"client of 2":           {&statev1.Member{ClientOnly: true, Phase: up, Process: "p"}, false, "node other runs protocol 2, this one 4"},
+		"host of 1":             {&statev1.Member{Kinds: kinds, Phase: up}, true, "node other runs v0.1.0, this one v0.4.0: stop all nodes first"},
+		"client of 1":           {&statev1.Member{ClientOnly: true, Phase: up}, false, "node other runs v0.1.0, this one v0.4.0"},
+		"client of 1 or 2":      {&statev1.Member{ClientOnly: true, Phase: up}, true, "node other runs v0.2.0, this one v0.4.0"},
+		"host of 2":             {&statev1.Member{Kinds: kinds, Phase: up, Process: "p"}, true, "node other runs v0.2.0, this one v0.4.0"},
+		"client of 2":           {&statev1.Member{ClientOnly: true, Phase: up, Process: "p"}, false, "node other runs v0.2.0, this one v0.4.0"},
 		"version before":        {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, true, ""},
 		"next version":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 5}, true, ""},
-		"version after that":    {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, true, "node other runs protocol 6, this one 4"},
-		"with an unknown phase": {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 6}, true, "node other runs protocol 6, this one 4"},
+		"version after that":    {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, true, "(protocol 6), this one v0.4.0"},
+		"with an unknown phase": {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 6}, true, "(protocol 6), this one v0.4.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {

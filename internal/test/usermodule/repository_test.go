@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -75,7 +76,7 @@ func TestInstall(t *testing.T) {
 	f := NewWithRepository(t)
 	f.Run(private + "go install github.com/cajun-go/cajun/cmd/cajun@main github.com/cajun-go/cajun/cmd/protoc-gen-cajun@main")
 	for _, command := range []string{"cajun --version", "protoc-gen-cajun -version"} {
-		if printed := f.Run(command); !strings.Contains(printed, version) {
+		if printed := f.Run(command); !strings.Contains(printed, " v"+protocol.Release+"\n") {
 			t.Fatalf("%s prints %s", command, printed)
 		}
 	}

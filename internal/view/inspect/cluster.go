@@ -148,7 +148,7 @@ func (c *Cluster) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) 
 }
 
 func describeMember(m *member.Member) *adminv1.Member {
-	return &adminv1.Member{Session: m.Session, Name: m.Name, Address: m.Address, Gateway: m.Gateway, Version: m.Version,
+	return &adminv1.Member{Session: m.Session, Name: m.Name, Address: m.Address, Gateway: m.Gateway, Version: m.Release(),
 		ClientOnly: m.ClientOnly, Reason: m.Unreachable, State: StateOf(m)}
 }
 

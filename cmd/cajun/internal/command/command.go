@@ -2,7 +2,6 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/operate"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 // unpublished is the version that Go reports for a module that a replace directive takes from a
@@ -64,14 +64,14 @@ func NewRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:               "cajun",
 		Short:             "Write programs with Cajun actors, and operate their cluster",
-		Version:           cmp.Or(ownVersion(), "(devel)"),
+		Version:           "v" + protocol.Build(),
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 		PersistentPreRunE: refuseEmpty,
 	}
 	root.AddGroup(&cobra.Group{ID: projects, Title: "Work on a project:"},
 		&cobra.Group{ID: clusters, Title: "See and operate a running cluster:"})
-	for group, commands := range map[string][]*cobra.Command{projects: {newInit(ownVersion()), newGenerate()}, clusters: {newState()}} {
+	for group, commands := range map[string][]*cobra.Command{projects: {newInit(ownVersion()), newGenerate(), newVersion()}, clusters: {newState()}} {
 		for _, cmd := range commands {
 			cmd.GroupID = group
 			cmd.SetHelpFunc(withoutGlobalFlags(root.HelpFunc()))
@@ -83,6 +83,19 @@ func NewRoot() *cobra.Command {
 	root.AddCommand(doctor)
 	markFailures(root)
 	return root
+}
+
+// newVersion returns the command that prints the same as the flag --version.
+func newVersion() *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: "Print the version of this command",
+		Args:  cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			_, err := fmt.Fprintln(cmd.OutOrStdout(), "cajun version", cmd.Root().Version)
+			return err
+		},
+	}
 }
 
 // withoutGlobalFlags hides the flags for clusters in the help of a command that calls no cluster.

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 func run(t *testing.T, args ...string) (code int, stdout, stderr string) {
@@ -20,7 +22,8 @@ func TestAnswers(t *testing.T) {
 		code           int
 		stdout, stderr string
 	}{
-		{[]string{"--version"}, 0, "cajun version ", ""},
+		{[]string{"--version"}, 0, "cajun version v" + protocol.Release, ""},
+		{[]string{"version"}, 0, "cajun version v" + protocol.Release, ""},
 		{[]string{"--help"}, 0, "init ", ""},
 		{[]string{"init", "--help"}, 0, "--program folder", ""},
 		{[]string{"init", "--store", "mysql"}, 1, "", "use postgres or etcd"},

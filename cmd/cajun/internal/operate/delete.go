@@ -41,7 +41,7 @@ field found is false then.`,
 func deletion(r *adminv1.DeleteActorResponse) string {
 	switch {
 	case r.Found == nil:
-		return "has no state now. A node with an older version does not tell whether there was one"
+		return "has no state now. A node of v0.2.0 or older does not tell whether there was one"
 	case r.GetFound():
 		return "is deleted"
 	}

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/format1"
 )
@@ -127,7 +128,8 @@ func indexOf(kind string, a state.Stored) ([]state.IndexEntry, error) {
 	}
 	record := new(statev1.ActorRecord)
 	if err := proto.Unmarshal(a.Record, record); err != nil {
-		return nil, fmt.Errorf("the record of an actor is damaged, or a newer version has written it: %w", err)
+		return nil, fmt.Errorf("the record of an actor is damaged, or a newer version than v%s has written it: %w",
+			protocol.Release, err)
 	}
 	return state.DecodeIndex(record.GetIndex()), nil
 }

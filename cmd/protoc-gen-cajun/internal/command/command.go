@@ -9,9 +9,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime/debug"
-	"strings"
 
+	"github.com/cajun-go/cajun/internal/protocol"
 	cajunproto "github.com/cajun-go/cajun/proto"
 )
 
@@ -25,10 +24,6 @@ run it as a plugin, without arguments. Example for buf.gen.yaml:
 Flags for use on the command line:
 
 `
-
-// unpublished is the version that Go reports for a module that a replace directive takes from a
-// folder.
-const unpublished = "v0.0.0-00010101000000"
 
 // ByHand reports whether stdin is a terminal. Compilers send their request through a pipe.
 func ByHand(stdin *os.File) bool {
@@ -62,7 +57,7 @@ func Run(args []string, stdout, stderr io.Writer) int {
 		return 2
 	}
 	if *version {
-		fmt.Fprintln(stdout, "protoc-gen-cajun", ownVersion())
+		fmt.Fprintln(stdout, "protoc-gen-cajun", "v"+protocol.Build())
 		return 0
 	}
 	if *folder == "" {
@@ -86,13 +81,4 @@ func writeOptions(folder string) error {
 		return fmt.Errorf("cannot write the options: %w", err)
 	}
 	return nil
-}
-
-// ownVersion returns the version of the module that the plugin was built from.
-func ownVersion() string {
-	info, ok := debug.ReadBuildInfo()
-	if !ok || info.Main.Version == "" || strings.HasPrefix(info.Main.Version, unpublished) {
-		return "(devel)"
-	}
-	return info.Main.Version
 }

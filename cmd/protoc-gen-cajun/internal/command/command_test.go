@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 func run(args ...string) (code int, stdout, stderr string) {
@@ -50,8 +52,8 @@ func TestAnswers(t *testing.T) {
 		code           int
 		stdout, stderr string
 	}{
-		{[]string{"-version"}, 0, "protoc-gen-cajun ", ""},
-		{[]string{"--version"}, 0, "protoc-gen-cajun ", ""},
+		{[]string{"-version"}, 0, "protoc-gen-cajun v" + protocol.Release, ""},
+		{[]string{"--version"}, 0, "protoc-gen-cajun v" + protocol.Release, ""},
 		{[]string{"-help"}, 0, "-options folder", ""},
 		{[]string{"-options"}, 2, "", "flag needs an argument"},
 		{[]string{"-options="}, 2, "", "-options folder"},
