@@ -49,7 +49,7 @@ func TestEarlierNodes(t *testing.T) {
 		"delete Account/a --yes":         "bank.v1.Account/a has no state now. A node of v0.2.0 or older does not tell",
 		"delete Account/a --yes -o json": "{}",
 		"drain shop-1 --yes":             "Node shop-1 hands over its actors, and then stops.",
-		"waiting":                        "there are no dead letters.\nMessages that fail for the first times are unknown, because v0.3.0 or older runs on shop-0.",
+		"waiting":                        "there are no dead letters.\nMessages that fail for the first times are unknown, because v0.2.0 or older runs on shop-0.",
 		"waiting -o json":                `"unknown": [`,
 	} {
 		if code, stdout, stderr := cajun(t, line); code != 0 || stderr != "" || !strings.Contains(stdout, want) {

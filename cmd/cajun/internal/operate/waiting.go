@@ -151,7 +151,7 @@ func printWaiting(s *session, atLeast time.Duration) error {
 		fmt.Fprintf(s.out, "There is more: not all were read, so the numbers may be too low.\n")
 	}
 	if len(r.Unknown) > 0 {
-		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because v0.3.0 or older runs on %s.\n",
+		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because v0.2.0 or older runs on %s.\n",
 			human.Clean(strings.Join(r.Unknown, ", ")))
 	}
 	return nil
