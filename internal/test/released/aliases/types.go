@@ -142,7 +142,10 @@ func internalTypes(p *types.Package) map[*types.TypeName]string {
 	visit = func(name string, t types.Type) {
 		t = element(t)
 		if named := internal(t); named != nil && found[named.Obj()] == "" {
-			found[named.Obj()] = name
+			// Other modules have aliases of their own.
+			if owner, _, _ := strings.Cut(named.Obj().Pkg().Path(), "/internal"); strings.HasPrefix(p.Path(), owner) {
+				found[named.Obj()] = name
+			}
 		}
 		switch t := t.(type) {
 		case *types.Named:
