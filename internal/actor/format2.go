@@ -9,13 +9,13 @@ import (
 // This file has what only nodes of release v0.2.0 need. They know neither processes nor unique fields, and do not compare
 // protocols. So they would start with the stores of a later release.
 
-// These texts begin the failures of what older nodes do not know.
+// These texts begin the failures of what nodes of v0.2.0 do not know.
 const (
 	aProcess     = "a process cannot start"
 	aUniqueValue = "the value of a unique field cannot be stored"
 )
 
-// excludeOlderHosts keeps older nodes from starting as hosts of the kind. It returns a failure if it cannot store that.
+// excludeOlderHosts keeps nodes of v0.2.0 from starting as hosts of the kind. It returns a failure if it cannot store that.
 func (n *node) excludeOlderHosts(ctx context.Context, kind, what string) *rpc.Failure {
 	if _, done := n.excluded.Load(kind); done || n.State == nil {
 		return nil

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/features"
 	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -178,7 +179,7 @@ func (k *Hosted) methodFor(kind, name string, want rpc.Shape, task link.TaskKind
 		return k.taskMethod, nil
 	case !task.NamesMethod():
 		return nil, rpc.Refuse(connect.CodeUnimplemented,
-			"the node of %s does not know this task: it runs an older version of the framework", kind)
+			"the node of %s does not know this task, because it runs Cajun v%s: update all nodes", kind, protocol.Release)
 	}
 	m, fail := k.method(kind, name, rpc.ShapeOneWay)
 	if fail == nil && !m.spec.OneWay {
