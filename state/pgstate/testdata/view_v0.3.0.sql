@@ -1,4 +1,4 @@
--- What a node of v0.3.0 creates for the kind a.Account with sql_copy and this state:
+-- What a node of release 58024d6 creates for the kind a.Account with sql_copy and this state:
 --   message State { int64 cents = 1; google.protobuf.Any detail = 2; }
 create schema {v};
 comment on schema {v} is 'The actors that Cajun stores in the schema {store}.';
