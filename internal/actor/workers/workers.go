@@ -48,8 +48,8 @@ type Pool struct {
 // A Job is what a worker runs: mostly an activation.
 type Job interface {
 	Run()
-	// link returns the part of the job that belongs to the workers.
-	link() *Link
+	// JobLink returns the part of the job that belongs to the workers.
+	JobLink() *Link
 }
 
 // A Link is embedded in each job, and links the shared ones. shared is true if the worker that ran the job last also runs others.
@@ -58,8 +58,8 @@ type Link struct {
 	shared atomic.Bool
 }
 
-// link implements Job.
-func (l *Link) link() *Link { return l }
+// JobLink implements Job.
+func (l *Link) JobLink() *Link { return l }
 
 // worker is a goroutine that runs the activations from work, one at a time. If it gets nil, it runs
 // the shared activations until its period ends.
@@ -100,7 +100,7 @@ func (p *Pool) Share(a Job) {
 	if p.first == nil {
 		p.first = a
 	} else {
-		p.last.link().next = a
+		p.last.JobLink().next = a
 	}
 	p.last = a
 	p.waiting++
@@ -128,7 +128,7 @@ func (p *Pool) addWorkers() {
 func (p *Pool) next() Job {
 	a := p.first
 	if a != nil {
-		p.first, a.link().next = a.link().next, nil
+		p.first, a.JobLink().next = a.JobLink().next, nil
 		p.waiting--
 	}
 	return a
@@ -187,7 +187,7 @@ func (p *Pool) beginPeriod() {
 // Yield passes the shared activations to another worker, because the turn of a will wait for
 // another actor or for the state store.
 func (p *Pool) Yield(a Job) {
-	if !a.link().shared.Swap(false) {
+	if !a.JobLink().shared.Swap(false) {
 		return
 	}
 	p.mu.Lock()
@@ -199,11 +199,11 @@ func (p *Pool) Yield(a Job) {
 func (p *Pool) loop(w *worker) {
 	for a := range w.work {
 		if a != nil {
-			a.link().shared.Store(false)
+			a.JobLink().shared.Store(false)
 			a.Run()
 		} else {
 			for a = p.take(w); a != nil; a = p.take(w) {
-				a.link().shared.Store(true)
+				a.JobLink().shared.Store(true)
 				a.Run()
 			}
 		}
