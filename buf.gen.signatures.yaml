@@ -1,20 +1,20 @@
-# The actor for runtime/internal/released/query_test.go. That file is a test of v0.2.0 and may not change, so it needs the import
-# paths and the signatures of that release.
+# The actor for the tests of queries, with the present signatures and with those of v0.2.0. runtime/internal/released/query_test.go is
+# a test of that release and may not change, so it also needs the import paths of that time.
 version: v2
 plugins:
   - local: ["go", "tool", "protoc-gen-go"]
     out: .
-    opt:
-      - module=github.com/cajun-go/cajun
-      - Mprobe/v1/auction.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
-      - Mprobe/v1/probe.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
+    opt: module=github.com/cajun-go/cajun
+  - local: ["go", "tool", "protoc-gen-cajun"]
+    out: .
+    opt: module=github.com/cajun-go/cajun
   - local: ["go", "tool", "protoc-gen-cajun"]
     out: .
     opt:
       - module=github.com/cajun-go/cajun
+      - signatures=v0.2
       - Mprobe/v1/auction.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
       - Mprobe/v1/probe.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
-      - signatures=v0.2
 inputs:
   - directory: internal/test/proto
-    types: [probe.v1.Auction]
+    paths: [internal/test/proto/probe/v1/auction.proto]

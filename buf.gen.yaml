@@ -11,6 +11,7 @@ inputs:
   - directory: examples/proto
   - directory: bench/proto
   - directory: internal/test/proto
+    exclude_paths: [internal/test/proto/probe/v1/auction.proto] # see buf.gen.signatures.yaml
   - directory: internal/test/crashtest/proto
   - directory: gateway/internal/proto
   - directory: internal/test/lab/proto
