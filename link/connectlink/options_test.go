@@ -1,11 +1,15 @@
 package connectlink
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/link"
 )
@@ -40,5 +44,19 @@ func TestWithSendBuffer(t *testing.T) {
 				t.Errorf("with a buffer of %d bytes, Send waits after %d bytes", buffer, accepted)
 			}
 		})
+	}
+}
+
+func TestLogger(t *testing.T) {
+	var log bytes.Buffer
+	node := openNode(t, "node", func(c *link.Config) { c.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
+	hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "other", To: "node"})
+	wire := dialRaw(t, node.Address())
+	if err := errors.Join(wire.Send(hello), wire.Send([]byte("nonsense"))); err != nil {
+		t.Fatal(err)
+	}
+	refusal := receiveError(wire)
+	if node.Close(); !strings.Contains(log.String(), "has sent an invalid frame") {
+		t.Errorf("the node says %v, and its log is\n%s", refusal, &log)
 	}
 }

@@ -3,6 +3,7 @@
 package options
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -205,5 +206,17 @@ func TestWithMeterProvider(t *testing.T) {
 func TestWithoutMetrics(t *testing.T) {
 	if provided, written := metrics(t, cajun.WithoutMetrics()); provided != 0 || written != "" {
 		t.Errorf("the provider has %d metrics, and the node writes\n%s", provided, written)
+	}
+}
+
+// TestLoggerOfTheLeader checks that WithLogger reaches leader.Config.Logger.
+func TestLoggerOfTheLeader(t *testing.T) {
+	var log bytes.Buffer
+	bubble.Test(t, func(t *testing.T) {
+		cajuntest.Start(t, 1, cajun.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+		time.Sleep(time.Minute) // of fake time, in which the node is elected
+	})
+	if !strings.Contains(log.String(), "this node is the leader") {
+		t.Errorf("the log is\n%s", &log)
 	}
 }

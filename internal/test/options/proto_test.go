@@ -9,11 +9,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protodesc"
-	"google.golang.org/protobuf/reflect/protoregistry"
-	"google.golang.org/protobuf/types/descriptorpb"
-
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -27,17 +22,7 @@ import (
 // declared returns counters whose service has these options in its proto file.
 func declared(t *testing.T, actor *cajunv1.Actor) *counters {
 	t.Helper()
-	options, message := new(descriptorpb.ServiceOptions), proto.String(".google.protobuf.Int64Value")
-	proto.SetExtension(options, cajunv1.E_Actor, actor)
-	file, err := protodesc.NewFile(&descriptorpb.FileDescriptorProto{
-		Name: proto.String("test/v1/counter.proto"), Package: proto.String("test.v1"), Syntax: proto.String("proto3"),
-		Dependency: []string{"google/protobuf/wrappers.proto"},
-		Service: []*descriptorpb.ServiceDescriptorProto{{Name: proto.String("Counter"), Options: options,
-			Method: []*descriptorpb.MethodDescriptorProto{{Name: proto.String("Add"), InputType: message, OutputType: message}}}},
-	}, protoregistry.GlobalFiles)
-	if err != nil {
-		t.Fatal(err)
-	}
+	file := service(t, actor, new(cajunv1.Method)).ParentFile()
 	return newCounters(&cajun.Kind{Schema: &file}, cajun.MethodOptions{})
 }
 

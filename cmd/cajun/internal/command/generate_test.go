@@ -7,8 +7,8 @@ import (
 	"testing/fstest"
 )
 
-// TestExcludePath has two files with errors. The error tells which of them the command has read.
-func TestExcludePath(t *testing.T) {
+// TestPaths has two files with errors. The error tells which of them the command has read.
+func TestPaths(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.CopyFS(".", fstest.MapFS{
 		"buf.gen.yaml": {Data: []byte("version: v2\nplugins: [{local: protoc-gen-go, out: .}]\n")},
@@ -19,9 +19,11 @@ func TestExcludePath(t *testing.T) {
 		t.Fatal(err)
 	}
 	for excluded, read := range map[string]string{"a.proto": "b.proto", "b.proto": "a.proto"} {
-		_, _, stderr := run(t, "generate", "--exclude-path", excluded)
-		if !strings.Contains(stderr, read+":1:") || strings.Contains(stderr, excluded+":1:") {
-			t.Errorf("without %s, the command says\n%s", excluded, stderr)
+		for flag, path := range map[string]string{"--path": read, "--exclude-path": excluded} {
+			_, _, stderr := run(t, "generate", flag, path)
+			if !strings.Contains(stderr, read+":1:") || strings.Contains(stderr, excluded+":1:") {
+				t.Errorf("with %s %s, the command says\n%s", flag, path, stderr)
+			}
 		}
 	}
 }
