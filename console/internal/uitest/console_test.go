@@ -1,6 +1,6 @@
 //go:build unix
 
-package ui_test
+package uitest
 
 import (
 	"fmt"
@@ -70,7 +70,7 @@ func (p *tab) audit(rules ...string) {
 	if !thorough.On() {
 		return
 	}
-	axe, err := os.ReadFile("web/node_modules/axe-core/axe.min.js")
+	axe, err := os.ReadFile("../../ui/web/node_modules/axe-core/axe.min.js")
 	if err != nil {
 		p.t.Fatal(err)
 	}

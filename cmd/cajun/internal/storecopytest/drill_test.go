@@ -1,4 +1,4 @@
-package storecopy_test
+package storecopytest
 
 import (
 	"os"

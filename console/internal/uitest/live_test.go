@@ -1,6 +1,6 @@
 //go:build unix
 
-package ui_test
+package uitest
 
 import (
 	"bufio"
@@ -28,7 +28,7 @@ func newGreeters(t *testing.T) greeters {
 	}
 	t.Cleanup(func() { etcd.Close() })
 	g := greeters{program: filepath.Join(t.TempDir(), "greeter"), etcd: strings.Join(etcd.Config().Endpoints, ",")}
-	build := exec.Command("go", "build", "-o", g.program, "../../examples/greeter")
+	build := exec.Command("go", "build", "-o", g.program, "../../../examples/greeter")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

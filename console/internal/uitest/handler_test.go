@@ -1,4 +1,4 @@
-package ui_test
+package uitest
 
 import (
 	"compress/gzip"
@@ -112,8 +112,8 @@ func TestStatistics(t *testing.T) {
 	if err != nil {
 		thorough.Missing(t, "node")
 	}
-	out, err := exec.CommandContext(t.Context(), node, "--test", "web/src/statistics.test.js",
-		"web/src/format.test.js").CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), node, "--test", "../../ui/web/src/statistics.test.js",
+		"../../ui/web/src/format.test.js").CombinedOutput()
 	if err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}
