@@ -126,7 +126,7 @@
 // # Where to go on
 //
 // The examples of this package show a whole program, a transaction and a message. The other features have their examples at
-// their names. The folder docs of the module has the manual: begin with docs/README.md.
+// their names, in the files example_*_test.go. The folder docs of the module has the manual: begin with docs/README.md.
 //
 // Programs rarely use [Kind], [Method], [OneWay], [Stream], [Handler], [Host] and their helpers. They are for generated code.
 package cajun

@@ -29,9 +29,11 @@ type (
 	KindSchema = schema.Kind
 	// MethodSchema describes a method. Its fields and methods may change in every release.
 	MethodSchema = schema.Method
-	// Proposal is a call of a client: its kind, method, key, request, principal and headers.
+	// Proposal is a call of a client: its Kind, Method, Key, Request, Principal and Headers. Name tells equal calls apart,
+	// Approved is the ID of an effect that a person has approved, and Then makes further calls in the transaction.
 	Proposal = effect.Proposal
-	// TryResult is what the function Then of a Proposal gets: the effect and the reply of the call.
+	// TryResult is what the function Then of a Proposal gets: the Effect and the Reply of the call, and whether it IsStored or
+	// IsReplayed.
 	TryResult = effect.TryResult
 )
 

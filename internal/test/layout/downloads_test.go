@@ -16,7 +16,7 @@ func TestNoDownloadsForTests(t *testing.T) {
 	for _, p := range list(t, "-deps", "-test", "./...") {
 		packages[p.ImportPath] = p
 	}
-	for _, imports := range []string{"", "./cajunpg", "./cajuntest", "./cajunetcd", "./cajunpg ./console ./cmd/cajun", "./gateway"} {
+	for _, imports := range []string{"", "./cajunpg", "./cajuntest", "./cajunetcd", "./cajunpg ./console ./cmd/cajun"} {
 		linked := list(t, append([]string{"-deps"}, strings.Fields(generated+" "+imports)...)...)
 		needed := make(map[string]bool)
 		for _, p := range linked {

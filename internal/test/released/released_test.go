@@ -94,6 +94,7 @@ func TestRelease(t *testing.T) {
 	}
 	f.Write("tools/go.mod", "")
 	f.Write(".ci/released", "# a comment\n")
+	f.Write("CHANGELOG.md", "## v"+protocol.Release+" (unreleased)\n")
 	f.Run(`chmod +x bin/go internal/test/released/programs/add
 mkdir -p internal/protocol metadata/zk
 cp "$CHECKOUT/.ci/release" .ci
@@ -118,6 +119,9 @@ commit`)
 	}
 	const earlier, own = "metadata/zk/v0.0.2=2 v0.0.1=1 v0.0.2=2 ", "v" + protocol.Release
 	const all = "metadata/zk/v0.0.2=2 metadata/zk/" + own + "=3 v0.0.1=1 v0.0.2=2 " + own + "=3 "
+	check(".ci/release", "its date in CHANGELOG.md", "")
+	f.Write("CHANGELOG.md", "## "+own+" (1 May 2030)\n")
+	f.Run("git -c user.name=test -c user.email=test@example.com commit -q -a --amend --no-edit")
 	check("git tag v0.0.2 && .ci/release -tags", "the tag v0.0.2 has the commit", "v0.0.2=3 ")
 	check(".ci/release", "the tag v0.0.2 has the commit", "v0.0.2=3 ")
 	check("git tag -d v0.0.2 && .ci/release -tags", "", earlier)
