@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"context"
 	"errors"
 
 	"connectrpc.com/connect/v2"
@@ -28,9 +27,7 @@ func (a *activation) load() *rpc.Failure {
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
 	n.workers.Yield(a)
-	ctx, cancel := context.WithTimeout(a.shard.ctx, loadTimeout)
-	defer cancel()
-	j, err := n.journal.Load(ctx, state.Actor{Shard: a.shard.id, Key: a.self.key}, a.shard.fence(), a.shard.kind.index)
+	j, err := n.journal.Load(a.shard.ctx, state.Actor{Shard: a.shard.id, Key: a.self.key}, a.shard.fence(), a.shard.kind.index)
 	if err != nil {
 		if fenced := new(state.FencedError); errors.As(err, &fenced) {
 			n.Fenced(a.shard.id, a.shard.epoch)

@@ -141,41 +141,6 @@ func notNull(b []byte) []byte {
 	return b
 }
 
-// loaded is the result of load_v4.
-type loaded struct {
-	sealed bool
-	fence  state.Fence
-	snap   state.Snapshot
-}
-
-// Types of the rows that load_v4 returns.
-const (
-	loadedFence  = 0
-	loadedRecord = 1
-	loadedRow    = 2
-)
-
-func scanLoaded(rows pgx.Rows) (loaded, error) {
-	var l loaded
-	var what int
-	var epoch *string
-	var version *int64
-	var name, value []byte
-	_, err := pgx.ForEachRow(rows, []any{&what, &epoch, &version, &name, &value}, func() (err error) {
-		switch what {
-		case loadedFence:
-			l.sealed = true
-			l.fence, err = decodeFence(epoch, value)
-		case loadedRecord:
-			l.snap.Version, l.snap.Record = uint64(*version), value
-		case loadedRow:
-			l.snap.Rows = append(l.snap.Rows, state.Row{Name: string(name), Value: value})
-		}
-		return err
-	})
-	return l, err
-}
-
 func scanEntry(row pgx.CollectableRow) (state.Entry, error) {
 	var key []byte
 	var due, dead int64

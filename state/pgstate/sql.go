@@ -5,7 +5,7 @@ import "github.com/cajun-go/cajun/internal/pgclient"
 // statements holds the SQL statements of a store, with the schema's name filled in. The casts are for connections that
 // do not prepare statements and therefore do not know the types.
 type statements struct {
-	commit, commitAll, seal, load, agenda, agendaShards, fences, find, scan, bind, bound string
+	commit, commitAll, seal, load, loadMany, agenda, agendaShards, fences, find, scan, bind, bound string
 }
 
 // commitColumns holds the arguments of commit_v1 and the first arguments of commit_v4.
@@ -32,6 +32,7 @@ select n, epoch::text, session
 from {schema}.seal_v4($1::bytea[], $2::bigint[], $3::text[]::numeric[], $4::bytea[], $5::boolean)`),
 		load: in(`
 select what, epoch::text, version, name, value from {schema}.load_v4($1::bytea, $2::bigint, $3::bytea)`),
+		loadMany: in(loadMany),
 		agenda: in(`
 select key, due, dead from {schema}.agenda_v4($1::bytea, $2::bigint, $3::bytea, $4::bigint)`),
 		agendaShards: in(`select shard from {schema}.agenda_shards_v4($1::bytea, $2::bigint, $3::bigint)`),

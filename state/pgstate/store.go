@@ -5,7 +5,7 @@
 //	store, err := pgstate.Open(ctx, "postgres://cajun@db.example.com/app")
 //	node, err := cajun.Start(ctx, cajunpg.Metadata(url), cajun.WithState(store))
 //
-// A commit, a group of seals and a load are one statement and one round trip each. Commits and seals call a function
+// A commit, a group of seals and a group of loads are one statement and one round trip each. Commits and seals call a function
 // that the package stores in the database. So no lock is held while the server waits for a client. A node that crashes,
 // freezes or is disconnected during a commit cannot block the seals of its shards.
 //
@@ -47,6 +47,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/internal/loads"
 )
 
 // scanBytes is the size at which a page of Scan ends. The page contains at most one actor more.
@@ -60,6 +61,7 @@ type Store struct {
 	oldest      *oldest
 	encoder     *encoder
 	hooks       *hooks
+	loads       *loads.Queue
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
 }
@@ -123,20 +125,6 @@ func (s *Store) Upgrade(ctx context.Context, converted func(actors int)) error {
 		return fmt.Errorf("state: the rows of release v0.1.0 cannot be converted: %w", err)
 	}
 	return nil
-}
-
-// Load implements state.Store with one statement, which sees the database at one moment. A seal waits for running
-// commits, so the holder of the fence sees every commit that was applied before its seal. Load locks nothing.
-func (s *Store) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
-	found, err := query(ctx, s, actor.Check(), "an actor of shard "+actor.Shard.String()+" could not be loaded", scanLoaded,
-		s.sql.load, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
-	if err != nil {
-		return state.Snapshot{}, err
-	}
-	if !found.sealed || found.fence != fence {
-		return state.Snapshot{}, &state.FencedError{Shard: actor.Shard, Current: found.fence}
-	}
-	return found.snap, nil
 }
 
 // Scan implements state.Store with one statement, which sees the database at one moment. A page ends behind the actor
@@ -206,6 +194,7 @@ func scanSeal(row pgx.CollectableRow) (s state.Seal, err error) {
 // waits for these calls and for the connections, for at most 15 seconds if the server does not answer.
 func (s *Store) Close() error {
 	s.connections.Close()
+	s.loads.Close()
 	return nil
 }
 

@@ -1,9 +1,12 @@
 package statetest
 
 import (
+	"bytes"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/cajun-go/cajun/state"
 )
@@ -45,6 +48,69 @@ func testLoadInvalid(e *env) {
 		if _, err := e.store.Load(e.ctx, a, f); !errors.Is(err, state.ErrInvalid) {
 			e.Errorf("Load(%.20q) = %v, want ErrInvalid", a.Key, err)
 		}
+	}
+}
+
+// testLoadMany loads different actors at the same time, because a store may join such loads. Each must get its own result.
+func testLoadMany(e *env) {
+	f := e.mustSeal(shard(1), fence(2, "a"))
+	stored := map[string]state.Snapshot{"unwritten": {}, "empty": {Version: 1},
+		"small": {Version: 1, Record: []byte("r"), Rows: rows("x", "1")},
+		"large": {Version: 1, Record: bytes.Repeat([]byte("l"), min(e.store.Limits().Bytes/2, 400<<10))}}
+	many := state.Snapshot{Version: 1}
+	for i := range min(e.store.Limits().Rows, 40) {
+		many.Rows = append(many.Rows, state.Row{Name: fmt.Sprintf("%02d", i), Value: []byte{byte(i)}})
+	}
+	stored["many rows"] = many
+	for key, s := range stored {
+		if s.Version > 0 {
+			e.mustCommit(state.Commit{Actor: actor(1, key), Fence: f, Record: s.Record, Put: s.Rows})
+		}
+	}
+	var all sync.WaitGroup
+	refused := func(a state.Actor, with, current state.Fence) {
+		_, err := e.store.Load(e.ctx, a, with)
+		if fenced, ok := errors.AsType[*state.FencedError](err); !ok || *fenced != (state.FencedError{Shard: a.Shard, Current: current}) {
+			e.Errorf("Load(%v, %v) = %v, want the fence %v", a, with, err, current)
+		}
+	}
+	for range 20 {
+		for key, want := range stored {
+			all.Go(func() {
+				got, err := e.store.Load(e.ctx, actor(1, key), f)
+				if diff := diffSnapshots(got, want); err != nil || diff != "" {
+					e.Errorf("Load(%q): %v %.200s", key, err, diff)
+				}
+				clear(got.Record) // no other result may share it
+			})
+		}
+		all.Go(func() { refused(actor(1, "small"), fence(1, "a"), f) })
+		all.Go(func() { refused(actor(2, "small"), state.Fence{}, state.Fence{}) })
+		all.Go(func() {
+			if _, err := e.store.Load(e.ctx, actor(1, ""), f); !errors.Is(err, state.ErrInvalid) {
+				e.Errorf("Load of an empty key = %v, want ErrInvalid", err)
+			}
+		})
+	}
+	all.Wait()
+}
+
+// testLoadFresh loads an actor after each commit, while others load it all the time. A load must not take the result of a request
+// that was sent before.
+func testLoadFresh(e *env) {
+	a, f := actor(1, "k"), e.mustSeal(shard(1), fence(1, "a"))
+	var others sync.WaitGroup
+	defer others.Wait()
+	for version := range uint64(10) {
+		for range 16 {
+			others.Go(func() {
+				if got, err := e.store.Load(e.ctx, a, f); err != nil || got.Version < version {
+					e.Errorf("Load after version %d: version %d, %v", version, got.Version, err)
+				}
+			})
+		}
+		e.mustCommit(state.Commit{Actor: a, Fence: f, Version: version})
+		e.wantStored(a, f, state.Snapshot{Version: version + 1})
 	}
 }
 

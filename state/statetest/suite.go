@@ -48,6 +48,8 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"LoadNeedsFence", testLoadFence},
 		{"LoadUnwritten", testLoadUnwritten},
 		{"LoadInvalid", testLoadInvalid},
+		{"LoadManyAtOnce", testLoadMany},
+		{"LoadSeesEarlierCommits", testLoadFresh},
 		{"AwkwardKeys", testAwkwardKeys},
 		{"AwkwardNames", testAwkwardNames},
 

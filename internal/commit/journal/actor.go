@@ -58,7 +58,7 @@ type Actor struct {
 // Load reads the durable part of an actor under fence. It returns a *state.FencedError if another owner has the shard.
 // Load never writes. The commits of the actor keep its entries in the indexes up to date, unless index is nil.
 func (j *Journal) Load(ctx context.Context, id state.Actor, fence state.Fence, index Index) (*Actor, error) {
-	snapshot, err := j.store.Load(ctx, id, fence)
+	snapshot, err := j.read(ctx, id, fence)
 	if err != nil {
 		return nil, err
 	}

@@ -46,6 +46,7 @@ type Journal struct {
 	nonce    [8]byte
 	serial   atomic.Uint64
 	senders  senders
+	loading  *loading
 	// acceptsClaims is true after prepareClaims.
 	acceptsClaims atomic.Bool
 
@@ -116,8 +117,9 @@ func newEntry(commits []state.Commit) *entry {
 
 // New returns a journal that writes to store. The caller closes store after the journal.
 func New(store state.Store, sessions Sessions, clock Clock, logger *slog.Logger) *Journal {
-	j := &Journal{store: store, sessions: sessions, clock: clock, logger: logger,
-		senders: senders{store: store, clock: clock}, lanes: make([]lane, max(store.Limits().Partitions, 1)+1)}
+	partitions := max(store.Limits().Partitions, 1)
+	j := &Journal{store: store, sessions: sessions, clock: clock, logger: logger, loading: newLoading(partitions),
+		senders: senders{store: store, clock: clock}, lanes: make([]lane, partitions+1)}
 	rand.Read(j.nonce[:]) // never fails, see its documentation
 	j.ctx, j.cancel = context.WithCancel(context.Background())
 	return j

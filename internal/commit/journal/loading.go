@@ -1,0 +1,53 @@
+package journal
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/state"
+)
+
+const (
+	// maxLoads is the maximum number of loads that each partition of the store has at the same time. The stores for PostgreSQL and
+	// etcd join them to few requests. In other stores, a commit waits behind at most this many loads.
+	maxLoads = 128
+	// loadTimeout limits a load from the moment when the store gets it. So a long queue makes no load fail.
+	loadTimeout = 5 * time.Second
+)
+
+// loading bounds and counts the loads of a journal.
+type loading struct {
+	// slots has a channel for each partition of the store, with a token for each load that the store has.
+	slots []chan struct{}
+	count atomic.Int64
+}
+
+func newLoading(partitions int) *loading {
+	l := new(loading)
+	for range partitions {
+		l.slots = append(l.slots, make(chan struct{}, maxLoads))
+	}
+	return l
+}
+
+// Loading returns the number of loads that wait or run.
+func (j *Journal) Loading() int { return int(j.loading.count.Load()) }
+
+// read reads an actor when its partition has room for a load. If ctx ends before, the store is not asked.
+func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (state.Snapshot, error) {
+	j.loading.count.Add(1)
+	defer j.loading.count.Add(-1)
+	slots := j.loading.slots[j.store.Limits().Partition(id.Shard)]
+	select {
+	case slots <- struct{}{}:
+		defer func() { <-slots }()
+	case <-ctx.Done():
+	}
+	if err := ctx.Err(); err != nil {
+		return state.Snapshot{}, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
+	defer cancel()
+	return j.store.Load(ctx, id, fence)
+}

@@ -1,0 +1,220 @@
+// Package loads lets the calls of Store.Load that wait at the same time share one request to the database.
+//
+// The stores do this behind their method Load. A further method for many actors would bypass the Load of each program that embeds
+// a store, for example to decrypt records.
+package loads
+
+import (
+	"container/list"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/cajun-go/cajun/state"
+)
+
+// ErrAlone is the result of a load that must be sent again without others, for example because its actor is large.
+var ErrAlone = errors.New("state: the actor needs a request of its own")
+
+// A Load is one call of Store.Load. Config.Many sets Snapshot or Err.
+type Load struct {
+	Actor    state.Actor
+	Fence    state.Fence
+	Snapshot state.Snapshot
+	Err      error
+}
+
+// Config describes the requests of a store.
+type Config struct {
+	// Requests is the maximum number of requests at the same time, and Actors that of the loads in one request.
+	Requests, Actors int
+	// Linger is how long a request goes on when nobody waits for it. It is for stores whose cancelled requests cost a connection.
+	Linger time.Duration
+	// One sends the request for one load, and Many that for several. An error of Many is the result of all its loads.
+	One  func(context.Context, state.Actor, state.Fence) (state.Snapshot, error)
+	Many func(context.Context, []*Load) error
+}
+
+// A Queue holds the loads that wait for a request. Its length is at most the number of goroutines that wait in Load.
+type Queue struct {
+	config  Config
+	senders sync.WaitGroup
+
+	mu      sync.Mutex
+	closed  bool
+	waiting list.List // of *waiter
+	running int       // the number of senders
+	sent    map[*request]struct{}
+}
+
+// waiter is a load with its caller. Queue.mu guards the last three fields. The caller reads Load after done is closed.
+type waiter struct {
+	Load
+	ctx  context.Context
+	done chan struct{}
+	// place is set while the load is in the queue, and request while it is in a request.
+	place   *list.Element
+	request *request
+	alone   bool
+}
+
+// request is a request on its way. Queue.mu guards the last two fields.
+type request struct {
+	ctx     context.Context
+	cancel  context.CancelFunc
+	waiters []*waiter
+	wanted  int         // the number of callers that still wait
+	linger  *time.Timer // set when no caller waits
+}
+
+// New returns an empty queue.
+func New(c Config) *Queue { return &Queue{config: c, sent: make(map[*request]struct{})} }
+
+// Load returns the result of a request that is sent after the call, so it contains all earlier commits. The load waits only while
+// all requests are in use. If ctx ends, Load returns at once, and a load that was not sent yet is never sent.
+func (q *Queue) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
+	w := &waiter{Load: Load{Actor: actor, Fence: fence}, ctx: ctx, done: make(chan struct{})}
+	if err := q.add(w); err != nil {
+		return state.Snapshot{}, err
+	}
+	select {
+	case <-w.done:
+		return w.Snapshot, w.Err
+	case <-ctx.Done():
+		q.leave(w)
+		return state.Snapshot{}, fmt.Errorf("state: an actor of shard %s could not be loaded, because the database has not "+
+			"answered yet: %w", actor.Shard, ctx.Err())
+	}
+}
+
+func (q *Queue) add(w *waiter) error {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.closed {
+		return state.ErrClosed
+	}
+	if err := w.Actor.Check(); err != nil {
+		return err
+	}
+	w.place = q.waiting.PushBack(w)
+	q.addSender()
+	return nil
+}
+
+// addSender starts a sender, unless all requests are in use. The caller holds q.mu.
+func (q *Queue) addSender() {
+	if q.running < q.config.Requests && !q.closed {
+		q.running++
+		q.senders.Go(func() {
+			for r := q.take(); r != nil; r = q.take() {
+				q.send(r)
+				q.finish(r)
+			}
+		})
+	}
+}
+
+// leave removes a load whose caller has stopped waiting. The last caller of a request gives the request up.
+func (q *Queue) leave(w *waiter) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if w.place != nil {
+		q.waiting.Remove(w.place)
+	}
+	if r := w.request; r != nil {
+		if r.wanted--; r.wanted == 0 {
+			r.linger = time.AfterFunc(q.config.Linger, r.cancel)
+		}
+	}
+	w.place, w.request = nil, nil
+}
+
+// take returns the next request. If no load waits, it returns nil, and the sender must end.
+func (q *Queue) take() *request {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	var all []*waiter
+	for q.waiting.Len() > 0 && len(all) < q.config.Actors {
+		w := q.waiting.Front().Value.(*waiter)
+		if len(all) > 0 && (w.alone || all[0].alone) {
+			break
+		}
+		q.waiting.Remove(w.place)
+		if w.place = nil; w.ctx.Err() == nil {
+			all = append(all, w)
+		}
+	}
+	if len(all) == 0 {
+		q.running--
+		return nil
+	}
+	r := &request{waiters: all, wanted: len(all)}
+	r.ctx, r.cancel = context.WithCancel(context.WithoutCancel(all[0].ctx)) // a tracer of the driver gets the values
+	for _, w := range all {
+		w.request = r
+	}
+	q.sent[r] = struct{}{}
+	return r
+}
+
+// send sets the results of a request's loads.
+func (q *Queue) send(r *request) {
+	defer r.cancel()
+	if w := r.waiters[0]; len(r.waiters) == 1 {
+		w.Snapshot, w.Err = q.config.One(r.ctx, w.Actor, w.Fence)
+		return
+	}
+	all := make([]*Load, len(r.waiters))
+	for i, w := range r.waiters {
+		all[i] = &w.Load
+	}
+	if err := q.config.Many(r.ctx, all); err != nil {
+		for _, l := range all {
+			l.Snapshot, l.Err = state.Snapshot{}, err
+		}
+	}
+}
+
+// finish gives the callers their results. A load that must be alone returns to the front of the queue.
+func (q *Queue) finish(r *request) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	delete(q.sent, r)
+	if r.linger != nil {
+		r.linger.Stop()
+	}
+	for _, w := range r.waiters {
+		switch {
+		case w.request == nil: // the caller has left
+		case w.Err != ErrAlone:
+			close(w.done)
+		case q.closed:
+			w.fail(state.ErrClosed)
+		default:
+			w.alone, w.place = true, q.waiting.PushFront(w)
+			q.addSender()
+		}
+		w.request = nil
+	}
+}
+
+func (w *waiter) fail(err error) {
+	w.Snapshot, w.Err, w.place = state.Snapshot{}, err, nil
+	close(w.done)
+}
+
+// Close cancels the requests, and waits for them. Loads that were not sent fail with state.ErrClosed.
+func (q *Queue) Close() {
+	q.mu.Lock()
+	q.closed = true
+	for q.waiting.Len() > 0 {
+		q.waiting.Remove(q.waiting.Front()).(*waiter).fail(state.ErrClosed)
+	}
+	for r := range q.sent {
+		r.cancel()
+	}
+	q.mu.Unlock()
+	q.senders.Wait()
+}

@@ -1,0 +1,134 @@
+package loads_test
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/internal/loads"
+)
+
+// database answers each request after a minute of fake time. The record of an actor is its key.
+type database struct {
+	*loads.Queue
+	t       *testing.T
+	callers sync.WaitGroup
+	mu      sync.Mutex
+	// requests has the keys of each request, with "!" if it was cancelled.
+	requests []string
+}
+
+func withDatabase(t *testing.T, requests int, test func(*database)) {
+	bubble.Test(t, func(t *testing.T) {
+		d := &database{t: t}
+		d.Queue = loads.New(loads.Config{Requests: requests, Actors: 3, Linger: time.Second, Many: d.many,
+			One: func(ctx context.Context, a state.Actor, _ state.Fence) (state.Snapshot, error) {
+				return state.Snapshot{Record: []byte(a.Key)}, d.request(ctx, a.Key)
+			}})
+		defer d.Close()
+		test(d)
+	})
+}
+
+func (d *database) request(ctx context.Context, keys string) error {
+	d.mu.Lock()
+	n := len(d.requests)
+	d.requests = append(d.requests, keys)
+	d.mu.Unlock()
+	if !sleep.For(ctx, time.Minute) {
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		d.requests[n] += "!"
+	}
+	return ctx.Err()
+}
+
+func (d *database) many(ctx context.Context, all []*loads.Load) error {
+	keys := ""
+	for _, l := range all {
+		keys += l.Actor.Key
+		if l.Snapshot.Record = []byte(l.Actor.Key); l.Actor.Key == "L" {
+			l.Err = loads.ErrAlone
+		}
+	}
+	return d.request(ctx, keys)
+}
+
+// load begins a load for each letter, one after the other.
+func (d *database) load(keys string, patience time.Duration, want error) {
+	for key := range strings.SplitSeq(keys, "") {
+		d.callers.Go(func() {
+			ctx, cancel := context.WithTimeout(d.t.Context(), patience)
+			defer cancel()
+			began := time.Now()
+			got, err := d.Load(ctx, state.Actor{Shard: state.Shard{Kind: "k"}, Key: key}, state.Fence{})
+			if !errors.Is(err, want) || err == nil && string(got.Record) != key || time.Since(began) > patience {
+				d.t.Errorf("load of %s: %q, %v after %v, want the error %v", key, got.Record, err, time.Since(began), want)
+			}
+		})
+		synctest.Wait()
+	}
+}
+
+func (d *database) want(requests ...string) {
+	d.t.Helper()
+	synctest.Wait()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if got := slices.Sorted(slices.Values(d.requests)); !slices.Equal(got, requests) {
+		d.t.Errorf("requests %q, want %q", got, requests)
+	}
+}
+
+func TestWaitingLoadsShareRequests(t *testing.T) {
+	withDatabase(t, 2, func(d *database) {
+		d.load("abacdef", time.Hour, nil)
+		d.want("a", "b") // at once, and the second load of a does not take the old result
+		d.callers.Wait()
+		d.want("a", "acd", "b", "ef")
+	})
+}
+
+func TestLargeActorIsLoadedAlone(t *testing.T) {
+	withDatabase(t, 1, func(d *database) {
+		d.load("abLcde", time.Hour, nil)
+		d.callers.Wait()
+		d.want("L", "a", "bLc", "de")
+	})
+}
+
+func TestLoadsEndWithCallers(t *testing.T) {
+	withDatabase(t, 1, func(d *database) {
+		d.load("a", time.Hour, nil)
+		d.load("x", time.Second, context.DeadlineExceeded)    // in the queue
+		d.load("b", 90*time.Second, context.DeadlineExceeded) // in a request that another caller needs
+		d.load("c", time.Hour, nil)
+		d.callers.Wait()
+		d.want("a", "bc")
+
+		d.load("d", time.Second, context.DeadlineExceeded)
+		d.callers.Wait()
+		d.want("a", "bc", "d") // it lingers
+		time.Sleep(time.Second)
+		d.want("a", "bc", "d!")
+	})
+}
+
+func TestCloseEndsLoads(t *testing.T) {
+	withDatabase(t, 1, func(d *database) {
+		d.load("a", time.Hour, context.Canceled)
+		d.load("bc", time.Hour, state.ErrClosed)
+		d.Close()
+		d.load("d", time.Hour, state.ErrClosed)
+		d.callers.Wait()
+		d.want("a!")
+	})
+}
