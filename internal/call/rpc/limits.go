@@ -18,6 +18,7 @@ var (
 	ErrTooManyTimers   = errors.New("cajun: the actor has too many timers")
 	ErrTooLarge        = errors.New("cajun: the message is too large")
 	ErrInvalidKey      = errors.New("cajun: the key is not valid")
+	ErrMemoryFull      = errors.New("cajun: the memory of the actor's node is full")
 )
 
 // limitType is the full name of the error detail with an exceeded limit.
@@ -35,6 +36,9 @@ func (f *Failure) Exceeds(l cajunv1.Limit) *Failure {
 func Exceeded(l cajunv1.Limit, format string, args ...any) *Failure {
 	return Refuse(connect.CodeResourceExhausted, format, args...).Exceeds(l)
 }
+
+// IsMemoryFull reports whether a node has refused the call because its memory is full.
+func (f *Failure) IsMemoryFull() bool { return errors.Is(f.limit(), ErrMemoryFull) }
 
 // limit returns the error of the exceeded limit, or nil.
 func (f *Failure) limit() error {
@@ -57,6 +61,8 @@ func (f *Failure) limit() error {
 			return ErrTooLarge
 		case cajunv1.Limit_LIMIT_KEY:
 			return ErrInvalidKey
+		case cajunv1.Limit_LIMIT_MEMORY:
+			return ErrMemoryFull
 		}
 	}
 	return nil
