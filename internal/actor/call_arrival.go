@@ -141,6 +141,9 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 	if fail != nil {
 		return fail
 	}
+	if c.transaction != nil && !sys.transactions.Complete(c.transaction, from.Session()) {
+		return rpc.Unavailable("node %s has missed an earlier call of the transaction", sys.Node)
+	}
 	if c.task.Apart {
 		if from, fail = s.acceptApart(from, c); fail != nil {
 			return fail

@@ -15,7 +15,7 @@ func (c *call) join() *rpc.Failure {
 	if a.shard.node.isOver(c.transaction.ID) {
 		return retryTransaction("it has ended before the call, or its node has left the cluster")
 	}
-	relied, isKnown := c.transaction.Version(a.stateActor())
+	relied, isKnown := c.transaction.Relies.Of(a.stateActor())
 	if fail := a.follow(c.transaction.Place, relied.Commit); fail != nil {
 		return fail
 	}

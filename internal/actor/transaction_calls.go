@@ -14,7 +14,9 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -58,7 +60,7 @@ func (s *Scope) storeSeen() *rpc.Failure {
 	seen := s.callers
 	s.mu.Lock()
 	seesStorer := false
-	for _, v := range s.view.Versions() {
+	for _, v := range s.view.Versions().All() {
 		seesStorer = seesStorer || v.IsAtStorer() && !s.owner.isActor(v.Actor)
 		if c, ok := v.Local.(*calledActor); ok {
 			seen = append(seen[:len(seen):len(seen)], c.durable)
@@ -93,7 +95,7 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
 		if s.callers != nil {
 			c.Local = s.callers
 		}
-		c.AllowsStorer = s.storer.isAllowed && !slices.ContainsFunc(c.Relies, func(v transaction.Version) bool { return v.Local != nil })
+		c.AllowsStorer = s.storer.isAllowed && !s.view.HasLocal()
 	}
 	return c, nil
 }
@@ -131,11 +133,15 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 	return s.owner.earlierResult(ctx, o)
 }
 
-// Calls registers that a call of the transaction goes to the node with this session. It returns a failure if the transaction has
-// ended, because nobody would tell that node the decision.
-func (s *Scope) Calls(session string) *rpc.Failure {
-	if !s.node.transactions.AddCalled(s.ID, session) {
+// GoesTo prepares an attempt of a call for another node. isRetry is true if an earlier attempt went to any other node. GoesTo returns
+// a failure if the transaction has ended, because nobody would tell that node the decision.
+func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failure {
+	if !s.node.transactions.AddCalled(s.ID, to.Session) {
 		return retryTransaction("it has ended before the call")
+	}
+	c := *o.Transaction // an earlier attempt on this node may still use it
+	if o.Transaction, c.Delta = &c, nil; to.Protocol >= protocol.V4 {
+		c.Delta = s.node.transactions.DeltaFor(&c, to.Session, isRetry)
 	}
 	return nil
 }

@@ -218,7 +218,7 @@ func (w *Wait) describe() *linkv1.Wait {
 		return nil
 	}
 	m.Transaction = s.ID.Message()
-	for _, v := range s.view.Versions() {
+	for _, v := range s.view.Versions().All() {
 		m.Called = append(m.Called, v.Actor.Shard.Kind+"/"+v.Actor.Key)
 	}
 	return m

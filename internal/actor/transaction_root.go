@@ -55,7 +55,7 @@ func (r *rootTransaction) isTooOld() bool {
 // with returns the view of the transaction after a turn with these parts. The caller must hold the
 // lock of the root.
 func (r *rootTransaction) with(parts []transaction.Part, limits state.Limits) (transaction.View, error) {
-	view := *r.view
+	view := r.view.Clone()
 	err := view.Add(parts, limits)
 	return view, err
 }
@@ -281,7 +281,7 @@ func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write 
 // it reads, also after an error of the handler.
 func (c *call) readParts() []transaction.Part {
 	a := c.activation
-	if _, known := c.transaction.Version(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
+	if _, known := c.transaction.Relies.Of(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
 		return nil
 	}
 	if c.transaction.LockReads {

@@ -75,7 +75,7 @@ type methodOf struct {
 	method string
 }
 
-func newScope(info transaction.Info, n *node, owner scopeOwner, relies []transaction.Version) *Scope {
+func newScope(info transaction.Info, n *node, owner scopeOwner, relies *transaction.Versions) *Scope {
 	return &Scope{Info: info, node: n, owner: owner, slot: make(slots.Slots, 1),
 		view: transaction.NewView(relies)}
 }

@@ -76,12 +76,13 @@ func (s *sender) noteWait(o *outgoing, session string) {
 // callRemote makes an attempt at an actor of another node.
 func (o *outgoing) callRemote(ctx context.Context, r route) rpc.Result {
 	o.prepareAttempt()
+	isRetry := o.sent
 	o.sent, o.Epoch, o.Resend = true, r.epoch, 0
 	if o.Level > guarantee.AtMostOnce && o.Method.CallRetry().Allows(o.tries+2) {
 		o.Resend = o.resendPause() // the last attempt waits until the deadline of the call
 	}
 	if o.Transaction != nil {
-		if fail := o.joined.Calls(r.to.Session); fail != nil {
+		if fail := o.joined.GoesTo(r.to, &o.Call, isRetry); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}

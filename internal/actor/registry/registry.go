@@ -21,6 +21,8 @@ type Registry[Root, Lock any] struct {
 	known map[transaction.ID]*membership[Root, Lock]
 	// order holds the IDs of the known transactions, mostly with the oldest one first.
 	order []transaction.ID
+	// lastList is the number of the latest list of versions that this node has sent.
+	lastList uint64
 }
 
 // membership is the part of a node in a transaction.
@@ -33,6 +35,8 @@ type membership[Root, Lock any] struct {
 	// called has the nodes that got calls of the transaction from this node. This node forwards the
 	// decision to them.
 	called []string
+	// exchanges has an entry for each node that has got or sent a list of versions.
+	exchanges []exchange
 	// decision is nil until the transaction has ended.
 	decision *transaction.Decision
 }

@@ -2,7 +2,6 @@ package transaction
 
 import (
 	"errors"
-	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -18,7 +17,10 @@ type CallData struct {
 	Info
 	Place Place
 	// Relies contains the versions of actors that the caller depends on.
-	Relies []Version
+	Relies *Versions
+	// Delta is sent in place of Relies, unless it is nil. Nodes before protocol 4 must not get it. The receiver has to set Relies
+	// with Sent.Apply.
+	Delta *Delta
 	// CallID is the same in every attempt of the transaction.
 	CallID string
 	// AllowsStorer allows the called actor's node to become the storer, which stores the whole transaction. See
@@ -28,24 +30,16 @@ type CallData struct {
 	Local any
 }
 
-// Version returns the version of an actor that the caller depends on. known is false if there is none.
-func (c *CallData) Version(actor state.Actor) (v Version, known bool) {
-	i := slices.IndexFunc(c.Relies, func(v Version) bool { return v.Actor == actor })
-	if i < 0 {
-		return v, false
-	}
-	return c.Relies[i], true
-}
-
 // EncodeCall returns the message for a joined call with its encoded request.
 func EncodeCall(c *CallData, payload []byte) ([]byte, error) {
 	m := &linkv1.JoinedRequest{
 		Transaction: c.ID.Message(), BeganNanos: c.Age.Began, Random: c.Age.Random, Root: c.Root, LockReads: c.LockReads, MayKeep: c.AllowsStorer,
 		Showing: uint32(c.Showing), CallId: c.CallID, Place: []byte(c.Place), Payload: payload,
-		Relies: make([]*linkv1.ActorVersion, len(c.Relies)),
 	}
-	for i, v := range c.Relies {
-		m.Relies[i] = v.message()
+	if d := c.Delta; d != nil {
+		m.Delta = &linkv1.VersionsDelta{Number: d.Number, Base: d.Base, Kept: uint32(d.Kept), Added: messagesOf(d.Added)}
+	} else if c.Relies != nil {
+		m.Relies = messagesOf(c.Relies.All())
 	}
 	return proto.Marshal(m)
 }
@@ -59,10 +53,16 @@ func DecodeCall(b []byte) (c *CallData, payload []byte, err error) {
 	c = &CallData{
 		Info: Info{ID: IDOf(m.GetTransaction()), Age: Age{m.GetBeganNanos(), m.GetRandom()}, Root: m.GetRoot(),
 			LockReads: m.GetLockReads(), Showing: Showing(m.GetShowing())},
-		Place: Place(m.GetPlace()), CallID: m.GetCallId(), AllowsStorer: m.GetMayKeep(), Relies: make([]Version, len(m.GetRelies())),
+		Place: Place(m.GetPlace()), CallID: m.GetCallId(), AllowsStorer: m.GetMayKeep(),
 	}
-	for i, v := range m.GetRelies() {
-		if c.Relies[i], err = versionOf(v); err != nil {
+	relies, err := versionsOf(m.GetRelies())
+	if err != nil {
+		return nil, nil, err
+	}
+	c.Relies = c.Relies.With(relies...)
+	if d := m.GetDelta(); d != nil {
+		c.Delta = &Delta{Number: d.GetNumber(), Base: d.GetBase(), Kept: int(d.GetKept())}
+		if c.Delta.Added, err = versionsOf(d.GetAdded()); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -151,6 +151,24 @@ func versionOf(m *linkv1.ActorVersion) (v Version, err error) {
 		v.Commit, err = commitID(m.GetCommitId())
 	}
 	return v, err
+}
+
+func messagesOf(versions []Version) []*linkv1.ActorVersion {
+	messages := make([]*linkv1.ActorVersion, len(versions))
+	for i, v := range versions {
+		messages[i] = v.message()
+	}
+	return messages
+}
+
+func versionsOf(messages []*linkv1.ActorVersion) (versions []Version, err error) {
+	versions = make([]Version, len(messages))
+	for i, m := range messages {
+		if versions[i], err = versionOf(m); err != nil {
+			return nil, err
+		}
+	}
+	return versions, nil
 }
 
 func commitID(b []byte) (id CommitID, err error) {

@@ -15,30 +15,37 @@ var ErrTooLarge = errors.New("transaction: too large for the state store")
 // view of its caller, because the caller does not add them. The zero value is the view of a handler that does not
 // depend on any versions yet.
 //
-// Its methods must not be called concurrently.
+// Its methods must not be called concurrently. Use Clone for a copy.
 type View struct {
 	// relies contains the versions that the handler's caller depends on. parts contains the parts that the calls of the
-	// handler have added.
-	relies []Version
+	// handler have added, and size is their sum.
+	relies *Versions
 	parts  []Part
+	size   size
+	// versions is relies, followed by the versions of the parts, and of those that later parts have replaced.
+	versions *Versions
 }
 
-// NewView returns the view of a handler whose caller depends on the given versions. The view keeps the slice.
-func NewView(versions []Version) *View { return &View{relies: versions} }
+// size is what parts need of the limits of the state store.
+type size struct{ commits, rows, bytes int }
+
+// add adds a commit n times.
+func (s *size) add(c state.Commit, n int) {
+	s.commits, s.rows, s.bytes = s.commits+n*(1+countClaims(c)), s.rows+n*c.RowCount(), s.bytes+n*c.Size()
+}
+
+// NewView returns the view of a handler whose caller depends on the given versions.
+func NewView(versions *Versions) *View { return &View{relies: versions, versions: versions} }
+
+// Clone returns a copy that changes independently.
+func (v *View) Clone() View {
+	clone := *v
+	clone.parts = slices.Clone(v.parts)
+	return clone
+}
 
 // Versions returns the versions that the next call of the handler depends on.
-func (v *View) Versions() []Version {
-	all := make([]Version, 0, len(v.relies)+len(v.parts))
-	for _, version := range v.relies {
-		if indexOf(v.parts, version.Actor) < 0 {
-			all = append(all, version)
-		}
-	}
-	for i := range v.parts {
-		all = append(all, v.parts[i].version())
-	}
-	return all
-}
+func (v *View) Versions() *Versions { return v.versions }
 
 // indexOf returns the position of an actor's part, or -1. Most transactions have so few parts that a map would cost more.
 func indexOf(parts []Part, actor state.Actor) int {
@@ -50,38 +57,62 @@ func indexOf(parts []Part, actor state.Actor) int {
 	return -1
 }
 
-// isRelied reports whether the handler's caller depends on a version of the actor.
-func (v *View) isRelied(actor state.Actor) bool {
-	return slices.ContainsFunc(v.relies, func(version Version) bool { return version.Actor == actor })
-}
-
 // Contains reports whether the transaction has read or changed the actor.
 func (v *View) Contains(actor state.Actor) bool {
-	return indexOf(v.parts, actor) >= 0 || v.isRelied(actor)
+	_, known := v.versions.Of(actor)
+	return known
 }
 
-// Add adds the parts of a call that has returned. It returns ErrTooLarge and adds
-// nothing if the parts would then exceed limits. Copies of the view do not change.
-func (v *View) Add(parts []Part, limits state.Limits) error {
-	all := append(make([]Part, 0, len(v.parts)+len(parts)), v.parts...)
-	for _, p := range parts {
-		if i := indexOf(all, p.Commit.Actor); i >= 0 {
-			all[i] = p
-		} else {
-			all = append(all, p)
+// HasLocal reports whether a call has added a part with the field Local.
+func (v *View) HasLocal() bool {
+	for i := range v.parts {
+		if v.parts[i].Local != nil {
+			return true
 		}
 	}
-	commits, rows, bytes := len(all), 0, 0
-	for _, p := range all {
-		commits += countClaims(p.Commit)
-		rows, bytes = rows+p.Commit.RowCount(), bytes+p.Commit.Size()
+	return false
+}
+
+// Add adds the parts of a call that has returned. It returns ErrTooLarge and adds nothing if the parts would then exceed limits.
+func (v *View) Add(parts []Part, limits state.Limits) error {
+	sum := v.size
+	for n := range parts {
+		c := parts[n].Commit
+		if indexOf(parts[n+1:], c.Actor) >= 0 {
+			continue // the later part counts
+		}
+		sum.add(c, 1)
+		if i := indexOf(v.parts, c.Actor); i >= 0 {
+			sum.add(v.parts[i].Commit, -1)
+		}
 	}
-	if commits > limits.Commits || rows > limits.Rows || bytes > limits.Bytes {
+	if sum.commits > limits.Commits || sum.rows > limits.Rows || sum.bytes > limits.Bytes {
 		return fmt.Errorf("%w: %d actors, %d rows and %d bytes; at most %d, %d and %d are allowed", ErrTooLarge,
-			commits, rows, bytes, limits.Commits, limits.Rows, limits.Bytes)
+			sum.commits, sum.rows, sum.bytes, limits.Commits, limits.Rows, limits.Bytes)
 	}
-	v.parts = all
+	v.size, v.parts = sum, slices.Grow(v.parts, len(parts))
+	for _, p := range parts {
+		if i := indexOf(v.parts, p.Commit.Actor); i >= 0 {
+			v.parts[i] = p
+		} else {
+			v.parts = append(v.parts, p)
+		}
+		v.versions = v.versions.With(p.version())
+	}
+	v.dropReplaced()
 	return nil
+}
+
+// dropReplaced removes the versions of replaced parts if they are the majority. So the list stays in line with the actors, however
+// often they are called. It is not done earlier, because other nodes then need all remaining versions again.
+func (v *View) dropReplaced() {
+	if v.versions.Len()-v.relies.Len() <= 2*len(v.parts) {
+		return
+	}
+	v.versions = v.relies
+	for i := range v.parts {
+		v.versions = v.versions.With(v.parts[i].version())
+	}
 }
 
 // countClaims returns how many commits more the journal needs, because an actor takes or releases values of unique fields.
@@ -113,7 +144,7 @@ func (v *View) Parts() []Part { return slices.Clone(v.parts) }
 func (v *View) Reads() []Part {
 	reads := make([]Part, 0, len(v.parts))
 	for _, p := range v.parts {
-		if v.isRelied(p.Commit.Actor) {
+		if _, isRelied := v.relies.Of(p.Commit.Actor); isRelied {
 			continue // the caller depends on the version before the handler's own change
 		}
 		c := p.Commit

@@ -10,6 +10,8 @@ import (
 
 func actor(key string) state.Actor { return state.Actor{Shard: state.Shard{Kind: "k"}, Key: key} }
 
+func listOf(entries ...Version) *Versions { return (*Versions)(nil).With(entries...) }
+
 func wrote(key string, id byte) Part {
 	return Part{ID: CommitID{id}, Commit: state.Commit{Actor: actor(key), Fence: state.Fence{Epoch: 1, Session: "s"}, Version: 7, Record: []byte{id}}}
 }
@@ -21,7 +23,7 @@ func read(key string) Part {
 // TestFailedHandlerKeepsReads checks the parts that remain after a handler has failed. They must contain only versions
 // that the handler has read, and no actors whose version its caller already knows.
 func TestFailedHandlerKeepsReads(t *testing.T) {
-	v := NewView([]Version{{Actor: actor("a"), Number: 7, Commit: CommitID{1}}})
+	v := NewView(listOf(Version{Actor: actor("a"), Number: 7, Commit: CommitID{1}}))
 	limits := state.Limits{Commits: 9, Rows: 9, Bytes: 1000}
 	for _, p := range []Part{wrote("a", 2), wrote("b", 3), read("c")} {
 		if err := v.Add([]Part{p}, limits); err != nil {
@@ -52,12 +54,19 @@ func TestLimits(t *testing.T) {
 	if err := v.Add([]Part{wrote("a", 3)}, limits); err != nil || len(v.Parts()) != 2 {
 		t.Errorf("the same actor again: %v, %d parts", err, len(v.Parts()))
 	}
+	clone := v.Clone()
+	if err := clone.Add([]Part{wrote("a", 4), wrote("a", 5)}, limits); err != nil {
+		t.Errorf("the same actor twice in one reply: %v", err)
+	}
+	if version, _ := v.Versions().Of(actor("a")); version.Commit != (CommitID{3}) || v.Parts()[0].ID != version.Commit || v.Contains(actor("c")) {
+		t.Errorf("a clone or a refused part has changed the view: %+v", v.Parts())
+	}
 }
 
 func TestEncode(t *testing.T) {
 	call := &CallData{
 		Info:   Info{ID: ID{"s", 5}, Age: Age{-3, 1 << 63}, Root: "k/a", LockReads: true},
-		CallID: "c", Relies: []Version{{Actor: actor("a"), Number: 7, Commit: CommitID{1}}, {Actor: actor("b")}},
+		CallID: "c", Relies: listOf(Version{Actor: actor("a"), Number: 7, Commit: CommitID{1}}, Version{Actor: actor("b")}),
 	}
 	b, err := EncodeCall(call, []byte("payload"))
 	if err != nil {

@@ -276,7 +276,7 @@ func (u unrelated) Receive(from string, f link.Frame) {
 	if r := f.Request; r != nil && taskOf(r) == link.TaskJoin {
 		if call, payload, err := transaction.DecodeCall(r.Payload); err == nil {
 			c := *r
-			call.Relies = nil
+			call.Relies, call.Delta = nil, nil
 			c.Payload, _ = transaction.EncodeCall(call, payload)
 			f.Request = &c
 		}

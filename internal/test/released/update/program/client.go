@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -138,7 +139,14 @@ func (w *worker) transfer(ctx context.Context, n int) error {
 			if _, err := from.Withdraw(ctx, &bankv1.WithdrawRequest{Order: order, Cents: int64(n)}); err != nil {
 				return err
 			}
-			_, err := to.Deposit(ctx, &bankv1.DepositRequest{Order: order, Cents: int64(n)})
+			if _, err := to.Deposit(ctx, &bankv1.DepositRequest{Order: order, Cents: int64(n)}); err != nil {
+				return err
+			}
+			// The account keeps its change only if it understands the versions that this call lists.
+			reply, err := from.Statement(ctx, &bankv1.StatementRequest{})
+			if err == nil && !slices.Contains(reply.GetAccount().GetWithdrawn(), order) {
+				err = fmt.Errorf("%s has lost the order %d within its transaction", from.Key(), order)
+			}
 			return err
 		})
 	}
