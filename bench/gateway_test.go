@@ -36,12 +36,7 @@ func BenchmarkGateway(b *testing.B) {
 // dialConnect returns a call that uses up to sixteen connections. With a single connection, contention for its lock
 // would limit the calls.
 func dialConnect(b *testing.B, callers int, url func(caller int) string) func(int) error {
-	transports := make([]*http.Transport, min(callers, 16))
-	for i := range transports {
-		transports[i] = &http.Transport{Protocols: new(http.Protocols)}
-		transports[i].Protocols.SetUnencryptedHTTP2(true)
-		b.Cleanup(transports[i].CloseIdleConnections)
-	}
+	transports := http2Transports(b, min(callers, 16))
 	clients := make([]*connect.Client, callers)
 	for i := range clients {
 		clients[i] = connect.NewClient(connecthttp.NewTransport(&http.Client{Transport: transports[i%len(transports)]}, url(i)))
@@ -50,6 +45,17 @@ func dialConnect(b *testing.B, callers int, url func(caller int) string) func(in
 	return func(caller int) error {
 		return clients[caller].CallUnary(context.Background(), echoSpec(), req, new(benchv1.EchoReply))
 	}
+}
+
+// http2Transports returns transports for HTTP/2 without TLS. Each has its own connections.
+func http2Transports(b *testing.B, count int) []*http.Transport {
+	transports := make([]*http.Transport, count)
+	for i := range transports {
+		transports[i] = &http.Transport{Protocols: new(http.Protocols)}
+		transports[i].Protocols.SetUnencryptedHTTP2(true)
+		b.Cleanup(transports[i].CloseIdleConnections)
+	}
+	return transports
 }
 
 func echoSpec() connect.Spec {

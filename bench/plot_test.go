@@ -30,7 +30,7 @@ func plot(f figures) string {
 
 // chart returns an SVG bar chart of rates. Its colors are readable on light and dark backgrounds.
 func chart(title string, groups []bars) string {
-	const width, margin, left, right, step = 720, 12, 140, 100, 26
+	const width, margin, left, right, step = 720, 12, 160, 100, 26
 	var body strings.Builder
 	text := func(x, y int, class, s string) {
 		fmt.Fprintf(&body, "<text x=\"%d\" y=\"%d\" class=\"%s\">%s</text>\n", x, y, class, s)

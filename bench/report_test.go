@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 )
 
@@ -18,6 +19,7 @@ import (
 // as the flag -count requires. So the runs that are compared are close in time.
 func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
+	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
 	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -55,6 +57,7 @@ func conclude(f figures, publish bool) error {
 	}{
 		{"figures", table(f), "calls.svg", plot},
 		{"hot accounts", hotTable(f), "hot.svg", hotPlot},
+		{"overload", overloadTable(f), "overload.svg", overloadPlot},
 		{"processes", processTable(f), "", nil},
 	} {
 		if part.text == "" { // the run contained no benchmark of the table

@@ -1,0 +1,260 @@
+package bench
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
+	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
+	"github.com/cajun-go/cajun/cajunpg"
+	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/state/pgstate"
+)
+
+// system takes the payments of BenchmarkOverload.
+type system struct {
+	// pay reports with undone whether its error promises that nothing was stored.
+	pay func(ctx context.Context, from string, p *benchv1.Payment) (undone bool, err error)
+	// stored reads all wallets from the database.
+	stored func(context.Context) ([]*benchv1.WalletState, error)
+	// peak returns the most goroutines of the process that does the work, since the last call.
+	peak func(*testing.B) int64
+}
+
+// contender is a way to run the payments.
+type contender struct {
+	name, title string
+	remote      bool // the callers are in another process than the work
+	start       func(*testing.B, walletDatabase) system
+}
+
+func contenders() []contender {
+	return []contender{
+		{"cajun", "cajun", false, startLocalWallets},
+		{"client", "cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
+		{"gateway", "cajun, gateway", true, startGatewayWallets},
+		{"sql", "SQL", false, startSQLWallets},
+	}
+}
+
+// walletDatabase has two connection strings of one PostgreSQL. The work goes through the bottleneck. The metadata and the audit
+// take the direct way.
+type walletDatabase struct{ Direct, Slow string }
+
+func startDatabase(b *testing.B, neck bottleneck) walletDatabase {
+	direct := mustSpawn(b, "postgres", "")
+	slow := direct
+	if neck.path != (slowPath{}) {
+		slow = mustSpawn(b, "slow-"+neck.name, direct)
+	}
+	return walletDatabase{direct, slow + " " + neck.settings}
+}
+
+// hostWallets starts a node with the wallets.
+func hostWallets(db walletDatabase, opts ...cajun.Option) (node *cajun.Node, stop func(), err error) {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	records, err := pgstate.Open(ctx, db.Slow)
+	if err != nil {
+		return nil, nil, err
+	}
+	goroutines, stopWatch := watchGoroutines()
+	release := func() { stopWatch(); records.Close() }
+	node, err = cajun.Start(ctx, cajunpg.Metadata(db.Direct), cajun.WithState(records), cajun.WithLogger(quiet()), cajun.Options(opts...),
+		benchv1cajun.HostWallet(func(self *cajun.Self, s *benchv1.WalletState) (*wallet, error) {
+			return &wallet{self, s, goroutines}, nil
+		}))
+	if err != nil {
+		release()
+		return nil, nil, err
+	}
+	return node, func() { node.Close(); release() }, nil
+}
+
+// serveWallets runs a node with the wallets, and returns the address of its gateway. Its argument is a walletDatabase in JSON.
+func serveWallets(argument string) (address string, stop func(), err error) {
+	var db walletDatabase
+	if err := json.Unmarshal([]byte(argument), &db); err != nil {
+		return "", nil, err
+	}
+	node, stop, err := hostWallets(db, gateway.With("127.0.0.1:0"))
+	if err != nil {
+		return "", nil, err
+	}
+	if address, err = gatewayOf(node); err != nil {
+		stop()
+	}
+	return address, stop, err
+}
+
+func startLocalWallets(b *testing.B, db walletDatabase) system {
+	node, stop, err := hostWallets(db)
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(stop)
+	s := walletsOf(node)
+	s.stored = func(ctx context.Context) ([]*benchv1.WalletState, error) {
+		return walletsOf(startClient(b, db)).stored(ctx)
+	}
+	return s
+}
+
+// startRemoteWallets runs the wallets in another process, and calls them from a client node.
+func startRemoteWallets(b *testing.B, db walletDatabase) (s system, gatewayAddress string) {
+	argument, err := json.Marshal(db)
+	if err != nil {
+		b.Fatal(err)
+	}
+	gatewayAddress = mustSpawn(b, "wallets", string(argument))
+	return walletsOf(startClient(b, db)), gatewayAddress
+}
+
+func startClient(b *testing.B, db walletDatabase) *cajun.Node {
+	node, err := cajun.Start(b.Context(), cajunpg.With(db.Direct), cajun.WithClientOnly(), cajun.WithLogger(quiet()))
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { node.Close() })
+	return node
+}
+
+// walletsOf returns a system that calls from this node.
+func walletsOf(node *cajun.Node) system {
+	return system{
+		pay: func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
+			_, err := benchv1cajun.NewWalletPid(node, from).Pay(ctx, p)
+			if err == nil {
+				return false, nil
+			}
+			outcome := cajun.OutcomeOf(err)
+			return outcome == guarantee.NotExecuted || outcome == guarantee.NotCommitted, err
+		},
+		stored: func(ctx context.Context) (all []*benchv1.WalletState, _ error) {
+			for w, err := range benchv1cajun.WalletsByKey(node).States(ctx) {
+				if err != nil {
+					return nil, err
+				}
+				all = append(all, w.State)
+			}
+			return all, nil
+		},
+		peak: func(b *testing.B) int64 {
+			reply, err := benchv1cajun.NewWalletPid(node, "peak").Peak(b.Context(), &benchv1.PeakRequest{})
+			if err != nil {
+				b.Fatal(err)
+			}
+			return reply.GetGoroutines()
+		},
+	}
+}
+
+// startGatewayWallets sends the payments to the gateway of the wallets' node, with the Connect protocol over HTTP/2.
+func startGatewayWallets(b *testing.B, db walletDatabase) system {
+	s, address := startRemoteWallets(b, db)
+	transports := http2Transports(b, 16)
+	s.pay = func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
+		body, err := proto.Marshal(p)
+		if err != nil {
+			return true, err
+		}
+		req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+address+"/actors/"+from+"/bench.v1.Wallet/Pay", bytes.NewReader(body))
+		if err != nil {
+			return true, err
+		}
+		end, _ := ctx.Deadline()
+		req.Header.Set("Content-Type", "application/proto")
+		// Rounded up, so that a timeout at the gateway does not look like an error before the deadline.
+		req.Header.Set("Connect-Timeout-Ms", fmt.Sprint(max(time.Until(end).Milliseconds(), 0)+1))
+		res, err := transports[p.GetId()%int64(len(transports))].RoundTrip(req)
+		if err != nil {
+			return false, err
+		}
+		defer res.Body.Close()
+		if body, err = io.ReadAll(res.Body); err != nil || res.StatusCode == http.StatusOK {
+			return false, err
+		}
+		outcome := res.Header.Get(gateway.OutcomeHeader)
+		return outcome == "NOT_EXECUTED" || outcome == "NOT_COMMITTED", fmt.Errorf("%s: %s", res.Status, body)
+	}
+	return s
+}
+
+// startSQLWallets keeps the wallets in a table.
+func startSQLWallets(b *testing.B, db walletDatabase) system {
+	direct, err := pgx.Connect(b.Context(), db.Direct)
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { direct.Close(context.Background()) })
+	const table = "create table wallets (key text primary key, cents bigint not null, paid bigint[] not null, note bytea)"
+	if _, err := direct.Exec(b.Context(), table); err != nil {
+		b.Fatal(err)
+	}
+	// Without statistics, the plan of a statement that was prepared for the empty table would read all rows.
+	pool, err := pgxpool.New(b.Context(), db.Slow+" enable_seqscan=off")
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(pool.Close)
+	goroutines, stop := watchGoroutines()
+	b.Cleanup(stop)
+	return system{
+		pay: func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
+			return payInSQL(ctx, pool, from, p)
+		},
+		stored: func(ctx context.Context) ([]*benchv1.WalletState, error) {
+			rows, _ := direct.Query(ctx, "select cents, paid from wallets") // CollectRows returns the error
+			return pgx.CollectRows(rows, func(row pgx.CollectableRow) (*benchv1.WalletState, error) {
+				w := new(benchv1.WalletState)
+				return w, row.Scan(&w.Cents, &w.Paid)
+			})
+		},
+		peak: func(*testing.B) int64 { return goroutines.take() },
+	}
+}
+
+// payInSQL needs two round trips: it locks and reads both wallets, and then it writes and commits them. After an error, the pool
+// closes a connection that is still in its transaction.
+func payInSQL(ctx context.Context, pool *pgxpool.Pool, from string, p *benchv1.Payment) (undone bool, err error) {
+	conn, err := pool.Acquire(ctx)
+	if err != nil {
+		return true, err
+	}
+	defer conn.Release()
+	var read, write pgx.Batch
+	read.Queue("begin")
+	read.Queue("select key, cents from wallets where key in ($1, $2) order by key for update", from, p.GetTo()).Query(func(rows pgx.Rows) error {
+		var key string
+		var cents int64
+		_, err := pgx.ForEachRow(rows, []any{&key, &cents}, func() error {
+			if key == from && cents-1 < -credit {
+				return errNoMoney
+			}
+			return nil
+		})
+		return err
+	})
+	if err := conn.SendBatch(ctx, &read).Close(); err != nil {
+		return true, err
+	}
+	compute(p)
+	const change = `insert into wallets as w values ($1, $2, $3, $4)
+		on conflict (key) do update set cents = w.cents + excluded.cents, paid = w.paid || excluded.paid, note = excluded.note`
+	write.Queue(change, from, -1, []int64{p.GetId()}, p.GetNote())
+	write.Queue(change, p.GetTo(), 1, []int64{}, p.GetNote())
+	write.Queue("commit")
+	return false, conn.SendBatch(ctx, &write).Close()
+}
