@@ -87,5 +87,5 @@ func overloadPlot(f figures) string {
 	for i := range groups {
 		groups[i].most = most
 	}
-	return chart("Goodput in % of the capacity, at 1, 2 and 10 times that load (longer is better)", groups)
+	return chart("Goodput in % of the capacity, by load (longer is better)", groups)
 }
