@@ -33,22 +33,25 @@ type durable struct {
 	reply *group.HeldReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool
+	// mayFail is true if the handler of a stored task may have failed. participant guards it.
+	mayFail bool
 	// sends is true while the actor has stored messages to other actors.
 	sends atomic.Bool
 	// accepted is the number of the first accepted message that no handler has run for, or 0.
 	accepted atomic.Uint64
 	// hasProcesses is true while the actor has processes.
 	hasProcesses atomic.Bool
-	// mayFail is true if the handler of a stored task may have failed. participant guards it.
-	mayFail bool
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
 	suspects *suspects
-	// undone is the stored task whose transaction was undone last. The next attempt has the same age, because
+	// undone is the stored task whose transaction was undone last, or nil. The next attempt has the same age, because
 	// transactions would pass it again and again otherwise.
-	undone struct {
-		callID string
-		age    transaction.Age
-	}
+	undone *undoneTask
+}
+
+// undoneTask is a stored task whose transaction was undone.
+type undoneTask struct {
+	callID string
+	age    transaction.Age
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a
@@ -86,8 +89,8 @@ func (d *durable) rebase(state proto.Message) *rpc.Failure {
 			before = d.activated.before
 		}
 		d.activated = &activatedState{before: before, after: b}
+		d.base = b // an equal state would be a further copy, because the journal has the old one
 	}
-	d.base = b
 	return nil
 }
 

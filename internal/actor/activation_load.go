@@ -27,7 +27,7 @@ func (a *activation) load() *rpc.Failure {
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
 	n.workers.Yield(a)
-	j, err := n.journal.Load(a.shard.ctx, state.Actor{Shard: a.shard.id, Key: a.self.key}, a.shard.fence(), a.shard.kind.index)
+	j, err := a.shard.stored.Load(a.shard.ctx, a.self.key)
 	if err != nil {
 		if fenced := new(state.FencedError); errors.As(err, &fenced) {
 			n.Fenced(a.shard.id, a.shard.epoch)
@@ -45,10 +45,6 @@ func (a *activation) load() *rpc.Failure {
 				err).WithCause(err)
 		}
 	}
-	if ttl := a.shard.kind.ttl; ttl > 0 {
-		j.ExpireAfter(ttl)
-	}
-	j.KeepPast(a.shard.kind.processes.KeepsPast)
 	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true, suspects: a.shard.findSuspects(j)}
 	d.participant = group.New(j, d)
 	if a.shard.kind.newState != nil {

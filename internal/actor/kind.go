@@ -70,16 +70,16 @@ func (k *Hosted) served(yield func(*Shard) bool) {
 // indexEntries returns the function that computes the index entries of an actor. An actor whose state has only default
 // values counts as an actor without state. Host.Check has checked the indexes.
 func indexEntries(indexes []rpc.Index) journal.Index {
-	listed := state.IndexEntry{Index: journal.Directory}
+	listed := []state.IndexEntry{{Index: journal.Directory}}
 	fields, err := fieldEntries(indexes)
 	return func(encoded []byte) []state.IndexEntry {
 		switch {
 		case len(encoded) == 0:
 			return nil
 		case err != nil || len(indexes) == 0:
-			return []state.IndexEntry{listed}
+			return listed
 		}
-		return append(fields(encoded), listed)
+		return append(fields(encoded), listed...)
 	}
 }
 

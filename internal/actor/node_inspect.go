@@ -166,10 +166,9 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
 	var err error
-	if found.Stored, err = in.journal.Load(ctx, id, s.fence(), s.kind.index); err != nil {
+	if found.Stored, err = s.stored.Load(ctx, id.Key); err != nil {
 		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
 	}
-	found.Stored.KeepPast(s.kind.processes.KeepsPast)
 	if s.kind.newState == nil {
 		return found, nil
 	}

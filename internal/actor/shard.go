@@ -52,6 +52,8 @@ type Shard struct {
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 
+	// stored loads the actors of this ownership.
+	stored    journal.Shard
 	outbox    *outbox.Outbox
 	agenda    *agenda.Agenda
 	failing   storedtask.Failing

@@ -90,7 +90,7 @@ func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTas
 	if o == originTimer {
 		c.Hops = 0 // a timer ends a chain of messages, because time passes between its ticks
 	}
-	if d.undone.callID == task.CallID {
+	if d.undone != nil && d.undone.callID == task.CallID {
 		c.age = d.undone.age
 	}
 	c.turn.call = c
@@ -165,7 +165,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	}
 	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
 		if s := c.turn.scope(); s != nil && a.durable != nil {
-			a.durable.undone.callID, a.durable.undone.age = c.storedTask.CallID, s.Age
+			a.durable.undone = &undoneTask{c.storedTask.CallID, s.Age}
 		}
 		return false
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"runtime"
 	"slices"
+	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -13,11 +14,14 @@ import (
 // CallerSwitches is the number of goroutine switches between the reply to a call and the next call of the same caller.
 const CallerSwitches = 3
 
-// flight is a group on its way to the store.
+// flight is the staged turns of a group: first while they gather, and then on their way to the store.
 type flight struct {
 	participants []*Participant
+	// size is that of the turns. timer launches them after maxGathering.
+	size  journal.Size
+	timer *time.Timer
 	// waiting has what waits for the commit, in the order of participants.
-	waiting  []waiting
+	waiting  []*waiting
 	launched *journal.Launched
 	err      error
 	alone    bool
@@ -28,15 +32,16 @@ type flight struct {
 // launch begins to store the staged turns of the group. If a participant is still on board of an earlier flight, it returns
 // that one, which launches the group after its end. The caller holds the lock.
 func (g *group) launch() *flight {
-	for _, m := range g.participants {
+	f := g.next
+	for _, m := range f.participants {
 		if m.flight != nil {
 			return m.flight
 		}
 	}
-	f := &flight{participants: g.participants, waiting: make([]waiting, len(g.participants)), done: make(chan struct{})}
-	f.alone = len(g.participants) == 1 && g.size.Turns == 1 && len(g.participants[0].replies) <= 1
-	actors := make([]*journal.Actor, len(g.participants))
-	for i, m := range g.participants {
+	f.waiting = make([]*waiting, len(f.participants))
+	f.alone = len(f.participants) == 1 && f.size.Turns == 1 && f.participants[0].waiting.countReplies() <= 1
+	actors := make([]*journal.Actor, len(f.participants))
+	for i, m := range f.participants {
 		m.owner.Launched()
 		actors[i], f.waiting[i] = m.Journal, m.take()
 		m.flight = f
@@ -72,8 +77,8 @@ func (f *flight) run() {
 	}
 	for _, m := range f.participants {
 		g := m.lock()
-		if g.size.Turns > 0 {
-			g.gather()
+		if g.next != nil {
+			g.next.timer.Reset(maxGathering)
 			g.launchIfClosed()
 		}
 		g.mu.Unlock()
@@ -85,8 +90,8 @@ func (f *flight) land(i int, m *Participant) {
 	for w := f.waiting[i]; ; {
 		w.tell(CommitResult{})
 		g := m.lock()
-		m.isContended.Store(len(w.replies)+len(m.replies) > 1)
-		if m.Journal.Waiting() > 0 || m.waiting.isEmpty() {
+		m.isContended.Store(w.countReplies()+m.waiting.countReplies() > 1)
+		if m.Journal.Waiting() > 0 || m.waiting == nil {
 			f.launched.Land(i)
 			m.flight = nil
 			m.isPending.Store(m.failed != nil || m.Journal.Waiting() > 0)
@@ -105,7 +110,8 @@ var errLost = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 // crash undoes the turns of a participant, and those of its present group, which have seen them.
 func (f *flight) crash(i int, m *Participant) {
 	g := m.lock()
-	participants, lost := g.participants, make([]waiting, len(g.participants))
+	participants := m.companions()
+	lost := make([]*waiting, len(participants))
 	reason := m.Journal.Failure(f.err)
 	m.fail(reason, f)
 	for n, x := range participants {

@@ -15,13 +15,10 @@ const maxGathering = time.Millisecond
 // home. A group with several participants is the home of one of them.
 type group struct {
 	// order is the place of the group if a goroutine locks several. It does not change.
-	order        uint64
-	mu           Mutex
-	participants []*Participant
-	// size is that of the staged turns.
-	size journal.Size
-	// timer launches the group after maxGathering.
-	timer *time.Timer
+	order uint64
+	mu    Mutex
+	// next has the participants and their staged turns. It is nil without staged turns, and the actor is then at home.
+	next *flight
 }
 
 // makeRoom returns nil if the groups of these actors, and more, fit into one commit. Otherwise it launches the groups,
@@ -29,8 +26,8 @@ type group struct {
 func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *flight) {
 	var groups []*group
 	for _, m := range joined {
-		if g := m.in.Load(); g.size.Turns > 0 && !slices.Contains(groups, g) {
-			groups, more = append(groups, g), more.Plus(g.size)
+		if g := m.in.Load(); g.next != nil && !slices.Contains(groups, g) {
+			groups, more = append(groups, g), more.Plus(g.next.size)
 		}
 	}
 	if len(groups) == 0 || hasRoom && joined[0].Journal.Fits(more) {
@@ -44,80 +41,89 @@ func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *fl
 
 // mergeGroups makes one group of the groups of these actors, which have staged more turns. The caller has locked all of them.
 func mergeGroups(joined []*Participant, more journal.Size) {
-	g := joined[0].in.Load()
+	first := joined[0]
 	for _, m := range joined[1:] {
-		if other := m.in.Load(); len(other.participants) > len(g.participants) {
-			g = other
+		if len(m.companions()) > len(first.companions()) {
+			first = m
 		}
 	}
-	isFirst := g.size.Turns == 0
+	g := first.in.Load()
+	if g.next == nil {
+		g.next = &flight{participants: first.companions(), done: make(chan struct{})}
+		g.next.timer = time.AfterFunc(maxGathering, g.endGathering)
+	}
+	f := g.next
 	for _, m := range joined {
 		if other := m.in.Load(); other != g {
-			for _, x := range other.participants {
+			moving := m.companions()
+			if other.next != nil {
+				f.size = f.size.Plus(other.next.size)
+			}
+			other.disband()
+			for _, x := range moving {
 				x.in.Store(g)
 			}
-			g.participants, g.size = append(g.participants, other.participants...), g.size.Plus(other.size)
-			other.disband()
+			f.participants = append(f.participants, moving...)
 		}
 	}
-	if g.size = g.size.Plus(more); isFirst {
-		g.gather()
-	}
+	f.size = f.size.Plus(more)
 }
 
-// disband empties the group, whose participants have left.
+// companions returns the participants of the actor's group, including the actor. The caller holds the lock.
+func (m *Participant) companions() []*Participant {
+	if f := m.in.Load().next; f != nil {
+		return f.participants
+	}
+	return []*Participant{m}
+}
+
+// disband empties the group, whose participants leave.
 func (g *group) disband() {
-	g.participants, g.size = nil, journal.Size{}
-	if g.timer != nil {
-		g.timer.Stop()
+	if g.next != nil {
+		g.next.timer.Stop()
+		g.next = nil
 	}
 }
 
 // sendHome gives each participant a group for itself alone again. The caller holds the lock of their group, and has finished
 // all changes of the participants.
 func (g *group) sendHome() {
-	participants := g.participants
-	g.disband()
-	for _, m := range participants {
-		m.home.participants = m.alone[:]
-		m.in.Store(&m.home)
+	if f := g.next; f != nil {
+		g.disband()
+		for _, m := range f.participants {
+			m.in.Store(&m.home)
+		}
 	}
 }
 
-// gather launches the group after maxGathering.
-func (g *group) gather() {
-	if g.timer != nil {
-		g.timer.Reset(maxGathering)
-		return
+// endGathering launches the group, whose turns have waited for maxGathering.
+func (g *group) endGathering() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	switch {
+	case g.next == nil:
+	case g.waitsForHandler():
+		g.next.timer.Reset(maxGathering)
+	default:
+		g.launch()
 	}
-	g.timer = time.AfterFunc(maxGathering, func() {
-		g.mu.Lock()
-		defer g.mu.Unlock()
-		switch {
-		case g.size.Turns == 0:
-		case g.waitsForHandler():
-			g.gather()
-		default:
-			g.launch()
-		}
-	})
 }
 
 // waitsForHandler reports whether the commit waits for a running handler that shares it. It must not wait while it locks
 // actors of other nodes for another transaction, because the handler may call them.
 func (g *group) waitsForHandler() bool {
 	roots, isShared := 0, false
-	for _, m := range g.participants {
+	for _, m := range g.next.participants {
 		if m.owner.LocksOthers() {
 			roots, isShared = roots+1, m.owner.IsShared()
 		}
 	}
-	return g.size.Awaited == 0 && roots == 1 && isShared
+	return g.next.size.Awaited == 0 && roots == 1 && isShared
 }
 
 // launchIfClosed launches the group if no participant is about to add turns.
 func (g *group) launchIfClosed() {
-	if g.size.Turns > 0 && !slices.ContainsFunc(g.participants, func(m *Participant) bool { return m.isOpen.Load() }) {
+	if g.next != nil && !slices.ContainsFunc(g.next.participants, func(m *Participant) bool { return m.isOpen.Load() }) {
 		g.launch()
 	}
 }

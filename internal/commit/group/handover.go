@@ -43,12 +43,12 @@ var ErrOutdated = errors.New("an actor was changed after the transaction had cal
 // nothing.
 func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
 	for {
-		groups := lockGroups(m, called)
+		groups := lockGroups(make([]*group, 0, 4), m, called)
 		ahead, err := m.handOver(t, called, shared)
 		if ahead == nil && err == nil {
 			m.staged(after)
 			if reply != nil {
-				m.replies = append(m.replies, reply.tell)
+				m.addReply(reply.tell)
 			}
 		}
 		for _, g := range groups {
@@ -64,7 +64,7 @@ func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, 
 // handOver is HandOver for a caller that has locked all groups. It returns the flight to wait for if there is no room.
 func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) (ahead *flight, err error) {
 	if m.failed != nil {
-		return nil, m.failed
+		return nil, m.failed.err
 	}
 	if shared != nil {
 		if t.With, err = shared.Join(); err != nil {
@@ -121,16 +121,16 @@ func (p *Called) undoLaterTurns() bool {
 // staged notes that a turn was staged.
 func (m *Participant) staged(after func(error)) {
 	if after != nil {
-		m.after = append(m.after, after)
+		m.addAfter(after)
 	}
 	m.isPending.Store(true)
 	m.isOpen.Store(true)
 }
 
-// lockGroups locks the groups of all actors of a transaction, and returns them.
-func lockGroups(m *Participant, called []Called) (groups []*group) {
+// lockGroups locks the groups of all actors of a transaction, and appends them to the empty list groups.
+func lockGroups(groups []*group, m *Participant, called []Called) []*group {
 	if len(called) == 0 {
-		return []*group{m.lock()}
+		return append(groups, m.lock())
 	}
 	for {
 		groups = append(groups[:0], m.in.Load())

@@ -8,8 +8,8 @@ import "sync"
 type Mutex struct {
 	mu   sync.Mutex
 	held bool
-	// free wakes the goroutines that wait in Lock.
-	free sync.Cond
+	// free wakes the goroutines that wait in Lock. It is nil until one has to wait, because each actor has a Mutex.
+	free *sync.Cond
 }
 
 // Lock implements sync.Locker.
@@ -17,7 +17,9 @@ func (l *Mutex) Lock() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for l.held {
-		l.free.L = &l.mu
+		if l.free == nil {
+			l.free = sync.NewCond(&l.mu)
+		}
 		l.free.Wait()
 	}
 	l.held = true
@@ -28,5 +30,7 @@ func (l *Mutex) Unlock() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.held = false
-	l.free.Signal()
+	if l.free != nil {
+		l.free.Signal()
+	}
 }

@@ -17,8 +17,6 @@ type Participant struct {
 	// in is the group that the actor belongs to. Without others, that is home.
 	in   atomic.Pointer[group]
 	home group
-	// alone has only this participant.
-	alone [1]*Participant
 
 	// isOpen is true while the actor may soon add turns to those that are staged, and isPending while turns or replies
 	// wait for a commit. Both are true after a failure. isContended is true if several replies have waited for the last
@@ -27,9 +25,15 @@ type Participant struct {
 
 	// The mutex of the group guards these fields. flight has the turns that are on their way to the store, or is nil.
 	flight *flight
-	waiting
-	// failed is the reason why the actor must be loaded again, or nil. crashed is the flight that was refused then.
-	failed  error
+	// waiting has what waits for the next commit, or is nil.
+	waiting *waiting
+	// failed is nil unless the actor must be loaded again.
+	failed *failure
+}
+
+// failure is the reason why an actor must be loaded again. crashed is the flight that was refused then, or nil.
+type failure struct {
+	err     error
 	crashed *flight
 }
 
@@ -59,19 +63,20 @@ type CommitResult struct {
 
 // HeldReply is the reply of a turn that was handed over. It waits for the commit with this turn, and for no other one.
 type HeldReply struct {
-	mu     sync.Mutex
-	result *CommitResult
-	send   func(CommitResult)
+	mu      sync.Mutex
+	result  CommitResult
+	isKnown bool
+	send    func(CommitResult)
 }
 
 // Send calls f with the result of the commit: at once if it is known, and otherwise later.
 func (r *HeldReply) Send(f func(CommitResult)) {
 	r.mu.Lock()
-	known := r.result
+	result, isKnown := r.result, r.isKnown
 	r.send = f
 	r.mu.Unlock()
-	if known != nil {
-		f(*known)
+	if isKnown {
+		f(result)
 	}
 }
 
@@ -79,7 +84,7 @@ func (r *HeldReply) Send(f func(CommitResult)) {
 func (r *HeldReply) tell(result CommitResult) {
 	r.mu.Lock()
 	send := r.send
-	r.result = &result
+	r.result, r.isKnown = result, true
 	r.mu.Unlock()
 	if send != nil {
 		send(result)
@@ -90,9 +95,15 @@ func (r *HeldReply) tell(result CommitResult) {
 type waiting struct {
 	after   []func(error)
 	replies []func(CommitResult)
+	// first saves an allocation for the first reply.
+	first [1]func(CommitResult)
 }
 
+// tell passes the result of the commit on. w may be nil.
 func (w *waiting) tell(r CommitResult) {
+	if w == nil {
+		return
+	}
 	for _, f := range w.after {
 		f(r.Err)
 	}
@@ -101,12 +112,37 @@ func (w *waiting) tell(r CommitResult) {
 	}
 }
 
-func (w *waiting) isEmpty() bool { return len(w.after)+len(w.replies) == 0 }
+// countReplies returns the number of replies. w may be nil.
+func (w *waiting) countReplies() int {
+	if w == nil {
+		return 0
+	}
+	return len(w.replies)
+}
+
+// list returns what waits for the next commit, for an addition.
+func (m *Participant) list() *waiting {
+	if m.waiting == nil {
+		m.waiting = new(waiting)
+		m.waiting.replies = m.waiting.first[:0]
+	}
+	return m.waiting
+}
+
+func (m *Participant) addAfter(f func(error)) {
+	w := m.list()
+	w.after = append(w.after, f)
+}
+
+func (m *Participant) addReply(f func(CommitResult)) {
+	w := m.list()
+	w.replies = append(w.replies, f)
+}
 
 // take returns what waits, and leaves nothing.
-func (w *waiting) take() waiting {
-	taken := *w
-	*w = waiting{}
+func (m *Participant) take() *waiting {
+	taken := m.waiting
+	m.waiting = nil
 	return taken
 }
 
@@ -116,8 +152,7 @@ var errGone = errors.New("the actor has left memory")
 // New returns a participant without unstored turns.
 func New(j *journal.Actor, owner Owner) *Participant {
 	m := &Participant{Journal: j, owner: owner}
-	m.alone[0] = m
-	m.home.order, m.home.participants = j.Number(), m.alone[:]
+	m.home.order = j.Number()
 	m.in.Store(&m.home)
 	return m
 }
@@ -153,7 +188,12 @@ func (m *Participant) IsContended() bool { return m.isContended.Load() }
 func (m *Participant) IsUnstored() bool { return m.Journal.Waiting() > 0 || m.flight != nil }
 
 // Err returns the reason why the actor must be loaded again, or nil. The caller holds the lock.
-func (m *Participant) Err() error { return m.failed }
+func (m *Participant) Err() error {
+	if m.failed == nil {
+		return nil
+	}
+	return m.failed.err
+}
 
 // Hold keeps the reply of a turn without changes until everything that it may show is stored. It returns false if that is
 // the case already. The caller holds the lock, and has checked Err.
@@ -161,7 +201,7 @@ func (m *Participant) Hold(reply func(CommitResult)) bool {
 	if !m.IsUnstored() {
 		return false
 	}
-	m.replies = append(m.replies, reply)
+	m.addReply(reply)
 	return true
 }
 
@@ -170,7 +210,7 @@ func (m *Participant) After(f func(error)) bool {
 	if !m.IsUnstored() {
 		return false
 	}
-	m.after = append(m.after, f)
+	m.addAfter(f)
 	return true
 }
 
@@ -188,18 +228,21 @@ func (m *Participant) Close() {
 func (m *Participant) Settle() error {
 	for {
 		g := m.lock()
-		ahead, failed, crashed := m.flight, m.failed, m.crashed
-		if failed == nil && g.size.Turns > 0 {
+		ahead, failed := m.flight, m.failed
+		if failed == nil && g.next != nil {
 			ahead = g.launch()
 		}
 		g.mu.Unlock()
-		if ahead == nil {
-			if crashed != nil {
-				<-crashed.done
-			}
-			return failed
+		switch {
+		case ahead != nil:
+			<-ahead.done
+			continue
+		case failed == nil:
+			return nil
+		case failed.crashed != nil:
+			<-failed.crashed.done
 		}
-		<-ahead.done
+		return failed.err
 	}
 }
 
@@ -209,14 +252,14 @@ func (m *Participant) Leave() {
 	g := m.lock()
 	defer g.mu.Unlock()
 	if m.failed == nil {
-		m.failed = errGone
+		m.failed = &failure{err: errGone}
 	}
 }
 
 // fail makes the actor load again. The caller holds the lock of its group, which the participant has left.
 func (m *Participant) fail(err error, crashed *flight) {
 	if m.failed == nil {
-		m.failed, m.crashed = err, crashed
+		m.failed = &failure{err, crashed}
 		m.isPending.Store(true)
 		m.isOpen.Store(true)
 		m.owner.Failed(err)

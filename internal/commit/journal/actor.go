@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -26,52 +27,60 @@ const (
 
 // Actor is the durable part of one activation under one fence. Its methods must not be called concurrently, because an
 // actor runs one turn at a time.
+//
+// The struct is small, because a node can hold millions of idle actors. See idle.go for the parts that they do not have.
 type Actor struct {
-	journal *Journal
-	id      state.Actor
-	fence   state.Fence
+	shard   *Shard
+	key     string
 	version uint64
 	state   []byte
 	// loaded is the ID of the commit that had written the record before it was loaded.
-	loaded []byte
-	// apart is true if the state is in a row, see isApart.
-	apart bool
-	index indexed
-	life  lifetime
-	// callers and keys hold the answered calls. items holds the messages, dead letters and timers. Their exported
-	// methods are methods of Actor.
-	callers
-	keys keys
-	items
+	loaded [commitIDBytes]byte
+	// used is the stored time of the latest use, see lifetime.
+	used int64
 	// storedAgenda is the summary of items in the store.
 	storedAgenda state.Agenda
-	// obsolete holds the names of rows that the next commits delete. These rows belong to expired keys and ended
-	// sessions.
-	obsolete []string
-	// staged has the turns of the next commit. prepared has those of a transaction that is not finished.
-	staged   stage
-	prepared preparation
+	// callers holds the answered calls of sessions. Its exported methods, and those of extras, are methods of Actor.
+	callers
+	*extras
+	*draft
 	// position changes with each turn, see Position. number is unique, see Number.
 	position, number uint64
 }
 
-// Load reads the durable part of an actor under fence. It returns a *state.FencedError if another owner has the shard.
-// Load never writes. The commits of the actor keep its entries in the indexes up to date, unless index is nil.
+// Shard has what the actors of one shard have in common under one fence. It must not change after the first Load.
+type Shard struct {
+	Journal *Journal
+	ID      state.Shard
+	Fence   state.Fence
+	// Index returns the entries that the commits of an actor keep up to date. It may be nil.
+	Index Index
+	// TTL is the time without use after which an actor is to be deleted, or 0 for never.
+	TTL time.Duration
+	// KeepsPast is how long records of ended processes are kept.
+	KeepsPast time.Duration
+}
+
+// Load is Shard.Load for a single actor without a ttl.
 func (j *Journal) Load(ctx context.Context, id state.Actor, fence state.Fence, index Index) (*Actor, error) {
+	return (&Shard{Journal: j, ID: id.Shard, Fence: fence, Index: index}).Load(ctx, id.Key)
+}
+
+// Load reads the durable part of an actor. It returns a *state.FencedError if another owner has the shard. Load never writes.
+func (s *Shard) Load(ctx context.Context, key string) (*Actor, error) {
+	j, id, fence := s.Journal, state.Actor{Shard: s.ID, Key: key}, s.Fence
 	snapshot, err := j.read(ctx, id, fence)
 	if err != nil {
 		return nil, err
 	}
-	a := &Actor{journal: j, id: id, fence: fence, version: snapshot.Version, life: lifetime{clock: j.clock},
-		number: j.serial.Add(1)}
+	a := &Actor{shard: s, key: key, version: snapshot.Version, extras: &j.noExtras, number: j.serial.Add(1)}
 	record := new(statev1.ActorRecord)
 	if err := proto.Unmarshal(snapshot.Record, record); err != nil {
 		return nil, a.corrupt("record", err)
 	}
-	a.state, a.loaded, a.life.used = stateOf(record, snapshot.Rows), record.GetCommitId(), record.GetUsed()
-	a.apart = record.GetApart()
-	a.index = indexed{by: index, stored: state.DecodeIndex(record.GetIndex())}
-	a.index.hold(a.state)
+	a.state, a.used = stateOf(record, snapshot.Rows), record.GetUsed()
+	copy(a.loaded[:], record.GetCommitId())
+	a.setApart(record.GetApart())
 	for _, row := range snapshot.Rows {
 		if err := a.loadRow(row); err != nil {
 			return nil, err
@@ -79,10 +88,17 @@ func (j *Journal) Load(ctx context.Context, id state.Actor, fence state.Fence, i
 	}
 	a.keys.sort()
 	if a.version > 0 {
-		a.storedAgenda = a.agenda(a.state, a.life.used)
+		a.storedAgenda = a.agenda(a.state, a.used)
 	}
+	a.doubtAgenda()
+	a.openWith(indexed{by: s.Index, stored: state.DecodeIndex(record.GetIndex())})
+	a.index.hold(a.state)
+	a.shrink()
 	return a, nil
 }
+
+// id returns the name of the actor in the store.
+func (a *Actor) id() state.Actor { return state.Actor{Shard: a.shard.ID, Key: a.key} }
 
 // loadRow reads a stored row besides the record.
 func (a *Actor) loadRow(row state.Row) error {
@@ -100,14 +116,14 @@ func (a *Actor) loadRow(row state.Row) error {
 		if err := proto.Unmarshal(row.Value, stored); err != nil {
 			return a.corrupt("row "+row.Name, err)
 		}
-		if isOver(a.journal.clock, stored.GetExpires()) {
-			a.obsolete = append(a.obsolete, row.Name)
+		if isOver(a.shard.Journal.clock, stored.GetExpires()) {
+			a.discard(row.Name)
 			return nil
 		}
-		a.keys.remember(name, stored)
+		a.own().keys.remember(name, stored)
 		return nil
 	}
-	known, err := a.items.load(row)
+	known, err := a.own().items.load(row)
 	switch {
 	case err != nil:
 		return a.corrupt(fmt.Sprintf("row %q", row.Name), err)
@@ -121,14 +137,14 @@ func (a *Actor) loadRow(row state.Row) error {
 
 // corrupt returns the error for a part of the stored data that cannot be read.
 func (a *Actor) corrupt(what string, err error) error {
-	return fmt.Errorf("%w: the %s of an actor in %s cannot be read: %w", ErrCorrupt, what, a.id.Shard, err)
+	return fmt.Errorf("%w: the %s of an actor in %s cannot be read: %w", ErrCorrupt, what, a.shard.ID, err)
 }
 
 // Remembered returns the number of answered calls whose replies are stored.
 func (a *Actor) Remembered() int {
 	n := len(a.keys.rows)
-	for _, w := range a.callers.windows {
-		n += w.Len()
+	for i := range a.callers.sessions {
+		n += a.callers.sessions[i].Len()
 	}
 	return n
 }
@@ -140,11 +156,10 @@ func (a *Actor) State() []byte { return a.state }
 // must also have the time of the latest use. If the kind has got a new index or a ttl, the next commit adds what is
 // missing.
 func (a *Actor) IsIndexed() bool {
-	if a.life.ttl > 0 && a.life.used == 0 && a.version > 0 {
+	if a.shard.TTL > 0 && a.used == 0 && a.version > 0 {
 		return false
 	}
-	put, remove := a.index.changes(a.state)
-	return len(put)+len(remove)+len(a.index.unclaimed) == 0
+	return a.draft == nil || a.index.follows(a.state)
 }
 
 // Look returns the verdict about a call, and its reply if it is known. Before that it forgets all calls below the
@@ -152,10 +167,10 @@ func (a *Actor) IsIndexed() bool {
 func (a *Actor) Look(call guarantee.CallID, method string, watermark uint64, open ...uint64) (*statev1.Reply,
 	guarantee.Verdict) {
 	if call.Key != "" {
-		if row, ok := a.keys.rows[keyName(method, call.Key)]; ok && !isOver(a.journal.clock, row.GetExpires()) {
+		if row, ok := a.keys.rows[keyName(method, call.Key)]; ok && !isOver(a.shard.Journal.clock, row.GetExpires()) {
 			return row.GetReply(), guarantee.Known
 		}
-		a.obsolete = append(a.obsolete, a.keys.expire(a.journal.clock)...)
+		a.discard(a.keys.expire(a.shard.Journal.clock)...)
 		if a.keys.isFull() {
 			return nil, guarantee.Full
 		}
@@ -163,19 +178,24 @@ func (a *Actor) Look(call guarantee.CallID, method string, watermark uint64, ope
 	}
 	w := a.callers.window(call.Session)
 	w.Advance(watermark, open...)
-	return w.Look(call.Sequence)
+	encoded, verdict := w.Look(call.Sequence)
+	if verdict != guarantee.Known {
+		return nil, verdict
+	}
+	return decodeReply(encoded), verdict
 }
 
 // CheckSize returns nil if the turn fits into a commit, and the commit with Delta.With into a store transaction. Otherwise it
 // returns an *Error with the outcome NotCommitted, which wraps state.ErrTooLarge or a *state.PartitionError. Call CheckSize
 // before Stage, because a turn that does not fit makes all turns of its commit fail.
 func (a *Actor) CheckSize(t Delta) error {
-	limit := maxCommit(a.journal.store.Limits(), t.UseReserve)
+	a.open()
+	limit := maxCommit(a.shard.Journal.store.Limits(), t.UseReserve)
 	if len(t.With)+len(t.Others) == 0 && a.size(new(stage), t).own+maxIndexBytes <= min(limit, MaxTurn) {
 		return nil // the estimate is never too low, and costs less
 	}
-	record := proto.Size(a.record(make([]byte, commitIDBytes), t.State, a.life.usedAt(t.State)))
-	c := state.Commit{Actor: a.id, Agenda: new(state.Agenda)}
+	record := proto.Size(a.record(make([]byte, commitIDBytes), t.State, a.life().usedAt(t.State)))
+	c := state.Commit{Actor: a.id(), Agenda: new(state.Agenda)}
 	c.PutIndex, c.DeleteIndex = a.index.changes(t.State)
 	size := c.Size() + record
 	for _, change := range t.Changes {
@@ -191,14 +211,9 @@ func (a *Actor) CheckSize(t Delta) error {
 		size += len(keyRow) + len(keyName(t.Method, t.Call.Key)) + proto.Size(&statev1.KeyRow{Reply: t.Reply,
 			Expires: maxExpires})
 	default:
-		row := a.callers.row(t.Call.Session)
-		for _, r := range row.Replies {
-			if r.GetSequence() != t.Call.Sequence {
-				others += proto.Size(r)
-			}
-		}
-		row.Replies = append(row.Replies, t.Reply)
-		size += len(callerRow) + len(t.Call.Session) + proto.Size(row)
+		others = a.callers.replyBytes(t.Call.Session, []callOf{{t.Call.Session, t.Call.Sequence}})
+		size += len(callerRow) + len(t.Call.Session) + len(a.callers.row(t.Call.Session)) +
+			proto.Size(&statev1.CallerRow{Replies: []*statev1.Reply{t.Reply}})
 	}
 	if size > limit || record > MaxTurn {
 		return tooLarge(size, limit, size-others <= limit && record <= MaxTurn)
@@ -210,12 +225,13 @@ func (a *Actor) CheckSize(t Delta) error {
 		c.DeletePrefixes = clearedRows()
 	}
 	rows := len(t.Changes) + c.RowCount() + 1 + a.stateRows() // one more for the reply
-	return checkTogether(a.journal.store.Limits(), a.id, rows, size, slices.Concat(t.With, t.Others))
+	return checkTogether(a.shard.Journal.store.Limits(), a.id(), rows, size, slices.Concat(t.With, t.Others))
 }
 
 // Stage adds a turn to those that the next commit writes. From then on all methods except State take the turn into
 // account. Call HasRoom before.
 func (a *Actor) Stage(t Delta) {
+	a.open()
 	a.position++
 	a.add(&a.staged, t, a.Size(t))
 }
@@ -228,14 +244,18 @@ func (a *Actor) Position() uint64 { return a.position }
 func (a *Actor) Number() uint64 { return a.number }
 
 // Fits reports whether one store transaction can contain this much.
-func (a *Actor) Fits(total Size) bool { return total.Fits(a.journal.store.Limits()) }
+func (a *Actor) Fits(total Size) bool { return total.Fits(a.shard.Journal.store.Limits()) }
 
 // Size estimates how much a turn adds to the next commit.
-func (a *Actor) Size(t Delta) Size { return a.size(&a.staged, t) }
+func (a *Actor) Size(t Delta) Size {
+	a.open()
+	return a.size(&a.staged, t)
+}
 
 // HasRoom reports whether the next commit has room for this much. The first turn always has.
 func (a *Actor) HasRoom(more Size) bool {
-	s, limits := &a.staged, a.journal.store.Limits()
+	a.open()
+	s, limits := &a.staged, a.shard.Journal.store.Limits()
 	next := s.size.Plus(more)
 	return s.size.Turns == 0 || next.Turns <= maxTurns && next.own <= maxShared(limits) && next.Fits(limits)
 }
@@ -253,7 +273,7 @@ func (a *Actor) size(s *stage, t Delta) Size {
 			size.Rows++
 			if t.Call.Key == "" {
 				for r := range a.callers.window(t.Call.Session).Answers {
-					size.own += proto.Size(r) + replyOverhead
+					size.own += len(r) + replyOverhead
 				}
 			}
 		}
@@ -284,7 +304,7 @@ func (a *Actor) indexRows(encoded []byte) int {
 // add adds a turn of this size to a stage.
 func (a *Actor) add(s *stage, t Delta, size Size) {
 	s.size, s.indexRows = s.size.Plus(size), a.indexRows(t.State)
-	s.limit = max(s.limit, maxCommit(a.journal.store.Limits(), t.UseReserve))
+	s.limit = max(s.limit, maxCommit(a.shard.Journal.store.Limits(), t.UseReserve))
 	s.state, s.isUse = t.State, s.isUse || !t.Unused
 	if t.With != nil {
 		s.with = t.With
@@ -292,40 +312,47 @@ func (a *Actor) add(s *stage, t Delta, size Size) {
 	s.others, s.reads = append(s.others, t.Others...), append(s.reads, t.Reads...)
 	s.statements, s.alone = append(s.statements, t.Statements...), s.alone || t.Alone
 	if t.Clear {
-		a.items.clear()
+		a.own().items.clear()
 		s.clear()
 	}
 	switch {
 	case t.Reply == nil:
 	case t.Call.Key != "":
 		name := keyName(t.Method, t.Call.Key)
-		a.keys.remember(name, &statev1.KeyRow{Reply: t.Reply, Expires: keyExpiry(a.journal.clock)})
+		a.own().keys.remember(name, &statev1.KeyRow{Reply: t.Reply, Expires: keyExpiry(a.shard.Journal.clock)})
 		s.keys = appendNew(s.keys, name)
 	default:
 		w := a.callers.window(t.Call.Session)
 		w.Advance(t.Watermark, t.Open...)
-		w.Remember(t.Call.Sequence, t.Reply)
+		encoded, err := proto.Marshal(t.Reply)
+		s.err = cmp.Or(s.err, err)
+		w.Remember(t.Call.Sequence, encoded)
 		s.callers = appendNew(s.callers, t.Call.Session)
 		s.calls = append(s.calls, callOf{t.Call.Session, t.Call.Sequence})
 	}
 	for _, c := range t.Changes {
-		a.items.apply(c)
+		a.own().items.apply(c)
 		s.change(c)
 	}
 }
 
 // Waiting returns the number of turns that the next commit writes. It does not count the turns that Prepare has added.
-func (a *Actor) Waiting() int { return a.staged.size.Turns }
+func (a *Actor) Waiting() int {
+	if a.draft == nil {
+		return 0
+	}
+	return a.staged.size.Turns
+}
 
 // agenda returns the summary of the actor's work that the store lists, for an actor with this state and time of use. An
 // actor without other work is due when it was not used for long enough.
 func (a *Actor) agenda(encoded []byte, used int64) state.Agenda {
-	if len(encoded) > 0 && a.life.ttl == 0 && a.items.isEmpty() {
+	if len(encoded) > 0 && a.shard.TTL == 0 && a.items.isEmpty() {
 		return state.Agenda{}
 	}
 	agenda := a.items.agenda()
 	if agenda == (state.Agenda{}) {
-		agenda.Due = a.life.due(encoded, used)
+		agenda.Due = a.life().due(encoded, used)
 		if due := a.pastDue(); due != 0 && (agenda.Due == 0 || len(encoded) == 0) {
 			agenda.Due = max(agenda.Due, due) // an actor without a state stays until then
 		}
@@ -333,19 +360,10 @@ func (a *Actor) agenda(encoded []byte, used int64) state.Agenda {
 	return agenda
 }
 
-// ExpireAfter sets the time without use after which the actor is to be deleted. Call it after Load.
-func (a *Actor) ExpireAfter(ttl time.Duration) {
-	a.life.ttl = ttl
-	if a.items.agenda() == (state.Agenda{}) {
-		a.ReplaceAgenda() // because the stored time may be for another ttl
-	}
-}
-
-// KeepPast sets how long records of ended processes are kept. Call it after Load.
-func (a *Actor) KeepPast(d time.Duration) {
-	a.keepsPast = d
-	if len(a.past) > 0 && a.items.agenda().Due == 0 {
-		a.ReplaceAgenda() // because the stored time may be for another duration
+// doubtAgenda makes the next commit replace a due time that may have been stored for another Shard.TTL or Shard.KeepsPast.
+func (a *Actor) doubtAgenda() {
+	if work := a.items.agenda(); a.shard.TTL > 0 && work == (state.Agenda{}) || len(a.past) > 0 && work.Due == 0 {
+		a.ReplaceAgenda()
 	}
 }
 
@@ -355,7 +373,7 @@ func (a *Actor) ReplaceAgenda() { a.storedAgenda.Due = -1 }
 // MustStoreUse reports whether the stored time of the latest use is too old. The parameter encoded is the actor's
 // state.
 func (a *Actor) MustStoreUse(encoded []byte) bool {
-	return a.life.ttl > 0 && len(encoded) > 0 && a.life.usedAt(encoded) != a.life.used
+	return a.shard.TTL > 0 && len(encoded) > 0 && a.life().usedAt(encoded) != a.used
 }
 
 // Lifetime returns whether the actor is at the end of its lifetime. Call Flush before.
@@ -363,20 +381,20 @@ func (a *Actor) Lifetime() int {
 	if a.version == 0 || a.items.agenda() != (state.Agenda{}) {
 		return Lives
 	}
-	if len(a.ForgetPast(a.journal.clock.Now(), 1)) > 0 {
+	if len(a.ForgetPast(a.shard.Journal.clock.Now(), 1)) > 0 {
 		return Outdated
 	}
-	if a.life.used == 0 || len(a.state) == 0 && len(a.past) > 0 {
+	if a.used == 0 || len(a.state) == 0 && len(a.past) > 0 {
 		return Lives
 	}
-	left, forever := a.life.left(a.state, a.life.used)
+	left, forever := a.life().left(a.state, a.used)
 	switch {
 	case forever || left > 0:
 		return Lives
 	case len(a.state) > 0:
 		return Expired
 	}
-	a.obsolete = append(a.obsolete, a.keys.expire(a.journal.clock)...)
+	a.discard(a.keys.expire(a.shard.Journal.clock)...)
 	if len(a.keys.rows) > 0 {
 		return Lives
 	}
@@ -385,13 +403,14 @@ func (a *Actor) Lifetime() int {
 
 // ClaimAll makes the next commit claim all values of the present state, also those that are older than their unique index.
 func (a *Actor) ClaimAll() {
-	if a.index.unclaimed != nil {
+	if a.draft != nil && a.index.unclaimed != nil {
 		a.index.unclaimed, a.index.latestOf = nil, nil
 	}
 }
 
 // Takes reports whether a commit with this state takes the value of a unique index. The store may refuse that.
 func (a *Actor) Takes(encoded []byte) bool {
+	a.open()
 	put, _ := a.index.changes(encoded)
 	return slices.ContainsFunc(put, state.IndexEntry.IsUnique)
 }

@@ -2,7 +2,9 @@ package journal
 
 import (
 	"slices"
+	"strings"
 
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -14,9 +16,23 @@ const callerRow = "c/"
 
 // callers holds the answered calls of sessions. A call with an idempotency key is in keys instead.
 type callers struct {
-	windows map[string]*guarantee.Window[*statev1.Reply] // by session
+	// sessions is ordered by name. Most actors have one caller, for which a map would take three times the memory.
+	sessions []caller
 	// generation is the generation of sessions at the last search for ended sessions.
 	generation uint64
+}
+
+// caller has the answered calls of one session. Each answer is an encoded statev1.Reply, because it is rarely read again.
+type caller struct {
+	session string
+	guarantee.Window[[]byte]
+}
+
+// decodeReply returns the reply that this process has encoded.
+func decodeReply(encoded []byte) *statev1.Reply {
+	r := new(statev1.Reply)
+	_ = proto.Unmarshal(encoded, r) // fails only if the encoding has failed, and then the commit of the reply fails
+	return r
 }
 
 // load reads the stored row of a session.
@@ -28,32 +44,66 @@ func (c *callers) load(session string, value []byte) error {
 	w := c.window(session)
 	w.Advance(stored.GetWatermark(), stored.GetOpen()...)
 	for _, r := range stored.GetReplies() {
-		w.Remember(r.GetSequence(), r)
+		encoded, err := proto.Marshal(r)
+		if err != nil {
+			return err
+		}
+		w.Remember(r.GetSequence(), encoded)
 	}
 	return nil
 }
 
-// window returns the calls of a session, and begins to remember the session if necessary.
-func (c *callers) window(session string) *guarantee.Window[*statev1.Reply] {
-	w, ok := c.windows[session]
-	if !ok {
-		w = new(guarantee.Window[*statev1.Reply])
-		if c.windows == nil {
-			c.windows = make(map[string]*guarantee.Window[*statev1.Reply])
-		}
-		c.windows[session] = w
-	}
-	return w
+// find returns the place of a session in sessions.
+func (c *callers) find(session string) (i int, found bool) {
+	return slices.BinarySearchFunc(c.sessions, session, func(x caller, name string) int { return strings.Compare(x.session, name) })
 }
 
-// row returns the row that stores the calls of a session, with all replies that the caller has not acknowledged.
-func (c *callers) row(session string) *statev1.CallerRow {
+// window returns the calls of a session, and begins to remember the session if necessary. The result is valid until a session is
+// added or forgotten.
+func (c *callers) window(session string) *guarantee.Window[[]byte] {
+	i, found := c.find(session)
+	if !found {
+		c.sessions = slices.Insert(c.sessions, i, caller{session: session})
+	}
+	return &c.sessions[i].Window
+}
+
+// The numbers of the fields of statev1.CallerRow.
+const watermarkField, repliesField, openField = 1, 2, 3
+
+// row returns the encoded statev1.CallerRow that stores the calls of a session, with all replies that the caller has not acknowledged.
+func (c *callers) row(session string) []byte {
 	w := c.window(session)
-	row := &statev1.CallerRow{Watermark: w.Watermark(), Open: w.Open()}
+	row := make([]byte, 0, c.replyBytes(session, nil)+(w.Len()+1)*replyOverhead)
+	if w.Watermark() != 0 {
+		row = protowire.AppendVarint(protowire.AppendTag(row, watermarkField, protowire.VarintType), w.Watermark())
+	}
 	for r := range w.Answers {
-		row.Replies = append(row.Replies, r)
+		row = protowire.AppendBytes(protowire.AppendTag(row, repliesField, protowire.BytesType), r)
+	}
+	var open []byte
+	for _, sequence := range w.Open() {
+		open = protowire.AppendVarint(open, sequence)
+	}
+	if open != nil {
+		row = protowire.AppendBytes(protowire.AppendTag(row, openField, protowire.BytesType), open)
 	}
 	return row
+}
+
+// replyBytes returns the size of the replies to a session, without those to the calls in except.
+func (c *callers) replyBytes(session string, except []callOf) (bytes int) {
+	w := c.window(session)
+	for r := range w.Answers {
+		bytes += len(r)
+	}
+	for _, call := range except {
+		if call.session == session {
+			r, _ := w.Look(call.sequence)
+			bytes -= len(r)
+		}
+	}
+	return bytes
 }
 
 // forgetEnded forgets the sessions that have ended, because nobody repeats their calls any more. It returns the names
@@ -64,21 +114,25 @@ func (c *callers) forgetEnded(sessions Sessions, written []string) (rows []strin
 		return nil
 	}
 	c.generation = generation
-	for session := range c.windows {
+	c.sessions = slices.DeleteFunc(c.sessions, func(x caller) bool {
 		switch {
-		case !sessions.Over(session):
-		case slices.Contains(written, session):
+		case !sessions.Over(x.session):
+		case slices.Contains(written, x.session):
 			c.generation = generation - 1
 		default:
-			delete(c.windows, session)
-			rows = append(rows, callerRow+session)
+			rows = append(rows, callerRow+x.session)
+			return true
 		}
-	}
+		return false
+	})
 	return rows
 }
 
 // HasCallers reports whether the actor remembers calls of any session.
-func (c *callers) HasCallers() bool { return len(c.windows) > 0 }
+func (c *callers) HasCallers() bool { return len(c.sessions) > 0 }
 
 // Knows reports whether the actor remembers calls of the session.
-func (c *callers) Knows(session string) bool { return c.windows[session] != nil }
+func (c *callers) Knows(session string) bool {
+	_, found := c.find(session)
+	return found
+}

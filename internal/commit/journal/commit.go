@@ -26,6 +26,7 @@ func (a *Actor) launch(left Size) (state.Commit, []byte, error) {
 	if a.Waiting() == 0 {
 		return a.Check(), nil, nil
 	}
+	defer a.shrink()
 	if steps := a.prepared.steps; len(steps) > 0 { // the commit must not contain what the prepared turns have changed
 		a.restore(0)
 		defer func() {
@@ -44,11 +45,11 @@ func (a *Actor) launch(left Size) (state.Commit, []byte, error) {
 
 // encode returns the commit of the turns in a stage, and its commit ID.
 func (a *Actor) encode(s *stage) (state.Commit, []byte, error) {
-	id := a.journal.commitID()
-	c := state.Commit{Actor: a.id, Fence: a.fence, Version: a.version, Statements: s.statements}
+	id := a.shard.Journal.commitID()
+	c := state.Commit{Actor: a.id(), Fence: a.shard.Fence, Version: a.version, Statements: s.statements}
 	var err error
-	if s.used = a.life.usedAt(s.state); !s.isUse && len(s.state) > 0 && a.life.used != 0 {
-		s.used = a.life.used
+	if s.used = a.life().usedAt(s.state); !s.isUse && len(s.state) > 0 && a.used != 0 {
+		s.used = a.used
 	}
 	c.PutIndex, c.DeleteIndex = a.index.changes(s.state)
 	if c.Put, err = a.replyRows(s); err != nil {
@@ -85,11 +86,7 @@ func (a *Actor) record(id, encoded []byte, used int64) *statev1.ActorRecord {
 // othersReplies returns the size of the replies to other calls in the rows that the commit writes.
 func (a *Actor) othersReplies(s *stage) (bytes int) {
 	for _, session := range s.callers {
-		for r := range a.callers.window(session).Answers {
-			if !slices.Contains(s.calls, callOf{session, r.GetSequence()}) {
-				bytes += proto.Size(r)
-			}
-		}
+		bytes += a.callers.replyBytes(session, s.calls)
 	}
 	return bytes
 }
@@ -98,11 +95,7 @@ func (a *Actor) othersReplies(s *stage) (bytes int) {
 // row per idempotency key.
 func (a *Actor) replyRows(s *stage) (rows []state.Row, err error) {
 	for _, session := range s.callers {
-		value, err := proto.Marshal(a.callers.row(session))
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, state.Row{Name: callerRow + session, Value: value})
+		rows = append(rows, state.Row{Name: callerRow + session, Value: a.callers.row(session)})
 	}
 	for _, name := range s.keys {
 		value, err := proto.Marshal(a.keys.rows[name])
@@ -111,7 +104,7 @@ func (a *Actor) replyRows(s *stage) (rows []state.Row, err error) {
 		}
 		rows = append(rows, state.Row{Name: keyRow + name, Value: value})
 	}
-	return rows, nil
+	return rows, s.err
 }
 
 // addItemRows adds the changes of items to a commit.
@@ -143,8 +136,8 @@ func (s *stage) addItemRows(c *state.Commit) error {
 // sweep adds deletions of obsolete rows to a commit, if there is room for rows more. It skips rows that the commit
 // writes again.
 func (a *Actor) sweep(c *state.Commit, rows, bytes int) {
-	a.obsolete = append(a.obsolete, a.callers.forgetEnded(a.journal.sessions, a.staged.callers)...)
-	a.obsolete = append(a.obsolete, a.keys.expire(a.journal.clock)...)
+	a.discard(a.callers.forgetEnded(a.shard.Journal.sessions, a.staged.callers)...)
+	a.discard(a.keys.expire(a.shard.Journal.clock)...)
 	if len(a.obsolete) == 0 {
 		return
 	}
@@ -164,13 +157,16 @@ func (a *Actor) sweep(c *state.Commit, rows, bytes int) {
 // applied makes a commit the base of the next one, before it is stored. After a failure, the actor is loaded again.
 func (a *Actor) applied(c state.Commit) {
 	a.version++
-	a.state, a.apart = a.staged.state, a.isApart(a.staged.state)
-	a.life.used = a.staged.used
+	a.state = a.staged.state
+	a.setApart(a.isApart(a.state))
+	a.used = a.staged.used
 	a.index.stored = a.index.entries(a.state)
 	if len(a.index.unclaimed) > 0 {
 		a.index.hold(a.state)
 	}
-	a.obsolete = a.obsolete[a.staged.swept:]
+	if a.staged.swept > 0 {
+		a.obsolete = a.obsolete[a.staged.swept:]
+	}
 	if c.Agenda != nil {
 		a.storedAgenda = *c.Agenda
 	}
@@ -206,14 +202,14 @@ func (a *Actor) Failure(err error) error {
 func (a *Actor) refused(err error) *Error {
 	e := &Error{Outcome: guarantee.NotCommitted, Err: err}
 	if fenced := new(state.FencedError); errors.As(err, &fenced) {
-		e.Fenced = fenced.Shard == a.id.Shard && fenced.Current != a.fence
+		e.Fenced = fenced.Shard == a.shard.ID && fenced.Current != a.shard.Fence
 		e.Outdated = !e.Fenced
 	} else if conflict := new(state.ConflictError); errors.As(err, &conflict) {
-		e.Outdated = conflict.Actor != a.id
+		e.Outdated = conflict.Actor != a.id()
 	} else if taken := new(TakenError); errors.As(err, &taken) {
-		e.Outdated = taken.Actor != a.id
+		e.Outdated = taken.Actor != a.id()
 	} else if statement := new(state.StatementError); errors.As(err, &statement) {
-		e.Outdated = statement.Actor != a.id
+		e.Outdated = statement.Actor != a.id()
 	}
 	return e
 }
@@ -228,26 +224,26 @@ var resolvePause = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Sec
 // ever will be, however late it arrives. If the version has changed, the record contains the ID of the commit that
 // changed it. Neither case depends on a clock.
 func (a *Actor) findStored(ctx context.Context, ids ...[]byte) (stored []byte, err error) {
-	probe := a.journal.commitID()
-	used := a.life.usedAt(a.state)
+	probe := a.shard.Journal.commitID()
+	used := a.life().usedAt(a.state)
 	record, err := proto.Marshal(withoutState(&statev1.ActorRecord{CommitId: probe, State: a.state,
-		Index: state.EncodeIndex(a.index.stored), Used: used}, a.apart))
+		Index: state.EncodeIndex(a.storedIndex()), Used: used}, a.apart))
 	if err != nil {
 		return nil, unknownOutcome(err)
 	}
 	for n := 1; ; n++ {
-		err := a.journal.write([]state.Commit{{Actor: a.id, Fence: a.fence, Version: a.version, Record: record}}, true)
+		err := a.shard.Journal.write([]state.Commit{{Actor: a.id(), Fence: a.shard.Fence, Version: a.version, Record: record}}, true)
 		conflict := new(state.ConflictError)
 		switch {
 		case err == nil:
 			a.version++
-			a.life.used = used
+			a.used = used
 			return nil, nil
 		case errors.As(err, &conflict):
 			var decided bool
 			if stored, decided, err = a.author(ctx, ids, probe); decided {
 				if stored == nil && err == nil { // the probe was stored
-					a.life.used = used
+					a.used = used
 				}
 				return stored, err
 			}
@@ -270,7 +266,7 @@ func (a *Actor) findStored(ctx context.Context, ids ...[]byte) (stored []byte, e
 func (a *Actor) author(ctx context.Context, ids [][]byte, probe []byte) (stored []byte, decided bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	snapshot, err := a.journal.store.Load(ctx, a.id, a.fence)
+	snapshot, err := a.shard.Journal.store.Load(ctx, a.id(), a.shard.Fence)
 	if err != nil {
 		if fenced := new(state.FencedError); errors.As(err, &fenced) {
 			return nil, true, unknownOutcome(err)
@@ -300,11 +296,11 @@ func (a *Actor) author(ctx context.Context, ids [][]byte, probe []byte) (stored 
 // actor stays, because a message to it may be repeated, or because the store did not confirm the deletion. Then try
 // again later. After an error the Actor must not be used any more.
 func (a *Actor) Remove(ctx context.Context) (removed bool, err error) {
-	if open, err := a.journal.senders.mayRepeat(ctx, a.id.Key, a.callers.windows, a.life.used); open || err != nil {
+	if open, err := a.shard.Journal.senders.mayRepeat(ctx, a.key, a.callers.sessions, a.used); open || err != nil {
 		return false, err
 	}
-	c := state.Commit{Actor: a.id, Fence: a.fence, Version: a.version, DeleteIndex: a.index.stored, Remove: true}
-	err = a.journal.write([]state.Commit{c}, false)
+	c := state.Commit{Actor: a.id(), Fence: a.shard.Fence, Version: a.version, DeleteIndex: a.storedIndex(), Remove: true}
+	err = a.shard.Journal.write([]state.Commit{c}, false)
 	switch {
 	case err == nil:
 	case notWritten(err):
@@ -314,8 +310,7 @@ func (a *Actor) Remove(ctx context.Context) (removed bool, err error) {
 			return false, err
 		}
 	}
-	*a = Actor{journal: a.journal, id: a.id, fence: a.fence, index: indexed{by: a.index.by},
-		life: lifetime{ttl: a.life.ttl, clock: a.life.clock}}
+	*a = Actor{shard: a.shard, key: a.key, extras: &a.shard.Journal.noExtras}
 	return true, nil
 }
 

@@ -1,6 +1,10 @@
 package journal
 
-import "context"
+import (
+	"context"
+	"reflect"
+	"time"
+)
 
 // Add stages a turn. It returns false if the next commit has no room for it.
 func (a *Actor) Add(t Delta) bool {
@@ -34,3 +38,21 @@ func (a *Actor) Commit(ctx context.Context, t Delta) error {
 
 // Ticks returns how many due times of timers are stored, including the times of replaced timers.
 func (a *Actor) Ticks() int { return len(a.items.due) }
+
+// ExpireAfter sets Shard.TTL for an actor from Journal.Load.
+func (a *Actor) ExpireAfter(ttl time.Duration) {
+	a.shard.TTL = ttl
+	a.doubtAgenda()
+}
+
+// KeepPast sets Shard.KeepsPast for an actor from Journal.Load.
+func (a *Actor) KeepPast(d time.Duration) {
+	a.shard.KeepsPast, a.own().keepsPast = d, d
+	a.doubtAgenda()
+}
+
+// SharesNothing reports whether the extras that actors share are still empty.
+func (j *Journal) SharesNothing() bool { return reflect.ValueOf(j.noExtras).IsZero() }
+
+// IsSmall reports whether the actor has neither a draft nor extras of its own.
+func (a *Actor) IsSmall() bool { return a.draft == nil && a.extras == &a.shard.Journal.noExtras }

@@ -10,7 +10,7 @@ import (
 
 // TestUnknownRow checks that a row of a newer release is refused, and that the error names it and the way out.
 func TestUnknownRow(t *testing.T) {
-	a := &Actor{id: state.Actor{Shard: state.Shard{Kind: "k", Number: 3}, Key: "secret"}}
+	a := &Actor{shard: &Shard{Journal: new(Journal), ID: state.Shard{Kind: "k", Number: 3}}, key: "secret", extras: new(extras)}
 	err := a.loadRow(state.Row{Name: "zz/secret", Value: []byte("x")})
 	if !errors.Is(err, ErrCorrupt) {
 		t.Fatalf("a row of a newer release: %v", err)

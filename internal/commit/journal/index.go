@@ -11,7 +11,7 @@ import (
 )
 
 // Index returns the index entries of an actor with this encoded state. The result depends only on the state. It
-// contains no entry twice and at most MaxIndexEntries entries.
+// contains no entry twice and at most MaxIndexEntries entries. Nobody modifies it.
 type Index func(encoded []byte) []state.IndexEntry
 
 // Directory is the index that lists the actors of a kind. Each actor with a state has one entry without a value.
@@ -54,6 +54,12 @@ func (x *indexed) changes(encoded []byte) (put, remove []state.IndexEntry) {
 	return without(entries, x.stored), without(x.stored, entries)
 }
 
+// follows reports whether the store has all entries for an encoded state, and no others.
+func (x *indexed) follows(encoded []byte) bool {
+	put, remove := x.changes(encoded)
+	return len(put)+len(remove)+len(x.unclaimed) == 0
+}
+
 // IsCurrent reports whether a stored actor has exactly the index entries for its stored state. hasState is false for an
 // actor without a state.
 func IsCurrent(stored state.Snapshot, by Index) (current, hasState bool, err error) {
@@ -63,14 +69,17 @@ func IsCurrent(stored state.Snapshot, by Index) (current, hasState bool, err err
 	}
 	x := indexed{by: by, stored: state.DecodeIndex(record.GetIndex())}
 	encoded := stateOf(record, stored.Rows)
-	put, remove := x.changes(encoded)
-	return len(put)+len(remove) == 0, len(encoded) > 0, nil
+	return x.follows(encoded), len(encoded) > 0, nil
 }
 
 // without returns the entries of list that others does not contain.
 func without(list, others []state.IndexEntry) (rest []state.IndexEntry) {
-	for _, e := range list {
-		if !slices.Contains(others, e) {
+	for i, e := range list {
+		switch {
+		case slices.Contains(others, e):
+		case rest == nil:
+			rest = list[i : i+1 : i+1] // most turns change one entry at most, which needs no copy
+		default:
 			rest = append(rest, e)
 		}
 	}

@@ -47,6 +47,9 @@ type Journal struct {
 	serial   atomic.Uint64
 	senders  senders
 	loading  *loading
+	// noExtras stays empty, and drafts has unused values of *draft. See idle.go.
+	noExtras extras
+	drafts   sync.Pool
 	// acceptsClaims is true after prepareClaims.
 	acceptsClaims atomic.Bool
 

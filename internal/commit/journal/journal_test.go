@@ -48,7 +48,13 @@ func newFixture(t *testing.T) *fixture {
 	store := statetest.NewUnreliable(real, nil)
 	sessions := new(fakeSessions)
 	b := &fixture{journal.New(store, sessions, wallClock{}, slog.New(slog.DiscardHandler)), store, real, sessions, t}
-	t.Cleanup(func() { b.Close(); store.Close() })
+	t.Cleanup(func() {
+		b.Close()
+		store.Close()
+		if !b.SharesNothing() {
+			t.Error("an actor has changed the extras that all actors share")
+		}
+	})
 	b.seal(mine)
 	return b
 }

@@ -44,21 +44,24 @@ type stored struct {
 // Call Write next, and then Land for each actor. Launch the actors again only after that. If Launch or Write returns an
 // error, the actors must not be used any more. Failure returns the error of each actor.
 func Launch(actors []*Actor) (*Launched, error) {
-	l := &Launched{journal: actors[0].journal, actors: actors, before: make([]stored, 0, len(actors))}
+	l := &Launched{journal: actors[0].shard.Journal, actors: actors, before: make([]stored, 0, len(actors))}
 	limits := l.journal.store.Limits()
 	var with, reads []state.Commit
 	left := Size{Rows: limits.Rows, Bytes: limits.Bytes}
 	for _, a := range actors {
+		if a.draft == nil {
+			continue
+		}
 		with, reads = append(append(with, a.staged.with...), a.staged.others...), append(reads, a.staged.reads...)
 		left.Rows, left.Bytes = left.Rows-a.staged.size.Rows, left.Bytes-a.staged.size.Bytes
 	}
 	l.commits = make([]state.Commit, 0, len(actors)+len(with)+len(reads))
 	alone := 0
 	for _, a := range actors {
-		if a.staged.alone {
+		if a.draft != nil && a.staged.alone {
 			l.alone, alone = a, alone+1
 		}
-		before := stored{version: a.version, state: a.state, index: a.index.stored, used: a.life.used, apart: a.apart}
+		before := stored{version: a.version, state: a.state, index: a.storedIndex(), used: a.used, apart: a.apart}
 		c, id, err := a.launch(left)
 		if err != nil {
 			return nil, &launchError{a, err}
@@ -86,7 +89,7 @@ func Launch(actors []*Actor) (*Launched, error) {
 func (l *Launched) taken(c claim) error {
 	e := &TakenError{Kind: c.kind, Field: c.entry.Index, Entry: c.entry}
 	if l.alone != nil {
-		e.Actor = l.alone.id
+		e.Actor = l.alone.id()
 	}
 	if field := l.journal.Unique.Field; field != nil {
 		e.Field = field(c.kind, c.entry.Index)
@@ -197,8 +200,8 @@ func (l *Launched) findStored(contexts []context.Context) (stored bool, err erro
 			continue
 		}
 		// A copy, because a has changed already and is in use.
-		probe := &Actor{journal: a.journal, id: a.id, fence: a.fence, version: b.version, state: b.state, apart: b.apart,
-			index: indexed{stored: b.index}, life: lifetime{ttl: a.life.ttl, clock: a.life.clock, used: b.used}}
+		probe := &Actor{shard: a.shard, key: a.key, version: b.version, state: b.state, used: b.used, extras: &extras{apart: b.apart},
+			draft: &draft{index: indexed{stored: b.index}}}
 		var id []byte
 		if id, err = probe.findStored(contexts[i], b.id); err != nil {
 			continue

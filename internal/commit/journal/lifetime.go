@@ -45,9 +45,14 @@ type lifetime struct {
 	clock Clock
 }
 
+// life returns the lifetime of the actor.
+func (a *Actor) life() lifetime {
+	return lifetime{ttl: a.shard.TTL, used: a.used, clock: a.shard.Journal.clock}
+}
+
 // period returns how long an actor with this encoded state stays without use, and the exactness of that time. It
 // returns 0 if the actor stays forever.
-func (l *lifetime) period(encoded []byte) (stays, step time.Duration) {
+func (l lifetime) period(encoded []byte) (stays, step time.Duration) {
 	switch {
 	case len(encoded) == 0:
 		return Retention, retentionStep
@@ -58,7 +63,7 @@ func (l *lifetime) period(encoded []byte) (stays, step time.Duration) {
 }
 
 // usedAt returns the time of the latest use for a record that is written now.
-func (l *lifetime) usedAt(encoded []byte) int64 {
+func (l lifetime) usedAt(encoded []byte) int64 {
 	stays, step := l.period(encoded)
 	if stays == 0 {
 		return 0
@@ -71,7 +76,7 @@ func (l *lifetime) usedAt(encoded []byte) int64 {
 
 // left returns the time until an actor with this state and time of use has been unused for long enough. The time is not
 // positive if that is the case now. forever is true if the actor stays without use.
-func (l *lifetime) left(encoded []byte, used int64) (left time.Duration, forever bool) {
+func (l lifetime) left(encoded []byte, used int64) (left time.Duration, forever bool) {
 	stays, step := l.period(encoded)
 	if stays == 0 {
 		return 0, true
@@ -80,7 +85,7 @@ func (l *lifetime) left(encoded []byte, used int64) (left time.Duration, forever
 }
 
 // due returns the due time in the agenda of an actor that has no other work, or 0.
-func (l *lifetime) due(encoded []byte, used int64) int64 {
+func (l lifetime) due(encoded []byte, used int64) int64 {
 	left, forever := l.left(encoded, used)
 	if forever {
 		return 0

@@ -44,6 +44,7 @@ type step struct {
 //
 // The turn must not have With. If Prepare returns an error, the actor has not changed.
 func (a *Actor) Prepare(t Delta) (Prepared, error) {
+	a.open()
 	p := &a.prepared
 	if p.commits == maxTurns {
 		err := fmt.Errorf("%w: a transaction may contain at most %d turns of one actor", state.ErrTooLarge, maxTurns)
@@ -91,13 +92,19 @@ func (a *Actor) Prepare(t Delta) (Prepared, error) {
 
 // Check returns a commit that writes nothing, and checks that the actor has not changed in the store.
 func (a *Actor) Check() state.Commit {
-	return state.Commit{Actor: a.id, Fence: a.fence, Version: a.version, Check: true}
+	return state.Commit{Actor: a.id(), Fence: a.shard.Fence, Version: a.version, Check: true}
 }
 
 // Restore undoes in memory what was prepared after the commit with this ID, or everything if id is nil. It returns the
 // encoded state of that commit, which must not be modified. If the commit is unknown or was undone, Restore changes
 // nothing and returns false.
 func (a *Actor) Restore(id []byte) (state []byte, ok bool) {
+	if a.draft == nil {
+		if id != nil {
+			return nil, false
+		}
+		return a.state, true
+	}
 	n := 0
 	if id != nil {
 		n = 1 + slices.IndexFunc(a.prepared.steps, func(s step) bool { return bytes.Equal(s.id, id) })
@@ -120,12 +127,12 @@ func (a *Actor) Restore(id []byte) (state []byte, ok bool) {
 // restore keeps the first n steps and undoes the others.
 func (a *Actor) restore(n int) {
 	for name, row := range a.prepared.before {
-		a.items.apply(Change{name: name, row: row})
+		a.own().items.apply(Change{name: name, row: row})
 	}
 	for name, row := range a.prepared.keys {
-		a.keys.forget(name)
+		a.own().keys.forget(name)
 		if row != nil {
-			a.keys.remember(name, row)
+			a.own().keys.remember(name, row)
 		}
 	}
 	p := &a.prepared
@@ -146,21 +153,28 @@ func (a *Actor) End(id []byte) bool {
 	}
 	if id != nil {
 		a.staged = a.prepared.stage
-		a.staged.used = a.life.usedAt(a.staged.state)
+		a.staged.used = a.life().usedAt(a.staged.state)
 		agenda := a.agenda(a.staged.state, a.staged.used)
 		a.applied(state.Commit{Agenda: &agenda})
 		a.position++
 	}
-	a.prepared = preparation{}
+	if a.draft != nil {
+		a.prepared = preparation{}
+	}
+	a.shrink()
 	return true
 }
 
 // Prepared returns how much Adopt adds to the next commit.
-func (a *Actor) Prepared() Size { return a.prepared.stage.size }
+func (a *Actor) Prepared() Size {
+	a.open()
+	return a.prepared.stage.size
+}
 
 // Adopt converts the prepared turns into turns that the next commit writes. Restore undoes those before that do not
 // belong to the transaction any more.
 func (a *Actor) Adopt() {
+	a.open()
 	steps := a.prepared.steps
 	a.restore(0)
 	a.prepared = preparation{}
@@ -173,13 +187,13 @@ func (a *Actor) Adopt() {
 // to write it. It returns the ID of that commit for End, or nil if none was stored and none ever will be. ctx limits
 // the attempts. It returns an *Error if the shard has a new owner, or if the store does not answer.
 func (a *Actor) Resolve(ctx context.Context, ids ...[]byte) (id []byte, err error) {
-	if slices.ContainsFunc(ids, func(id []byte) bool { return bytes.Equal(id, a.loaded) }) {
-		return a.loaded, nil // the actor was loaded after the commit
+	if slices.ContainsFunc(ids, func(id []byte) bool { return bytes.Equal(id, a.loaded[:]) }) {
+		return bytes.Clone(a.loaded[:]), nil // the actor was loaded after the commit
 	}
 	return a.findStored(ctx, ids...)
 }
 
 // TakesPrepared is Takes for the prepared turns.
 func (a *Actor) TakesPrepared() bool {
-	return len(a.prepared.steps) > 0 && a.Takes(a.prepared.stage.state)
+	return a.draft != nil && len(a.prepared.steps) > 0 && a.Takes(a.prepared.stage.state)
 }

@@ -46,13 +46,12 @@ const (
 // A message that the actor has handled was stored before, and its sender never stores it again under the same number.
 // So a list of the stored messages that is younger than the last use of the actor is good enough. The parameters are
 // the actor's key, its answered calls by caller, and the stored time of its latest use.
-func (s *senders) mayRepeat(ctx context.Context, key string, callers map[string]*guarantee.Window[*statev1.Reply],
-	used int64) (bool, error) {
+func (s *senders) mayRepeat(ctx context.Context, key string, callers []caller, used int64) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for caller, w := range callers {
-		kind, number, ok := guarantee.ParseShardCaller(caller)
-		if !ok || w.Len() == 0 {
+	for _, c := range callers {
+		kind, number, ok := guarantee.ParseShardCaller(c.session)
+		if !ok || c.Len() == 0 {
 			continue
 		}
 		shard := state.Shard{Kind: kind, Number: number}

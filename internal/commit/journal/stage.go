@@ -38,6 +38,8 @@ type stage struct {
 	cleared bool
 	// swept is the number of obsolete rows that the commit deletes.
 	swept int
+	// err is the reason why a reply cannot be encoded, or nil.
+	err error
 	// limit is the maximum size of the commit in bytes.
 	limit int
 }

@@ -25,6 +25,13 @@ func (a *Actor) isApart(encoded []byte) bool {
 	return len(a.bySequence) > 0 && len(encoded) >= minApart
 }
 
+// setApart notes whether the stored state is in a row.
+func (a *Actor) setApart(apart bool) {
+	if apart != a.apart {
+		a.own().apart = apart
+	}
+}
+
 // stateRows returns how many rows putState may change.
 func (a *Actor) stateRows() int { return min(len(a.bySequence), 1) }
 

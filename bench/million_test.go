@@ -1,0 +1,43 @@
+package bench
+
+import (
+	"fmt"
+	"os"
+	"runtime/debug"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/footprint"
+)
+
+// BenchmarkMillionActors reports the memory of an idle actor with a state of 100 bytes, after each of several uses. It includes the
+// key, the state and the entries in maps, but not the state store. It needs up to 3 GB of memory.
+func BenchmarkMillionActors(b *testing.B) {
+	const first, actors = 5000, 1_000_000
+	for _, use := range footprint.Uses() {
+		b.Run(use.Name, func(b *testing.B) {
+			for b.Loop() {
+				node := footprint.Start(b, 100)
+				use.Load(b, node, 0, first) // claims the shards and starts the workers
+				debug.FreeOSMemory()
+				heapBefore, residentBefore := footprint.Heap(), residentBytes(b)
+				use.Load(b, node, first, first+actors)
+				b.ReportMetric(float64(residentBytes(b)-residentBefore)/actors, "RSS-B/actor") // with garbage, as an operator sees it
+				b.ReportMetric(float64(footprint.Heap()-heapBefore)/actors, "heap-B/actor")
+				node.Close()
+			}
+		})
+	}
+}
+
+// residentBytes returns the resident memory of the process.
+func residentBytes(b *testing.B) int64 {
+	statm, err := os.ReadFile("/proc/self/statm")
+	if err != nil {
+		b.Skip("only Linux tells the resident memory: ", err)
+	}
+	var size, resident int64
+	if _, err := fmt.Sscan(string(statm), &size, &resident); err != nil {
+		b.Fatal(err)
+	}
+	return resident * int64(os.Getpagesize())
+}

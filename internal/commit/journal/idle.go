@@ -1,0 +1,86 @@
+package journal
+
+import "github.com/cajun-go/cajun/state"
+
+// This file keeps idle actors small. Most of them have only a state and a few answered calls, and do without the two parts here.
+
+// extras has the stored things that most actors do not have. All these actors point to Journal.noExtras. So extras can always be
+// read, but must be changed through Actor.own.
+type extras struct {
+	// items holds the messages, dead letters, timers and processes, and keys the answered calls with idempotency keys.
+	items
+	keys keys
+	// obsolete holds the names of rows that the next commits delete. These rows belong to expired keys and ended
+	// sessions.
+	obsolete []string
+	// apart is true if the state is in a row, see isApart.
+	apart bool
+}
+
+// own returns the extras of the actor for a change.
+func (a *Actor) own() *extras {
+	if a.extras == &a.shard.Journal.noExtras {
+		a.extras = new(extras)
+		a.keepsPast = a.shard.KeepsPast
+	}
+	return a.extras
+}
+
+// discard lets the next commits delete these rows.
+func (a *Actor) discard(rows ...string) {
+	if len(rows) > 0 {
+		a.own().obsolete = append(a.obsolete, rows...)
+	}
+}
+
+// draft has what an actor needs to make its next commit. It is nil if there are no turns to store, and if the index entries in the
+// store follow from the state. Actor.open makes it available.
+type draft struct {
+	// staged has the turns of the next commit. prepared has those of a transaction that is not finished.
+	staged   stage
+	prepared preparation
+	index    indexed
+}
+
+// open gives the actor a draft, unless it has one.
+func (a *Actor) open() {
+	if a.draft == nil {
+		stored := a.storedIndex()
+		a.openWith(indexed{by: a.shard.Index, stored: stored, latest: stored, latestOf: a.state})
+	}
+}
+
+// openWith gives the actor a draft without turns.
+func (a *Actor) openWith(index indexed) {
+	if a.draft, _ = a.shard.Journal.drafts.Get().(*draft); a.draft == nil {
+		a.draft = new(draft)
+	}
+	a.index = index
+}
+
+// storedIndex returns the index entries that the store has.
+func (a *Actor) storedIndex() []state.IndexEntry {
+	switch {
+	case a.draft != nil:
+		return a.index.stored
+	case a.shard.Index == nil:
+		return nil
+	}
+	return a.shard.Index(a.state)
+}
+
+// shrink drops the parts that the actor does not need now.
+func (a *Actor) shrink() {
+	if a.Waiting() > 0 || a.draft != nil && a.prepared.before != nil {
+		return
+	}
+	j := a.shard.Journal
+	if a.draft != nil && a.index.follows(a.state) {
+		*a.draft = draft{}
+		j.drafts.Put(a.draft)
+		a.draft = nil
+	}
+	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && !a.apart {
+		a.extras = &j.noExtras
+	}
+}
