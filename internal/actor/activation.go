@@ -168,7 +168,9 @@ func (a *activation) runTurns() {
 	for {
 		switch c, next := a.nextWork(); next {
 		case nextTurn:
-			if first := a.messageBefore(c); first != 0 {
+			if refusal := c.entry.Refusal(); refusal != nil {
+				c.refuse(refusal)
+			} else if first := a.messageBefore(c); first != 0 {
 				a.handleAccepted(first, c)
 			} else {
 				c.runCall()

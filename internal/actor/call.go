@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -49,6 +50,9 @@ type call struct {
 	// inline is true if a local caller can run the turn on its own goroutine. enqueue clears it if the
 	// turn has to wait.
 	inline bool
+	// isNew is true if the call needs an admission before its turn. entry is its place in the lane of its method, or nil.
+	isNew bool
+	entry *admission.Entry
 	// began is the arrival of the call while it waits, then the start of its turn, and zero after its metrics are
 	// recorded.
 	began time.Time
@@ -185,6 +189,9 @@ func (c *call) answer(r rpc.Result) {
 		}
 		c.peer.Respond(c.requestID, r)
 	}
+	if c.entry != nil && c.origin == originCaller { // a task leaves after its commit
+		c.entry.Leave()
+	}
 }
 
 // info returns the description of the call for handlers and interceptors.
@@ -273,6 +280,7 @@ func (c *call) send(joined *call, r rpc.Result) {
 func (c *call) skipWithdrawn() {
 	c.detach().answerRepeats(rpc.Result{Fail: rpc.Interrupted(context.Canceled, guarantee.NotExecuted,
 		"before the handler ran")})
+	c.entry.Leave()
 }
 
 // detach marks a call as done, ends its context, and returns its repeats. Later repeats cannot join the call.

@@ -6,12 +6,14 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -64,6 +66,11 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		(s.kind.newState == nil || spec.Options.NoSideEffects)
 	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
+	}
+	if c.isNew = c.isNewWork(); c.isNew {
+		if fail := s.refuseOnArrival(key, c); fail != nil {
+			return fail
+		}
 	}
 	if c.Level == guarantee.ExactlyOnce {
 		var err error
@@ -130,14 +137,16 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	}
 	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
 	if int(a.queued) >= limit {
-		a.removeQueued(maxDropped, func(c *call) bool { return c.isWithdrawn() && c.joined == nil }) // a repeat may have a caller
+		a.removeQueued(maxDropped, func(c *call) bool {
+			return c.isWithdrawn() && c.joined == nil && c.entry == nil // a repeat may have a caller
+		})
 	}
 	if int(a.queued) >= limit && !isAwaited {
 		return false, rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX,
 			"the mailbox of %s is full (%d messages): "+
 				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
 	}
-	quick := c.storesNothing && c.method.inline.isQuick() && a.isReady()
+	quick := c.isQuick() && a.isReady()
 	if quick && inline && c.method.inline.begin(c.began) {
 		c.inline = true
 		a.phase = phaseRunning
@@ -183,7 +192,7 @@ func (a *activation) cancelTurn(cause error) {
 
 // isReady reports whether a turn can begin at once, without the state store. The caller holds a.mu.
 func (a *activation) isReady() bool {
-	return a.phase == phaseIdle && a.departure != departWhenEmpty && a.lock == nil && a.actor != nil &&
+	return a.phase == phaseIdle && a.head == nil && a.departure != departWhenEmpty && a.lock == nil && a.actor != nil &&
 		a.unsharedTurns.Load() == 0 &&
 		!a.mayNeedStore()
 }
@@ -213,17 +222,20 @@ func (a *activation) nextWork() (c *call, next int) {
 		return nil, nextBackground
 	}
 	if a.head != nil {
-		c = a.takeNext()
-		a.current = c
 		if a.departure == departIfUnused {
 			a.departure = departNever
 		}
-		return c, nextTurn
+		if a.current = a.takeAdmitted(); a.current != nil {
+			return a.current, nextTurn
+		}
+		if a.takeBackground() {
+			return nil, nextBackground
+		}
 	}
 	if a.durable != nil && a.durable.participant.IsOpen() {
 		return nil, nextClose
 	}
-	if a.departure != departNever {
+	if a.departure != departNever && a.head == nil {
 		return nil, nextPassivation
 	}
 	a.markIdle()
@@ -235,9 +247,14 @@ func (a *activation) nextWork() (c *call, next int) {
 func (a *activation) takeNext() *call {
 	next, before := a.head, (*call)(nil)
 	if next.transaction != nil && !next.isWithdrawn() {
+		var now time.Time // no call is hopeless at this time
+		if a.queued > admission.DeepMailbox {
+			now = time.Now()
+		}
+		isHopeless := next.isHopeless(now)
 		for previous := next; previous.next != nil; previous = previous.next {
-			if c := previous.next; c.transaction != nil && c.transaction.Age.Before(next.transaction.Age) {
-				next, before = c, previous
+			if c := previous.next; c.transaction != nil && (isHopeless || c.transaction.Age.Before(next.transaction.Age)) && !c.isHopeless(now) {
+				next, before, isHopeless = c, previous, false
 			}
 		}
 	}

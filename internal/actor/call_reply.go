@@ -149,7 +149,7 @@ func (c *call) retryTurn() {
 	}
 	next := &call{
 		method: c.method, req: cmp.Or(c.requestCopy, c.req), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
-		nested: c.nested, replyTo: c.replyTo, began: time.Now(),
+		nested: c.nested, entry: c.entry, replyTo: c.replyTo, began: time.Now(),
 	}
 	extras := *c.callExtras
 	next.callExtras = &extras

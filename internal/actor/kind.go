@@ -47,10 +47,12 @@ type Hosted struct {
 	// taskMethod is the method of requests that call no method of the kind, such as a request to
 	// remove a timer.
 	taskMethod *hostedMethod
-	metrics    *telemetry.KindCounters
-	capacity   int           // of a mailbox
-	ttl        time.Duration // until an unused actor is deleted, or 0
-	processes  process.Options
+	// waitingTasks counts the actors whose next stored task waits for its admission.
+	waitingTasks atomic.Int32
+	metrics      *telemetry.KindCounters
+	capacity     int           // of a mailbox
+	ttl          time.Duration // until an unused actor is deleted, or 0
+	processes    process.Options
 	// shards has the shards that this node serves, by number. Reading it takes no lock, because every call does it.
 	shards []atomic.Pointer[Shard]
 }

@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
@@ -190,6 +191,8 @@ func NewStreamHandler(
 type hostedMethod struct {
 	Handler
 	inline inlinePolicy
+	// lane admits new calls. It is nil for tasks that name no method.
+	lane *admission.Lane
 	// metrics counts the calls. It is nil without metrics.
 	metrics *telemetry.MethodCounters
 	// mayBeInvalid reports whether protobuf can refuse to encode a reply, because of its type.

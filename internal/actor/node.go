@@ -11,6 +11,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/registry"
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/actor/workers"
@@ -103,6 +104,10 @@ type node struct {
 	journal *journal.Journal // nil without a state store, and if the node hosts no actors
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause
+
+	// gate admits new work. functions is its lane for Atomically.
+	gate      *admission.Gate
+	functions *admission.Lane
 
 	workers      workers.Pool
 	outboxes     *outbox.Workers

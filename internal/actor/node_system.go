@@ -43,6 +43,7 @@ func New(c Config) *System {
 		n.journal = journal.New(c.State, sessions{n}, c.Clock, c.Logger)
 		n.journal.Unique, n.journal.Committed = n.uniqueFields(), c.Metrics.Committed
 	}
+	n.openGate()
 	sys := &System{node: n}
 	if c.Clock != nil {
 		sys.began = c.Clock.Now()
@@ -56,6 +57,8 @@ func New(c Config) *System {
 // Start starts the goroutines that passivate idle actors, remove unused ones from the store, and end streams.
 func (sys *System) Start() {
 	sys.node.observeGauges()
+	sys.observeAdmission()
+	sys.Tasks.Go(func() { sys.gate.Run(sys.Context) })
 	sys.Tasks.Go(sys.sweep)
 	sys.Tasks.Go(sys.watchSuspension)
 	if sys.journal != nil {

@@ -237,7 +237,9 @@ func (s *Shard) addWork(key string, add func(*activation)) {
 }
 
 // TryLoadSlot implements agenda.Loader.
-func (s *Shard) TryLoadSlot() bool { return s.node.loads.Try() }
+func (s *Shard) TryLoadSlot() bool {
+	return s.kind.waitingTasks.Load() < maxWaitingTasks && s.node.loads.Try()
+}
 
 // WakeInSlot loads an actor, and starts its background work. It calls done when the actor is loaded or the shard is gone.
 func (s *Shard) WakeInSlot(key string, done func()) {

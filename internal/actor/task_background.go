@@ -3,6 +3,7 @@ package actor
 import (
 	"time"
 
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -34,6 +35,8 @@ type pendingWork struct {
 	// failed has the stored tasks whose results cannot be stored.
 	failed []failedTask
 	chores []chore
+	// task is not nil while the next stored task waits for its admission.
+	task *waitingTask
 }
 
 // chore is something that an actor does once between its turns, such as to be stored as the present program stores it. fail is
@@ -57,11 +60,13 @@ func (b *background) work() *pendingWork {
 // hasWork reports whether work waits for the actor to be loaded.
 func (b *background) hasWork() bool {
 	w := b.pending
-	return w != nil && len(w.onLoad)+len(w.updates)+len(w.failed)+len(w.chores) > 0
+	return w != nil && (len(w.onLoad)+len(w.updates)+len(w.failed)+len(w.chores) > 0 || w.task != nil)
 }
 
 // runBackground loads the actor if necessary, does its chores, stores the pending updates, and runs one stored task.
 func (a *activation) runBackground() {
+	entry := a.takeTaskEntry()
+	defer func() { a.leaveWhenStored(entry) }()
 	if !a.shard.node.Session.UntilActive(a.shard.ctx) {
 		return
 	}
@@ -94,13 +99,13 @@ func (a *activation) runBackground() {
 	if a.durable == nil { // it could not be loaded after a failed commit
 		a.retryBackground()
 	} else if !mustPause {
-		a.runNextTask()
+		a.runNextTask(&entry)
 	}
 }
 
 // runNextTask runs the next stored task that is due. If none can run, it starts the processes that are due, and tells the
-// shard's agenda when the actor has more to do.
-func (a *activation) runNextTask() {
+// shard's agenda when the actor has more to do. The task runs with the entry, which it sets if that is nil.
+func (a *activation) runNextTask(entry **admission.Entry) {
 	d := a.durable
 	if a.shard.IsPaused() {
 		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
@@ -108,6 +113,12 @@ func (a *activation) runNextTask() {
 	}
 	c, next := d.nextTask()
 	if c != nil {
+		if *entry == nil && c.method.lane != nil {
+			if *entry = a.admitTask(c); *entry == nil {
+				return
+			}
+		}
+		c.entry = *entry
 		switch a.screenTask(c, false) {
 		case taskChanged:
 			a.wakeBackground()

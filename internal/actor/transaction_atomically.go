@@ -13,6 +13,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -53,12 +54,21 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 		ctx, cancel = context.WithTimeout(ctx, sys.CallTimeout)
 		defer cancel()
 	}
+	var entry *admission.Entry
+	if showing == transaction.NotShown {
+		var fail *rpc.Failure
+		entry, fail = sys.admitFunction(ctx)
+		defer entry.Leave()
+		if fail != nil {
+			return rpc.CallerError(ctx, time.Time{}, fail.Err())
+		}
+	}
 	age := transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	name = cmp.Or(name, fmt.Sprintf("atomically/%d/%x", age.Began, age.Random))
 	for attempt, refusesStorer := 0, false; ; attempt++ {
 		id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
 		locksReads := attempt > 0 || showing != transaction.NotShown
-		f := &function{name: name}
+		f := &function{name: name, entry: entry}
 		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Showing: showing}, sys.node, f, nil)
 		f.scope, s.place = s, transaction.RootPlace(1)
 		s.storer.isAllowed = !s.IsShown() && mayHaveStorer(attempt, refusesStorer)
@@ -78,6 +88,20 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	}
 }
 
+// admitFunction waits until the node has room for a function of Atomically. The caller has to leave the entry, which may be nil.
+func (n *node) admitFunction(ctx context.Context) (*admission.Entry, *rpc.Failure) {
+	w := admission.Work{Arrived: time.Now()}
+	w.Deadline, _ = ctx.Deadline()
+	if refusal := n.functions.Check(w); refusal != nil {
+		return nil, n.overloaded(refusal)
+	}
+	e := n.functions.Wait(ctx, w)
+	if e.Waits() {
+		return e, rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "before the function of Atomically ran")
+	}
+	return e, n.overloaded(e.Refusal())
+}
+
 // function is one run of a function of Atomically, and its context. It implements scopeOwner.
 type function struct {
 	context.Context
@@ -86,6 +110,7 @@ type function struct {
 	// name is the ID from which those of the calls derive.
 	name  string
 	began time.Time
+	entry *admission.Entry // nil if the transaction is shown
 	// statements has those of the calls. retryBecause is the reason why the function must run again, or nil. scope.mu guards both.
 	statements   []state.Statement
 	retryBecause *rpc.Failure
@@ -113,7 +138,10 @@ func (f *function) run(ctx context.Context, fn func(context.Context) error) (ret
 			_ = recover() // fn may have seen only a part of another transaction
 		}
 	}()
-	err = fn(f)
+	func() {
+		defer f.entry.EndHandler(f.entry.BeginHandler())
+		err = fn(f)
+	}()
 	returned = true
 	return f.store(ctx, err)
 }

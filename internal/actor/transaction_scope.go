@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -33,6 +34,8 @@ type Scope struct {
 	callers []*durable
 	// isInCircle is true if the root is undone because it has waited in a circle.
 	isInCircle atomic.Bool
+	// waited is the sum of the waits of its calls, and nodeWait the longest one that their nodes have reported, in nanoseconds.
+	waited, nodeWait atomic.Int64
 	// slot holds a token while a call runs. The calls of a transaction run one after the other.
 	slot slots.Slots
 
@@ -65,6 +68,8 @@ type scopeOwner interface {
 	mustNotSee(*rpc.Failure) bool
 	// earlierResult implements Scope.EarlierResult.
 	earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool)
+	// admitted returns the entry with which the code was admitted, or nil.
+	admitted() *admission.Entry
 	// showOneWay keeps a one-way call inside a transaction that is shown.
 	showOneWay(o *rpc.Call)
 }

@@ -50,7 +50,12 @@ func (c *call) runStages() rpc.Result {
 	}
 	// 6. The handler runs.
 	c.durable = a.durable
-	r := c.handle()
+	var r rpc.Result
+	if c.entry == nil {
+		r = c.handle()
+	} else {
+		r = c.handleAdmitted()
+	}
 
 	// 7. The changes are locked for the transaction of the caller, or go to the state store.
 	if c.transaction != nil {
@@ -91,6 +96,9 @@ func (c *call) execute() rpc.Result {
 	r := c.runStages()
 	if c.isStorer {
 		r = c.storeRead(r)
+	}
+	if r.Changes != nil {
+		c.reportWaits(r.Changes)
 	}
 	ended := time.Now()
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store

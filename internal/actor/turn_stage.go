@@ -129,6 +129,7 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	}
 	before := d.base
 	d.base = delta.State
+	c.entry.Stores(len(delta.State))
 	if r = d.stageResult(delta, r, after, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
 		d.base = before
 		a.undoTurn(nil)

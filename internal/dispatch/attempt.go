@@ -147,6 +147,8 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		}
 		if fail.Outcome != guarantee.NotExecuted {
 			o.tries++
+		} else if o.tries > 0 && fail.RefusedAttempts() == o.tries+1 && !o.maybeSent {
+			o.outcome = guarantee.NotExecuted // the attempts without an answer have all waited there
 		}
 		o.HasWaited = true
 		o.lastOutcome = fail.Outcome

@@ -201,6 +201,7 @@ func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) (r rpc.
 			r = d.callWithRetries(ctx, o)
 		}
 	}
+	o.joined.NoteWaits(o.ActorID, r.Changes)
 	r.Fail = o.joined.Returned(&o.Call, r)
 	return r
 }

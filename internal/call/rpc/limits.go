@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"errors"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connectproto"
@@ -17,6 +18,7 @@ var (
 	ErrTooManyMessages = errors.New("cajun: the actor has too many stored messages")
 	ErrTooManyTimers   = errors.New("cajun: the actor has too many timers")
 	ErrTooLarge        = errors.New("cajun: the message is too large")
+	ErrOverloaded      = errors.New("cajun: the node is overloaded")
 	ErrInvalidKey      = errors.New("cajun: the key is not valid")
 	ErrMemoryFull      = errors.New("cajun: the memory of the actor's node is full")
 )
@@ -26,9 +28,7 @@ const limitType = "cajun.v1.ExceededLimit"
 
 // Exceeds adds the exceeded limit to the details, and returns f.
 func (f *Failure) Exceeds(l cajunv1.Limit) *Failure {
-	if d, err := connectproto.NewErrorDetail(&cajunv1.ExceededLimit{Limit: l}); err == nil {
-		f.Details = append(f.Details, d)
-	}
+	f.Details = appendExceeded(f.Details, &cajunv1.ExceededLimit{Limit: l})
 	return f
 }
 
@@ -40,30 +40,71 @@ func Exceeded(l cajunv1.Limit, format string, args ...any) *Failure {
 // IsMemoryFull reports whether a node has refused the call because its memory is full.
 func (f *Failure) IsMemoryFull() bool { return errors.Is(f.limit(), ErrMemoryFull) }
 
-// limit returns the error of the exceeded limit, or nil.
-func (f *Failure) limit() error {
-	for _, d := range f.Details {
+// Overloaded returns the failure of a call that a node has refused, because it could not finish it in time. why is a clause.
+func Overloaded(node, why string, retryAfter time.Duration) *Failure {
+	retryAfter = retryAfter.Round(10 * time.Millisecond)
+	f := Refuse(connect.CodeResourceExhausted, "the call was not executed, because node %s is overloaded (%s): try again in %v",
+		node, why, retryAfter)
+	f.Details = appendExceeded(nil, &cajunv1.ExceededLimit{Limit: cajunv1.Limit_LIMIT_OVERLOAD, RetryAfterMillis: uint32(retryAfter.Milliseconds())})
+	return f
+}
+
+// RefusesAttempts notes in a failure of Overloaded that it is the answer to several attempts of a call, including the first one.
+func (f *Failure) RefusesAttempts(n uint32) {
+	l := ExceededIn(f.Details)
+	l.Attempts = n
+	f.Details = appendExceeded(nil, l)
+}
+
+// RefusedAttempts returns the number that RefusesAttempts has noted, or 0.
+func (f *Failure) RefusedAttempts() int { return int(ExceededIn(f.Details).GetAttempts()) }
+
+// RetryAfter returns when a call that has failed with err can be made again, or 0 if the error does not say that.
+func RetryAfter(err error) time.Duration {
+	e := new(connect.Error)
+	if !errors.As(err, &e) || e == nil {
+		return 0
+	}
+	return time.Duration(ExceededIn(e.Details()).GetRetryAfterMillis()) * time.Millisecond
+}
+
+func appendExceeded(details []*connect.ErrorDetail, l *cajunv1.ExceededLimit) []*connect.ErrorDetail {
+	if d, err := connectproto.NewErrorDetail(l); err == nil {
+		return append(details, d)
+	}
+	return details
+}
+
+// ExceededIn returns the exceeded limit among the details of an error, or nil.
+func ExceededIn(details []*connect.ErrorDetail) *cajunv1.ExceededLimit {
+	for _, d := range details {
 		if d.Type != limitType {
 			continue
 		}
-		exceeded := new(cajunv1.ExceededLimit)
-		if proto.Unmarshal(d.Value, exceeded) != nil {
-			continue
+		if exceeded := new(cajunv1.ExceededLimit); proto.Unmarshal(d.Value, exceeded) == nil {
+			return exceeded
 		}
-		switch exceeded.GetLimit() {
-		case cajunv1.Limit_LIMIT_MAILBOX:
-			return ErrMailboxFull
-		case cajunv1.Limit_LIMIT_MESSAGES:
-			return ErrTooManyMessages
-		case cajunv1.Limit_LIMIT_TIMERS:
-			return ErrTooManyTimers
-		case cajunv1.Limit_LIMIT_SIZE:
-			return ErrTooLarge
-		case cajunv1.Limit_LIMIT_KEY:
-			return ErrInvalidKey
-		case cajunv1.Limit_LIMIT_MEMORY:
-			return ErrMemoryFull
-		}
+	}
+	return nil
+}
+
+// limit returns the error of the exceeded limit, or nil.
+func (f *Failure) limit() error {
+	switch ExceededIn(f.Details).GetLimit() {
+	case cajunv1.Limit_LIMIT_MAILBOX:
+		return ErrMailboxFull
+	case cajunv1.Limit_LIMIT_MESSAGES:
+		return ErrTooManyMessages
+	case cajunv1.Limit_LIMIT_TIMERS:
+		return ErrTooManyTimers
+	case cajunv1.Limit_LIMIT_SIZE:
+		return ErrTooLarge
+	case cajunv1.Limit_LIMIT_KEY:
+		return ErrInvalidKey
+	case cajunv1.Limit_LIMIT_OVERLOAD:
+		return ErrOverloaded
+	case cajunv1.Limit_LIMIT_MEMORY:
+		return ErrMemoryFull
 	}
 	return nil
 }

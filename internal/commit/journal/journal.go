@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/backlog"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -72,6 +73,16 @@ type lane struct {
 	overdue []*entry
 	// running is the number of store transactions.
 	running int
+	// backlog has the commits that wait or are being written. It has a lock of its own.
+	backlog backlog.Backlog
+}
+
+// Backlogs returns the unfinished commits and loads of each partition of the store. Commits with statements of the program are left out.
+func (j *Journal) Backlogs() (commits, loads []*backlog.Backlog) {
+	for i := range j.loading.backlogs {
+		commits, loads = append(commits, &j.lanes[i].backlog), append(loads, &j.loading.backlogs[i])
+	}
+	return commits, loads
 }
 
 // Sessions tells which sessions have ended for good, so that actors can forget their calls. Every commit calls its
@@ -169,7 +180,10 @@ func (j *Journal) write(commits []state.Commit, overdue bool) error {
 		j.tasks.Go(func() { j.drain(l) })
 	}
 	j.mu.Unlock()
-	return <-e.done
+	began := l.backlog.Begin()
+	err := <-e.done
+	l.backlog.End(began, err == nil)
+	return err
 }
 
 // drain writes batches until the lane is empty.

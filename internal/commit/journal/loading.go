@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/backlog"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -19,12 +20,13 @@ const (
 // loading bounds and counts the loads of a journal.
 type loading struct {
 	// slots has a channel for each partition of the store, with a token for each load that the store has.
-	slots []chan struct{}
-	count atomic.Int64
+	slots    []chan struct{}
+	backlogs []backlog.Backlog
+	count    atomic.Int64
 }
 
 func newLoading(partitions int) *loading {
-	l := new(loading)
+	l := &loading{backlogs: make([]backlog.Backlog, partitions)}
 	for range partitions {
 		l.slots = append(l.slots, make(chan struct{}, maxLoads))
 	}
@@ -35,10 +37,13 @@ func newLoading(partitions int) *loading {
 func (j *Journal) Loading() int { return int(j.loading.count.Load()) }
 
 // read reads an actor when its partition has room for a load. If ctx ends before, the store is not asked.
-func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (state.Snapshot, error) {
+func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (_ state.Snapshot, err error) {
 	j.loading.count.Add(1)
 	defer j.loading.count.Add(-1)
-	slots := j.loading.slots[j.store.Limits().Partition(id.Shard)]
+	partition := j.store.Limits().Partition(id.Shard)
+	slots, waiting := j.loading.slots[partition], &j.loading.backlogs[partition]
+	began := waiting.Begin()
+	defer func() { waiting.End(began, err == nil) }()
 	select {
 	case slots <- struct{}{}:
 		defer func() { <-slots }()

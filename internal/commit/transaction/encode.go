@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"errors"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -79,11 +80,14 @@ type Changes struct {
 	Statements []state.Statement
 	// Retry is true if the whole transaction must be retried.
 	Retry bool
+	// Waited is how long the call and those of its handler have waited for their actors. NodeWait is how long work waits on their nodes.
+	Waited, NodeWait time.Duration
 }
 
 // EncodeReply returns the message for a reply with its encoded payload.
 func EncodeReply(r Changes, payload []byte) ([]byte, error) {
-	m := &linkv1.JoinedResponse{Payload: payload, Retry: r.Retry, Parts: make([]*linkv1.TransactionPart, len(r.Parts))}
+	m := &linkv1.JoinedResponse{Payload: payload, Retry: r.Retry, Parts: make([]*linkv1.TransactionPart, len(r.Parts)),
+		WaitedMillis: uint32(r.Waited.Milliseconds()), NodeWaitMillis: uint32(r.NodeWait.Milliseconds())}
 	for i := range r.Parts {
 		m.Parts[i] = r.Parts[i].message()
 	}
@@ -108,7 +112,8 @@ func DecodeReply(b []byte) (r Changes, payload []byte, err error) {
 	if err := proto.Unmarshal(b, m); err != nil {
 		return r, nil, err
 	}
-	r = Changes{Retry: m.GetRetry(), Parts: make([]Part, len(m.GetParts()))}
+	r = Changes{Retry: m.GetRetry(), Parts: make([]Part, len(m.GetParts())),
+		Waited: time.Duration(m.GetWaitedMillis()) * time.Millisecond, NodeWait: time.Duration(m.GetNodeWaitMillis()) * time.Millisecond}
 	for i, p := range m.GetParts() {
 		if r.Parts[i], err = partOf(p); err != nil {
 			return r, nil, err

@@ -75,6 +75,13 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	case <-s.ctx.Done():
 		return nil, errStopped
 	}
+	if r.method.Admit != nil {
+		defer r.method.Admit(s.ctx)()
+		if s.ctx.Err() != nil {
+			<-p.Places.steps
+			return nil, errStopped
+		}
+	}
 	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
 	timeout := cmp.Or(time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
 	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(s.ctx, headers)), timeout)

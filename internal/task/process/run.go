@@ -23,6 +23,8 @@ type Method struct {
 	Run  func(b *Branch, req proto.Message) error
 	// Metrics is nil without metrics.
 	Metrics *telemetry.ProcessCounters
+	// Admit waits until the node has room for a step, or ctx ends. The result is called after the step. Admit may be nil.
+	Admit func(ctx context.Context) (end func())
 
 	// needsErrors is true after a run could not end, because its code has waited for a goroutine that a step has ended.
 	needsErrors atomic.Bool

@@ -1,0 +1,283 @@
+package admission
+
+import (
+	"container/heap"
+	"context"
+	"maps"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// A Lane admits the new work of one method.
+type Lane struct {
+	gate         *Gate
+	kind, method string
+	// refuses is true while the lane checks calls on arrival. handling counts the handlers that run.
+	refuses  atomic.Bool
+	handling atomic.Int32
+
+	mu sync.Mutex
+	// limit bounds running. waiting counts the work in the queues, and next is the queue whose turn it is.
+	limit, running, waiting int
+	queues                  [queues]queue
+	next                    int
+	entered                 uint64
+	// adjusted is the latest change of the limit, and ended counts the work that has ended since then.
+	adjusted   time.Time
+	ended      int
+	bottleneck Bottleneck
+	// weight measures what the work asks of the state store.
+	weight rate
+	usual  usual
+	called calledWaits
+	// refused counts the refused calls. lastRefusal is the time of the latest one, and lastReason its bottleneck. lastFull is that of
+	// the latest one with another reason than Mailbox.
+	refused               map[Bottleneck]uint64
+	lastRefusal, lastFull time.Time
+	lastReason            Bottleneck
+}
+
+// Work is something that wants to begin.
+type Work struct {
+	Arrived time.Time
+	// Deadline is when its caller stops waiting. Work without one is never refused.
+	Deadline time.Time
+	// Behind is the number of calls that wait behind it for the same actor.
+	Behind int
+}
+
+func (w *Work) timeout() time.Duration {
+	if w.Deadline.IsZero() {
+		return maxTimeout
+	}
+	return w.Deadline.Sub(w.Arrived)
+}
+
+// An Owner has work that waits.
+type Owner interface {
+	// Decided is called when the work is admitted or refused. It must not block.
+	Decided()
+}
+
+// An Entry is work in a lane. Call Leave in the end, whatever its state is. Leave, Refusal, Stores and the methods for the handler also work if it is nil.
+type Entry struct {
+	Work
+	lane  *Lane
+	owner Owner
+	state atomic.Int32
+	// due and number are its place in the order of its queue, and index is its present place.
+	due    time.Time
+	number uint64
+	index  int
+	// admitted is when it was admitted, and refusal why it was not.
+	admitted time.Time
+	refusal  *Refusal
+	// handled is the time of its handler in nanoseconds, and size the number of bytes that it stores.
+	handled, size atomic.Int64
+	// nodeWait is the longest wait that other nodes have reported to it. The lane's mutex guards it.
+	nodeWait time.Duration
+	// decidedNext links the entries whose owners have to be told.
+	decidedNext *Entry
+}
+
+// The states of an entry.
+const (
+	waiting int32 = iota
+	running
+	refused
+	left
+)
+
+// Enter adds work that could begin now. If the entry waits, the owner is told later. Enter tells no owner itself.
+func (l *Lane) Enter(w Work, owner Owner) *Entry {
+	e, now := &Entry{Work: w, lane: l, owner: owner}, time.Now()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.forgetLimit(now)
+	switch {
+	case l.isTooLateInMailbox(w, now):
+		e.refusal = l.newRefusal(Mailbox, now.Sub(w.Arrived), now)
+		e.state.Store(refused)
+	case l.waiting == 0 && l.running < l.limit:
+		l.admit(e, now)
+	case l.waiting >= maxWaiting && e.sort() != certain:
+		l.refuse(e, now)
+	default:
+		l.entered++
+		if e.number, e.due = l.entered, w.Deadline; e.due.IsZero() {
+			e.due = w.Arrived
+		}
+		heap.Push(&l.queues[e.sort()], e)
+		if l.waiting++; l.waiting == 1 {
+			l.gate.waits.Ring()
+		}
+	}
+	return e
+}
+
+// Wait is Enter for work that has a goroutine. It returns when the entry waits no more, or ctx has ended.
+func (l *Lane) Wait(ctx context.Context, w Work) *Entry {
+	decided := make(signal, 1)
+	e := l.Enter(w, decided)
+	if e.Waits() {
+		select {
+		case <-decided:
+		case <-ctx.Done():
+		}
+	}
+	return e
+}
+
+// signal is an Owner that gets a value.
+type signal chan struct{}
+
+// Decided implements Owner.
+func (s signal) Decided() { s <- struct{}{} }
+
+// Waits reports whether the entry is neither admitted nor refused yet.
+func (e *Entry) Waits() bool { return e.state.Load() == waiting }
+
+// Refusal returns why the entry was refused, or nil.
+func (e *Entry) Refusal() *Refusal {
+	if e == nil || e.state.Load() != refused {
+		return nil
+	}
+	return e.refusal
+}
+
+// Force admits work that waits, above the limit, because running work needs it. Its owner is not told.
+func (e *Entry) Force() {
+	l := e.lane
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if e.Waits() {
+		l.remove(e)
+		l.admit(e, time.Now())
+	}
+}
+
+// BeginHandler notes that the program's code runs for the entry. Pass the result to EndHandler.
+func (e *Entry) BeginHandler() (began time.Time) {
+	if e == nil {
+		return began
+	}
+	e.lane.handling.Add(1)
+	return time.Now()
+}
+
+// EndHandler notes that this code has returned.
+func (e *Entry) EndHandler(began time.Time) {
+	if e != nil {
+		e.lane.handling.Add(-1)
+		e.handled.Add(int64(time.Since(began)))
+	}
+}
+
+// Stores notes how many bytes the work stores.
+func (e *Entry) Stores(bytes int) {
+	if e != nil {
+		e.size.Store(int64(bytes))
+	}
+}
+
+// ShortWait is the wait below which WaitedFor need not be called.
+const ShortWait = time.Millisecond
+
+// WaitedFor notes how long a call of the work has waited for an actor, which is any number that identifies it. nodeWait is the NodeWait of
+// that actor's node.
+func (e *Entry) WaitedFor(actor uint64, wait, nodeWait time.Duration) {
+	e.lane.mu.Lock()
+	defer e.lane.mu.Unlock()
+	e.lane.called.add(actor, wait)
+	e.nodeWait = max(e.nodeWait, nodeWait)
+}
+
+// bytesPerCommit is about how many bytes cost the state store as much as one more commit.
+const bytesPerCommit = 4 << 10
+
+// Leave ends the entry, and admits the next work. It tells the owners of other entries, so the caller must hold none of their locks.
+// Further calls do nothing.
+func (e *Entry) Leave() {
+	if e == nil || e.state.Load() == left {
+		return
+	}
+	l, now := e.lane, time.Now()
+	l.mu.Lock()
+	switch e.state.Swap(left) {
+	case waiting:
+		l.remove(e)
+	case running:
+		l.running--
+		l.ended++
+		l.called.end(e.nodeWait)
+		l.weight.add(1+float64(e.size.Load())/bytesPerCommit, now)
+		l.usual.add(e, now.Sub(e.admitted))
+	}
+	decided := l.decide(now)
+	l.mu.Unlock()
+	decided.notify()
+}
+
+func (l *Lane) admit(e *Entry, now time.Time) {
+	l.running++
+	e.admitted = now
+	e.state.Store(running)
+}
+
+func (l *Lane) remove(e *Entry) {
+	heap.Remove(&l.queues[e.sort()], e.index)
+	l.waiting--
+}
+
+// decide refuses the work that has waited too long, and admits work up to the limit. It returns these entries. The caller holds l.mu.
+func (l *Lane) decide(now time.Time) (first *Entry) {
+	last := &first
+	for idle := 0; idle < queues && l.waiting > 0; l.next = (l.next + 1) % queues {
+		q := &l.queues[l.next]
+		for q.Len() > 0 && l.isTooLate(q.entries[0], now) {
+			e := q.entries[0]
+			l.remove(e)
+			l.refuse(e, now)
+			*last, last = e, &e.decidedNext
+		}
+		if idle++; q.Len() > 0 && l.running < l.limit {
+			e := q.entries[0]
+			l.remove(e)
+			l.admit(e, now)
+			q.admitted.add(1, now)
+			*last, last, idle = e, &e.decidedNext, 0
+		}
+	}
+	return first
+}
+
+// notify tells the owners of the entries that decide has returned.
+func (e *Entry) notify() {
+	for e != nil {
+		next := e.decidedNext
+		e.decidedNext = nil
+		e.owner.Decided()
+		e = next
+	}
+}
+
+// Status returns what the lane does now.
+func (l *Lane) Status() Status {
+	now := time.Now()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s := Status{Kind: l.kind, Method: l.method, Limit: l.limit, Running: l.running, Waiting: l.waiting, Refused: maps.Clone(l.refused),
+		Overloaded: now.Sub(l.lastRefusal) < overloadPeriod}
+	if s.Overloaded {
+		s.Bottleneck = l.lastReason
+	} else if l.waiting > 0 {
+		s.Bottleneck = l.bottleneck
+	}
+	for i := range l.queues {
+		if q := &l.queues[i]; q.Len() > 0 {
+			s.LongestWait = max(s.LongestWait, now.Sub(q.entries[0].Arrived))
+		}
+	}
+	return s
+}

@@ -1,0 +1,150 @@
+package admission
+
+import (
+	"runtime"
+	"runtime/metrics"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/backlog"
+)
+
+// A Bottleneck is what running work waits for, so that new work has to wait, too.
+type Bottleneck string
+
+// The values appear in metrics, errors and the console.
+const (
+	Processor Bottleneck = "processor"
+	Commits   Bottleneck = "commits"
+	Loads     Bottleneck = "loads"
+	// Actors are the actors that transactions call, and Nodes the other nodes that have them.
+	Actors Bottleneck = "actors"
+	Nodes  Bottleneck = "nodes"
+	// Mailbox is the actor of the refused call itself.
+	Mailbox Bottleneck = "mailbox"
+)
+
+// Bottlenecks returns all values.
+func Bottlenecks() []Bottleneck {
+	return []Bottleneck{Processor, Commits, Loads, Actors, Nodes, Mailbox}
+}
+
+// Explain returns a clause for errors and operators.
+func (b Bottleneck) Explain() string {
+	switch b {
+	case Processor:
+		return "work waits for a processor"
+	case Commits:
+		return "commits wait for the state store"
+	case Loads:
+		return "actors wait to be loaded from the state store"
+	case Actors:
+		return "transactions wait for the actors that they call"
+	case Nodes:
+		return "transactions call other nodes that are overloaded"
+	case Mailbox:
+		return "too many calls wait for one actor"
+	}
+	return "the limit is still rising"
+}
+
+// Processors measures the demand for processors.
+type Processors interface {
+	// Demand returns how long a goroutine waits for a processor, and how many goroutines wait or run.
+	Demand() (wait time.Duration, goroutines int)
+}
+
+// scheduler implements Processors.
+type scheduler struct{}
+
+// Demand implements Processors. It waits for a processor once.
+func (scheduler) Demand() (time.Duration, int) {
+	began := time.Now()
+	runtime.Gosched()
+	wait := time.Since(began)
+	if wait < shortestStep {
+		return wait, runtime.GOMAXPROCS(0)
+	}
+	runnable := []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
+	metrics.Read(runnable)
+	return wait, int(runnable[0].Value.Uint64()) + runtime.GOMAXPROCS(0)
+}
+
+// pressure is one measurement of a node.
+type pressure struct {
+	now time.Time
+	// processor is the wait for a processor, and demand the number of goroutines that want one.
+	processor time.Duration
+	demand    int
+	commits   requests
+	loads     requests
+	// timeout is the shortest usual timeout of the lanes that have work. It decides which waits are too long.
+	timeout time.Duration
+	// heaviest is the weight per second of the lane that asks most of the state store.
+	heaviest float64
+}
+
+// requests describes one sort of requests to the state store.
+type requests struct {
+	present, fastest time.Duration
+	backlog          *backlog.Backlog
+}
+
+// queued returns the part of a request's time that other requests cause.
+func (r requests) queued() time.Duration { return max(0, r.present-r.fastest*3/2) }
+
+// storeWait returns the requests of the partition with the shortest wait. A single slow database must not stop the work of the others.
+func storeWait(partitions []*backlog.Backlog) (least requests) {
+	for i, b := range partitions {
+		r := requests{backlog: b}
+		if r.present, r.fastest = b.Durations(); i == 0 || r.queued() < least.queued() {
+			least = r
+		}
+	}
+	return least
+}
+
+// The waits that count as too long follow from the timeout of the callers, within these bounds. Shorter waits would make commits
+// small, and longer ones would delay leases and hand-overs.
+const (
+	shortTimeout = 200 * time.Millisecond
+	longTimeout  = 2 * time.Second
+)
+
+// measure returns the present pressure.
+func (g *Gate) measure() *pressure {
+	p := &pressure{timeout: longTimeout}
+	p.processor, p.demand = g.Processors.Demand()
+	if earlier := g.pressure.Load(); earlier != nil { // a single wait depends on chance
+		p.processor = (p.processor + earlier.processor) / 2
+	}
+	p.now, p.commits, p.loads = time.Now(), storeWait(g.Commits), storeWait(g.Loads)
+	for _, l := range g.all() {
+		l.mu.Lock()
+		if l.running > 0 && l.usual.timeout > 0 {
+			p.timeout = min(p.timeout, max(l.usual.timeout, shortTimeout))
+		}
+		p.heaviest = max(p.heaviest, l.weight.perSecond(p.now))
+		l.mu.Unlock()
+	}
+	return p
+}
+
+// longest returns the longest wait. A change of a limit needs about this time to show.
+func (p *pressure) longest() time.Duration {
+	return max(p.processor, p.commits.present, p.loads.present)
+}
+
+// processorTarget is the wait for a processor above which limits fall. Work waits for one several times.
+func (p *pressure) processorTarget() time.Duration {
+	return min(max(p.timeout/20, 20*time.Millisecond), 50*time.Millisecond)
+}
+
+// nodeWait returns the longest wait of the node as one for the state store.
+func (p *pressure) nodeWait() time.Duration {
+	return max(p.commits.queued(), p.loads.queued(), p.processor*(p.timeout/4/time.Millisecond)/(p.processorTarget()/time.Millisecond))
+}
+
+// ratio returns the wait of these requests as a multiple of the wait above which limits fall.
+func (p *pressure) ratio(r requests) float64 {
+	return float64(r.queued()) / float64(max(p.timeout/4-r.fastest, r.fastest))
+}

@@ -1,0 +1,69 @@
+package admission
+
+import "time"
+
+// A lane has one queue for each sort of work. They take turns, so that none starves the others.
+const (
+	// hasty has calls with a timeout of up to hastyTimeout, and patient the other calls.
+	hasty = iota
+	patient
+	// certain has the work that is never refused.
+	certain
+	queues
+)
+
+const (
+	hastyTimeout = 5 * time.Second
+	// maxTimeout takes the place of longer timeouts, and of none.
+	maxTimeout = time.Minute
+)
+
+// sort returns the queue for work.
+func (w *Work) sort() int {
+	switch {
+	case w.Deadline.IsZero():
+		return certain
+	case w.timeout() <= hastyTimeout:
+		return hasty
+	}
+	return patient
+}
+
+// queue has waiting work, with the earliest deadline first. It implements heap.Interface.
+type queue struct {
+	entries []*Entry
+	// admitted is the rate at which work has left the queue to run.
+	admitted rate
+}
+
+// Len, Less, Swap, Push and Pop implement heap.Interface.
+func (q *queue) Len() int { return len(q.entries) }
+
+func (q *queue) Less(i, j int) bool {
+	a, b := q.entries[i], q.entries[j]
+	if a.due.Equal(b.due) {
+		return a.number < b.number
+	}
+	return a.due.Before(b.due)
+}
+
+func (q *queue) Swap(i, j int) {
+	q.entries[i], q.entries[j] = q.entries[j], q.entries[i]
+	q.entries[i].index, q.entries[j].index = i, j
+}
+
+func (q *queue) Push(x any) {
+	e := x.(*Entry)
+	e.index = len(q.entries)
+	q.entries = append(q.entries, e)
+}
+
+func (q *queue) Pop() any {
+	last := len(q.entries) - 1
+	e := q.entries[last]
+	q.entries[last] = nil
+	if q.entries = q.entries[:last]; last == 0 && cap(q.entries) > firstLimit {
+		q.entries = nil
+	}
+	return e
+}

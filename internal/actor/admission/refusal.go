@@ -1,0 +1,106 @@
+package admission
+
+import (
+	"cmp"
+	"time"
+)
+
+// This file decides which calls are refused.
+
+// A Refusal says why a call does not begin.
+type Refusal struct {
+	Bottleneck Bottleneck
+	// RetryAfter is about the time until the work that waits now has begun.
+	RetryAfter time.Duration
+}
+
+const (
+	// maxWaiting bounds the calls that wait in one lane. Each of them is the first of its actor.
+	maxWaiting = 1 << 18
+	// overloadPeriod is how long a lane counts as overloaded after a refusal.
+	overloadPeriod = time.Second
+	// maxReserve bounds the part of its time that a call must have left for chance.
+	maxReserve = time.Second
+	// leastRetry and mostRetry bound RetryAfter.
+	leastRetry = 250 * time.Millisecond
+	mostRetry  = 30 * time.Second
+	// DeepMailbox is the number of waiting calls from which a mailbox passes over calls that have too little time left.
+	DeepMailbox = 8
+)
+
+// Refuses reports whether Check may refuse a call. It takes no lock.
+func (l *Lane) Refuses() bool { return l.refuses.Load() }
+
+// Check returns a refusal if the lane is overloaded, and a call that arrives now would wait too long.
+func (l *Lane) Check(w Work) *Refusal {
+	if !l.Refuses() {
+		return nil
+	}
+	now := time.Now()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.isFull(now) {
+		l.refuses.Store(false)
+		return nil
+	}
+	q, timeout := &l.queues[w.sort()], w.timeout()
+	// Many calls end with one commit, so the queue must have enough to take their places.
+	if w.sort() == certain || q.Len() <= l.limit/2 {
+		return nil
+	}
+	// The queue of an overloaded lane is always full. So it is kept short, unless the callers have much time.
+	if wait := q.expectedWait(now); wait > max(timeout/5, timeout-2*maxReserve-l.usual.total) {
+		return l.newRefusal(l.reason(), wait, now)
+	}
+	return nil
+}
+
+// expectedWait returns the wait of work that enters the queue now.
+func (q *queue) expectedWait(now time.Time) time.Duration {
+	return time.Duration(float64(q.Len()) / max(q.admitted.perSecond(now), 1) * float64(time.Second))
+}
+
+// isTooLate reports whether a call that waits in the lane has too little time left. The caller holds l.mu.
+func (l *Lane) isTooLate(e *Entry, now time.Time) bool {
+	if e.Deadline.IsZero() {
+		return false
+	}
+	reserve := l.reserve(e.Work)
+	if l.isFull(now) {
+		reserve = max(reserve, min(e.timeout()/3, maxReserve))
+	}
+	// The refusal must help another call, or else it only comes before the deadline.
+	return e.Deadline.Sub(now) < reserve && (l.waiting > 1 || l.running >= l.limit)
+}
+
+// reserve returns the time that a call must have left when it begins. It is at most half of its timeout.
+func (l *Lane) reserve(w Work) time.Duration {
+	return min(max(l.usual.total*3/2, min(w.timeout()/10, maxReserve)), w.timeout()/2)
+}
+
+// isTooLateInMailbox reports whether a call has waited for its actor until too little of its time is left, and many others wait behind it.
+// Without this rule, each call of a busy actor would begin just before its deadline. The caller holds l.mu.
+func (l *Lane) isTooLateInMailbox(w Work, now time.Time) bool {
+	return w.Behind >= DeepMailbox && l.usual.samples == enoughSamples && !w.Deadline.IsZero() && w.Deadline.Sub(now) < l.reserve(w)
+}
+
+// refuse refuses an entry that is in no queue, and makes the lane check further calls on arrival. The caller holds l.mu.
+func (l *Lane) refuse(e *Entry, now time.Time) {
+	e.refusal = l.newRefusal(l.reason(), l.queues[e.sort()].expectedWait(now), now)
+	e.state.Store(refused)
+	l.refuses.Store(true)
+}
+
+func (l *Lane) newRefusal(b Bottleneck, wait time.Duration, now time.Time) *Refusal {
+	l.refused[b]++
+	if l.lastRefusal, l.lastReason = now, b; b != Mailbox {
+		l.lastFull = now
+	}
+	return &Refusal{Bottleneck: b, RetryAfter: min(max(wait, leastRetry), mostRetry)}
+}
+
+// reason returns the bottleneck of a refusal. Without a known one, the node has not had the time to raise the limit.
+func (l *Lane) reason() Bottleneck { return cmp.Or(l.bottleneck, Processor) }
+
+// isFull reports whether the lane itself has refused a call lately. The refusals of one busy actor do not count.
+func (l *Lane) isFull(now time.Time) bool { return now.Sub(l.lastFull) < overloadPeriod }

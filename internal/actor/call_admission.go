@@ -1,0 +1,154 @@
+package actor
+
+import (
+	"time"
+
+	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file lets new calls wait until the node has room for them. Package admission decides that. A call waits in the mailbox of its
+// actor, and enters the lane of its method only when it is next. So the calls of a busy actor take no places from other actors.
+
+// isNewWork reports whether a call that has just arrived needs an admission. Running work and operators need none.
+func (c *call) isNewWork() bool {
+	switch c.task.Kind {
+	case link.TaskCall, link.TaskDeliver, link.TaskAccept, link.TaskSchedule, link.TaskScheduleCalendar:
+		return !c.nested && !c.awaited && c.transaction == nil && c.attempt == 0 && c.method.lane != nil
+	}
+	return false
+}
+
+// work describes a call for its lane. A call is not refused if nobody would learn that, if it is stored, or if it may have run.
+func (c *call) work() admission.Work {
+	if c.isSent() || c.repeat {
+		return admission.Work{Arrived: c.began}
+	}
+	return admission.Work{Arrived: c.began, Deadline: c.turn.deadline}
+}
+
+// isSent reports whether the sender of a call has gone on without a reply. Its later calls must not overtake this one.
+func (c *call) isSent() bool { return c.isMessage || c.waiter == nil && c.peer == nil }
+
+// isQuick reports whether the turn of a call costs less than its refusal, if the actor is in memory.
+func (c *call) isQuick() bool { return c.storesNothing && c.method.inline.isQuick() }
+
+// refuseOnArrival returns the failure of a new call that would wait too long, or nil.
+func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
+	if !c.method.lane.Refuses() {
+		return nil
+	}
+	if c.isQuick() {
+		s.mu.Lock()
+		_, isInMemory := s.actors[key]
+		s.mu.Unlock()
+		if isInMemory {
+			return nil
+		}
+	}
+	return s.node.overloaded(c.method.lane.Check(c.work()))
+}
+
+// overloaded returns the failure for a refusal, which may be nil.
+func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
+	if r == nil {
+		return nil
+	}
+	return rpc.Overloaded(n.Node, r.Bottleneck.Explain(), r.RetryAfter)
+}
+
+// needsAdmission reports whether a call has to wait unless its lane admits it. Only the activation's own goroutine calls it.
+func (a *activation) needsAdmission(c *call) bool {
+	return c.isNew && !(c.isQuick() && a.actor != nil) && !c.isWithdrawn()
+}
+
+// takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The
+// caller holds a.mu.
+func (a *activation) takeAdmitted() *call {
+	first := a.head
+	if !a.needsAdmission(first) {
+		return a.takeNext()
+	}
+	if first.entry == nil {
+		w := first.work()
+		w.Behind = int(a.queued) - 1
+		first.entry = first.method.lane.Enter(w, (*mailboxOwner)(a))
+	}
+	if !first.entry.Waits() {
+		return a.takeNext()
+	}
+	return a.takeRunningWork()
+}
+
+// takeRunningWork removes the first call that needs no admission from a mailbox whose first call waits for one. It overtakes calls
+// whose callers wait, because those have no order with it. An earlier message goes first, without an admission.
+func (a *activation) takeRunningWork() *call {
+	var sent, beforeSent, before *call
+	for c := a.head; c != nil; before, c = c, c.next {
+		switch {
+		case !a.needsAdmission(c) && (sent == nil || c.isWithdrawn()):
+			a.unlink(c, before)
+			return c
+		case !c.isNew:
+			if a.unlink(sent, beforeSent); sent.entry != nil {
+				sent.entry.Force()
+			}
+			sent.isNew = false
+			return sent
+		case sent == nil && c.isSent():
+			sent, beforeSent = c, before
+		}
+	}
+	return nil
+}
+
+// handleAdmitted is handle for a call with an entry, whose lane measures the handler.
+func (c *call) handleAdmitted() rpc.Result {
+	defer c.entry.EndHandler(c.entry.BeginHandler())
+	return c.handle()
+}
+
+// mailboxOwner is an activation as the admission.Owner of its first call.
+type mailboxOwner activation
+
+// Decided implements admission.Owner.
+func (o *mailboxOwner) Decided() {
+	a := (*activation)(o)
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.wake(false)
+}
+
+// refuse answers a call that its lane has refused.
+func (c *call) refuse(r *admission.Refusal) {
+	a := c.activation
+	if a.actor == nil && a.durable == nil {
+		a.leaveUnlessUsed()
+	}
+	if !c.start() {
+		c.skipWithdrawn()
+		return
+	}
+	joined, attempts := c.detach(), uint32(1)
+	for j := joined; j != nil; j = j.next {
+		if j.peer == c.peer && j.CallID.Key == "" {
+			attempts++
+		}
+	}
+	fail := a.shard.node.overloaded(r)
+	if attempts > 1 {
+		fail.RefusesAttempts(attempts)
+	}
+	c.send(joined, rpc.Failed(fail))
+}
+
+// isHopeless reports whether the call of a transaction has waited until little of its time is left. In a deep mailbox, other calls go
+// first then. Otherwise each transaction would get the actor just before its deadline, and none would be stored.
+func (c *call) isHopeless(now time.Time) bool {
+	if now.IsZero() {
+		return false
+	}
+	left := c.turn.deadline.Sub(now)
+	return left > 0 && left < min(now.Sub(c.began)/3, time.Second)
+}

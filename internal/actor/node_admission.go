@@ -1,0 +1,77 @@
+package actor
+
+import (
+	"context"
+
+	"go.opentelemetry.io/otel/attribute"
+
+	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
+)
+
+// This file sets up the admission of new work on a node, and shows it to operators.
+
+// atomicallyMethod takes the place of a method's name for the functions of Atomically. They have no kind.
+const atomicallyMethod = "Atomically"
+
+// openGate gives each method of the node a lane.
+func (n *node) openGate() {
+	c := admission.Config{Overloaded: n.reportOverload}
+	if n.journal != nil {
+		c.Commits, c.Loads = n.journal.Backlogs()
+	}
+	n.gate = admission.NewGate(c)
+	n.functions = n.gate.NewLane("", atomicallyMethod)
+	for _, k := range n.Kinds {
+		for _, name := range k.MethodNames() {
+			m := k.methods[name]
+			if m.lane = n.gate.NewLane(k.spec.Name, name); m.process != nil {
+				m.process.Admit = func(ctx context.Context) func() { return admitStep(ctx, m.lane) }
+			}
+		}
+	}
+}
+
+// reportOverload tells operators that a lane refuses calls.
+func (n *node) reportOverload(s admission.Status) {
+	n.Logger.Warn("the node is overloaded, and refuses calls that it cannot finish in time", "bottleneck", string(s.Bottleneck),
+		"kind", s.Kind, "method", s.Method, "running", s.Running, "waiting", s.Waiting)
+}
+
+// Lanes returns the status of the lanes that have waiting work or are overloaded.
+func (n *node) Lanes() (busy []admission.Status) {
+	for _, s := range n.gate.Statuses() {
+		if s.Waiting > 0 || s.Overloaded {
+			busy = append(busy, s)
+		}
+	}
+	return busy
+}
+
+var (
+	workWaiting = telemetry.Metric{Name: "cajun.admission.waiting", Unit: "{call}", Type: telemetry.Sum,
+		Help: "Calls, messages, timers and steps that wait until this node has room for them."}
+	callsRefused = telemetry.Metric{Name: "cajun.admission.refused", Unit: "{call}", Type: telemetry.Counter,
+		Help: "Calls that this node has refused because it was overloaded."}
+)
+
+// bottleneckKey is the attribute with an admission.Bottleneck.
+const bottleneckKey = attribute.Key("cajun.bottleneck")
+
+// observeAdmission registers the values that are read from the lanes.
+func (n *node) observeAdmission() {
+	n.Metrics.Observe([]*telemetry.Metric{&workWaiting, &callsRefused}, func(yield func(telemetry.Sample)) {
+		waiting, refused := 0, make(map[admission.Bottleneck]uint64)
+		for _, s := range n.gate.Statuses() {
+			waiting += s.Waiting
+			for b, count := range s.Refused {
+				refused[b] += count
+			}
+		}
+		yield(telemetry.Sample{Metric: &workWaiting, Value: float64(waiting)})
+		for _, b := range admission.Bottlenecks() { // also with 0, so that a rate shows the first refusals
+			yield(telemetry.Sample{Metric: &callsRefused, Attributes: []attribute.KeyValue{bottleneckKey.String(string(b))},
+				Value: float64(refused[b])})
+		}
+	})
+}
