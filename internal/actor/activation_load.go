@@ -1,10 +1,12 @@
 package actor
 
 import (
+	"context"
 	"errors"
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -17,7 +19,10 @@ import (
 
 // load reads the actor's stored data, unless they are in memory. Actors without state need them only for stored
 // replies, messages and timers.
-func (a *activation) load() *rpc.Failure {
+func (a *activation) load() *rpc.Failure { return a.loadUntil(a.shard.ctx) }
+
+// loadUntil is load with a context that derives from that of the shard.
+func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	if a.durable != nil {
 		return nil
 	}
@@ -27,10 +32,13 @@ func (a *activation) load() *rpc.Failure {
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
 	n.workers.Yield(a)
-	j, err := a.shard.stored.Load(a.shard.ctx, a.self.key)
+	j, err := a.shard.stored.Load(ctx, a.self.key)
 	if err != nil {
 		if fenced := new(state.FencedError); errors.As(err, &fenced) {
 			n.Fenced(a.shard.id, a.shard.epoch)
+		}
+		if context.Cause(ctx) == errUnwanted {
+			return rpc.Interrupted(context.Canceled, guarantee.NotExecuted, "before the handler ran")
 		}
 		n.Logger.Error("an actor cannot be read from the state store", a.logFields("error", err)...)
 		if errors.Is(err, journal.ErrCorrupt) {

@@ -58,6 +58,8 @@ type call struct {
 	began time.Time
 	// loadFailure is the error of an actor that could not be loaded for the call.
 	loadFailure *rpc.Failure
+	// load is the load of the actor that must learn if the caller withdraws the call, or nil.
+	load atomic.Pointer[loadWatch]
 	*callExtras
 
 	replyTo
@@ -170,7 +172,15 @@ func (c *call) setTask(task link.Task) {
 func (c *call) start() bool { return c.state.CompareAndSwap(callQueued, callStarted) }
 
 // withdraw cancels the call before its turn. It returns false if the turn has started.
-func (c *call) withdraw() bool { return c.state.CompareAndSwap(callQueued, callWithdrawn) }
+func (c *call) withdraw() bool {
+	if !c.state.CompareAndSwap(callQueued, callWithdrawn) {
+		return false
+	}
+	if w := c.load.Load(); w != nil {
+		w.review()
+	}
+	return true
+}
 
 // isWithdrawn reports whether the caller has withdrawn the call before its turn.
 func (c *call) isWithdrawn() bool { return c.state.Load() == callWithdrawn }

@@ -182,8 +182,8 @@ func (a *activation) messageBefore(c *call) uint64 {
 	if c.skipsHandler || a.lock != nil {
 		return 0 // no handler runs, or the actor is locked by the transaction of the call
 	}
-	if a.durable == nil && c.needsStore() && c.admit(time.Now()) == nil {
-		c.loadFailure = a.load()
+	if a.durable == nil && c.needsStore() && !c.isWithdrawn() && c.admit(time.Now()) == nil {
+		c.loadFailure = a.loadForCallers()
 	}
 	if a.markFirstMessages(); a.durable == nil || a.durable.accepted.Load() == 0 {
 		return 0
