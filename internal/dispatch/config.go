@@ -18,9 +18,9 @@ import (
 
 // Indexes finds out if an index contains all stored actors.
 type Indexes interface {
-	// While calls read if an index is complete. It returns complete if the index was complete during the whole call, so
+	// While calls read, see refresh.Refresher.While. It returns complete if the index was complete during the whole call, so
 	// that no actor is missing in the result of read. Otherwise done of all shards are in the index.
-	While(ctx context.Context, kind, index string, read func(context.Context) error) (
+	While(ctx context.Context, kind, index string, read func(witness *state.Witness, isComplete func() bool) error) (
 		complete bool, done, shards int, err error)
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/state"
 )
 
 // ErrNoStore is returned by nodes without a state store.
@@ -18,51 +19,73 @@ var ErrNoHost = errors.New("cajun: no live node hosts the kind with stored state
 // maxReads is how often While calls a function at most.
 const maxReads = 3
 
-// While calls read if an index is complete. It returns complete if the index was complete during the whole call. The
-// results of read are then complete, and otherwise they may lack actors. If the index became incomplete and complete
-// again meanwhile, While calls read again. Of all shards, done were added to the index.
-func (r *Refresher) While(ctx context.Context, identity, index string, read func(context.Context) error) (
-	complete bool, done, shards int, err error,
-) {
-	since, complete, done, shards, err := r.since(ctx, identity, index)
-	for range maxReads {
-		if err != nil || !complete {
-			return false, done, shards, err
-		}
-		if err := read(ctx); err != nil {
-			return false, done, shards, err
-		}
-		before := since
-		if since, complete, done, shards, err = r.since(ctx, identity, index); since == before {
-			return complete && err == nil, done, shards, err
-		}
-	}
-	return false, done, shards, err
-}
+// A Read reads an index. It puts the witness into its state.Range. If it passes entries on before it returns, it must call isComplete
+// before the first one, and end if the result is false.
+type Read = func(witness *state.Witness, isComplete func() bool) error
 
-// since reports whether an index lists all actors of a kind, and returns the number of the pass that has completed it.
-// Of all shards, done were added to the index. The result is linearizable.
-func (r *Refresher) since(ctx context.Context, identity, index string) (pass uint64, complete bool, done, shards int,
-	err error) {
+// While calls read, unless an index is known to be incomplete. It returns complete if the index was complete during the whole call.
+// The results of read are then complete, and otherwise they may lack actors. If the index became incomplete and complete
+// again meanwhile, While calls read again. Of all shards, done were added to the index.
+//
+// While sends no request of its own if the index was complete at the last call, and the store confirms the witness.
+func (r *Refresher) While(ctx context.Context, identity, index string, read Read) (complete bool, done, shards int, err error) {
 	if r.State == nil {
-		return 0, false, 0, 0, ErrNoStore
+		return false, 0, 0, ErrNoStore
 	}
 	kind, known := r.Table.Kind(identity)
 	if !known {
-		return 0, false, 0, 0, fmt.Errorf("cajun: no node has ever hosted the kind %s", identity)
+		return false, 0, 0, fmt.Errorf("cajun: no node has ever hosted the kind %s", identity)
 	}
-	record, err := features.Load(ctx, r.State, kind.Identity)
-	if err != nil {
-		return 0, false, 0, kind.Shards, err
+	s := &status{refresher: r, feature: features.IndexFeature(index), record: features.Empty(kind.Identity)}
+	if latest, found := r.records.Load(kind.Identity); found {
+		s.record = latest.(features.Record)
 	}
-	feature := features.IndexFeature(index)
-	if pass, complete = record.Since(feature); complete {
-		return pass, true, kind.Shards, kind.Shards, nil
+	if _, complete := s.record.Since(s.feature); !complete {
+		s.load(ctx)
 	}
-	if record.IsRunning() && slices.Contains(record.Pass.GetFeatures(), feature) {
-		done = record.Done()
+	for range maxReads {
+		pass, complete := s.record.Since(s.feature)
+		if s.err != nil || !complete {
+			break
+		}
+		witness, isLost := s.record.Witness(), false
+		isComplete := func() bool {
+			if !isLost && !witness.Holds() {
+				s.load(ctx)
+				now, complete := s.record.Since(s.feature)
+				isLost = s.err != nil || !complete || now != pass
+			}
+			return !isLost
+		}
+		if err := read(witness, isComplete); err != nil {
+			return false, 0, kind.Shards, err
+		}
+		if isComplete() {
+			return true, kind.Shards, kind.Shards, nil
+		}
 	}
-	return 0, false, done, kind.Shards, nil
+	if s.record.IsRunning() && slices.Contains(s.record.Pass.GetFeatures(), s.feature) {
+		done = s.record.Done()
+	}
+	return false, done, kind.Shards, s.err
+}
+
+// status is what one call of While knows about an index.
+type status struct {
+	refresher *Refresher
+	feature   string
+	record    features.Record
+	// err is the error of load.
+	err error
+}
+
+// load reads the record, which is linearizable, and keeps it for later queries.
+func (s *status) load(ctx context.Context) {
+	record, err := features.Load(ctx, s.refresher.State, s.record.Identity)
+	if s.err = err; err == nil {
+		s.record = record
+		s.refresher.records.Store(record.Identity, record)
+	}
 }
 
 // Request starts a pass that activates all actors of a kind. It returns false if such a pass runs already. With again,

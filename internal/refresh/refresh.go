@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"slices"
+	"sync"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -60,6 +61,8 @@ type Refresher struct {
 	verified map[string]uint64
 	// retries has the times at which shards with failed actors are tried again.
 	retries map[state.Shard]time.Time
+	// records has the features.Record that a query has read last, by the identity of its kind. Nothing changes these records.
+	records sync.Map
 }
 
 // New returns a Refresher. Run starts it.

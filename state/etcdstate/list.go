@@ -90,6 +90,8 @@ type view struct {
 	store *Store
 	// revision is 0 before the first request.
 	revision int64
+	// witness is read with the first request. It may be nil.
+	witness *state.Witness
 }
 
 // read returns the keys of each range.
@@ -97,18 +99,30 @@ func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*pb.RangeResp
 	for i := range ranges {
 		clientv3.WithRev(v.revision)(&ranges[i])
 	}
-	resp, err := v.store.send(ctx, clientv3.OpTxn(nil, ranges, nil))
+	ops := ranges
+	if v.witness != nil {
+		ops = append(slices.Clip(ops), clientv3.OpGet(v.store.keys.record(v.witness.Actor), clientv3.WithKeysOnly()))
+	}
+	resp, err := v.store.send(ctx, clientv3.OpTxn(nil, ops, nil))
 	if err != nil {
 		return nil, err
 	}
 	if v.revision == 0 {
 		v.revision = resp.Header.Revision
 	}
-	found := make([]*pb.RangeResponse, len(ranges))
+	found := make([]*pb.RangeResponse, len(ops))
 	for i, r := range resp.Responses {
 		found[i] = r.GetResponseRange()
 	}
-	return found, nil
+	if v.witness != nil {
+		var record state.Snapshot
+		for _, kv := range found[len(ranges)].Kvs {
+			add(&record, "", kv)
+		}
+		v.witness.Report(record.Version)
+		v.witness = nil
+	}
+	return found[:len(ranges)], nil
 }
 
 // page reads the first keys of one range.
@@ -125,13 +139,16 @@ func (v *view) page(ctx context.Context, from, end string, limit int,
 // latest returns a view of the revision at its first request.
 func (s *Store) latest() *view { return &view{store: s} }
 
+// viewOf is latest for a range of an index.
+func (s *Store) viewOf(r state.Range) *view { return &view{store: s, witness: r.Witness} }
+
 // Find implements state.Store.
 func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
 	if err := s.refuse(r.Check()); err != nil {
 		return nil, err
 	}
 	for {
-		if list, err := s.latest().find(ctx, r); !errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
+		if list, err := s.viewOf(r).find(ctx, r); !errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
 			return list, err
 		}
 	}
@@ -330,7 +347,7 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 	if err := s.refuse(r.Check()); err != nil {
 		return err
 	}
-	v := s.latest()
+	v := s.viewOf(r)
 	for left := r.Limit; ; {
 		r.Limit = min(left, readPage)
 		page, err := v.find(ctx, r)
@@ -380,7 +397,7 @@ func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
 	if err := s.refuse(r.Check()); err != nil || from >= end {
 		return 0, err
 	}
-	counts, err := s.latest().count(ctx, from, end)
+	counts, err := s.viewOf(r).count(ctx, from, end)
 	if err != nil {
 		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)
 	}

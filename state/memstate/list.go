@@ -111,6 +111,9 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 }
 
 func (s *Store) findLocked(r state.Range) []state.Found {
+	if w := r.Witness; w != nil {
+		w.Report(cmp.Or(s.actors[w.Actor], new(actor)).version)
+	}
 	at := func(index string, p state.Position) indexEntry {
 		return indexEntry{state.Actor{Shard: state.Shard{Kind: r.Kind}, Key: p.Key},
 			state.IndexEntry{Index: index, Value: p.Value}}

@@ -17,15 +17,27 @@ import (
 // inRange selects the index entries of a state.Range.
 const inRange = `i.kind = $1::bytea and i.index = $2::bytea and (i.value, i.key) >= ($3::bytea, $4::bytea) and (i.value, i.key) < ($5::bytea, $6::bytea)`
 
+// witnessVersion is the version of the actor of a state.Witness. It is 0 without a witness.
+const witnessVersion = `coalesce((select version from {schema}.load_v4($7::bytea, $8::bigint, $9::bytea) where what = 1 and $9::bytea <> ''), 0)`
+
 const (
-	countEntries = `select count(*) from {schema}.index_entries i where ` + inRange
+	countEntries = `select ` + witnessVersion + `, count(*) from {schema}.index_entries i where ` + inRange
+	// findEntries has the witness in each row. For an empty range, it returns one row without an entry.
+	findEntries = `
+select ` + witnessVersion + `, f.value, f.shard, f.key
+from (select) one left join {schema}.find_v4($1::bytea, $2::bytea, $3::bytea, $4::bytea, $5::bytea, $6::bytea, $10::boolean, $11::bigint)
+  with ordinality f on true
+order by f.ordinality`
 	// readActors looks each actor up by its key, whatever the statistics say. See step 4 in migrations/NOTES.md.
+	// The first row has the witness, and no entry. A statement that calls load_v4 has no parallel plan, so the order stays.
 	readActors = `
-select i.value, i.shard, i.key, a.version, a.record,
-  (select r.value from {schema}.actor_rows r where r.kind = i.kind and r.shard = i.shard and r.key = i.key and r.name = $7::bytea)
-from (select * from {schema}.index_entries i where ` + inRange + ` order by i.value {order}, i.key {order} limit $8::bigint) i,
+select ` + witnessVersion + `, null::bytea, 0::bigint, null::bytea, 0::bigint, null::bytea, null::bytea
+union all (
+select 0, i.value, i.shard, i.key, a.version, a.record,
+  (select r.value from {schema}.actor_rows r where r.kind = i.kind and r.shard = i.shard and r.key = i.key and r.name = $10::bytea)
+from (select * from {schema}.index_entries i where ` + inRange + ` order by i.value {order}, i.key {order} limit $11::bigint) i,
   lateral (select a.version, a.record from {schema}.actors a where a.kind = i.kind and a.shard = i.shard and a.key = i.key offset 0) a
-order by i.value {order}, i.key {order}`
+order by i.value {order}, i.key {order})`
 )
 
 // readAhead is the size of a result up to which Read frees its connection before it calls yield.
@@ -44,7 +56,7 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 		order = "desc"
 	}
 	sql := inSchema(s.schema, strings.ReplaceAll(readActors, "{order}", order))
-	result := &reading{kind: r.Kind, row: row, yield: yield, most: readAhead}
+	result := &reading{kind: r.Kind, witness: r.Witness, row: row, yield: yield, most: readAhead}
 	if s.connections.Pool.Stat().MaxConns() == 1 {
 		result.most = math.MaxInt // commits need the only connection, so the whole result arrives first
 	}
@@ -83,6 +95,7 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 // reading passes the rows of readActors on.
 type reading struct {
 	kind, row  string
+	witness    *state.Witness
 	yield      func(state.FoundActor) bool
 	ahead      []state.FoundActor
 	most       int // the size of ahead from which it is yielded
@@ -95,8 +108,13 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 	for size := 0; rows.Next(); {
 		var a state.FoundActor
 		var value, key, row []byte
-		if err := rows.Scan(&value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
+		var witness uint64
+		if err := rows.Scan(&witness, &value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
 			return false, err
+		}
+		if key == nil {
+			report(r.witness, witness)
+			continue
 		}
 		if a.Value, a.Actor.Key, a.Actor.Shard.Kind = string(value), string(key), r.kind; row != nil {
 			a.Rows = []state.Row{{Name: r.row, Value: row}}
@@ -121,13 +139,22 @@ func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error)
 	if err := r.Check(); err != nil {
 		return 0, err
 	}
+	var witness uint64
 	err = readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
-		return c.QueryRow(ctx, inSchema(s.schema, countEntries), rangeArgs(r)...).Scan(&n)
+		return c.QueryRow(ctx, inSchema(s.schema, countEntries), rangeArgs(r)...).Scan(&witness, &n)
 	})
 	if err != nil {
 		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)
 	}
+	report(r.Witness, witness)
 	return n, nil
+}
+
+// report reports a version to a witness, which may be nil.
+func report(w *state.Witness, version uint64) {
+	if w != nil {
+		w.Report(version)
+	}
 }
 
 // readSlowly runs a request that can take long, when one of the connections for such requests is free.
@@ -140,11 +167,16 @@ func readSlowly(ctx context.Context, s *Store, do func(context.Context, *pgxpool
 	return s.connections.Ask(ctx, do)
 }
 
-// rangeArgs returns the arguments of inRange, which are also the first arguments of find_v4.
+// rangeArgs returns the arguments of inRange, which are also the first arguments of find_v4, and those of witnessVersion.
 func rangeArgs(r state.Range) []any {
 	end := []byte(r.To.Value)
 	if r.To == (state.Position{}) {
 		end = behind(state.MaxValueBytes)
 	}
-	return []any{[]byte(r.Kind), []byte(r.Index), []byte(r.From.Value), []byte(r.From.Key), end, []byte(r.To.Key)}
+	var witness state.Actor
+	if r.Witness != nil {
+		witness = r.Witness.Actor
+	}
+	return []any{[]byte(r.Kind), []byte(r.Index), []byte(r.From.Value), []byte(r.From.Key), end, []byte(r.To.Key),
+		[]byte(witness.Shard.Kind), int64(witness.Shard.Number), []byte(witness.Key)}
 }

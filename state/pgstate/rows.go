@@ -148,12 +148,20 @@ func scanEntry(row pgx.CollectableRow) (state.Entry, error) {
 	return state.Entry{Key: string(key), Agenda: state.Agenda{Due: due, Dead: uint32(dead)}}, err
 }
 
-func scanFound(row pgx.CollectableRow, kind string) (state.Found, error) {
+// scanFound reads the result of findEntries.
+func scanFound(rows pgx.Rows, r state.Range) ([]state.Found, error) {
+	var list []state.Found
+	var witness uint64
 	var value, key []byte
-	var shard uint32
-	err := row.Scan(&value, &shard, &key)
-	actor := state.Actor{Shard: state.Shard{Kind: kind, Number: shard}, Key: string(key)}
-	return state.Found{Value: string(value), Actor: actor}, err
+	var shard *uint32
+	_, err := pgx.ForEachRow(rows, []any{&witness, &value, &shard, &key}, func() error {
+		if report(r.Witness, witness); shard != nil {
+			actor := state.Actor{Shard: state.Shard{Kind: r.Kind, Number: *shard}, Key: string(key)}
+			list = append(list, state.Found{Value: string(value), Actor: actor})
+		}
+		return nil
+	})
+	return list, err
 }
 
 // scanStored reads the result of scan_v4.

@@ -36,9 +36,7 @@ select what, epoch::text, version, name, value from {schema}.load_v4($1::bytea, 
 		agenda: in(`
 select key, due, dead from {schema}.agenda_v4($1::bytea, $2::bigint, $3::bytea, $4::bigint)`),
 		agendaShards: in(`select shard from {schema}.agenda_shards_v4($1::bytea, $2::bigint, $3::bigint)`),
-		find: in(`
-select value, shard, key
-from {schema}.find_v4($1::bytea, $2::bytea, $3::bytea, $4::bytea, $5::bytea, $6::bytea, $7::boolean, $8::bigint)`),
+		find:         in(findEntries),
 		scan: in(`
 select key, version, name, value
 from {schema}.scan_v4($1::bytea, $2::bigint, $3::bytea, $4::bigint, $5::bigint)`),

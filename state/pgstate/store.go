@@ -155,8 +155,8 @@ func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limi
 
 // Find implements state.Store. It reads only the entries that it returns.
 func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	scan := func(row pgx.CollectableRow) (state.Found, error) { return scanFound(row, r.Kind) }
-	return query(ctx, s, r.Check(), fmt.Sprintf("index %s of %s could not be read", r.Index, r.Kind), pgclient.All(scan),
+	scan := func(rows pgx.Rows) ([]state.Found, error) { return scanFound(rows, r) }
+	return query(ctx, s, r.Check(), fmt.Sprintf("index %s of %s could not be read", r.Index, r.Kind), scan,
 		s.sql.find, append(rangeArgs(r), r.Descending, int64(r.Limit))...)
 }
 

@@ -16,6 +16,7 @@ var (
 
 // Read implements state.Reader. Each database is as of a moment of its own.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
+	r = s.forAll(r)
 	heads := make([]*head, len(s.stores))
 	for i, one := range s.stores {
 		h := new(head)
@@ -42,6 +43,14 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 	return r.Check()
 }
 
+// forAll removes the witness of a range if there are several databases, because none knows the moment at which the others are read.
+func (s *Store) forAll(r state.Range) state.Range {
+	if len(s.stores) > 1 {
+		r.Witness = nil
+	}
+	return r
+}
+
 // head is the next actor of one database.
 type head struct {
 	state.FoundActor
@@ -54,6 +63,7 @@ func (h *head) advance() { h.FoundActor, h.has = h.next() }
 
 // Count implements state.Reader.
 func (s *Store) Count(ctx context.Context, r state.Range) (sum int, err error) {
+	r = s.forAll(r)
 	counts, err := each(s, func(one state.Store) (int, error) { return state.ReaderOf(one).Count(ctx, r) })
 	for _, n := range counts {
 		sum += n

@@ -89,3 +89,36 @@ func testReadMoment(e *env) {
 		e.Errorf("Read returned %d of %d actors as they were at its beginning, and %v", seen, n, err)
 	}
 }
+
+// testWitness checks that a witness holds only for the stored version of its actor. A store may ignore witnesses.
+func testWitness(e *env) {
+	f := e.mustSeal(shard(1), fence(1, "s"))
+	e.mustCommit(state.Commit{Actor: actor(1, "a"), Fence: f, PutIndex: []state.IndexEntry{inIndex("i", "v")}},
+		state.Commit{Actor: actor(1, "w"), Fence: f})
+	e.mustCommit(state.Commit{Actor: actor(1, "w"), Fence: f, Version: 1})
+	for key, stored := range map[string]uint64{"w": 2, "unwritten": 0} {
+		for index, entries := range map[string]int{"i": 1, "empty": 0} {
+			for _, expected := range []uint64{0, 1, 2} {
+				for name, count := range counters(e) {
+					w := &state.Witness{Actor: actor(1, key), Version: expected}
+					n, err := count(state.Range{Kind: kind, Index: index, Limit: 10, Witness: w})
+					if n != entries || err != nil || w.Holds() && expected != stored {
+						e.Errorf("%s of index %s: %d entries, %v; version %d of %q holds: %t", name, index, n, err, expected, key, w.Holds())
+					}
+				}
+			}
+		}
+	}
+}
+
+// counters returns the ways to read a range. Each returns the number of entries.
+func counters(e *env) map[string]func(state.Range) (int, error) {
+	return map[string]func(state.Range) (int, error){
+		"Find": func(r state.Range) (int, error) {
+			found, err := e.store.Find(e.ctx, r)
+			return len(found), err
+		},
+		"Count": func(r state.Range) (int, error) { return state.ReaderOf(e.store).Count(e.ctx, r) },
+		"Read":  func(r state.Range) (int, error) { return len(read(e, r, "row")), nil },
+	}
+}

@@ -70,6 +70,7 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"IndexInvalid", testIndexInvalid},
 		{"IndexMany", testIndexMany},
 		{"Read", testRead},
+		{"Witness", testWitness},
 		{"ReadSeesOneMoment", testReadMoment},
 
 		{"DeletePrefixes", testDeletePrefixes},

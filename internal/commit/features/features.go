@@ -20,8 +20,9 @@
 // shard that is done stays done. When all shards are done, each stored actor has the features. They stay complete until
 // a node without them joins, and this node removes them before it can store an actor.
 //
-// A query reads the record, the index, and the record again (see While). A node without the index that has joined in
-// between has changed the record before it stored an actor.
+// A query needs the record from before and from after its read of the index (see While in package refresh). A node without the
+// index that has joined in between has changed the record before it stored an actor. The first record may be old, and the store
+// confirms its version together with the entries. So a query takes one round trip.
 //
 // The record is in the state store, so it is always as old as the actors, also after a restore of one of the stores. It
 // is written in the same commit as the first copy of the kind (see New). No node can have stored an actor before. So
@@ -66,6 +67,11 @@ type Record struct {
 // Empty returns the record of a kind without one. No feature is complete.
 func Empty(identity string) Record {
 	return Record{KindFeatures: new(statev1.KindFeatures), Identity: identity}
+}
+
+// Witness returns a witness that holds if the stored record is still r.
+func (r Record) Witness() *state.Witness {
+	return &state.Witness{Actor: actorOf(r.Identity), Version: r.version}
 }
 
 // Prepare makes the state store accept records. Call it once before the other functions.

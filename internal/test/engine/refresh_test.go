@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -171,7 +172,7 @@ func TestNewKindIsComplete(t *testing.T) {
 // isComplete reports whether an index of the counters is complete.
 func isComplete(t *testing.T, node *cajun.Node, index string) bool {
 	complete, _, _, err := node.Runtime().Indexes().While(testContext(t), probev1cajun.CounterKind, index,
-		func(context.Context) error { return nil })
+		func(*state.Witness, func() bool) error { return nil })
 	return complete && err == nil
 }
 

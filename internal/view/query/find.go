@@ -34,8 +34,8 @@ func (q Query) find(ctx context.Context, r state.Range, size int) (found []state
 }
 
 func (s *search) find(ctx context.Context) (found []state.Found, fail *rpc.Failure) {
-	fail = s.whileComplete(ctx, func(ctx context.Context) (err error) {
-		found, err = s.State.Find(ctx, s.part)
+	fail = s.whileComplete(ctx, func(part state.Range, _ func() bool) (err error) {
+		found, err = s.State.Find(ctx, part)
 		return err
 	})
 	if fail != nil || s.building != nil {
@@ -78,8 +78,8 @@ func (q Query) count(ctx context.Context, r state.Range) (n int, err error) {
 }
 
 func (s *search) count(ctx context.Context) (n int, fail *rpc.Failure) {
-	fail = s.whileComplete(ctx, func(ctx context.Context) (err error) {
-		n, err = state.ReaderOf(s.State).Count(ctx, s.part)
+	fail = s.whileComplete(ctx, func(part state.Range, _ func() bool) (err error) {
+		n, err = state.ReaderOf(s.State).Count(ctx, part)
 		return err
 	})
 	return n, fail

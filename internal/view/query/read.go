@@ -62,11 +62,14 @@ func (q Query) readEntries(ctx context.Context, r state.Range, yield func(entry)
 func (s *search) read(ctx context.Context, yield func(entry) bool) *rpc.Failure {
 	s.part.Limit = cmp.Or(s.part.Limit, math.MaxInt32)
 	hasYielded := false
-	return s.whileComplete(ctx, func(ctx context.Context) (damage error) {
+	return s.whileComplete(ctx, func(part state.Range, isComplete func() bool) (damage error) {
 		if hasYielded {
 			return errors.New("the index was built again during the loop, so actors may be missing: begin again")
 		}
-		err := state.ReaderOf(s.State).Read(ctx, s.part, journal.StateRow, func(a state.FoundActor) bool {
+		err := state.ReaderOf(s.State).Read(ctx, part, journal.StateRow, func(a state.FoundActor) bool {
+			if !hasYielded && !isComplete() {
+				return false
+			}
 			encoded, err := journal.StateIn(a.Snapshot)
 			if hasYielded = true; err != nil {
 				damage = fmt.Errorf("the actor %q: %w", a.Actor.Key, err)

@@ -76,12 +76,17 @@ func (q Query) runSearch(ctx context.Context, r state.Range, timeout time.Durati
 	return rpc.CallerError(ctx, time.Time{}, fail.Err())
 }
 
-// whileComplete runs read if the index contains all actors. It runs it again if the index has changed meanwhile.
-func (s *search) whileComplete(ctx context.Context, read func(context.Context) error) *rpc.Failure {
+// whileComplete runs read with the range, see refresh.Refresher.While. It sets s.building if the index does not contain all actors.
+func (s *search) whileComplete(ctx context.Context, read func(part state.Range, isComplete func() bool) error) *rpc.Failure {
 	if s.State == nil {
 		return rpc.FailedPrecondition("node %s has no state store to look for actors in", s.Node)
 	}
-	complete, done, shards, err := s.Indexes.While(ctx, s.part.Kind, s.part.Index, read)
+	complete, done, shards, err := s.Indexes.While(ctx, s.part.Kind, s.part.Index,
+		func(witness *state.Witness, isComplete func() bool) error {
+			part := s.part
+			part.Witness = witness
+			return read(part, isComplete)
+		})
 	if err != nil {
 		return rpc.Unavailable("the state store cannot list the actors of %s: %v", s.part.Kind, err).WithCause(err)
 	}
