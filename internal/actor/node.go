@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
@@ -116,11 +117,11 @@ type node struct {
 	waits        waits
 	marks        maphash.Seed // see durable.mark
 	members      membersRefresher
-	// loads has a token for each actor that is being loaded without a call. readers has a token for
-	// each agenda that is being read.
-	loads, readers slots.Slots
-	places         *process.Places
-	waiters        sync.Pool // of *rpc.Waiter
+	// loads has a token for each actor that is being loaded without a call.
+	loads   slots.Slots
+	agendas *agenda.Reader // nil if journal is nil
+	places  *process.Places
+	waiters sync.Pool // of *rpc.Waiter
 
 	// history is nil without metrics.
 	history *history
@@ -203,30 +204,11 @@ func (s sessions) Over(session string) bool {
 	return !member
 }
 
-// loadTimeout bounds the time to read an actor from the state store.
+// loadTimeout bounds a read from the stores.
 const loadTimeout = 5 * time.Second
 
-// agendaPage is how many entries one read of an agenda returns.
-const agendaPage = 1000
-
-// readAgenda reads a page of a shard's agenda.
-func (n *node) readAgenda(ctx context.Context, id state.Shard, after string) ([]state.Entry, error) {
-	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
-	defer cancel()
-	if !n.readers.Take(ctx) {
-		return nil, ctx.Err()
-	}
-	defer n.readers.Release()
-	return n.State.Agenda(ctx, id, after, agendaPage)
-}
-
-const (
-	// maxLoads bounds how many actors a node loads at the same time without a call.
-	maxLoads = 256
-	// maxReaders bounds how many agendas a node reads at the same time. A node that takes over many
-	// shards also reads other rows.
-	maxReaders = 16
-)
+// maxLoads bounds how many actors a node loads at the same time without a call.
+const maxLoads = 256
 
 // recoveryBackoff is the backoff of a new owner that cannot read stored data.
 var recoveryBackoff = sleep.Backoff{First: 50 * time.Millisecond, Longest: 5 * time.Second, Jitter: sleep.BelowStep}

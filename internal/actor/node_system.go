@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/placement"
@@ -31,8 +32,8 @@ type System struct {
 func New(c Config) *System {
 	c.Context = clustertime.With(c.Context, c.Time) // the contexts of streams and processes derive from it
 	n := &node{Config: c, id: c.Session.ID(), outboxes: outbox.NewWorkers(c.Tasks.Go), loads: make(slots.Slots, maxLoads),
-		readers: make(slots.Slots, maxReaders), members: membersRefresher{slot: make(slots.Slots, 1)},
-		places: process.NewPlaces(), marks: maphash.MakeSeed(),
+		members: membersRefresher{slot: make(slots.Slots, 1)},
+		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
@@ -41,6 +42,7 @@ func New(c Config) *System {
 	}
 	if c.State != nil && c.Clock != nil {
 		n.journal = journal.New(c.State, sessions{n}, c.Clock, c.Logger)
+		n.agendas = agenda.NewReader(c.Context, c.State, c.Tasks.Go)
 		n.journal.Unique, n.journal.Committed = n.uniqueFields(), c.Metrics.Committed
 	}
 	n.openGate()

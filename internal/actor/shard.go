@@ -201,7 +201,7 @@ func (s *Shard) IsGone() bool { return s.phase.Load() == shardGone }
 // storedAgenda calls yield for each entry of the shard's agenda in the state store. After an error, it reads the same page again.
 func (s *Shard) storedAgenda(yield func(state.Entry, error) bool) {
 	for after := ""; ; {
-		page, err := s.node.readAgenda(s.ctx, s.id, after)
+		page, err := s.node.agendas.Read(s.ctx, s.id, after)
 		if err != nil && !yield(state.Entry{}, err) {
 			return
 		}
@@ -210,7 +210,7 @@ func (s *Shard) storedAgenda(yield func(state.Entry, error) bool) {
 				return
 			}
 		}
-		if err == nil && len(page) < agendaPage {
+		if err == nil && len(page) < agenda.Page {
 			return
 		}
 	}

@@ -33,9 +33,19 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 	return s
 }
 
-// takeOver continues the work of earlier owners. It puts their timers into the shard's agenda, and loads every
-// actor with messages. Then it starts the outbox.
+// takeOver continues the work of earlier owners, and then starts the outbox.
 func (s *Shard) takeOver() {
+	if !s.node.agendas.IsEmpty(s.ctx, s.id) {
+		s.resumeAgenda()
+	}
+	if s.ctx.Err() == nil {
+		s.outbox.Start()
+	}
+}
+
+// resumeAgenda puts the stored timers into the shard's agenda, and loads every actor with messages. It returns early only if the
+// ownership has ended.
+func (s *Shard) resumeAgenda() {
 	var loading sync.WaitGroup
 	attempts := 0
 	for e, err := range s.storedAgenda {
@@ -59,9 +69,6 @@ func (s *Shard) takeOver() {
 		}
 	}
 	loading.Wait()
-	if s.ctx.Err() == nil {
-		s.outbox.Start()
-	}
 }
 
 // drain prepares the shard for its next owner. It refuses new calls, waits for running turns and

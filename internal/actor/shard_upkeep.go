@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
@@ -48,7 +49,7 @@ func (sys *System) KeepUp() {
 func (sys *System) search(h *Hosted) {
 	for from, more := uint32(0), true; more; {
 		ctx, cancel := context.WithTimeout(sys.Context, loadTimeout)
-		shards, err := sys.State.AgendaShards(ctx, h.identity, from, agendaPage)
+		shards, err := sys.State.AgendaShards(ctx, h.identity, from, agenda.Page)
 		cancel()
 		if err != nil {
 			sys.Logger.Debug("the agendas of a kind cannot be read; trying again later", "kind", h.identity, "error", err)
@@ -60,7 +61,7 @@ func (sys *System) search(h *Hosted) {
 				s.keepUp(nil)
 			}
 		}
-		more = len(shards) == agendaPage
+		more = len(shards) == agenda.Page
 	}
 }
 
