@@ -41,17 +41,24 @@ go vet . && go build -trimpath -o server .`)
 
 	for _, hosted := range []string{"here", "elsewhere"} {
 		t.Run("hosted "+hosted, func(t *testing.T) {
-			out, err := f.Try(`"` + suite + `" --mode server --conf config.yaml --known-flaky @failing.txt --max-servers 2 -p 4 -- ./server ` + hosted + ` 2>&1`)
-			if err != nil {
-				t.Fatalf("the suite: %v\n%s", err, out)
-			}
-			passed := regexp.MustCompile(`\n(\d+) passed, 0 failed\n`).FindStringSubmatch(out)
-			if passed == nil {
-				t.Fatalf("the suite has no result:\n%s", out)
-			}
-			// A feature that config.yaml lacks leaves out hundreds of cases.
-			if n, err := strconv.Atoi(passed[1]); err != nil || n < 2600 {
-				t.Errorf("only %d cases have passed", n)
+			for _, part := range []struct {
+				flags string
+				least int // a feature that config.yaml lacks leaves out hundreds of cases
+			}{
+				{`--known-flaky @failing.txt --skip 'Timeouts/*/Protocol:PROTOCOL_CONNECT/**/unary'`, 2600},
+				{`--test-file timeouts.yaml`, 4}, // in place of the skipped cases
+			} {
+				out, err := f.Try(`"` + suite + `" --mode server --conf config.yaml ` + part.flags + ` --max-servers 2 -p 4 -- ./server ` + hosted + ` 2>&1`)
+				if err != nil {
+					t.Fatalf("the suite: %v\n%s", err, out)
+				}
+				passed := regexp.MustCompile(`\n(\d+) passed, 0 failed\n`).FindStringSubmatch(out)
+				if passed == nil {
+					t.Fatalf("the suite has no result:\n%s", out)
+				}
+				if n, err := strconv.Atoi(passed[1]); err != nil || n < part.least {
+					t.Errorf("with %s, only %d cases have passed", part.flags, n)
+				}
 			}
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"net/url"
+	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -86,16 +87,40 @@ func describe(ctx context.Context, r proto.Message) (*suite.ConformancePayload_R
 	for name, value := range call.Headers {
 		seen.RequestHeaders = append(seen.RequestHeaders, &suite.Header{Name: name, Value: []string{value}})
 	}
-	if deadline, ok := ctx.Deadline(); ok && call.Header("connect-timeout-ms")+call.Header("grpc-timeout") != "" {
-		seen.TimeoutMs = proto.Int64(time.Until(deadline).Milliseconds())
+	if seen.TimeoutMs, err = timeoutMs(ctx); err != nil {
+		return nil, err
 	}
-	if query, err := url.ParseQuery(call.Header(queryHeader)); err == nil && len(query) > 0 {
+	if query, err := url.ParseQuery(call.Header(strings.ToLower(queryHeader))); err == nil && len(query) > 0 {
 		seen.ConnectGetInfo = new(suite.ConformancePayload_ConnectGetInfo)
 		for name, value := range query {
 			seen.ConnectGetInfo.QueryParams = append(seen.ConnectGetInfo.QueryParams, &suite.Header{Name: name, Value: value})
 		}
 	}
 	return seen, nil
+}
+
+// timeoutMs returns the time that the handler has got, or nil if the request has no timeout. The suite allows only 500 ms less
+// than it has sent, so the way to the handler does not count: a busy machine can need longer. A deadline that is too early or too
+// late still gives a wrong value.
+func timeoutMs(ctx context.Context) (*int64, error) {
+	call, _ := cajun.CallFrom(ctx)
+	text := strings.NewReplacer("H", "h", "M", "m", "S", "s", "m", "ms", "u", "us", "n", "ns").Replace(call.Header("grpc-timeout"))
+	if ms := call.Header("connect-timeout-ms"); ms != "" {
+		text = ms + "ms"
+	}
+	deadline, ok := ctx.Deadline()
+	if !ok || text == "" {
+		return nil, nil
+	}
+	sent, err := time.ParseDuration(text)
+	if err != nil {
+		return nil, err
+	}
+	arrival, err := time.Parse(time.RFC3339Nano, call.Header(strings.ToLower(arrivalHeader)))
+	if err != nil {
+		return nil, err
+	}
+	return proto.Int64(max(time.Until(deadline), min(deadline.Sub(arrival), sent)).Milliseconds()), nil
 }
 
 // failure returns the wanted error. If seen is not nil, it becomes the last detail.

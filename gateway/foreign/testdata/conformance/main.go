@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -28,10 +29,11 @@ import (
 	"example.com/conform/gen/suite"
 )
 
-// The handlers read these headers. The suite sends the first one, and withKeys adds the second one.
+// The handlers read these headers. The suite sends the first one, and withKeys adds the others.
 const (
-	echoedHeader = "X-Conformance-Test"
-	queryHeader  = "Conform-Query"
+	echoedHeader  = "X-Conformance-Test"
+	queryHeader   = "Conform-Query"
+	arrivalHeader = "Conform-Arrival"
 )
 
 func main() {
@@ -68,7 +70,7 @@ func run(ctx context.Context) error {
 
 	// The suite refuses details that it does not know.
 	opts := []gateway.Option{gateway.WithoutCallStatus(), gateway.WithInterceptors(sendMetadata),
-		gateway.WithForwardHeaders(echoedHeader, queryHeader, "Connect-Timeout-Ms", "Grpc-Timeout")}
+		gateway.WithForwardHeaders(echoedHeader, queryHeader, arrivalHeader, "Connect-Timeout-Ms", "Grpc-Timeout")}
 	if limit := wishes.GetMessageReceiveLimit(); limit > 0 {
 		opts = append(opts, gateway.WithMaxMessage(int(limit)))
 	}
@@ -110,12 +112,13 @@ func tlsConfig(wishes *suite.ServerCompatRequest) (*tls.Config, error) {
 	return &tls.Config{Certificates: []tls.Certificate{certificate}}, nil
 }
 
-// withKeys gives each call an actor of its own, so that slow calls do not wait for each other. It also sends the query of
-// a GET request in a header, because handlers do not see it.
+// withKeys gives each call an actor of its own, so that slow calls do not wait for each other. It also sends the time
+// of arrival and the query of a GET request in headers, because handlers do not see them.
 func withKeys(next http.Handler) http.Handler {
 	var calls atomic.Int64
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r.Header.Set(gateway.KeyHeader, strconv.FormatInt(calls.Add(1), 10))
+		r.Header.Set(arrivalHeader, time.Now().Format(time.RFC3339Nano))
 		if r.Method == http.MethodGet && len(r.URL.RawQuery) <= cajun.MaxHeader {
 			r.Header.Set(queryHeader, r.URL.RawQuery)
 		}
