@@ -54,11 +54,15 @@ discard them.`,
 func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*adminv1.ListDeadLettersResponse, error) {
 	if which.GetKey() != "" {
 		actor, err := s.actor(which.GetKind(), which.GetKey())
+		if err != nil {
+			return nil, err
+		}
 		all := slices.DeleteFunc(actor.GetDeadLetters(), func(l *adminv1.DeadLetter) bool {
 			return which.GetMethod() != "" && which.GetMethod() != l.GetMethod() ||
 				which.GetId() != 0 && which.GetId() != l.GetId()
 		})
-		return &adminv1.ListDeadLettersResponse{DeadLetters: all}, err
+		first, next, err := firstOf(most, all)
+		return &adminv1.ListDeadLettersResponse{DeadLetters: first, NextPageToken: next}, err
 	}
 	r := &adminv1.ListDeadLettersRequest{Kind: which.GetKind(), Method: which.GetMethod()}
 	all, next, err := pages(most, func(size uint32, token string) ([]*adminv1.DeadLetter, string, error) {

@@ -42,6 +42,18 @@ func pages[T any](most limit, fetch func(size uint32, token string) ([]T, string
 	return all, next, nil
 }
 
+// firstOf is pages for a list that a node has returned completely.
+func firstOf[T any](most limit, list []T) (first []T, next string, err error) {
+	return pages(most, func(size uint32, _ string) ([]T, string, error) {
+		n := min(int(size), len(list))
+		page, token := list[:n], ""
+		if list = list[n:]; len(list) > 0 {
+			token = fmt.Sprint(len(list), " more") // no node gets this token
+		}
+		return page, token, nil
+	})
+}
+
 // page is a reply with a part of a list.
 type page interface {
 	proto.Message

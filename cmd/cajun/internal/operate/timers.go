@@ -71,7 +71,11 @@ func listTimers(s *session, name string, most limit) (*adminv1.ListTimersRespons
 	}
 	if key != "" {
 		actor, err := s.actor(kind, key)
-		return &adminv1.ListTimersResponse{Timers: actor.GetTimers()}, err
+		if err != nil {
+			return nil, err
+		}
+		first, next, err := firstOf(most, actor.GetTimers())
+		return &adminv1.ListTimersResponse{Timers: first, NextPageToken: next}, err
 	}
 	all, next, err := pages(most, func(size uint32, token string) ([]*adminv1.Timer, string, error) {
 		page, err := remote.Call(s.ctx, s.Client, s.ListTimers, &adminv1.ListTimersRequest{Kind: kind, PageSize: size, PageToken: token})
