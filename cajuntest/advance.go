@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/state"
 )
@@ -74,6 +75,7 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 	}
 	for end, step := now+int64(d), 0; ; step++ {
 		next := a.finishDue()
+		a.finishTurns()
 		if now = c.now(); now == 0 || now >= end && next > end {
 			a.passivate()
 			return
@@ -140,6 +142,8 @@ type advance struct {
 	left map[journal.Work]bool
 	// keptUp counts how often a node has done the upkeep that was due.
 	keptUp map[journal.Work]int
+	// isStuck is true if an actor has not finished its turns in time. Advance does not wait for that again.
+	isStuck bool
 }
 
 // now returns the cluster's time in Unix nanoseconds, or 0 if no node runs.
@@ -195,6 +199,25 @@ func (a *advance) finishDue() (next int64) {
 				"or no node can run it", workTimeout, due[0].Actor.Shard.Kind, due[0].Actor.Key)
 		}
 		<-time.After(max(firstPause, time.Since(since)/pauseShare, looked)) // the nodes get at least half of the time
+	}
+}
+
+// finishTurns waits until the actors that have replied are idle, so that their idle time begins before the next jump.
+func (a *advance) finishTurns() {
+	ctx, cancel := context.WithTimeout(context.Background(), faultTimeout)
+	defer cancel()
+	nodes, sawLock := a.c.reachable(), false
+	isOpen := func(id transaction.ID) bool { // a fault may hold the decision back
+		sawLock = true
+		return a.c.isDisturbed() || slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return n.Runtime().Actors().Decision(id, false).Open })
+	}
+	await := func() {
+		for _, n := range nodes {
+			a.isStuck = a.isStuck || !n.Runtime().Actors().AwaitFinished(ctx, isOpen)
+		}
+	}
+	if await(); sawLock { // the root of its transaction may have finished after the look at the locked actor
+		await()
 	}
 }
 

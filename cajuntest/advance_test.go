@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -310,4 +311,36 @@ func TestAdvanceFails(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestAdvanceAfterCall lets the time jump while a node may still finish the turn whose reply has arrived, or wait for the decision
+// about a transaction that is stored. The actors must be idle before the jump.
+func TestAdvanceAfterCall(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(8)) // the operating system then interrupts the nodes more often
+	everywhere(t, 2, func(t *testing.T, o *office) {
+		o.on["nested"] = func(ctx context.Context, self *cajun.Self) error {
+			_, err := count.Call(ctx, cajun.NewPid(self, clerk, self.Key()+" called"), new(greeterv1.GreetRequest))
+			return err
+		}
+		leave := func(keys ...string) {
+			o.Advance(2 * clerk.IdleTimeout)
+			o.mu.Lock()
+			defer o.mu.Unlock()
+			for _, key := range keys {
+				if !slices.Contains(o.done, key+" rests") {
+					t.Errorf("the idle actor %q has not left memory", key)
+				}
+			}
+			o.done = nil
+		}
+		for n := range 200 {
+			pid := cajun.NewPid(o.Client(), clerk, fmt.Sprint(n))
+			call(t.Context(), t, count, pid)
+			leave(pid.Key())
+			if err := task.Send(t.Context(), pid, &greeterv1.GreetRequest{Name: "nested"}); err != nil {
+				t.Fatal(err)
+			}
+			leave(pid.Key(), pid.Key()+" called")
+		}
+	})
 }
