@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -157,7 +158,11 @@ var processes = flag.Int("model.processes", 30, "number of processes at the same
 //	go test ./internal/task/process -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(thorough.Rounds(2, 15)) {
+	seeds := thorough.Rounds(2, 15)
+	if bubble.RaceDetector { // it makes the search ten times as slow, so CI runs the long one without it
+		seeds = thorough.Rounds(2, 2)
+	}
+	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { fakeTime(t, func(t *testing.T) { testModel(t, seed) }) })
 	}
 }
