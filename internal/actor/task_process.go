@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -187,9 +186,7 @@ type processShard struct{ *Shard }
 func newProcesses(s *Shard) *process.Processes {
 	n := s.node
 	return process.New(process.Config{Shard: processShard{s}, Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
-		Options: s.kind.processes, Logger: n.Logger, Trace: n.Tracer, DeadLetter: func(row *statev1.StoredTask) {
-			s.outbox.LogDeadLetter(row, strings.TrimPrefix(row.GetCallId(), s.id.Kind+"/"+row.GetMessage().GetKey()+"/"), 1)
-		}})
+		Options: s.kind.processes, Logger: n.Logger, Trace: n.Tracer, DeadLetter: func(row *statev1.StoredTask) { s.outbox.LogDeadLetter(row, 1) }})
 }
 
 // Wake implements process.Shard.

@@ -3,6 +3,7 @@ package outbox
 import (
 	"context"
 	"log/slog"
+	"strings"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
@@ -57,7 +58,7 @@ func (q *queue) finishRetry(e *entry, failure *FailedAttempt) {
 	if failure != nil {
 		row = AddTaskFailure(o.Clock, e.deadLetter, failure)
 		row.Retry.Maybe = e.repeat
-		o.LogDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
+		o.logDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
 		change = journal.PutDead(e.sequence, row)
 	}
 	o.Shard.Store(sender, Update{
@@ -87,9 +88,15 @@ func (o *Outbox) about(m *statev1.Message, callID string, others ...any) []any {
 	return append(all, others...)
 }
 
-// LogDeadLetter logs that the message with this call ID has become a dead letter, has failed again, or is given up. The
+// LogDeadLetter is logDeadLetter for a task that an actor of the shard runs itself. It logs the call ID without the actor's key,
+// because keys can be personal data.
+func (o *Outbox) LogDeadLetter(row *statev1.StoredTask, failures int) {
+	o.logDeadLetter(row, strings.TrimPrefix(row.GetCallId(), o.ID.Kind+"/"+row.GetMessage().GetKey()+"/"), failures)
+}
+
+// logDeadLetter logs that the message with this call ID has become a dead letter, has failed again, or is given up. The
 // argument failures says how often this has happened to the dead letter.
-func (o *Outbox) LogDeadLetter(row *statev1.StoredTask, callID string, failures int) {
+func (o *Outbox) logDeadLetter(row *statev1.StoredTask, callID string, failures int) {
 	m, t, level := row.GetMessage(), row.GetRetry(), logLevel(failures)
 	if failures == 1 {
 		o.Metrics.Count(telemetry.DeadLetter)

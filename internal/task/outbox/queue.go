@@ -211,7 +211,7 @@ func (q *queue) handlerFailed(first *entry, failure *FailedAttempt) {
 	}
 	if IsGivenUp(t) || LeavesQueue(t) && o.Sequencer.canExcept(q.id.receiver) {
 		dead := NewDeadLetter(o.Clock, first.message, t)
-		o.LogDeadLetter(dead, o.callID(first.sequence), 1)
+		o.logDeadLetter(dead, o.callID(first.sequence), 1)
 		q.finish(first, dead)
 		return
 	}

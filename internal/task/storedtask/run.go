@@ -2,7 +2,6 @@ package storedtask
 
 import (
 	"cmp"
-	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -77,7 +76,7 @@ func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Chang
 	t := next.GetRetry()
 	switch row {
 	case dead:
-		r.logDeadLetter(next, int(t.GetAttempts()))
+		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
 		return []journal.Change{journal.PutDead(run.Inbox, next)}
 	case inbox:
 		if outbox.LeavesQueue(t) && hasRoom || outbox.IsGivenUp(t) {
@@ -101,13 +100,8 @@ func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Chang
 // NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.
 func (r Rules) NewDeadLetter(number uint64, row *statev1.StoredTask) journal.Change {
 	row.Since, row.Inbox = r.now()/1e6, true
-	r.logDeadLetter(row, 1)
+	r.Outbox.LogDeadLetter(row, 1)
 	return journal.PutDead(number, row)
-}
-
-// logDeadLetter logs the call ID without the actor's key, because keys can be personal data.
-func (r Rules) logDeadLetter(row *statev1.StoredTask, failures int) {
-	r.Outbox.LogDeadLetter(row, strings.TrimPrefix(row.GetCallId(), r.Outbox.ID.Kind+"/"+r.Key+"/"), failures)
 }
 
 // ResendDue sends the actor's dead letters to other actors again that are due. It returns the time at which the next one is
