@@ -78,6 +78,12 @@ groups:
         annotations:
           summary: "Timers of {{ $labels.cajun_kind }} are {{ $value | humanizeDuration }} late."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajuntimerslate
+      - alert: CajunMemoryFull
+        expr: increase(cajun_memory_refusals_total[10m]) > 0 or increase(cajun_memory_losses_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The memory of {{ $labels.instance }} is full, so actors of {{ $labels.cajun_kind }} are refused or lose their data."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunmemoryfull
       - alert: CajunCommitsFail
         expr: rate(cajun_commit_failures_total[5m]) > 0
         for: 5m

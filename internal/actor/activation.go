@@ -170,10 +170,10 @@ func (a *activation) runTurns() {
 		case nextTurn:
 			if refusal := c.entry.Refusal(); refusal != nil {
 				c.refuse(refusal)
-			} else if first := a.messageBefore(c); first != 0 {
-				a.handleAccepted(first, c)
+			} else if a.needsRoom() {
+				a.enterFor(c)
 			} else {
-				c.runCall()
+				a.runAfter(a.messageBefore(c), c)
 			}
 		case nextBackground:
 			a.runBackground()
@@ -191,6 +191,15 @@ func (a *activation) runTurns() {
 		case nextNothing:
 			return
 		}
+	}
+}
+
+// runAfter runs a call. If first is not 0, it runs this accepted message instead, and the call afterwards.
+func (a *activation) runAfter(first uint64, c *call) {
+	if first != 0 {
+		a.handleAccepted(first, c)
+	} else {
+		c.runCall()
 	}
 }
 

@@ -190,11 +190,21 @@ func (a *activation) retire() {
 func (a *activation) passivateIfIdle(before int64) (leaving bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.phase == phaseIdle && a.lastUsed <= before && len(a.streams) == 0 {
-		a.departure = departIfUnused
-		a.wake(false)
+	if a.isIdleSince(before) {
+		a.beginPassivation()
 	}
 	return a.departure != departNever
+}
+
+// isIdleSince reports whether nobody has used the actor after this time of the coarse clock. The caller holds a.mu.
+func (a *activation) isIdleSince(at int64) bool {
+	return a.phase == phaseIdle && a.lastUsed <= at && len(a.streams) == 0
+}
+
+// beginPassivation makes an idle actor leave memory, unless a call arrives before. The caller holds a.mu.
+func (a *activation) beginPassivation() {
+	a.departure = departIfUnused
+	a.wake(false)
 }
 
 // leaveMemory removes the activation from its shard. It returns false if calls have arrived

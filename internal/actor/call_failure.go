@@ -126,7 +126,8 @@ func isContextError(err error) bool {
 func isTransient(f *rpc.Failure) bool {
 	noRoom := f.Code == connect.CodeResourceExhausted && !f.Final
 	mayNotHaveRun := f.Outcome == guarantee.NotExecuted || f.Outcome == guarantee.MaybeExecuted
-	return f.Retryable || f.RetryTransaction || mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom)
+	// A handler may also return that an actor which it has called got no room in memory.
+	return f.Retryable || f.RetryTransaction || f.IsMemoryFull() || mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom)
 }
 
 // storedFailure returns the part of a failure that is stored with a message. timeout is the longest time that the

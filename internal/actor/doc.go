@@ -11,6 +11,8 @@
 //     (durable.closeGroup in activation.go), and package journal writes them with Commit of the state store.
 //  6. durable.answerStored sends the reply after the commit (call_reply.go), with call.answer (call.go).
 //
+// Near the memory limit, an actor that is not in memory waits for room before stage 3 (activation_memory.go).
+//
 // # A transaction
 //
 //  1. Turn.Join begins it with the first call of a handler (turn_calls.go). The actor of this handler is the root.

@@ -12,6 +12,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/actor/registry"
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/actor/workers"
@@ -63,6 +64,9 @@ type Config struct {
 	MaxMessage int
 	// CallTimeout bounds turns without a deadline.
 	CallTimeout time.Duration
+	// Gauge measures the memory. It is nil if the node does not watch it. MemoryLimit is the configured limit in bytes, or 0.
+	Gauge       memory.Gauge
+	MemoryLimit int64
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
 	// Tracer is nil without traces.
@@ -123,10 +127,13 @@ type node struct {
 	places  *process.Places
 	waiters sync.Pool // of *rpc.Waiter
 
+	// room keeps the process below its memory limit.
+	room *memory.Keeper
+
 	// history is nil without metrics.
 	history *history
 
-	// coarseClock is the cluster's time since the node has started, in nanoseconds. Each sweep updates it.
+	// coarseClock is the cluster's time since the node has started, in nanoseconds. See System.advanceClock.
 	coarseClock atomic.Int64
 	// excluded has the kinds that nodes of v0.2.0 cannot host any more. See excludeOlderHosts.
 	excluded sync.Map

@@ -102,16 +102,25 @@ var (
 		Help: "Time since the earliest timer or retry was due that has not begun."}
 	streamsSent = telemetry.Metric{Name: "cajun.streams", Unit: "{stream}", Type: telemetry.Sum,
 		Help: "Open streams that actors of this node send."}
+	memoryLimit = telemetry.Metric{Name: "cajun.memory.limit", Unit: "By", Type: telemetry.Gauge,
+		Help: "Smallest memory limit of the process, or 0."}
+	memoryUsed = telemetry.Metric{Name: "cajun.memory.used", Unit: "By", Type: telemetry.Gauge,
+		Help: "Memory of the process without its garbage."}
 )
 
 // observeGauges registers the values that are read from the actors.
 func (n *node) observeGauges() {
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
-		&scheduled, &overdue, &streamsSent}, func(yield func(telemetry.Sample)) {
+		&scheduled, &overdue, &streamsSent, &memoryLimit, &memoryUsed}, func(yield func(telemetry.Sample)) {
 		for _, h := range n.Kinds {
 			h.count().collect(h.spec.Name, yield)
 		}
 		yield(telemetry.Sample{Metric: &streamsSent, Value: float64(n.Streams())})
+		if n.Gauge != nil {
+			usage := n.room.Usage()
+			yield(telemetry.Sample{Metric: &memoryLimit, Value: float64(usage.Limit)})
+			yield(telemetry.Sample{Metric: &memoryUsed, Value: float64(usage.Used)})
+		}
 	})
 }
 

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
@@ -50,6 +50,8 @@ func New(c Config) *System {
 	if c.Clock != nil {
 		sys.began = c.Clock.Now()
 	}
+	n.room = memory.New(memory.Config{Gauge: c.Gauge, Limit: c.MemoryLimit, Actors: sys.residents, Logger: c.Logger,
+		Tick: func() int64 { return sys.advanceClock(1) }})
 	for _, k := range c.Kinds {
 		k.measure(c.Metrics)
 	}
@@ -131,14 +133,31 @@ func (sys *System) CatchUp() {
 	}
 }
 
-// sweep passivates idle actors several times per idle timeout, so that an idle actor needs no timer.
+// sweep passivates idle actors several times per idle timeout, so that an idle actor needs no timer. Between these times, it
+// passivates actors if the memory is near its limit.
 func (sys *System) sweep() {
 	period := time.Minute
 	for _, k := range sys.Kinds {
 		period = min(period, k.spec.Idle()/sweepsPerTimeout)
 	}
-	for sleep.For(sys.Context, max(period, time.Millisecond)) {
-		sys.PassivateIdle()
+	period = max(period, time.Millisecond)
+	for next := time.Now().Add(period); sys.Context.Err() == nil; {
+		if !time.Now().Before(next) {
+			sys.PassivateIdle()
+			next = time.Now().Add(period)
+		}
+		pause := sys.room.Step(sys.Context)
+		sys.room.Bell.Sleep(sys.Context, min(pause, time.Until(next)))
+	}
+}
+
+// advanceClock sets the coarse clock to the present time, and forwards by at least this many nanoseconds. It returns the new value.
+func (sys *System) advanceClock(least int64) int64 {
+	for now := sys.Clock.Now() - sys.began; ; {
+		old := sys.coarseClock.Load()
+		if next := max(now, old+least); sys.coarseClock.CompareAndSwap(old, next) {
+			return next
+		}
 	}
 }
 
@@ -148,8 +167,7 @@ func (sys *System) PassivateIdle() (leaving int) {
 	if sys.Clock == nil {
 		return 0 // the node hosts no actors
 	}
-	now := sys.Clock.Now() - sys.began
-	sys.coarseClock.Store(now)
+	now := sys.advanceClock(0)
 	for s := range sys.shards {
 		before := now - int64(s.kind.spec.Idle())
 		for _, a := range s.all() {
@@ -238,9 +256,7 @@ func (n *node) find(id state.Actor) *activation {
 	if s == nil {
 		return nil
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.actors[id.Key]
+	return s.find(id.Key)
 }
 
 // shards calls yield for every shard that this node serves.

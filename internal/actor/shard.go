@@ -98,6 +98,13 @@ func (s *Shard) remove(a *activation) {
 	}
 }
 
+// find returns an actor that is in memory, or nil.
+func (s *Shard) find(key string) *activation {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.actors[key]
+}
+
 // all returns all activations of the shard.
 func (s *Shard) all() []*activation {
 	s.mu.Lock()
@@ -265,6 +272,9 @@ func (s *Shard) inSlot(key string, done func(), add func(a *activation, finish f
 	s.addWork(key, func(a *activation) {
 		if a.phase == phaseRunning {
 			release()
+		} else if !a.background.loaded {
+			w := a.background.work()
+			w.slots = append(w.slots, release)
 		}
 		add(a, func() {
 			stop()

@@ -23,6 +23,8 @@ type background struct {
 	retryPlanned, hasFailedAgain bool
 	// loaded is true if the shard's outbox has the actor's messages.
 	loaded bool
+	// awaitsRoom is true while the actor waits for room in memory, also for a call.
+	awaitsRoom bool
 	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
 	pending *pendingWork
 }
@@ -37,6 +39,8 @@ type pendingWork struct {
 	chores []chore
 	// task is not nil while the next stored task waits for its admission.
 	task *waitingTask
+	// slots releases the slots that the actor has for its load. Each function may be called several times.
+	slots []func()
 }
 
 // chore is something that an actor does once between its turns, such as to be stored as the present program stores it. fail is
@@ -72,7 +76,15 @@ func (a *activation) runBackground() {
 	}
 	a.inBackground = true
 	defer func() { a.inBackground = false }()
+	isNew := a.needsRoom()
+	if isNew && !a.enterInBackground() {
+		return
+	}
 	fail := a.loadAgain()
+	if isNew {
+		finish := a.shard.node.room.Entered()
+		defer finish()
+	}
 	for do := a.takeChore(); do != nil; do = a.takeChore() {
 		if do(a, fail); fail == nil {
 			fail = a.load() // the chore may have dropped the actor
@@ -210,7 +222,7 @@ func (a *activation) notifyLoaded(loaded bool) {
 	a.mu.Lock()
 	w := a.background.work()
 	waiting := w.onLoad
-	w.onLoad, a.background.loaded = nil, loaded
+	w.onLoad, w.slots, a.background.loaded = nil, nil, loaded
 	a.mu.Unlock()
 	for _, f := range waiting {
 		f()

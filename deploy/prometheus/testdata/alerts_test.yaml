@@ -14,6 +14,8 @@ tests:
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '120x40'}
+      - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
+      - {series: 'cajun_memory_losses_total{job="c",instance="a",cajun_kind="l"}', values: '0+1x40'}
       - {series: 'cajun_commit_failures_total{job="c",instance="a"}', values: '0+60x40'}
       - {series: 'cajun_store_transaction_age{job="c",instance="a"}', values: '0+5000x40'}
       - {series: 'cajun_store_transaction_age{job="c",instance="b"}', values: '0+5000x40'}
@@ -35,6 +37,7 @@ tests:
           - {labels: '{alertname="CajunHandlerPanics"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
           - {labels: '{alertname="CajunTimersLate"}', value: 1}
+          - {labels: '{alertname="CajunMemoryFull"}', value: 2}
           - {labels: '{alertname="CajunCommitsFail"}', value: 1}
           - {labels: '{alertname="CajunOldTransaction"}', value: 1}
           - {labels: '{alertname="CajunEtcdMemory"}', value: 1}
@@ -51,6 +54,8 @@ tests:
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
+      - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
+      - {series: 'cajun_memory_evictions_total{job="c",instance="a",cajun_kind="k"}', values: '0+1000x40'}
       - {series: 'cajun_commit_failures_total{job="c",instance="a"}', values: '0x40'}
       # Many transactions, but none stays open.
       - {series: 'cajun_store_transaction_age{job="c",instance="a"}', values: '9000x40'}

@@ -25,6 +25,11 @@ const (
 	DeadLetter
 	// Panic is a panic of a handler.
 	Panic
+	// Eviction is an actor that leaves memory because of the limit. Loss is such an actor without a state.
+	Eviction
+	Loss
+	// NoRoom is a call that is refused because the memory is full.
+	NoRoom
 	events
 )
 
@@ -38,6 +43,9 @@ var eventMetrics = [events]Metric{
 		"Turns that were undone because of another transaction, and ran again."},
 	DeadLetter: {"cajun.dead_letters", "{message}", Counter, "Stored messages and timers that became dead letters."},
 	Panic:      {"cajun.panics", "{turn}", Counter, "Handlers that have panicked."},
+	Eviction:   {"cajun.memory.evictions", "{actor}", Counter, "Actors that have left memory because of its limit, and lost nothing."},
+	Loss:       {"cajun.memory.losses", "{actor}", Counter, "Actors without a state that have left memory because of its limit."},
+	NoRoom:     {"cajun.memory.refusals", "{call}", Counter, "Calls that were refused because their actors had no room in memory."},
 }
 
 var timerDelays = Metric{"cajun.timer.delay", "s", Histogram, "Time between the due time of a timer and its handler."}

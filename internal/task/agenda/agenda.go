@@ -31,8 +31,8 @@ func New(clock outbox.Clock, loader Loader) *Agenda { return &Agenda{clock: cloc
 type Loader interface {
 	// TryLoadSlot takes one of the node's slots to load actors without a call. It returns false if all are in use.
 	TryLoadSlot() bool
-	// WakeInSlot loads an actor, and starts its background work. It releases the slot.
-	WakeInSlot(key string, done func())
+	// WakeDue loads an actor, and starts its background work. It releases the slot.
+	WakeDue(key string)
 	// IsPaused reports whether the work waits until System.Resume.
 	IsPaused() bool
 }
@@ -130,7 +130,7 @@ func (g *Agenda) fire() {
 	g.arm(pause)
 	g.mu.Unlock()
 	for _, key := range due {
-		g.loader.WakeInSlot(key, func() {})
+		g.loader.WakeDue(key)
 	}
 }
 

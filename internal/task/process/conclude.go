@@ -7,6 +7,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
@@ -125,6 +126,9 @@ func (r *Run) allSteps() map[string]*statev1.Step {
 	return all
 }
 
+// roomPause is how long a process waits after a call whose actor got no room in memory.
+const roomPause = 5 * time.Second
+
 // failureChanges returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
 // too. The steps of a dead letter stay, so that it can continue.
 func (r *Run) failureChanges(row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
@@ -134,6 +138,10 @@ func (r *Run) failureChanges(row *statev1.StoredTask, cause error) (changes []jo
 	next.WaitsNanos = 0
 	if final := new(Final); errors.As(cause, &final) {
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step
+	} else if errors.Is(cause, rpc.ErrMemoryFull) { // the run does not count, because the process is not the reason
+		reason := next.GetRetry().GetReason()
+		next.Retry = outbox.Unmarked(row.GetRetry())
+		next.Retry.Reason, next.Retry.RetryNanos = reason, p.Clock.Now()+int64(roomPause)
 	}
 	if !outbox.IsGivenUp(next.GetRetry()) {
 		r.mu.Lock()

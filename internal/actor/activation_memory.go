@@ -1,0 +1,209 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file lets actors enter and leave the memory of a node with a limit. Package memory decides when.
+
+// MemoryPressure tells whether actors that are not in memory wait for room now, or are refused. It takes no lock.
+func (sys *System) MemoryPressure() memory.Pressure { return sys.room.Pressure() }
+
+// needsRoom reports whether the actor has to ask for room before its next work. Only the activation's own goroutine calls it.
+func (a *activation) needsRoom() bool {
+	return a.actor == nil && a.durable == nil && a.lock == nil && a.shard.node.room.IsLimited()
+}
+
+// awaitRoom waits until the actor may enter memory, at most until the deadline unless that is zero. After a success, the caller
+// has to call Keeper.Entered.
+func (a *activation) awaitRoom(rank memory.Rank, deadline time.Time) error {
+	n := a.shard.node
+	if n.room.TryEnter(rank) {
+		return nil
+	}
+	n.workers.Yield(a)
+	ctx := a.shard.ctx
+	if !deadline.IsZero() {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, deadline)
+		defer cancel()
+	}
+	a.setAwaitsRoom(true)
+	defer a.setAwaitsRoom(false)
+	return n.room.Enter(ctx, rank)
+}
+
+func (a *activation) setAwaitsRoom(waits bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.background.awaitsRoom = waits
+}
+
+// enterFor waits for room, loads the actor, and runs its first turn. The call fails if the actor gets no room.
+func (a *activation) enterFor(c *call) {
+	var first uint64
+	if err := a.awaitRoom(c.rank(), c.turn.deadline); err != nil {
+		c.loadFailure = a.noRoom(c, err)
+		a.leaveUnlessUsed()
+		c.runCall()
+		return
+	}
+	switch {
+	case c.isWithdrawn():
+		a.leaveUnlessUsed()
+	case !c.skipsHandler:
+		first = a.messageBefore(c)
+	case c.admit(time.Now()) == nil:
+		c.loadFailure = a.load()
+	}
+	finish := a.shard.node.room.Entered()
+	defer finish()
+	a.runAfter(first, c)
+}
+
+// rank returns how urgently the call needs its actor in memory.
+func (c *call) rank() memory.Rank {
+	switch task := c.task.Kind; {
+	case c.skipsHandler && task != link.TaskAccept && task != link.TaskSchedule && task != link.TaskScheduleCalendar:
+		return memory.Needed // the work of an operator, a removal, or the commit of a transaction
+	case c.mayPassDrain():
+		return memory.Awaited
+	}
+	return memory.Ordinary
+}
+
+// noRoom returns the failure of a call whose wait for room has ended with err.
+func (a *activation) noRoom(c *call, err error) *rpc.Failure {
+	n := a.shard.node
+	if a.shard.ctx.Err() != nil {
+		return a.shard.notOwner()
+	}
+	if !errors.Is(err, memory.ErrFull) {
+		return rpc.Interrupted(err, guarantee.NotExecuted, "while the actor waited for room in the memory of its node")
+	}
+	a.shard.kind.metrics.Count(telemetry.NoRoom)
+	f := rpc.Exceeded(cajunv1.Limit_LIMIT_MEMORY,
+		"node %s cannot load a %s, because its memory is full (%v) and all its actors are in use: "+
+			"call again later, raise the limit, or add nodes", n.Node, a.self.Kind(), n.room.Usage())
+	f.Retryable = c.origin == originProcess // a process waits until its step can be stored
+	return f
+}
+
+// enterInBackground is awaitRoom for background work. It returns false if the actor gets no room. Its work then begins again later.
+func (a *activation) enterInBackground() bool {
+	rank := memory.Ordinary
+	a.mu.Lock()
+	if w := a.background.pending; w != nil && len(w.updates)+len(w.failed)+len(w.chores) > 0 {
+		rank = memory.Needed
+	}
+	a.mu.Unlock()
+	if a.awaitRoom(rank, time.Time{}) == nil {
+		return true
+	}
+	a.mu.Lock()
+	w := a.background.work()
+	slots := w.slots
+	w.slots = nil
+	a.mu.Unlock()
+	for _, release := range slots {
+		release() // the timers of the actors in memory need slots, too
+	}
+	a.retryBackground()
+	return false
+}
+
+// postponement is how long the agenda postpones the work of an actor for which the node has no room.
+const postponement = 5 * time.Second
+
+// WakeDue implements agenda.Loader. While the memory is full, the work of an actor that is not in memory stays in the agenda,
+// because an activation that waits takes memory, too.
+func (s *Shard) WakeDue(key string) {
+	if n := s.node; n.room.Pressure() == memory.Refusing && s.find(key) == nil {
+		n.loads.Release()
+		s.agenda.Advance(key, n.Clock.Now()+int64(postponement))
+		return
+	}
+	s.WakeInSlot(key, func() {})
+}
+
+// residents calls yield for each activation of the node.
+func (sys *System) residents(yield func(memory.Actor) bool) {
+	for s := range sys.shards {
+		for _, a := range s.all() {
+			if described, ok := a.resident(); ok && !yield(described) {
+				return
+			}
+		}
+	}
+}
+
+// residentSize is about what an actor takes besides its state, in bytes.
+const residentSize = 1 << 10
+
+// resident describes the activation for package memory. It returns false if the activation has left memory.
+func (a *activation) resident() (memory.Actor, bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	r, hasState := memory.Actor{Handle: a, LastUsed: a.lastUsed, Size: residentSize}, a.shard.kind.newState != nil
+	isBusy := a.isBusy()
+	isEmpty := a.phase == phaseIdle && a.lock == nil && a.actor == nil && a.durable == nil
+	switch {
+	case a.background.awaitsRoom, isEmpty && (isBusy || a.background.retryPlanned):
+		r.Status = memory.Waiting
+	case a.isPassivating():
+		r.Status = memory.Leaving
+	case len(a.streams) > 0 && !isBusy:
+		r.Status = memory.Held
+	case isBusy && hasState:
+		r.Status = memory.Busy
+	case isBusy:
+		r.Status = memory.Running
+	case !hasState && a.actor != nil:
+		r.Status = memory.Unstored
+	case a.durable != nil:
+		r.Size += 2 * int32(len(a.durable.base)) // the state is in memory encoded and decoded
+	}
+	return r, a.phase != phaseRemoved
+}
+
+// isBusy reports whether the actor runs, is locked, or has work that waits. The caller holds a.mu.
+func (a *activation) isBusy() bool {
+	return a.phase == phaseRunning || a.lock != nil || a.head != nil || a.background.hasWork()
+}
+
+// isPassivating reports whether nothing but its passivation keeps the actor in memory. The caller holds a.mu.
+func (a *activation) isPassivating() bool {
+	return a.phase == phaseRunning && a.departure != departNever && a.lock == nil && a.current == nil && a.head == nil
+}
+
+// Evict implements memory.Handle.
+func (a *activation) Evict(lastUsed int64) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.isBusy() || !a.isIdleSince(lastUsed) {
+		return false
+	}
+	if k := a.shard.kind; k.newState == nil && a.actor != nil {
+		k.metrics.Count(telemetry.Loss)
+	} else {
+		k.metrics.Count(telemetry.Eviction)
+	}
+	a.beginPassivation()
+	return true
+}
+
+// IsLeaving implements memory.Handle.
+func (a *activation) IsLeaving() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.isPassivating()
+}

@@ -1,0 +1,15 @@
+// Package memory keeps the process of a node below its memory limit. Begin to read at Keeper.Step.
+//
+// A Gauge tells the limits and the use. The Keeper derives three marks from them (marks.go):
+//
+//  1. Above the mark keep, actors with a state leave memory, the least recently used first (removal.go).
+//  2. Above the mark most, new actors wait (entry.go), and actors without a state leave. If the heap stays above this
+//     mark and nothing can leave, new actors are refused.
+//  3. The heap with its garbage stays below the mark ceiling. New actors wait for a garbage collection otherwise, because only
+//     that shows how much of the heap is live.
+//
+// The heap also has the program's own data, and the actors of other nodes in the process. The removal of this node's actors
+// does not free them, so the Keeper estimates their size, and leaves its actors some room above it (share.go).
+//
+// The package changes no setting of the Go runtime. It only starts garbage collections.
+package memory

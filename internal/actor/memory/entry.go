@@ -1,0 +1,209 @@
+package memory
+
+import (
+	"container/list"
+	"context"
+	"errors"
+	"time"
+)
+
+// This file lets new actors wait for room. Loads are faster than removals and collections, so the heap would pass its limit otherwise.
+
+// Rank tells how urgent the work of a new actor is. Lower ranks enter first.
+type Rank uint8
+
+const (
+	// Needed is work that is never refused. It runs no handler, so its actor can leave again at once.
+	Needed Rank = iota
+	// Awaited is work that an actor in memory waits for. It may use a reserve, because that actor cannot leave before.
+	Awaited
+	// Ordinary is all other work.
+	Ordinary
+	ranks
+)
+
+// ErrFull means that the memory is full, and that no actor can leave it.
+var ErrFull = errors.New("the memory is full")
+
+const (
+	// loadSize is the memory that is reserved for a new actor. The largest states need that much, with their garbage.
+	loadSize = 4 << 20
+	// lightSize is the size of actors whose first turns need no reservation.
+	lightSize = 64 << 10
+	// firstTurn is how long the first turn of an actor keeps the reservation. A longer turn probably waits for something.
+	firstTurn = 50 * time.Millisecond
+	// patience is how long new actors wait while no actor can leave. The handlers that run may end in this time.
+	patience = 5 * time.Second
+)
+
+// waiter is an actor that waits for room.
+type waiter struct {
+	// result gets nil if the actor may enter. place is nil from then on.
+	result chan error
+	place  *list.Element
+}
+
+// IsLimited reports whether the process has a limit. Otherwise, actors need not call Enter.
+func (k *Keeper) IsLimited() bool { return k.isLimited.Load() }
+
+// TryEnter is like Enter, but returns false instead of waiting.
+func (k *Keeper) TryEnter(rank Rank) bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	for r := range rank + 1 {
+		if k.queues[r].Len() > 0 {
+			return false
+		}
+	}
+	return !k.isOver(rank) && k.take(rank)
+}
+
+// Enter waits until there is room for a new actor. After a success, the caller loads the actor and calls Entered. The error is
+// ErrFull or that of ctx. If the memory is full, Enter returns before the deadline of ctx, so that the caller gets the reason.
+func (k *Keeper) Enter(ctx context.Context, rank Rank) error {
+	w := &waiter{result: make(chan error, 1)}
+	k.mu.Lock()
+	w.place = k.queues[rank].PushBack(w)
+	if k.admit(); w.place != nil && k.queues[rank].Len() == 1 {
+		k.Bell.Ring()
+	}
+	k.mu.Unlock()
+	var late <-chan time.Time
+	if end, ok := ctx.Deadline(); ok && rank != Needed {
+		timer := time.NewTimer(time.Until(end) / 10 * 9)
+		defer timer.Stop()
+		late = timer.C
+	}
+	for {
+		select {
+		case err := <-w.result:
+			return err
+		case <-late:
+			k.giveUp(w, rank, ErrFull)
+		case <-ctx.Done():
+			k.giveUp(w, rank, ctx.Err())
+		}
+	}
+}
+
+// giveUp ends a wait with an error, unless it has its result. ErrFull ends it only if the memory is full.
+func (k *Keeper) giveUp(w *waiter, rank Rank, err error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if w.place != nil && (!errors.Is(err, ErrFull) || !k.fullSince.IsZero()) {
+		k.answer(w, rank, err)
+		k.admit()
+	}
+}
+
+// answer ends a wait. The caller holds k.mu.
+func (k *Keeper) answer(w *waiter, rank Rank, err error) {
+	k.queues[rank].Remove(w.place)
+	w.place = nil
+	w.result <- err
+}
+
+// Entered reports that a new actor has loaded its stored data, or does not load them. The caller calls finish after the actor's
+// first turn, which may allocate as much as the load.
+func (k *Keeper) Entered() (finish func()) {
+	k.Tick() // the order of use must also be known if the whole memory is replaced between two steps
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.areLight {
+		k.release()
+		return func() {}
+	}
+	release := func() {
+		k.mu.Lock()
+		defer k.mu.Unlock()
+		k.release()
+	}
+	timer := time.AfterFunc(firstTurn, release)
+	return func() {
+		if timer.Stop() {
+			release()
+		}
+	}
+}
+
+// release ends a reservation. The caller holds k.mu.
+func (k *Keeper) release() {
+	k.loading--
+	k.admit()
+}
+
+// admit answers the waiting actors that can enter or are refused, and updates the pressure. The caller holds k.mu.
+func (k *Keeper) admit() {
+	pressure := Admitting
+	isRefusing := !k.fullSince.IsZero() && time.Since(k.fullSince) >= patience
+	for rank := range ranks {
+		for q := &k.queues[rank]; q.Len() > 0; {
+			w, isOver := q.Front().Value.(*waiter), k.isOver(rank)
+			if isOver && isRefusing {
+				k.answer(w, rank, ErrFull)
+			} else if !isOver && pressure == Admitting && k.take(rank) {
+				k.answer(w, rank, nil)
+			} else {
+				pressure = Delaying
+				break
+			}
+		}
+	}
+	if isRefusing {
+		pressure = Refusing
+	}
+	k.pressure.Store(int32(pressure))
+}
+
+// isOver reports whether the live heap is too large for an actor of this rank. The caller holds k.mu.
+func (k *Keeper) isOver(rank Rank) bool {
+	if rank == Needed || k.marks.limit == 0 {
+		return false
+	}
+	most := k.marks.above(k.others).most
+	if rank == Awaited {
+		most = max(most, k.overAt) + k.marks.step()
+	}
+	return k.reading.Live > most
+}
+
+// take reserves the room for an actor, and returns false if there is none. It reads the gauge only if the reservations since the
+// latest reading have used up the room. The caller holds k.mu.
+func (k *Keeper) take(rank Rank) bool {
+	fits := func() bool {
+		grown, room := k.growth()
+		reserved := k.unread
+		if rank == Ordinary {
+			reserved++ // the others get one more, because the actors that wait for them may have all reservations
+		}
+		return k.marks.limit == 0 || grown+reserved*loadSize <= room || k.unread == 0 && !k.hasMuchGarbage()
+	}
+	if !fits() && k.unread > k.loading {
+		cycles := k.reading.Cycles
+		k.read()
+		if k.hasMuchGarbage() || k.reading.Cycles != cycles {
+			k.Bell.Ring()
+		}
+	}
+	if !fits() {
+		return false
+	}
+	k.loading, k.unread, k.entered = k.loading+1, k.unread+1, k.entered+1
+	return true
+}
+
+// growth returns how much the heap has grown since the latest collection, and how much it may grow. If the collector enforces the
+// limit, only the growth by new actors counts. The caller holds k.mu.
+func (k *Keeper) growth() (grown, room int64) {
+	r, m := k.reading, k.marks
+	if grown = max(0, r.Heap-r.Live); m.isEnforced {
+		grown = min(grown, k.entered*m.step())
+	}
+	return grown, max(m.ceiling-r.Live, m.step())
+}
+
+// hasMuchGarbage reports whether the heap has used most of its room since the latest collection. The caller holds k.mu.
+func (k *Keeper) hasMuchGarbage() bool {
+	grown, room := k.growth()
+	return grown > room/4*3
+}
