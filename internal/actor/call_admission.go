@@ -20,9 +20,9 @@ func (c *call) isNewWork() bool {
 	return false
 }
 
-// work describes a call for its lane. A call is not refused if nobody would learn that, if it is stored, or if it may have run.
+// work describes a call for its lane. A call is not refused if nobody would learn that, or if it is stored.
 func (c *call) work() admission.Work {
-	if c.isSent() || c.repeat {
+	if c.isSent() {
 		return admission.Work{Arrived: c.began}
 	}
 	return admission.Work{Arrived: c.began, Deadline: c.turn.deadline}
@@ -36,7 +36,7 @@ func (c *call) isQuick() bool { return c.storesNothing && c.method.inline.isQuic
 
 // refuseOnArrival returns the failure of a new call that would wait too long, or nil.
 func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
-	if !c.method.lane.Refuses() {
+	if !c.method.lane.Refuses() || c.repeat {
 		return nil
 	}
 	if c.isQuick() {
@@ -60,7 +60,13 @@ func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
 
 // needsAdmission reports whether a call has to wait unless its lane admits it. Only the activation's own goroutine calls it.
 func (a *activation) needsAdmission(c *call) bool {
-	return c.isNew && !(c.isQuick() && a.actor != nil) && !c.isWithdrawn()
+	switch {
+	case !c.isNew, c.isQuick() && a.actor != nil, c.isWithdrawn():
+		return false
+	case c.repeat && c.isDeduplicated && !c.isSent():
+		return a.durable == nil // otherwise it has mostly run, and only needs its reply
+	}
+	return true
 }
 
 // takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The

@@ -75,3 +75,11 @@ func (n *node) observeAdmission() {
 		}
 	})
 }
+
+// Admitted returns how much work waits or runs in all lanes. Tests check with it that no work keeps its place.
+func (n *node) Admitted() (count int) {
+	for _, s := range n.gate.Statuses() {
+		count += s.Waiting + s.Running
+	}
+	return count
+}

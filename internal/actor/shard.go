@@ -245,7 +245,7 @@ func (s *Shard) addWork(key string, add func(*activation)) {
 
 // TryLoadSlot implements agenda.Loader.
 func (s *Shard) TryLoadSlot() bool {
-	return s.kind.waitingTasks.Load() < maxWaitingTasks && s.node.loads.Try()
+	return s.kind.waitingTasks.Load() < maxWaitingTasks && s.node.gate.AllowsLoad(len(s.node.loads)) && s.node.loads.Try()
 }
 
 // WakeInSlot loads an actor, and starts its background work. It calls done when the actor is loaded or the shard is gone.

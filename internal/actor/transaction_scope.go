@@ -35,7 +35,8 @@ type Scope struct {
 	// isInCircle is true if the root is undone because it has waited in a circle.
 	isInCircle atomic.Bool
 	// waited is the sum of the waits of its calls, and nodeWait the longest one that their nodes have reported, in nanoseconds.
-	waited, nodeWait atomic.Int64
+	// loads counts the actors that were loaded for them.
+	waited, nodeWait, loads atomic.Int64
 	// slot holds a token while a call runs. The calls of a transaction run one after the other.
 	slot slots.Slots
 

@@ -97,8 +97,8 @@ func (c *call) execute() rpc.Result {
 	if c.isStorer {
 		r = c.storeRead(r)
 	}
-	if r.Changes != nil {
-		c.reportWaits(r.Changes)
+	if r.Changes != nil || !wasActive {
+		c.reportWaits(r.Changes, !wasActive && a.durable != nil)
 	}
 	ended := time.Now()
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store

@@ -15,6 +15,27 @@ type Backlog struct {
 	sum    time.Duration
 	// fastest is the duration of the fastest request since Relearn, or 0.
 	fastest time.Duration
+	// latest is a moving average of the requests that have succeeded, and lastEnd the end of the last one.
+	latest  time.Duration
+	lastEnd time.Time
+	// ended counts such requests, and busy is the time in which there were any, until busyUntil. Both fade.
+	ended     float64
+	busy      time.Duration
+	busyUntil time.Time
+}
+
+// memory is about the busy time over which the rate of requests is measured.
+const memory = 200 * time.Millisecond
+
+// advance adds the time until now to b.busy. The caller holds b.mu.
+func (b *Backlog) advance(now time.Time) {
+	if !now.After(b.busyUntil) {
+		return
+	}
+	if b.count > 0 {
+		b.busy += now.Sub(b.busyUntil)
+	}
+	b.busyUntil = now
 }
 
 // Begin adds a request. Pass the result to End.
@@ -22,6 +43,7 @@ func (b *Backlog) Begin() time.Time {
 	now := time.Now()
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	b.advance(now)
 	if b.count++; b.count == 1 {
 		b.origin = now
 	}
@@ -31,26 +53,60 @@ func (b *Backlog) Begin() time.Time {
 
 // End removes a request. Only one that has succeeded shows how long a request has to take.
 func (b *Backlog) End(began time.Time, succeeded bool) {
-	took := max(time.Since(began), 1)
+	now := time.Now()
+	took := max(now.Sub(began), 1)
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	b.advance(now)
+	if longest := max(memory, 2*took); b.busy > longest {
+		b.ended, b.busy = b.ended*float64(longest)/float64(b.busy), longest
+	}
 	b.count--
 	b.sum -= began.Sub(b.origin)
-	if succeeded && (b.fastest == 0 || took < b.fastest) {
+	if !succeeded {
+		return
+	}
+	b.ended++
+	if now.Sub(b.lastEnd) > b.latest {
+		b.latest = took
+	}
+	b.latest, b.lastEnd = b.latest+(took-b.latest)/8, now
+	if b.fastest == 0 || took < b.fastest {
 		b.fastest = took
 	}
 }
 
-// Durations returns how long a request takes now, and how long it takes without others. The first is twice the mean age of the
-// requests, because the average one is half done. So a queue shows before its requests end, and one stuck request counts little.
-func (b *Backlog) Durations() (present, fastest time.Duration) {
+// Durations are estimates of how long a request takes.
+type Durations struct {
+	// Aged is twice the mean age of the requests, because the average one is half done. It shows a change late.
+	Aged time.Duration
+	// Expected is the time that the requests need at the latest rate. It shows a change at once, but it is too high if the rate rises with
+	// their number.
+	Expected time.Duration
+	// Latest is the time of the requests that have just ended. The others are 0 for a moment if many requests end together.
+	Latest time.Duration
+	// Each is what one more request adds to Expected.
+	Each time.Duration
+	// Fastest is the time of a request without others.
+	Fastest time.Duration
+}
+
+// Durations returns the present estimates. One stuck request among many counts little.
+func (b *Backlog) Durations() Durations {
+	now := time.Now()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.count > 0 {
-		// The terms may overflow, but their difference does not.
-		present = 2 * (time.Since(b.origin)*time.Duration(b.count) - b.sum) / time.Duration(b.count)
+	d := Durations{Fastest: b.fastest}
+	b.advance(now)
+	d.Each = time.Duration(float64(b.busy) / max(b.ended, 1))
+	if now.Sub(b.lastEnd) < b.latest {
+		d.Latest = b.latest
 	}
-	return present, b.fastest
+	if n := time.Duration(b.count); n > 0 {
+		d.Aged = max(0, 2*(now.Sub(b.origin)*n-b.sum)/n) // the terms may overflow, but their difference does not
+		d.Expected = n * d.Each
+	}
+	return d
 }
 
 // Relearn forgets the fastest request, because requests may take longer now even without others.

@@ -198,10 +198,9 @@ func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) (r rpc.
 			if o.CallID.Key == "" {
 				o.CallID = guarantee.CallID{Session: d.session, Sequence: d.sequencer.Next()}
 			}
-			r = d.callWithRetries(ctx, o)
+			r = o.joined.Await(o.ActorID, func() rpc.Result { return d.callWithRetries(ctx, o) })
 		}
 	}
-	o.joined.NoteWaits(o.ActorID, r.Changes)
 	r.Fail = o.joined.Returned(&o.Call, r)
 	return r
 }

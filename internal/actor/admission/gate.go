@@ -2,7 +2,6 @@ package admission
 
 import (
 	"context"
-	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -117,6 +116,20 @@ func (g *Gate) NodeWait() time.Duration {
 	return 0
 }
 
+// dueLoadsTime is about how long the loads for stored work may keep the state store busy at a time.
+const dueLoadsTime = 100 * time.Millisecond
+
+// AllowsLoad reports whether another actor may be loaded for stored work, while this many are. Such an actor is in no lane yet, because
+// only its load shows which methods are due.
+func (g *Gate) AllowsLoad(loading int) bool {
+	for _, b := range g.Loads {
+		if d := b.Durations(); time.Duration(loading)*d.Each <= max(dueLoadsTime, 2*d.Fastest) {
+			return true
+		}
+	}
+	return loading < leastLimit
+}
+
 // Status is what a lane does now.
 type Status struct {
 	Kind, Method string
@@ -138,6 +151,3 @@ func (g *Gate) Statuses() (all []Status) {
 	}
 	return all
 }
-
-// leastLimit is the lowest limit of a lane. It keeps all processors busy.
-func leastLimit() int { return max(4, 2*runtime.GOMAXPROCS(0)) }

@@ -13,9 +13,10 @@ import (
 type Lane struct {
 	gate         *Gate
 	kind, method string
-	// refuses is true while the lane checks calls on arrival. handling counts the handlers that run.
-	refuses  atomic.Bool
-	handling atomic.Int32
+	// refuses is true while the lane checks calls on arrival. handling counts the handlers that run, and calling those
+	// of them that wait for a call of their transaction.
+	refuses           atomic.Bool
+	handling, calling atomic.Int32
 
 	mu sync.Mutex
 	// limit bounds running. waiting counts the work in the queues, and next is the queue whose turn it is.
@@ -24,9 +25,13 @@ type Lane struct {
 	next                    int
 	entered                 uint64
 	// adjusted is the latest change of the limit, and ended counts the work that has ended since then.
-	adjusted   time.Time
-	ended      int
-	bottleneck Bottleneck
+	adjusted time.Time
+	// fallen is when it was lowered last, and countedCalls when blocked has counted all handlers. stuckSince is not zero while the lowest limit does not end a wait. lastWait is when
+	// work began to wait last.
+	fallen, countedCalls time.Time
+	stuckSince, lastWait time.Time
+	ended                int
+	bottleneck           Bottleneck
 	// weight measures what the work asks of the state store.
 	weight rate
 	usual  usual
@@ -60,7 +65,7 @@ type Owner interface {
 	Decided()
 }
 
-// An Entry is work in a lane. Call Leave in the end, whatever its state is. Leave, Refusal, Stores and the methods for the handler also work if it is nil.
+// An Entry is work in a lane. Call Leave in the end, whatever its state is. Only Waits, Force and WaitedFor need an entry that is not nil.
 type Entry struct {
 	Work
 	lane  *Lane
@@ -73,8 +78,9 @@ type Entry struct {
 	// admitted is when it was admitted, and refusal why it was not.
 	admitted time.Time
 	refusal  *Refusal
-	// handled is the time of its handler in nanoseconds, and size the number of bytes that it stores.
-	handled, size atomic.Int64
+	// handled is the time of its handler in nanoseconds, size the number of bytes that it stores, and loads that of the actors
+	// that were loaded for it.
+	handled, size, loads atomic.Int64
 	// nodeWait is the longest wait that other nodes have reported to it. The lane's mutex guards it.
 	nodeWait time.Duration
 	// decidedNext links the entries whose owners have to be told.
@@ -104,7 +110,7 @@ func (l *Lane) Enter(w Work, owner Owner) *Entry {
 	case l.waiting >= maxWaiting && e.sort() != certain:
 		l.refuse(e, now)
 	default:
-		l.entered++
+		l.entered, l.lastWait = l.entered+1, now
 		if e.number, e.due = l.entered, w.Deadline; e.due.IsZero() {
 			e.due = w.Arrived
 		}
@@ -174,10 +180,24 @@ func (e *Entry) EndHandler(began time.Time) {
 	}
 }
 
+// Calls notes that the handler begins (1) or ends (-1) a call of its transaction.
+func (e *Entry) Calls(change int32) {
+	if e != nil {
+		e.lane.calling.Add(change)
+	}
+}
+
 // Stores notes how many bytes the work stores.
 func (e *Entry) Stores(bytes int) {
 	if e != nil {
 		e.size.Store(int64(bytes))
+	}
+}
+
+// Loaded notes that actors were loaded for the work.
+func (e *Entry) Loaded(actors int) {
+	if e != nil && actors > 0 {
+		e.loads.Add(int64(actors))
 	}
 }
 
@@ -211,7 +231,7 @@ func (e *Entry) Leave() {
 		l.running--
 		l.ended++
 		l.called.end(e.nodeWait)
-		l.weight.add(1+float64(e.size.Load())/bytesPerCommit, now)
+		l.weight.add(1+float64(e.loads.Load())+float64(e.size.Load())/bytesPerCommit, now)
 		l.usual.add(e, now.Sub(e.admitted))
 	}
 	decided := l.decide(now)

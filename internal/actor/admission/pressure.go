@@ -51,10 +51,15 @@ func (b Bottleneck) Explain() string {
 type Processors interface {
 	// Demand returns how long a goroutine waits for a processor, and how many goroutines wait or run.
 	Demand() (wait time.Duration, goroutines int)
+	// Count returns the number of processors.
+	Count() int
 }
 
 // scheduler implements Processors.
 type scheduler struct{}
+
+// Count implements Processors.
+func (scheduler) Count() int { return runtime.GOMAXPROCS(0) }
 
 // Demand implements Processors. It waits for a processor once.
 func (scheduler) Demand() (time.Duration, int) {
@@ -72,11 +77,11 @@ func (scheduler) Demand() (time.Duration, int) {
 // pressure is one measurement of a node.
 type pressure struct {
 	now time.Time
-	// processor is the wait for a processor, and demand the number of goroutines that want one.
-	processor time.Duration
-	demand    int
-	commits   requests
-	loads     requests
+	// processor is the wait for a processor, and demand the number of goroutines that want one of the processors.
+	processor          time.Duration
+	demand, processors int
+	commits            requests
+	loads              requests
 	// timeout is the shortest usual timeout of the lanes that have work. It decides which waits are too long.
 	timeout time.Duration
 	// heaviest is the weight per second of the lane that asks most of the state store.
@@ -85,22 +90,25 @@ type pressure struct {
 
 // requests describes one sort of requests to the state store.
 type requests struct {
-	present, fastest time.Duration
-	backlog          *backlog.Backlog
+	// least and most are the lower and the higher estimate of the time that a request waits for others.
+	least, most time.Duration
+	// takes is the whole time of a request, and fastest that of one without others.
+	takes, fastest time.Duration
+	backlog        *backlog.Backlog
 }
 
-// queued returns the part of a request's time that other requests cause.
-func (r requests) queued() time.Duration { return max(0, r.present-r.fastest*3/2) }
-
 // storeWait returns the requests of the partition with the shortest wait. A single slow database must not stop the work of the others.
-func storeWait(partitions []*backlog.Backlog) (least requests) {
+func storeWait(partitions []*backlog.Backlog) (best requests) {
 	for i, b := range partitions {
-		r := requests{backlog: b}
-		if r.present, r.fastest = b.Durations(); i == 0 || r.queued() < least.queued() {
-			least = r
+		d := b.Durations()
+		own := d.Fastest * 3 / 2
+		r := requests{least: max(0, min(max(d.Aged, d.Latest), d.Expected)-own), most: max(0, max(d.Aged, d.Expected, d.Latest)-own),
+			takes: max(d.Latest, min(d.Aged, d.Expected)), fastest: d.Fastest, backlog: b}
+		if i == 0 || r.least < best.least {
+			best = r
 		}
 	}
-	return least
+	return best
 }
 
 // The waits that count as too long follow from the timeout of the callers, within these bounds. Shorter waits would make commits
@@ -112,7 +120,7 @@ const (
 
 // measure returns the present pressure.
 func (g *Gate) measure() *pressure {
-	p := &pressure{timeout: longTimeout}
+	p := &pressure{timeout: longTimeout, processors: g.Processors.Count()}
 	p.processor, p.demand = g.Processors.Demand()
 	if earlier := g.pressure.Load(); earlier != nil { // a single wait depends on chance
 		p.processor = (p.processor + earlier.processor) / 2
@@ -131,7 +139,7 @@ func (g *Gate) measure() *pressure {
 
 // longest returns the longest wait. A change of a limit needs about this time to show.
 func (p *pressure) longest() time.Duration {
-	return max(p.processor, p.commits.present, p.loads.present)
+	return max(p.processor, p.commits.takes, p.loads.takes)
 }
 
 // processorTarget is the wait for a processor above which limits fall. Work waits for one several times.
@@ -141,10 +149,10 @@ func (p *pressure) processorTarget() time.Duration {
 
 // nodeWait returns the longest wait of the node as one for the state store.
 func (p *pressure) nodeWait() time.Duration {
-	return max(p.commits.queued(), p.loads.queued(), p.processor*(p.timeout/4/time.Millisecond)/(p.processorTarget()/time.Millisecond))
+	return max(p.commits.least, p.loads.least, p.processor*(p.timeout/4/time.Millisecond)/(p.processorTarget()/time.Millisecond))
 }
 
-// ratio returns the wait of these requests as a multiple of the wait above which limits fall.
-func (p *pressure) ratio(r requests) float64 {
-	return float64(r.queued()) / float64(max(p.timeout/4-r.fastest, r.fastest))
+// storeTarget is the wait for the state store above which limits fall. A slow store needs a longer queue for large commits.
+func (p *pressure) storeTarget() time.Duration {
+	return max(p.timeout/4-p.commits.fastest, p.commits.fastest, p.loads.fastest)
 }

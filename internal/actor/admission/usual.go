@@ -10,7 +10,12 @@ type usual struct {
 	samples int
 	// timeout is the time of callers, total the time from the admission to the end, and handler the time of the handler.
 	timeout, total, handler time.Duration
+	// loads is the number of actors that were loaded for the work, one after the other.
+	loads float64
 }
+
+// loadsOrOne returns how many loads new work will wait for. It may need one even if the work before has not.
+func (u *usual) loadsOrOne() float64 { return max(u.loads, 1) }
 
 // enoughSamples is the length of the moving averages.
 const enoughSamples = 32
@@ -19,6 +24,7 @@ func (u *usual) add(e *Entry, total time.Duration) {
 	u.samples = min(u.samples+1, enoughSamples)
 	n := time.Duration(u.samples)
 	u.timeout += (min(e.timeout(), maxTimeout) - u.timeout) / n
+	u.loads += (float64(e.loads.Load()) - u.loads) / float64(n)
 	u.total += (total - u.total) / n
 	u.handler += (time.Duration(e.handled.Load()) - u.handler) / n
 }
@@ -35,6 +41,7 @@ type calledWaits struct {
 	// waits that other nodes have reported.
 	mean, nodes time.Duration
 	isOneActor  bool
+	updated     time.Time
 
 	// count and the sums are those of the transactions that have ended since update.
 	count         int
@@ -62,13 +69,16 @@ func (w *calledWaits) end(nodeWait time.Duration) {
 }
 
 // update takes the transactions that have ended since its last call, unless they are too few to say anything. Old results fade.
-func (w *calledWaits) update() {
-	if w.count < leastLimit() {
-		w.mean, w.nodes = w.mean*3/4, w.nodes*3/4
+func (w *calledWaits) update(now time.Time) {
+	if now.Sub(w.updated) < max(w.mean/2, w.nodes/2, longestStep) {
+		return
+	}
+	if w.count < leastLimit {
+		w.mean, w.nodes, w.updated = w.mean*7/8, w.nodes*7/8, now
 		return
 	}
 	n := time.Duration(w.count)
-	*w = calledWaits{mean: w.sum / n, nodes: w.nodesSum / n, isOneActor: w.lead > w.sum/2}
+	*w = calledWaits{updated: now, mean: w.sum / n, nodes: w.nodesSum / n, isOneActor: w.lead > w.sum/2}
 }
 
 // ratePeriod is about half the time over which a rate is measured.

@@ -2,7 +2,6 @@ package journal
 
 import (
 	"context"
-	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/backlog"
@@ -17,12 +16,11 @@ const (
 	loadTimeout = 5 * time.Second
 )
 
-// loading bounds and counts the loads of a journal.
+// loading bounds and measures the loads of a journal.
 type loading struct {
 	// slots has a channel for each partition of the store, with a token for each load that the store has.
 	slots    []chan struct{}
 	backlogs []backlog.Backlog
-	count    atomic.Int64
 }
 
 func newLoading(partitions int) *loading {
@@ -33,13 +31,8 @@ func newLoading(partitions int) *loading {
 	return l
 }
 
-// Loading returns the number of loads that wait or run.
-func (j *Journal) Loading() int { return int(j.loading.count.Load()) }
-
 // read reads an actor when its partition has room for a load. If ctx ends before, the store is not asked.
 func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (_ state.Snapshot, err error) {
-	j.loading.count.Add(1)
-	defer j.loading.count.Add(-1)
 	partition := j.store.Limits().Partition(id.Shard)
 	slots, waiting := j.loading.slots[partition], &j.loading.backlogs[partition]
 	began := waiting.Begin()

@@ -53,12 +53,12 @@ func TestLoadsAreBounded(t *testing.T) {
 		load(impatient, 0, context.DeadlineExceeded)
 		load(t.Context(), 1, nil)
 		synctest.Wait()
-		if busy.loads.Load() != 128 || other.loads.Load() != 1 || j.Loading() != 502 {
-			t.Errorf("the stores have %d and %d of %d loads, want 128 and 1 of 502", busy.loads.Load(), other.loads.Load(), j.Loading())
+		if busy.loads.Load() != 128 || other.loads.Load() != 1 {
+			t.Errorf("the stores have %d and %d loads, want 128 and 1", busy.loads.Load(), other.loads.Load())
 		}
 		all.Wait()
-		if busy.loads.Load() != 500 || j.Loading() != 0 {
-			t.Errorf("%d loads were sent and %d are left, want 500 and 0", busy.loads.Load(), j.Loading())
+		if busy.loads.Load() != 500 {
+			t.Errorf("%d loads were sent, want 500", busy.loads.Load())
 		}
 	})
 }

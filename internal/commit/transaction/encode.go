@@ -82,12 +82,14 @@ type Changes struct {
 	Retry bool
 	// Waited is how long the call and those of its handler have waited for their actors. NodeWait is how long work waits on their nodes.
 	Waited, NodeWait time.Duration
+	// Loads is the number of actors that were loaded for these calls.
+	Loads int
 }
 
 // EncodeReply returns the message for a reply with its encoded payload.
 func EncodeReply(r Changes, payload []byte) ([]byte, error) {
 	m := &linkv1.JoinedResponse{Payload: payload, Retry: r.Retry, Parts: make([]*linkv1.TransactionPart, len(r.Parts)),
-		WaitedMillis: uint32(r.Waited.Milliseconds()), NodeWaitMillis: uint32(r.NodeWait.Milliseconds())}
+		WaitedMillis: uint32(r.Waited.Milliseconds()), NodeWaitMillis: uint32(r.NodeWait.Milliseconds()), Loads: uint32(r.Loads)}
 	for i := range r.Parts {
 		m.Parts[i] = r.Parts[i].message()
 	}
@@ -112,7 +114,7 @@ func DecodeReply(b []byte) (r Changes, payload []byte, err error) {
 	if err := proto.Unmarshal(b, m); err != nil {
 		return r, nil, err
 	}
-	r = Changes{Retry: m.GetRetry(), Parts: make([]Part, len(m.GetParts())),
+	r = Changes{Retry: m.GetRetry(), Parts: make([]Part, len(m.GetParts())), Loads: int(m.GetLoads()),
 		Waited: time.Duration(m.GetWaitedMillis()) * time.Millisecond, NodeWait: time.Duration(m.GetNodeWaitMillis()) * time.Millisecond}
 	for i, p := range m.GetParts() {
 		if r.Parts[i], err = partOf(p); err != nil {

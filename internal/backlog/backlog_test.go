@@ -1,0 +1,42 @@
+package backlog_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/backlog"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+)
+
+func TestDurations(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const ms = time.Millisecond
+		var b backlog.Backlog
+		want := func(when string, d backlog.Durations) {
+			t.Helper()
+			if got := b.Durations(); got != d {
+				t.Errorf("%s: got %+v, want %+v", when, got, d)
+			}
+		}
+		want("at first", backlog.Durations{})
+		began := b.Begin()
+		sleep.For(t.Context(), 10*ms)
+		b.End(began, true)
+		want("after a request", backlog.Durations{Latest: 10 * ms, Each: 10 * ms, Fastest: 10 * ms})
+
+		sleep.For(t.Context(), time.Hour)
+		for range 4 {
+			began = b.Begin()
+		}
+		want("with new requests", backlog.Durations{Expected: 40 * ms, Each: 10 * ms, Fastest: 10 * ms})
+		sleep.For(t.Context(), 5*ms)
+		b.End(began, false)
+		want("after a failure", backlog.Durations{Aged: 10 * ms, Expected: 45 * ms, Each: 15 * ms, Fastest: 10 * ms})
+
+		b.Relearn()
+		sleep.For(t.Context(), 25*ms)
+		b.End(began, true)
+		want("after Relearn", backlog.Durations{Aged: 60 * ms, Expected: 40 * ms, Latest: 30 * ms, Each: 20 * ms, Fastest: 30 * ms})
+	})
+}
