@@ -28,8 +28,8 @@ var ErrFull = errors.New("the memory is full")
 const (
 	// loadSize is the memory that is reserved for a new actor. The largest states need that much, with their garbage.
 	loadSize = 4 << 20
-	// lightSize is the size of actors whose first turns need no reservation.
-	lightSize = 64 << 10
+	// lightSize is the size of actors whose first turns need no reservation. It is the average of at least sampleSize actors.
+	lightSize, sampleSize = 64 << 10, 16
 	// firstTurn is how long the first turn of an actor keeps the reservation. A longer turn probably waits for something.
 	firstTurn = 50 * time.Millisecond
 	// patience is how long new actors wait while no actor can leave. The handlers that run may end in this time.
@@ -128,7 +128,7 @@ func (k *Keeper) Entered() (finish func()) {
 
 // release ends a reservation. The caller holds k.mu.
 func (k *Keeper) release() {
-	k.loading--
+	k.loading, k.finished = k.loading-1, k.finished+1
 	k.admit()
 }
 

@@ -26,6 +26,8 @@ type Reading struct {
 	// Cycles counts the garbage collections. Live is the heap that the latest one has left. Heap is the present heap, with its garbage.
 	Cycles     uint64
 	Live, Heap int64
+	// Allocated is the sum of all allocations so far.
+	Allocated int64
 	// Free is the memory that the runtime keeps for the heap to grow. Runtime is its other memory, such as the stacks.
 	Free, Runtime int64
 	// Code is the memory of the program's file. Foreign is memory that the runtime does not know, such as that of C code.
@@ -40,6 +42,7 @@ func ProcessGauge(root fs.FS) Gauge {
 		cycles:   {Name: "/gc/cycles/total:gc-cycles"},
 		live:     {Name: "/gc/heap/live:bytes"},
 		objects:  {Name: "/memory/classes/heap/objects:bytes"},
+		allocs:   {Name: "/gc/heap/allocs:bytes"},
 		free:     {Name: "/memory/classes/heap/free:bytes"},
 		unused:   {Name: "/memory/classes/heap/unused:bytes"},
 		released: {Name: "/memory/classes/heap/released:bytes"},
@@ -54,6 +57,7 @@ const (
 	cycles
 	live
 	objects
+	allocs
 	free
 	unused
 	released
@@ -85,7 +89,7 @@ func (p *process) Read() Reading {
 		r.GoLimit = 0
 	}
 	r.Percent, r.Cycles, r.Live, r.Heap = value(percent), uint64(value(cycles)), value(live), value(objects)
-	r.Free = value(free) + value(unused)
+	r.Allocated, r.Free = value(allocs), value(free)+value(unused)
 	r.Runtime = mapped - r.Heap - r.Free
 	if time.Since(p.filesRead) >= filePeriod {
 		p.filesRead, r.CgroupLimit = time.Now(), cgroupLimit(p.root, p.files)

@@ -49,7 +49,7 @@ func TestProcessGauge(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	g.Collect(false)
 	r := g.Read()
-	if r.GoLimit != 1<<40 || r.Percent >= 0 || r.Cycles <= before.Cycles || r.Live <= 0 || r.Runtime <= 0 ||
+	if r.GoLimit != 1<<40 || r.Percent >= 0 || r.Cycles <= before.Cycles || r.Live <= 0 || r.Allocated < r.Live || r.Runtime <= 0 ||
 		r.Code != 100*int64(os.Getpagesize()) || r.Foreign < 3<<30 {
 		t.Errorf("the reading is %+v", r)
 	}

@@ -44,8 +44,10 @@ type Keeper struct {
 	// loading counts the actors with a reservation. unread counts those and the ones that the reading may lack. entered
 	// counts the actors that the latest collection may lack.
 	loading, unread, entered int64
-	// areLight is true if the latest actors have allocated little.
-	areLight bool
+	// areLight is true if the latest actors have allocated little. finished counts the actors that have entered since
+	// Reading.Allocated was allocated.
+	areLight            bool
+	finished, allocated int64
 	// overAt is the live heap at the first reading above the mark most, and 0 below this mark.
 	overAt int64
 	// fullSince is the time since which the heap is above the mark most and no actor can leave, or zero.
@@ -123,10 +125,12 @@ func (k *Keeper) Usage() Usage {
 // read reads the gauge. The caller holds k.mu.
 func (k *Keeper) read() {
 	r := k.Gauge.Read()
-	if grown, done := r.Heap-k.reading.Heap, k.unread-k.loading; r.Cycles != k.reading.Cycles {
+	if r.Cycles != k.reading.Cycles {
 		k.entered = k.loading
-	} else if done > 0 && grown >= 0 {
-		k.areLight = grown/done < lightSize
+	}
+	if k.finished >= sampleSize {
+		k.areLight = (r.Allocated-k.allocated)/k.finished < lightSize
+		k.finished, k.allocated = 0, r.Allocated
 	}
 	k.unread = k.loading
 	k.reading, k.marks = r, marksOf(r, k.Limit)

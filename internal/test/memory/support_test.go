@@ -64,7 +64,7 @@ func (h *heap) change(f func()) {
 // allocate adds live data. A negative size makes garbage of them.
 func (h *heap) allocate(size int64) {
 	h.change(func() {
-		h.live += size
+		h.live, h.reading.Allocated = h.live+size, h.reading.Allocated+max(0, size)
 		h.peak, h.reading.Heap = max(h.peak, h.live), h.reading.Heap+max(0, size)
 		if r := h.reading; r.Heap > 2*r.Live || r.GoLimit > 0 && r.Heap > r.GoLimit {
 			h.collect()
