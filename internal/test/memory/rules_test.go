@@ -118,7 +118,7 @@ func TestRefusal(t *testing.T) {
 		if !errors.Is(err, cajun.ErrMemoryFull) || time.Since(began) > time.Second {
 			t.Errorf("another node got %v after %v, want ErrMemoryFull at once", err, time.Since(began))
 		}
-		w.add(w.other, "held0", "", 1)
+		w.add(w.other, "held0", "call reserved", 1) // an actor in memory works, and its calls have a reserve
 		if err := cajun.Unschedule(t.Context(), w.pid(w.stored, "cold"), "timer"); err != nil {
 			t.Errorf("the removal of a timer is refused: %v", err)
 		}
