@@ -30,8 +30,9 @@ func allowOrigins(c *config, next http.Handler) http.Handler {
 		AllowedMethods: methods,
 		AllowedHeaders: slices.Concat(connectcors.AllowedHeaders(),
 			[]string{KeyHeader, cajun.IdempotencyKeyHeader, "Authorization"}, c.forward, c.cors.headers),
-		ExposedHeaders: slices.Concat(connectcors.ExposedHeaders(), []string{cajun.ReplayedHeader, OutcomeHeader}, c.cors.headers),
-		MaxAge:         7200, // seconds; the maximum of browsers
+		ExposedHeaders: slices.Concat(connectcors.ExposedHeaders(),
+			[]string{cajun.ReplayedHeader, OutcomeHeader, retryAfterHeader, pushbackTrailer}, c.cors.headers),
+		MaxAge: 7200, // seconds; the maximum of browsers
 	}).Handler(next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { allow.ServeHTTP(w, sortedNames(r)) })
 }

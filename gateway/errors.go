@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // publicError returns the error for clients outside the cluster. It keeps the code and the outcome.
@@ -31,7 +32,7 @@ func publicError(err error) *connect.Error {
 		}
 	case cajun.OutcomeOf(e) == guarantee.Answered:
 	default:
-		message = publicText(e.Code(), message)
+		message = publicText(e.Code(), message, rpc.ExceededIn(details).GetLimit())
 	}
 	if message != e.Message() && (message == actorFailed || message == notConfigured) {
 		err = hide(err)
@@ -76,8 +77,11 @@ const fullStore = "the store is full"
 // heldCalls begins the runtime's error when too many calls wait.
 const heldCalls = "too many calls wait for owners of their actors"
 
+// tooManyStreams is the text for clients if a node refuses a further stream.
+const tooManyStreams = "the actor's node already serves the maximum number of streams"
+
 // publicText returns the text for clients in place of the runtime's own text.
-func publicText(code connect.Code, message string) string {
+func publicText(code connect.Code, message string, limit cajunv1.Limit) string {
 	switch code {
 	case connect.CodeInvalidArgument:
 		// The client knows its own key, but not the key that callKey returns.
@@ -93,12 +97,16 @@ func publicText(code connect.Code, message string) string {
 		return "the call was cancelled before the actor had answered"
 	case connect.CodeResourceExhausted:
 		switch {
+		case limit == cajunv1.Limit_LIMIT_OVERLOAD:
+			return "the actor's node is overloaded"
+		case limit == cajunv1.Limit_LIMIT_MEMORY:
+			return "the memory of the actor's node is full"
 		case strings.Contains(message, fullStore):
 			return "the actor's state cannot be stored now: " + fullStore
 		case strings.HasPrefix(message, heldCalls):
 			return heldCalls // the rest of the text is internal
 		case strings.HasPrefix(message, "node "):
-			return "the actor's node already serves the maximum number of streams"
+			return tooManyStreams
 		}
 	case connect.CodeNotFound:
 		return "there is no such service"

@@ -51,7 +51,8 @@ type Port interface {
 	Methods(ctx context.Context, kind string) (*KindSchema, []*MethodSchema, error)
 	// Admit returns the error of a client that may not list the methods. It sets PrincipalHeader of the request to the principal.
 	Admit(*http.Request) error
-	// Call makes a call with JSON for the client of r. key is empty if the request contains it.
+	// Call makes a call with JSON for the client of r. key is empty if the request contains it. [cajun.RetryAfter] of the error is
+	// the value of the header Retry-After.
 	Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error)
 }
 

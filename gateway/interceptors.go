@@ -44,6 +44,7 @@ func respond(logger *slog.Logger) connect.ServerInterceptor {
 				complete := failed.log(logger, spec.Procedure, in.complete(err))
 				visible, outcome := forClient(complete, in.noCallStatus)
 				in.response.setOutcome(ctx, outcome)
+				setRetryAfter(in.response.Header(), in.request, complete)
 				err = visible
 			}()
 			return next(ctx, spec, stream)

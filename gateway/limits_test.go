@@ -77,11 +77,7 @@ func TestConcurrentRequestsAreBounded(t *testing.T) {
 	if a.outcome() != "OUTCOME_NOT_EXECUTED" {
 		t.Errorf("the outcome is %q", a.outcome())
 	}
-	for name, opts := range protocols {
-		if _, err := try(testContext(t), t, clientFor(t, o.here+"/actors/b", opts...), &deskv1.TryRequest{}); connect.CodeOf(err) != connect.CodeResourceExhausted {
-			t.Errorf("%s: %v", name, err)
-		}
-	}
+	wantRetryAfter(t, o.here, "1", "1000")
 	close(release)
 	for range 2 {
 		if err := <-done; err != nil {

@@ -79,7 +79,7 @@ func (p port) Call(ctx context.Context, r *http.Request, kind, method, key strin
 	}
 	code, message, _ := (&refusal{status: got.status, body: got.Buffer}).error(got.header)
 	outcome := cajunv1.Outcome(cajunv1.Outcome_value["OUTCOME_"+got.header.Get(OutcomeHeader)])
-	return nil, withOutcome(connect.NewError(code, message), outcome)
+	return nil, withRetryAfter(withOutcome(connect.NewError(code, message), outcome), got.header)
 }
 
 // ToolsService is the Kind of the Request for a list of tools. The Key is empty.

@@ -63,6 +63,8 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 		return failed("%v. The call is done, and only its reply is missing. Do not repeat it.", err), nil
 	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():
 		return failed("%v. The call may have been executed. Repeat it with the same arguments, because it has its effect once.", err), nil
+	case cajun.RetryAfter(err) > 0:
+		return failed("%v. This call has changed nothing. Try again in %v.", err, cajun.RetryAfter(err)), nil
 	case err != nil:
 		return failed("%v. This call has changed nothing.", err), nil
 	case c.answer != nil:

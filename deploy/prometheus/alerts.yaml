@@ -50,6 +50,13 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls of {{ $labels.rpc_method }} fail."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajuncallsfail
+      - alert: CajunOverloaded
+        expr: rate(cajun_admission_refused_total[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.instance }} is overloaded, and refuses {{ $value | humanize }} calls per second. The bottleneck: {{ $labels.cajun_bottleneck }}."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunoverloaded
       - alert: CajunActorBlocked
         expr: cajun_mailbox_oldest_seconds > 30
         for: 1m

@@ -24,8 +24,12 @@ type Status struct {
 	Running      string
 	RunningSince time.Time
 	// Locked is true while a transaction of another actor locks the actor.
-	Locked  bool
-	Streams int
+	Locked bool
+	// AwaitsRoom is true if the actor does nothing, because the node has no room for its next call yet.
+	AwaitsRoom bool
+	// memorySince is the arrival of the call that waits for room in memory, or zero.
+	memorySince time.Time
+	Streams     int
 	// WaitsFor is the actor that has not answered a call of this one, or else the one whose transaction locks it. Only
 	// Inspector.Actors sets it, and only for busy actors.
 	WaitsFor Awaited
@@ -34,6 +38,9 @@ type Status struct {
 // Load is what the actors of a kind do now.
 type Load struct {
 	Shards, Actors, Running, Queued, Streams int
+	// AwaitingMemory is the number of actors whose calls wait for room in memory. MemoryWait is the longest of these waits.
+	AwaitingMemory int
+	MemoryWait     time.Duration
 
 	// undelivered is the number of stored messages on their way. scheduled is the number of actors in the agendas.
 	undelivered, scheduled int
@@ -65,6 +72,10 @@ func (l *Load) add(a Status, now time.Time) {
 	if a.Running != "" {
 		l.Running++
 	}
+	if !a.memorySince.IsZero() {
+		l.AwaitingMemory++
+		l.MemoryWait = max(l.MemoryWait, now.Sub(a.memorySince))
+	}
 	if !a.WaitingSince.IsZero() {
 		l.longestWait = max(l.longestWait, now.Sub(a.WaitingSince))
 	}
@@ -81,6 +92,12 @@ func (a *activation) status() Status {
 	}
 	if a.head != nil {
 		s.WaitingSince = a.head.began
+		s.AwaitsRoom = a.current == nil && a.lock == nil && a.head.entry != nil && a.head.entry.Waits()
+	}
+	if a.background.awaitsRoom {
+		if s.AwaitsRoom = true; a.current != nil {
+			s.memorySince = a.current.began
+		}
 	}
 	return s
 }

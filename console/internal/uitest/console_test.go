@@ -9,7 +9,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"google.golang.org/protobuf/types/known/durationpb"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -26,6 +30,7 @@ func TestPage(t *testing.T) {
 		"Calls":       testCalls,
 		"Table":       testTable,
 		"Pause":       testPause,
+		"Overload":    testOverload,
 		"HostileKey":  testHostileKey,
 		"Search":      testSearch,
 		"Outage":      testOutage,
@@ -181,6 +186,25 @@ func testPause(t *testing.T, b *browser) {
 	if got := s.Changes(); !slices.Equal(got, []string{"resume"}) {
 		t.Errorf("changes %q", got)
 	}
+}
+
+// testOverload has a method that is refused, one that waits for long, one that waits for a moment, and full memory.
+func testOverload(t *testing.T, b *browser) {
+	s := newShop(t)
+	s.set(func(s *shop) {
+		s.lanes = []*adminv1.Lane{
+			{Kind: "shop.v1.Auction", Method: "Bid", Running: 12, Limit: 12, Waiting: 345, Refuses: true, Bottleneck: "commits",
+				Reason: "commits wait", Advice: "buy disks"},
+			{Method: "Atomically", Waiting: 7, LongestWait: durationpb.New(3 * time.Second), Bottleneck: "processor"},
+			{Kind: "shop.v1.Auction", Method: "Brief", Waiting: 1, LongestWait: durationpb.New(time.Millisecond)},
+			{Bottleneck: "memory", Refuses: true},
+		}
+	})
+	p := b.open(t, desktop, s.address)
+	p.sees("shop-1 is overloaded (commits). It refuses calls of", "Auction.Bid, because commits wait: buy disks.")
+	p.eval(`location.hash = "#/nodes"`)
+	p.sees("overloaded: commits", "Auction.Bid", "345", "Atomically", "processor", "new actors", "memory")
+	p.until(`!document.body.innerText.includes("Brief")`)
 }
 
 // testHostileKey checks that HTML in a key stays text in lists, links, titles and dialogs.

@@ -40,6 +40,8 @@ type shop struct {
 	blind bool
 	// paused is set if timers and stored messages are paused until an operator resumes them.
 	paused bool
+	// lanes are those of the node shop-1.
+	lanes []*adminv1.Lane
 	// key is the key of a busy actor.
 	key   string
 	calls map[string]uint64
@@ -97,6 +99,7 @@ func (s *shop) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) (*a
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	reply.Paused = s.paused && !slices.Contains(s.Changes(), "resume")
+	reply.Members[1].Load.Lanes = s.lanes
 	for _, m := range reply.GetMembers() {
 		if m.GetName() == s.missing {
 			m.Load, reply.Missing = nil, []string{m.GetName()}

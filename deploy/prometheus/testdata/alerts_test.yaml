@@ -10,6 +10,8 @@ tests:
       - {series: 'cajun_link_unreachable{job="c",instance="a"}', values: '1x40'}
       - {series: 'cajun_suspensions_total{job="c",instance="a"}', values: '0+1x40'}
       - {series: 'cajun_call_failures_total{job="c",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_response_status_code="unavailable"}', values: '0+60x40'}
+      - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="commits"}', values: '0+600x40'}
+      - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="loads"}', values: '0x40'}
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '60x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
@@ -23,6 +25,14 @@ tests:
       - {series: 'go_gc_gomemlimit_bytes{job="e",instance="e"}', values: '100x40'}
       - {series: 'etcd_mvcc_db_total_size_in_bytes{job="e",instance="e"}', values: '90x40'}
       - {series: 'etcd_server_quota_backend_bytes{job="e",instance="e"}', values: '100x40'}
+    alert_rule_test:
+      - alertname: CajunOverloaded
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: c, instance: a, cajun_bottleneck: commits}
+            exp_annotations:
+              summary: "Node a is overloaded, and refuses 10 calls per second. The bottleneck: commits."
+              runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunoverloaded
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
@@ -33,6 +43,7 @@ tests:
           - {labels: '{alertname="CajunConnectionRefused"}', value: 1}
           - {labels: '{alertname="CajunLeaseLate"}', value: 1}
           - {labels: '{alertname="CajunCallsFail"}', value: 1}
+          - {labels: '{alertname="CajunOverloaded"}', value: 1}
           - {labels: '{alertname="CajunActorBlocked"}', value: 1}
           - {labels: '{alertname="CajunHandlerPanics"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
@@ -50,6 +61,7 @@ tests:
       - {series: 'cajun_link_unreachable{job="c",instance="a"}', values: '0x40'}
       - {series: 'cajun_suspensions_total{job="c",instance="a"}', values: '0x40'}
       - {series: 'cajun_call_failures_total{job="c",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_response_status_code="unavailable"}', values: '0x40'}
+      - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="commits"}', values: '0x25 5000x14'} # one short burst
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}

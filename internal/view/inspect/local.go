@@ -188,7 +188,9 @@ func (l *Local) cluster() *adminv1.GetClusterResponse {
 		HeapBytes: heap[0].Value.Uint64(), Goroutines: uint32(runtime.NumGoroutine()),
 	}
 	reply := &adminv1.GetClusterResponse{Members: []*adminv1.Member{{Session: l.Session.ID(), Name: l.Node, Load: out}}}
-	for identity, load := range l.Actors.Loads() {
+	loads := l.Actors.Loads()
+	out.Lanes = l.lanes(loads)
+	for identity, load := range loads {
 		out.Shards += uint32(load.Shards)
 		out.Actors += uint64(load.Actors)
 		out.Running += uint64(load.Running)
@@ -225,7 +227,7 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 		}
 	}
 	for s := range l.Actors.Actors(info.Identity) {
-		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || r.GetBusy() && s.Queued == 0 && s.Running == "" ||
+		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || r.GetBusy() && (s.Queued == 0 && s.Running == "" || s.AwaitsRoom) ||
 			!r.GetBusy() && actorToken(s.Kind, s.Key) <= r.GetPageToken() {
 			continue
 		}

@@ -13,7 +13,7 @@ import (
 
 // finding is one thing that stops or delays calls.
 type finding struct {
-	// Type is pause, node, link, shards, actor, slow_step, failing_messages, dead_letters or paused_timers. The summary also has effects.
+	// Type is overload, pause, node, link, shards, actor, slow_step, failing_messages, dead_letters or paused_timers. The summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
 	// name is What for people, or empty if it is the same. Keys in it have escapes, see actorName.
@@ -24,6 +24,8 @@ type finding struct {
 	// Waiting is the number of calls or messages that wait.
 	Waiting int    `json:"waiting,omitempty"`
 	Why     string `json:"why"`
+	// Bottleneck is what an overloaded node lacks, such as processor.
+	Bottleneck string `json:"bottleneck,omitempty"`
 	// WaitsFor is the actor that this one waits for. Cause is the one at the end of such waits, if it has a finding.
 	WaitsFor string `json:"waitsFor,omitempty"`
 	Cause    string `json:"cause,omitempty"`
@@ -81,8 +83,10 @@ func members(c *adminv1.GetClusterResponse) func(session string) string {
 	return func(session string) string { return cmp.Or(names[session], session) }
 }
 
-// inCluster returns a pause, and the problems of nodes, of their connections, and of shards.
-func inCluster(c *adminv1.GetClusterResponse) (all []finding) {
+// inCluster returns overloaded nodes, a pause, and the problems of nodes, of their connections, and of shards. Shorter waits than
+// atLeast are no overload.
+func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
+	all := overloaded(c, atLeast)
 	if c.GetPaused() {
 		all = append(all, finding{Type: "pause", What: "timers and stored messages",
 			Why: "paused since the start of the cluster: cajun resume continues them"})

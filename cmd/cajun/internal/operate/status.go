@@ -17,8 +17,8 @@ func newStatus(g *globals) *cobra.Command {
 		Use:   "status",
 		Short: "Show the nodes with their load, the kinds, and problems",
 		Long: `Show the nodes with their load, and the kinds with their actors. Below them are
-problems: paused timers and stored messages, nodes that do not answer, nodes that
-cannot reach each other, and shards that move to another node.`,
+problems: overloaded nodes, paused timers and stored messages, nodes that do not
+answer, nodes that cannot reach each other, and shards that move to another node.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -57,7 +57,7 @@ func printStatus(s *session) error {
 			return err
 		}
 	}
-	problems := inCluster(c)
+	problems := inCluster(c, longWait)
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
 		return err

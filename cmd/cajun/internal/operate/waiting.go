@@ -19,6 +19,9 @@ import (
 // maxPage is the maximum number of elements in a reply.
 const maxPage = 1000
 
+// longWait is the time from which a wait is a problem, unless the operator sets another one.
+const longWait = time.Second
+
 func newWaiting(g *globals) *cobra.Command {
 	var atLeast time.Duration
 	cmd := watchable(g, func(s *session) error { return printWaiting(s, atLeast) }, &cobra.Command{
@@ -26,8 +29,8 @@ func newWaiting(g *globals) *cobra.Command {
 		Short: "Show what is stuck, since when, and why",
 		Long: `Show everything that stops or delays calls, with its reason. The causes are first:
 
-  1. paused timers and stored messages, nodes that do not answer, nodes that cannot reach
-     each other, and shards that move
+  1. overloaded nodes with their bottleneck, paused timers and stored messages, nodes that do
+     not answer, nodes that cannot reach each other, and shards that move
   2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
      others waiting is first, and one line below it stands for all of them
   3. steps of processes that have run for more than a minute
@@ -39,8 +42,8 @@ Many findings with one reason share a line. With -o json, summary has these line
 has each actor.`,
 		Args: cobra.NoArgs,
 	})
-	cmd.Flags().DurationVar(&atLeast, "longer-than", time.Second,
-		"leave out actors that have waited or run for less than this `time`")
+	cmd.Flags().DurationVar(&atLeast, "longer-than", longWait,
+		"leave out calls that have waited or run for less than this `time`")
 	return cmd
 }
 
@@ -78,7 +81,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	cluster.Missing = append(cluster.Missing, busy.GetMissing()...)
 	slices.Sort(cluster.Missing)
 	cluster.Missing = slices.Compact(cluster.Missing)
-	slow, causes := stuck(busy.GetActors(), cluster, atLeast), inCluster(cluster)
+	slow, causes := stuck(busy.GetActors(), cluster, atLeast), inCluster(cluster, atLeast)
 	if unreadable != nil {
 		f := finding{Type: "dead_letters", What: "dead letters", Why: "they cannot be read: " + unreadable.Error()}
 		if len(cluster.GetMissing()) > 0 { // their owner may be the missing node

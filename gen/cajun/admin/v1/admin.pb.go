@@ -340,7 +340,7 @@ func (x Process_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Process_Status.Descriptor instead.
 func (Process_Status) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15, 0}
 }
 
 type GetClusterRequest struct {
@@ -620,9 +620,11 @@ type NodeLoad struct {
 	// The time until the node's lease expires unless it is renewed.
 	LeaseLeft *durationpb.Duration `protobuf:"bytes,7,opt,name=lease_left,json=leaseLeft,proto3" json:"lease_left,omitempty"`
 	// The nodes that this node cannot reach now.
-	Unreachable   []*UnreachablePeer `protobuf:"bytes,8,rep,name=unreachable,proto3" json:"unreachable,omitempty"`
-	HeapBytes     uint64             `protobuf:"varint,9,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`
-	Goroutines    uint32             `protobuf:"varint,10,opt,name=goroutines,proto3" json:"goroutines,omitempty"`
+	Unreachable []*UnreachablePeer `protobuf:"bytes,8,rep,name=unreachable,proto3" json:"unreachable,omitempty"`
+	HeapBytes   uint64             `protobuf:"varint,9,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`
+	Goroutines  uint32             `protobuf:"varint,10,opt,name=goroutines,proto3" json:"goroutines,omitempty"`
+	// The methods whose new work waits for room on the node, or is refused. The worst one is the first. Nodes before v0.4.0 send none.
+	Lanes         []*Lane `protobuf:"bytes,11,rep,name=lanes,proto3" json:"lanes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -727,6 +729,136 @@ func (x *NodeLoad) GetGoroutines() uint32 {
 	return 0
 }
 
+func (x *NodeLoad) GetLanes() []*Lane {
+	if x != nil {
+		return x.Lanes
+	}
+	return nil
+}
+
+// Lane is the new work of one method on a node: calls, messages, timers and steps.
+type Lane struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The kind is empty for the functions of Atomically. With the bottleneck memory, the lane stands for all actors that are not in
+	// memory yet, and has neither names nor a limit.
+	Kind   string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Method string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
+	// How much work runs, how much may run, and how much waits for that. Work behind other work of the same actor does not count.
+	Running     uint32               `protobuf:"varint,3,opt,name=running,proto3" json:"running,omitempty"`
+	Limit       uint32               `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	Waiting     uint32               `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	LongestWait *durationpb.Duration `protobuf:"bytes,6,opt,name=longest_wait,json=longestWait,proto3" json:"longest_wait,omitempty"`
+	// True if a call was refused within the last second.
+	Refuses bool `protobuf:"varint,7,opt,name=refuses,proto3" json:"refuses,omitempty"`
+	// One of processor, commits, loads, actors, nodes, mailbox and memory. Empty while the limit is still rising.
+	Bottleneck string `protobuf:"bytes,8,opt,name=bottleneck,proto3" json:"bottleneck,omitempty"`
+	// For people: what the bottleneck means, and what an operator can do.
+	Reason        string `protobuf:"bytes,9,opt,name=reason,proto3" json:"reason,omitempty"`
+	Advice        string `protobuf:"bytes,10,opt,name=advice,proto3" json:"advice,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Lane) Reset() {
+	*x = Lane{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Lane) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Lane) ProtoMessage() {}
+
+func (x *Lane) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Lane.ProtoReflect.Descriptor instead.
+func (*Lane) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Lane) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Lane) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *Lane) GetRunning() uint32 {
+	if x != nil {
+		return x.Running
+	}
+	return 0
+}
+
+func (x *Lane) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *Lane) GetWaiting() uint32 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
+}
+
+func (x *Lane) GetLongestWait() *durationpb.Duration {
+	if x != nil {
+		return x.LongestWait
+	}
+	return nil
+}
+
+func (x *Lane) GetRefuses() bool {
+	if x != nil {
+		return x.Refuses
+	}
+	return false
+}
+
+func (x *Lane) GetBottleneck() string {
+	if x != nil {
+		return x.Bottleneck
+	}
+	return ""
+}
+
+func (x *Lane) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *Lane) GetAdvice() string {
+	if x != nil {
+		return x.Advice
+	}
+	return ""
+}
+
 type UnreachablePeer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
@@ -739,7 +871,7 @@ type UnreachablePeer struct {
 
 func (x *UnreachablePeer) Reset() {
 	*x = UnreachablePeer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -751,7 +883,7 @@ func (x *UnreachablePeer) String() string {
 func (*UnreachablePeer) ProtoMessage() {}
 
 func (x *UnreachablePeer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -764,7 +896,7 @@ func (x *UnreachablePeer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreachablePeer.ProtoReflect.Descriptor instead.
 func (*UnreachablePeer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{4}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *UnreachablePeer) GetSession() string {
@@ -811,7 +943,7 @@ type Kind struct {
 
 func (x *Kind) Reset() {
 	*x = Kind{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -823,7 +955,7 @@ func (x *Kind) String() string {
 func (*Kind) ProtoMessage() {}
 
 func (x *Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -836,7 +968,7 @@ func (x *Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kind.ProtoReflect.Descriptor instead.
 func (*Kind) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{5}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Kind) GetName() string {
@@ -889,7 +1021,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -901,7 +1033,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -914,7 +1046,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Shard) GetKind() string {
@@ -959,7 +1091,8 @@ type ListActorsRequest struct {
 	KeyPrefix string `protobuf:"bytes,2,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`
 	// Only actors in the memory of the node with this name or session.
 	Node string `protobuf:"bytes,3,opt,name=node,proto3" json:"node,omitempty"`
-	// Only actors for which calls wait, or whose handler runs. Those that keep the most others waiting are first.
+	// Only actors for which calls wait, or whose handler runs. Those that keep the most others waiting are first. Actors that only
+	// wait for room on their node are left out, because NodeLoad.lanes has them.
 	Busy bool `protobuf:"varint,4,opt,name=busy,proto3" json:"busy,omitempty"`
 	// At most 1,000. 0 is 100.
 	PageSize uint32 `protobuf:"varint,5,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -971,7 +1104,7 @@ type ListActorsRequest struct {
 
 func (x *ListActorsRequest) Reset() {
 	*x = ListActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -983,7 +1116,7 @@ func (x *ListActorsRequest) String() string {
 func (*ListActorsRequest) ProtoMessage() {}
 
 func (x *ListActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -996,7 +1129,7 @@ func (x *ListActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListActorsRequest.ProtoReflect.Descriptor instead.
 func (*ListActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{7}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListActorsRequest) GetKind() string {
@@ -1057,7 +1190,7 @@ type ListActorsResponse struct {
 
 func (x *ListActorsResponse) Reset() {
 	*x = ListActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1069,7 +1202,7 @@ func (x *ListActorsResponse) String() string {
 func (*ListActorsResponse) ProtoMessage() {}
 
 func (x *ListActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1082,7 +1215,7 @@ func (x *ListActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListActorsResponse.ProtoReflect.Descriptor instead.
 func (*ListActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{8}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListActorsResponse) GetActors() []*Actor {
@@ -1155,7 +1288,7 @@ type Actor struct {
 
 func (x *Actor) Reset() {
 	*x = Actor{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1167,7 +1300,7 @@ func (x *Actor) String() string {
 func (*Actor) ProtoMessage() {}
 
 func (x *Actor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1180,7 +1313,7 @@ func (x *Actor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Actor.ProtoReflect.Descriptor instead.
 func (*Actor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{9}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Actor) GetKind() string {
@@ -1317,7 +1450,7 @@ type ActorWait struct {
 
 func (x *ActorWait) Reset() {
 	*x = ActorWait{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1329,7 +1462,7 @@ func (x *ActorWait) String() string {
 func (*ActorWait) ProtoMessage() {}
 
 func (x *ActorWait) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1342,7 +1475,7 @@ func (x *ActorWait) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorWait.ProtoReflect.Descriptor instead.
 func (*ActorWait) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{10}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ActorWait) GetKind() string {
@@ -1391,7 +1524,7 @@ type ActorError struct {
 
 func (x *ActorError) Reset() {
 	*x = ActorError{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1403,7 +1536,7 @@ func (x *ActorError) String() string {
 func (*ActorError) ProtoMessage() {}
 
 func (x *ActorError) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1416,7 +1549,7 @@ func (x *ActorError) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorError.ProtoReflect.Descriptor instead.
 func (*ActorError) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{11}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ActorError) GetMethod() string {
@@ -1450,7 +1583,7 @@ type GetActorRequest struct {
 
 func (x *GetActorRequest) Reset() {
 	*x = GetActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1462,7 +1595,7 @@ func (x *GetActorRequest) String() string {
 func (*GetActorRequest) ProtoMessage() {}
 
 func (x *GetActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1475,7 +1608,7 @@ func (x *GetActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetActorRequest.ProtoReflect.Descriptor instead.
 func (*GetActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{12}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *GetActorRequest) GetKind() string {
@@ -1516,7 +1649,7 @@ type GetActorResponse struct {
 
 func (x *GetActorResponse) Reset() {
 	*x = GetActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1528,7 +1661,7 @@ func (x *GetActorResponse) String() string {
 func (*GetActorResponse) ProtoMessage() {}
 
 func (x *GetActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1541,7 +1674,7 @@ func (x *GetActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetActorResponse.ProtoReflect.Descriptor instead.
 func (*GetActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{13}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *GetActorResponse) GetActor() *Actor {
@@ -1642,7 +1775,7 @@ type Process struct {
 
 func (x *Process) Reset() {
 	*x = Process{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1654,7 +1787,7 @@ func (x *Process) String() string {
 func (*Process) ProtoMessage() {}
 
 func (x *Process) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1667,7 +1800,7 @@ func (x *Process) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Process.ProtoReflect.Descriptor instead.
 func (*Process) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Process) GetMethod() string {
@@ -1773,7 +1906,7 @@ type ProcessStep struct {
 
 func (x *ProcessStep) Reset() {
 	*x = ProcessStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1785,7 +1918,7 @@ func (x *ProcessStep) String() string {
 func (*ProcessStep) ProtoMessage() {}
 
 func (x *ProcessStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1798,7 +1931,7 @@ func (x *ProcessStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStep.ProtoReflect.Descriptor instead.
 func (*ProcessStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ProcessStep) GetName() string {
@@ -1858,7 +1991,7 @@ type StoredMessage struct {
 
 func (x *StoredMessage) Reset() {
 	*x = StoredMessage{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1870,7 +2003,7 @@ func (x *StoredMessage) String() string {
 func (*StoredMessage) ProtoMessage() {}
 
 func (x *StoredMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1883,7 +2016,7 @@ func (x *StoredMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredMessage.ProtoReflect.Descriptor instead.
 func (*StoredMessage) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *StoredMessage) GetKind() string {
@@ -1946,7 +2079,7 @@ type RecentCall struct {
 
 func (x *RecentCall) Reset() {
 	*x = RecentCall{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1958,7 +2091,7 @@ func (x *RecentCall) String() string {
 func (*RecentCall) ProtoMessage() {}
 
 func (x *RecentCall) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1971,7 +2104,7 @@ func (x *RecentCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecentCall.ProtoReflect.Descriptor instead.
 func (*RecentCall) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RecentCall) GetMethod() string {
@@ -2050,7 +2183,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2062,7 +2195,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2075,7 +2208,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Timer) GetKind() string {
@@ -2147,7 +2280,7 @@ type ListTimersRequest struct {
 
 func (x *ListTimersRequest) Reset() {
 	*x = ListTimersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2159,7 +2292,7 @@ func (x *ListTimersRequest) String() string {
 func (*ListTimersRequest) ProtoMessage() {}
 
 func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2172,7 +2305,7 @@ func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersRequest.ProtoReflect.Descriptor instead.
 func (*ListTimersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ListTimersRequest) GetKind() string {
@@ -2213,7 +2346,7 @@ type ListTimersResponse struct {
 
 func (x *ListTimersResponse) Reset() {
 	*x = ListTimersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2225,7 +2358,7 @@ func (x *ListTimersResponse) String() string {
 func (*ListTimersResponse) ProtoMessage() {}
 
 func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2238,7 +2371,7 @@ func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersResponse.ProtoReflect.Descriptor instead.
 func (*ListTimersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListTimersResponse) GetTimers() []*Timer {
@@ -2277,7 +2410,7 @@ type DeadLetter struct {
 
 func (x *DeadLetter) Reset() {
 	*x = DeadLetter{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2289,7 +2422,7 @@ func (x *DeadLetter) String() string {
 func (*DeadLetter) ProtoMessage() {}
 
 func (x *DeadLetter) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2302,7 +2435,7 @@ func (x *DeadLetter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetter.ProtoReflect.Descriptor instead.
 func (*DeadLetter) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *DeadLetter) GetKind() string {
@@ -2396,7 +2529,7 @@ type ListDeadLettersRequest struct {
 
 func (x *ListDeadLettersRequest) Reset() {
 	*x = ListDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2408,7 +2541,7 @@ func (x *ListDeadLettersRequest) String() string {
 func (*ListDeadLettersRequest) ProtoMessage() {}
 
 func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2421,7 +2554,7 @@ func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListDeadLettersRequest) GetKind() string {
@@ -2462,7 +2595,7 @@ type ListDeadLettersResponse struct {
 
 func (x *ListDeadLettersResponse) Reset() {
 	*x = ListDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2474,7 +2607,7 @@ func (x *ListDeadLettersResponse) String() string {
 func (*ListDeadLettersResponse) ProtoMessage() {}
 
 func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2487,7 +2620,7 @@ func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ListDeadLettersResponse) GetDeadLetters() []*DeadLetter {
@@ -2512,7 +2645,7 @@ type ListFailingMessagesRequest struct {
 
 func (x *ListFailingMessagesRequest) Reset() {
 	*x = ListFailingMessagesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2524,7 +2657,7 @@ func (x *ListFailingMessagesRequest) String() string {
 func (*ListFailingMessagesRequest) ProtoMessage() {}
 
 func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2537,7 +2670,7 @@ func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesRequest.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
 }
 
 type ListFailingMessagesResponse struct {
@@ -2556,7 +2689,7 @@ type ListFailingMessagesResponse struct {
 
 func (x *ListFailingMessagesResponse) Reset() {
 	*x = ListFailingMessagesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2568,7 +2701,7 @@ func (x *ListFailingMessagesResponse) String() string {
 func (*ListFailingMessagesResponse) ProtoMessage() {}
 
 func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2581,7 +2714,7 @@ func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesResponse.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ListFailingMessagesResponse) GetMessages() []*FailingMessages {
@@ -2628,7 +2761,7 @@ type SlowStep struct {
 
 func (x *SlowStep) Reset() {
 	*x = SlowStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2640,7 +2773,7 @@ func (x *SlowStep) String() string {
 func (*SlowStep) ProtoMessage() {}
 
 func (x *SlowStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2653,7 +2786,7 @@ func (x *SlowStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowStep.ProtoReflect.Descriptor instead.
 func (*SlowStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *SlowStep) GetKind() string {
@@ -2722,7 +2855,7 @@ type FailingMessages struct {
 
 func (x *FailingMessages) Reset() {
 	*x = FailingMessages{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2734,7 +2867,7 @@ func (x *FailingMessages) String() string {
 func (*FailingMessages) ProtoMessage() {}
 
 func (x *FailingMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2747,7 +2880,7 @@ func (x *FailingMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingMessages.ProtoReflect.Descriptor instead.
 func (*FailingMessages) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *FailingMessages) GetKind() string {
@@ -2834,7 +2967,7 @@ type DeadLetterSelection struct {
 
 func (x *DeadLetterSelection) Reset() {
 	*x = DeadLetterSelection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2846,7 +2979,7 @@ func (x *DeadLetterSelection) String() string {
 func (*DeadLetterSelection) ProtoMessage() {}
 
 func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2859,7 +2992,7 @@ func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterSelection.ProtoReflect.Descriptor instead.
 func (*DeadLetterSelection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *DeadLetterSelection) GetKind() string {
@@ -2899,7 +3032,7 @@ type ResendDeadLettersRequest struct {
 
 func (x *ResendDeadLettersRequest) Reset() {
 	*x = ResendDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2911,7 +3044,7 @@ func (x *ResendDeadLettersRequest) String() string {
 func (*ResendDeadLettersRequest) ProtoMessage() {}
 
 func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2924,7 +3057,7 @@ func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -2943,7 +3076,7 @@ type ResendDeadLettersResponse struct {
 
 func (x *ResendDeadLettersResponse) Reset() {
 	*x = ResendDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2955,7 +3088,7 @@ func (x *ResendDeadLettersResponse) String() string {
 func (*ResendDeadLettersResponse) ProtoMessage() {}
 
 func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2968,7 +3101,7 @@ func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ResendDeadLettersResponse) GetResent() uint32 {
@@ -2987,7 +3120,7 @@ type DiscardDeadLettersRequest struct {
 
 func (x *DiscardDeadLettersRequest) Reset() {
 	*x = DiscardDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2999,7 +3132,7 @@ func (x *DiscardDeadLettersRequest) String() string {
 func (*DiscardDeadLettersRequest) ProtoMessage() {}
 
 func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3012,7 +3145,7 @@ func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -3031,7 +3164,7 @@ type DiscardDeadLettersResponse struct {
 
 func (x *DiscardDeadLettersResponse) Reset() {
 	*x = DiscardDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3043,7 +3176,7 @@ func (x *DiscardDeadLettersResponse) String() string {
 func (*DiscardDeadLettersResponse) ProtoMessage() {}
 
 func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3056,7 +3189,7 @@ func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
@@ -3076,7 +3209,7 @@ type PassivateActorRequest struct {
 
 func (x *PassivateActorRequest) Reset() {
 	*x = PassivateActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3088,7 +3221,7 @@ func (x *PassivateActorRequest) String() string {
 func (*PassivateActorRequest) ProtoMessage() {}
 
 func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3101,7 +3234,7 @@ func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorRequest.ProtoReflect.Descriptor instead.
 func (*PassivateActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *PassivateActorRequest) GetKind() string {
@@ -3128,7 +3261,7 @@ type PassivateActorResponse struct {
 
 func (x *PassivateActorResponse) Reset() {
 	*x = PassivateActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3140,7 +3273,7 @@ func (x *PassivateActorResponse) String() string {
 func (*PassivateActorResponse) ProtoMessage() {}
 
 func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3153,7 +3286,7 @@ func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorResponse.ProtoReflect.Descriptor instead.
 func (*PassivateActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PassivateActorResponse) GetWasInMemory() bool {
@@ -3172,7 +3305,7 @@ type GetStateSchemasRequest struct {
 
 func (x *GetStateSchemasRequest) Reset() {
 	*x = GetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3184,7 +3317,7 @@ func (x *GetStateSchemasRequest) String() string {
 func (*GetStateSchemasRequest) ProtoMessage() {}
 
 func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3197,7 +3330,7 @@ func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *GetStateSchemasRequest) GetKind() string {
@@ -3217,7 +3350,7 @@ type GetStateSchemasResponse struct {
 
 func (x *GetStateSchemasResponse) Reset() {
 	*x = GetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3229,7 +3362,7 @@ func (x *GetStateSchemasResponse) String() string {
 func (*GetStateSchemasResponse) ProtoMessage() {}
 
 func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3242,7 +3375,7 @@ func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
@@ -3261,7 +3394,7 @@ type ResetStateSchemasRequest struct {
 
 func (x *ResetStateSchemasRequest) Reset() {
 	*x = ResetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3273,7 +3406,7 @@ func (x *ResetStateSchemasRequest) String() string {
 func (*ResetStateSchemasRequest) ProtoMessage() {}
 
 func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3286,7 +3419,7 @@ func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ResetStateSchemasRequest) GetKind() string {
@@ -3306,7 +3439,7 @@ type ResetStateSchemasResponse struct {
 
 func (x *ResetStateSchemasResponse) Reset() {
 	*x = ResetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3318,7 +3451,7 @@ func (x *ResetStateSchemasResponse) String() string {
 func (*ResetStateSchemasResponse) ProtoMessage() {}
 
 func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3331,7 +3464,7 @@ func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ResetStateSchemasResponse) GetWasKnown() bool {
@@ -3351,7 +3484,7 @@ type DeleteActorRequest struct {
 
 func (x *DeleteActorRequest) Reset() {
 	*x = DeleteActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3363,7 +3496,7 @@ func (x *DeleteActorRequest) String() string {
 func (*DeleteActorRequest) ProtoMessage() {}
 
 func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3376,7 +3509,7 @@ func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorRequest.ProtoReflect.Descriptor instead.
 func (*DeleteActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *DeleteActorRequest) GetKind() string {
@@ -3404,7 +3537,7 @@ type DeleteActorResponse struct {
 
 func (x *DeleteActorResponse) Reset() {
 	*x = DeleteActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3416,7 +3549,7 @@ func (x *DeleteActorResponse) String() string {
 func (*DeleteActorResponse) ProtoMessage() {}
 
 func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3429,7 +3562,7 @@ func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorResponse.ProtoReflect.Descriptor instead.
 func (*DeleteActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *DeleteActorResponse) GetFound() bool {
@@ -3449,7 +3582,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3461,7 +3594,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3474,7 +3607,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -3496,7 +3629,7 @@ type DrainNodeResponse struct {
 
 func (x *DrainNodeResponse) Reset() {
 	*x = DrainNodeResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3508,7 +3641,7 @@ func (x *DrainNodeResponse) String() string {
 func (*DrainNodeResponse) ProtoMessage() {}
 
 func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3521,7 +3654,7 @@ func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeResponse.ProtoReflect.Descriptor instead.
 func (*DrainNodeResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *DrainNodeResponse) GetWasDraining() bool {
@@ -3546,7 +3679,7 @@ type GetStatisticsRequest struct {
 
 func (x *GetStatisticsRequest) Reset() {
 	*x = GetStatisticsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3558,7 +3691,7 @@ func (x *GetStatisticsRequest) String() string {
 func (*GetStatisticsRequest) ProtoMessage() {}
 
 func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3571,7 +3704,7 @@ func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsRequest.ProtoReflect.Descriptor instead.
 func (*GetStatisticsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 type GetStatisticsResponse struct {
@@ -3585,7 +3718,7 @@ type GetStatisticsResponse struct {
 
 func (x *GetStatisticsResponse) Reset() {
 	*x = GetStatisticsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3597,7 +3730,7 @@ func (x *GetStatisticsResponse) String() string {
 func (*GetStatisticsResponse) ProtoMessage() {}
 
 func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3610,7 +3743,7 @@ func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsResponse.ProtoReflect.Descriptor instead.
 func (*GetStatisticsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *GetStatisticsResponse) GetTime() *timestamppb.Timestamp {
@@ -3651,7 +3784,7 @@ type MethodStatistics struct {
 
 func (x *MethodStatistics) Reset() {
 	*x = MethodStatistics{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3663,7 +3796,7 @@ func (x *MethodStatistics) String() string {
 func (*MethodStatistics) ProtoMessage() {}
 
 func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3676,7 +3809,7 @@ func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodStatistics.ProtoReflect.Descriptor instead.
 func (*MethodStatistics) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *MethodStatistics) GetNode() string {
@@ -3734,7 +3867,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3746,7 +3879,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3759,7 +3892,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Histogram) GetLimits() []float64 {
@@ -3795,7 +3928,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3807,7 +3940,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3820,7 +3953,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *WatchEventsRequest) GetHistory() uint32 {
@@ -3846,7 +3979,7 @@ type WatchEventsResponse struct {
 
 func (x *WatchEventsResponse) Reset() {
 	*x = WatchEventsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3858,7 +3991,7 @@ func (x *WatchEventsResponse) String() string {
 func (*WatchEventsResponse) ProtoMessage() {}
 
 func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3871,7 +4004,7 @@ func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsResponse.ProtoReflect.Descriptor instead.
 func (*WatchEventsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *WatchEventsResponse) GetEvent() *Event {
@@ -3902,7 +4035,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3914,7 +4047,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3927,7 +4060,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Event) GetTime() *timestamppb.Timestamp {
@@ -4001,7 +4134,7 @@ type ListIndexesRequest struct {
 
 func (x *ListIndexesRequest) Reset() {
 	*x = ListIndexesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4013,7 +4146,7 @@ func (x *ListIndexesRequest) String() string {
 func (*ListIndexesRequest) ProtoMessage() {}
 
 func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4026,7 +4159,7 @@ func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesRequest.ProtoReflect.Descriptor instead.
 func (*ListIndexesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 type ListIndexesResponse struct {
@@ -4039,7 +4172,7 @@ type ListIndexesResponse struct {
 
 func (x *ListIndexesResponse) Reset() {
 	*x = ListIndexesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4051,7 +4184,7 @@ func (x *ListIndexesResponse) String() string {
 func (*ListIndexesResponse) ProtoMessage() {}
 
 func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4064,7 +4197,7 @@ func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesResponse.ProtoReflect.Descriptor instead.
 func (*ListIndexesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *ListIndexesResponse) GetKinds() []*KindIndexes {
@@ -4095,7 +4228,7 @@ type KindIndexes struct {
 
 func (x *KindIndexes) Reset() {
 	*x = KindIndexes{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4107,7 +4240,7 @@ func (x *KindIndexes) String() string {
 func (*KindIndexes) ProtoMessage() {}
 
 func (x *KindIndexes) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4120,7 +4253,7 @@ func (x *KindIndexes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindIndexes.ProtoReflect.Descriptor instead.
 func (*KindIndexes) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *KindIndexes) GetKind() string {
@@ -4187,7 +4320,7 @@ type ActorPass struct {
 
 func (x *ActorPass) Reset() {
 	*x = ActorPass{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4199,7 +4332,7 @@ func (x *ActorPass) String() string {
 func (*ActorPass) ProtoMessage() {}
 
 func (x *ActorPass) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4212,7 +4345,7 @@ func (x *ActorPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorPass.ProtoReflect.Descriptor instead.
 func (*ActorPass) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *ActorPass) GetBegan() *timestamppb.Timestamp {
@@ -4284,7 +4417,7 @@ type FailedShard struct {
 
 func (x *FailedShard) Reset() {
 	*x = FailedShard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4296,7 +4429,7 @@ func (x *FailedShard) String() string {
 func (*FailedShard) ProtoMessage() {}
 
 func (x *FailedShard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4309,7 +4442,7 @@ func (x *FailedShard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedShard.ProtoReflect.Descriptor instead.
 func (*FailedShard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *FailedShard) GetNumber() uint32 {
@@ -4351,7 +4484,7 @@ type RefreshActorsRequest struct {
 
 func (x *RefreshActorsRequest) Reset() {
 	*x = RefreshActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4363,7 +4496,7 @@ func (x *RefreshActorsRequest) String() string {
 func (*RefreshActorsRequest) ProtoMessage() {}
 
 func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4376,7 +4509,7 @@ func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsRequest.ProtoReflect.Descriptor instead.
 func (*RefreshActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *RefreshActorsRequest) GetKind() string {
@@ -4403,7 +4536,7 @@ type RefreshActorsResponse struct {
 
 func (x *RefreshActorsResponse) Reset() {
 	*x = RefreshActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4415,7 +4548,7 @@ func (x *RefreshActorsResponse) String() string {
 func (*RefreshActorsResponse) ProtoMessage() {}
 
 func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4428,7 +4561,7 @@ func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsResponse.ProtoReflect.Descriptor instead.
 func (*RefreshActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *RefreshActorsResponse) GetStarted() bool {
@@ -4446,7 +4579,7 @@ type ResumeClusterRequest struct {
 
 func (x *ResumeClusterRequest) Reset() {
 	*x = ResumeClusterRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4458,7 +4591,7 @@ func (x *ResumeClusterRequest) String() string {
 func (*ResumeClusterRequest) ProtoMessage() {}
 
 func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4471,7 +4604,7 @@ func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterRequest.ProtoReflect.Descriptor instead.
 func (*ResumeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 type ResumeClusterResponse struct {
@@ -4484,7 +4617,7 @@ type ResumeClusterResponse struct {
 
 func (x *ResumeClusterResponse) Reset() {
 	*x = ResumeClusterResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4496,7 +4629,7 @@ func (x *ResumeClusterResponse) String() string {
 func (*ResumeClusterResponse) ProtoMessage() {}
 
 func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4509,7 +4642,7 @@ func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterResponse.ProtoReflect.Descriptor instead.
 func (*ResumeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ResumeClusterResponse) GetWasPaused() bool {
@@ -4531,7 +4664,7 @@ type ChangeTimerRequest struct {
 
 func (x *ChangeTimerRequest) Reset() {
 	*x = ChangeTimerRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4543,7 +4676,7 @@ func (x *ChangeTimerRequest) String() string {
 func (*ChangeTimerRequest) ProtoMessage() {}
 
 func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4556,7 +4689,7 @@ func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerRequest.ProtoReflect.Descriptor instead.
 func (*ChangeTimerRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *ChangeTimerRequest) GetKind() string {
@@ -4597,7 +4730,7 @@ type ChangeTimerResponse struct {
 
 func (x *ChangeTimerResponse) Reset() {
 	*x = ChangeTimerResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4609,7 +4742,7 @@ func (x *ChangeTimerResponse) String() string {
 func (*ChangeTimerResponse) ProtoMessage() {}
 
 func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4622,7 +4755,7 @@ func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerResponse.ProtoReflect.Descriptor instead.
 func (*ChangeTimerResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ChangeTimerResponse) GetFound() bool {
@@ -4644,7 +4777,7 @@ type ChangeProcessRequest struct {
 
 func (x *ChangeProcessRequest) Reset() {
 	*x = ChangeProcessRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4656,7 +4789,7 @@ func (x *ChangeProcessRequest) String() string {
 func (*ChangeProcessRequest) ProtoMessage() {}
 
 func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4669,7 +4802,7 @@ func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *ChangeProcessRequest) GetKind() string {
@@ -4710,7 +4843,7 @@ type ChangeProcessResponse struct {
 
 func (x *ChangeProcessResponse) Reset() {
 	*x = ChangeProcessResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4722,7 +4855,7 @@ func (x *ChangeProcessResponse) String() string {
 func (*ChangeProcessResponse) ProtoMessage() {}
 
 func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4735,7 +4868,7 @@ func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ChangeProcessResponse) GetFound() bool {
@@ -4769,7 +4902,7 @@ type ReadTableRequest struct {
 
 func (x *ReadTableRequest) Reset() {
 	*x = ReadTableRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4781,7 +4914,7 @@ func (x *ReadTableRequest) String() string {
 func (*ReadTableRequest) ProtoMessage() {}
 
 func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4794,7 +4927,7 @@ func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
 func (*ReadTableRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ReadTableRequest) GetKind() string {
@@ -4883,7 +5016,7 @@ type ReadTableResponse struct {
 
 func (x *ReadTableResponse) Reset() {
 	*x = ReadTableResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4895,7 +5028,7 @@ func (x *ReadTableResponse) String() string {
 func (*ReadTableResponse) ProtoMessage() {}
 
 func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4908,7 +5041,7 @@ func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
 func (*ReadTableResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ReadTableResponse) GetColumns() []*TableColumn {
@@ -4959,7 +5092,7 @@ type TableColumn struct {
 
 func (x *TableColumn) Reset() {
 	*x = TableColumn{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4971,7 +5104,7 @@ func (x *TableColumn) String() string {
 func (*TableColumn) ProtoMessage() {}
 
 func (x *TableColumn) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4984,7 +5117,7 @@ func (x *TableColumn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
 func (*TableColumn) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *TableColumn) GetName() string {
@@ -5026,7 +5159,7 @@ type TableRow struct {
 
 func (x *TableRow) Reset() {
 	*x = TableRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5038,7 +5171,7 @@ func (x *TableRow) String() string {
 func (*TableRow) ProtoMessage() {}
 
 func (x *TableRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5051,7 +5184,7 @@ func (x *TableRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
 func (*TableRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *TableRow) GetKey() string {
@@ -5077,7 +5210,7 @@ type ListMethodsRequest struct {
 
 func (x *ListMethodsRequest) Reset() {
 	*x = ListMethodsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5089,7 +5222,7 @@ func (x *ListMethodsRequest) String() string {
 func (*ListMethodsRequest) ProtoMessage() {}
 
 func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5102,7 +5235,7 @@ func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
 func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ListMethodsRequest) GetKind() string {
@@ -5121,7 +5254,7 @@ type ListMethodsResponse struct {
 
 func (x *ListMethodsResponse) Reset() {
 	*x = ListMethodsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5133,7 +5266,7 @@ func (x *ListMethodsResponse) String() string {
 func (*ListMethodsResponse) ProtoMessage() {}
 
 func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5146,7 +5279,7 @@ func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
 func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
@@ -5170,7 +5303,7 @@ type MethodDescription struct {
 
 func (x *MethodDescription) Reset() {
 	*x = MethodDescription{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5182,7 +5315,7 @@ func (x *MethodDescription) String() string {
 func (*MethodDescription) ProtoMessage() {}
 
 func (x *MethodDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5195,7 +5328,7 @@ func (x *MethodDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
 func (*MethodDescription) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *MethodDescription) GetName() string {
@@ -5242,7 +5375,7 @@ type CallActorRequest struct {
 
 func (x *CallActorRequest) Reset() {
 	*x = CallActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5254,7 +5387,7 @@ func (x *CallActorRequest) String() string {
 func (*CallActorRequest) ProtoMessage() {}
 
 func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5267,7 +5400,7 @@ func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
 func (*CallActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *CallActorRequest) GetKind() string {
@@ -5325,7 +5458,7 @@ type CallActorResponse struct {
 
 func (x *CallActorResponse) Reset() {
 	*x = CallActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5337,7 +5470,7 @@ func (x *CallActorResponse) String() string {
 func (*CallActorResponse) ProtoMessage() {}
 
 func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5350,7 +5483,7 @@ func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
 func (*CallActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *CallActorResponse) GetEffect() *v1.Effect {
@@ -5395,7 +5528,7 @@ type ListApprovalsRequest struct {
 
 func (x *ListApprovalsRequest) Reset() {
 	*x = ListApprovalsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5407,7 +5540,7 @@ func (x *ListApprovalsRequest) String() string {
 func (*ListApprovalsRequest) ProtoMessage() {}
 
 func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5420,7 +5553,7 @@ func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
 func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ListApprovalsRequest) GetAll() bool {
@@ -5461,7 +5594,7 @@ type ListApprovalsResponse struct {
 
 func (x *ListApprovalsResponse) Reset() {
 	*x = ListApprovalsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5473,7 +5606,7 @@ func (x *ListApprovalsResponse) String() string {
 func (*ListApprovalsResponse) ProtoMessage() {}
 
 func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5486,7 +5619,7 @@ func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
 func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ListApprovalsResponse) GetApprovals() []*Approval {
@@ -5528,7 +5661,7 @@ type Approval struct {
 
 func (x *Approval) Reset() {
 	*x = Approval{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5540,7 +5673,7 @@ func (x *Approval) String() string {
 func (*Approval) ProtoMessage() {}
 
 func (x *Approval) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5553,7 +5686,7 @@ func (x *Approval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Approval.ProtoReflect.Descriptor instead.
 func (*Approval) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Approval) GetId() string {
@@ -5661,7 +5794,7 @@ type DecideApprovalRequest struct {
 
 func (x *DecideApprovalRequest) Reset() {
 	*x = DecideApprovalRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5673,7 +5806,7 @@ func (x *DecideApprovalRequest) String() string {
 func (*DecideApprovalRequest) ProtoMessage() {}
 
 func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5686,7 +5819,7 @@ func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
 func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *DecideApprovalRequest) GetId() string {
@@ -5727,7 +5860,7 @@ type DecideApprovalResponse struct {
 
 func (x *DecideApprovalResponse) Reset() {
 	*x = DecideApprovalResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5739,7 +5872,7 @@ func (x *DecideApprovalResponse) String() string {
 func (*DecideApprovalResponse) ProtoMessage() {}
 
 func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5752,7 +5885,7 @@ func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
 func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *DecideApprovalResponse) GetApproval() *Approval {
@@ -5791,7 +5924,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06leader\x18\b \x01(\bR\x06leader\x12\x16\n" +
 	"\x06reason\x18\t \x01(\tR\x06reason\x12,\n" +
 	"\x04load\x18\n" +
-	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\xf8\x02\n" +
+	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\xa4\x03\n" +
 	"\bNodeLoad\x124\n" +
 	"\astarted\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x16\n" +
@@ -5807,7 +5940,22 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"goroutines\x18\n" +
 	" \x01(\rR\n" +
-	"goroutines\"\x87\x01\n" +
+	"goroutines\x12*\n" +
+	"\x05lanes\x18\v \x03(\v2\x14.cajun.admin.v1.LaneR\x05lanes\"\xa4\x02\n" +
+	"\x04Lane\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
+	"\x06method\x18\x02 \x01(\tR\x06method\x12\x18\n" +
+	"\arunning\x18\x03 \x01(\rR\arunning\x12\x14\n" +
+	"\x05limit\x18\x04 \x01(\rR\x05limit\x12\x18\n" +
+	"\awaiting\x18\x05 \x01(\rR\awaiting\x12<\n" +
+	"\flongest_wait\x18\x06 \x01(\v2\x19.google.protobuf.DurationR\vlongestWait\x12\x18\n" +
+	"\arefuses\x18\a \x01(\bR\arefuses\x12\x1e\n" +
+	"\n" +
+	"bottleneck\x18\b \x01(\tR\n" +
+	"bottleneck\x12\x16\n" +
+	"\x06reason\x18\t \x01(\tR\x06reason\x12\x16\n" +
+	"\x06advice\x18\n" +
+	" \x01(\tR\x06advice\"\x87\x01\n" +
 	"\x0fUnreachablePeer\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x120\n" +
@@ -6282,7 +6430,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 78)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -6293,215 +6441,218 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*GetClusterResponse)(nil),          // 6: cajun.admin.v1.GetClusterResponse
 	(*Member)(nil),                      // 7: cajun.admin.v1.Member
 	(*NodeLoad)(nil),                    // 8: cajun.admin.v1.NodeLoad
-	(*UnreachablePeer)(nil),             // 9: cajun.admin.v1.UnreachablePeer
-	(*Kind)(nil),                        // 10: cajun.admin.v1.Kind
-	(*Shard)(nil),                       // 11: cajun.admin.v1.Shard
-	(*ListActorsRequest)(nil),           // 12: cajun.admin.v1.ListActorsRequest
-	(*ListActorsResponse)(nil),          // 13: cajun.admin.v1.ListActorsResponse
-	(*Actor)(nil),                       // 14: cajun.admin.v1.Actor
-	(*ActorWait)(nil),                   // 15: cajun.admin.v1.ActorWait
-	(*ActorError)(nil),                  // 16: cajun.admin.v1.ActorError
-	(*GetActorRequest)(nil),             // 17: cajun.admin.v1.GetActorRequest
-	(*GetActorResponse)(nil),            // 18: cajun.admin.v1.GetActorResponse
-	(*Process)(nil),                     // 19: cajun.admin.v1.Process
-	(*ProcessStep)(nil),                 // 20: cajun.admin.v1.ProcessStep
-	(*StoredMessage)(nil),               // 21: cajun.admin.v1.StoredMessage
-	(*RecentCall)(nil),                  // 22: cajun.admin.v1.RecentCall
-	(*Timer)(nil),                       // 23: cajun.admin.v1.Timer
-	(*ListTimersRequest)(nil),           // 24: cajun.admin.v1.ListTimersRequest
-	(*ListTimersResponse)(nil),          // 25: cajun.admin.v1.ListTimersResponse
-	(*DeadLetter)(nil),                  // 26: cajun.admin.v1.DeadLetter
-	(*ListDeadLettersRequest)(nil),      // 27: cajun.admin.v1.ListDeadLettersRequest
-	(*ListDeadLettersResponse)(nil),     // 28: cajun.admin.v1.ListDeadLettersResponse
-	(*ListFailingMessagesRequest)(nil),  // 29: cajun.admin.v1.ListFailingMessagesRequest
-	(*ListFailingMessagesResponse)(nil), // 30: cajun.admin.v1.ListFailingMessagesResponse
-	(*SlowStep)(nil),                    // 31: cajun.admin.v1.SlowStep
-	(*FailingMessages)(nil),             // 32: cajun.admin.v1.FailingMessages
-	(*DeadLetterSelection)(nil),         // 33: cajun.admin.v1.DeadLetterSelection
-	(*ResendDeadLettersRequest)(nil),    // 34: cajun.admin.v1.ResendDeadLettersRequest
-	(*ResendDeadLettersResponse)(nil),   // 35: cajun.admin.v1.ResendDeadLettersResponse
-	(*DiscardDeadLettersRequest)(nil),   // 36: cajun.admin.v1.DiscardDeadLettersRequest
-	(*DiscardDeadLettersResponse)(nil),  // 37: cajun.admin.v1.DiscardDeadLettersResponse
-	(*PassivateActorRequest)(nil),       // 38: cajun.admin.v1.PassivateActorRequest
-	(*PassivateActorResponse)(nil),      // 39: cajun.admin.v1.PassivateActorResponse
-	(*GetStateSchemasRequest)(nil),      // 40: cajun.admin.v1.GetStateSchemasRequest
-	(*GetStateSchemasResponse)(nil),     // 41: cajun.admin.v1.GetStateSchemasResponse
-	(*ResetStateSchemasRequest)(nil),    // 42: cajun.admin.v1.ResetStateSchemasRequest
-	(*ResetStateSchemasResponse)(nil),   // 43: cajun.admin.v1.ResetStateSchemasResponse
-	(*DeleteActorRequest)(nil),          // 44: cajun.admin.v1.DeleteActorRequest
-	(*DeleteActorResponse)(nil),         // 45: cajun.admin.v1.DeleteActorResponse
-	(*DrainNodeRequest)(nil),            // 46: cajun.admin.v1.DrainNodeRequest
-	(*DrainNodeResponse)(nil),           // 47: cajun.admin.v1.DrainNodeResponse
-	(*GetStatisticsRequest)(nil),        // 48: cajun.admin.v1.GetStatisticsRequest
-	(*GetStatisticsResponse)(nil),       // 49: cajun.admin.v1.GetStatisticsResponse
-	(*MethodStatistics)(nil),            // 50: cajun.admin.v1.MethodStatistics
-	(*Histogram)(nil),                   // 51: cajun.admin.v1.Histogram
-	(*WatchEventsRequest)(nil),          // 52: cajun.admin.v1.WatchEventsRequest
-	(*WatchEventsResponse)(nil),         // 53: cajun.admin.v1.WatchEventsResponse
-	(*Event)(nil),                       // 54: cajun.admin.v1.Event
-	(*ListIndexesRequest)(nil),          // 55: cajun.admin.v1.ListIndexesRequest
-	(*ListIndexesResponse)(nil),         // 56: cajun.admin.v1.ListIndexesResponse
-	(*KindIndexes)(nil),                 // 57: cajun.admin.v1.KindIndexes
-	(*ActorPass)(nil),                   // 58: cajun.admin.v1.ActorPass
-	(*FailedShard)(nil),                 // 59: cajun.admin.v1.FailedShard
-	(*RefreshActorsRequest)(nil),        // 60: cajun.admin.v1.RefreshActorsRequest
-	(*RefreshActorsResponse)(nil),       // 61: cajun.admin.v1.RefreshActorsResponse
-	(*ResumeClusterRequest)(nil),        // 62: cajun.admin.v1.ResumeClusterRequest
-	(*ResumeClusterResponse)(nil),       // 63: cajun.admin.v1.ResumeClusterResponse
-	(*ChangeTimerRequest)(nil),          // 64: cajun.admin.v1.ChangeTimerRequest
-	(*ChangeTimerResponse)(nil),         // 65: cajun.admin.v1.ChangeTimerResponse
-	(*ChangeProcessRequest)(nil),        // 66: cajun.admin.v1.ChangeProcessRequest
-	(*ChangeProcessResponse)(nil),       // 67: cajun.admin.v1.ChangeProcessResponse
-	(*ReadTableRequest)(nil),            // 68: cajun.admin.v1.ReadTableRequest
-	(*ReadTableResponse)(nil),           // 69: cajun.admin.v1.ReadTableResponse
-	(*TableColumn)(nil),                 // 70: cajun.admin.v1.TableColumn
-	(*TableRow)(nil),                    // 71: cajun.admin.v1.TableRow
-	(*ListMethodsRequest)(nil),          // 72: cajun.admin.v1.ListMethodsRequest
-	(*ListMethodsResponse)(nil),         // 73: cajun.admin.v1.ListMethodsResponse
-	(*MethodDescription)(nil),           // 74: cajun.admin.v1.MethodDescription
-	(*CallActorRequest)(nil),            // 75: cajun.admin.v1.CallActorRequest
-	(*CallActorResponse)(nil),           // 76: cajun.admin.v1.CallActorResponse
-	(*ListApprovalsRequest)(nil),        // 77: cajun.admin.v1.ListApprovalsRequest
-	(*ListApprovalsResponse)(nil),       // 78: cajun.admin.v1.ListApprovalsResponse
-	(*Approval)(nil),                    // 79: cajun.admin.v1.Approval
-	(*DecideApprovalRequest)(nil),       // 80: cajun.admin.v1.DecideApprovalRequest
-	(*DecideApprovalResponse)(nil),      // 81: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 82: cajun.admin.v1.MethodStatistics.CallsEntry
-	(*timestamppb.Timestamp)(nil),       // 83: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 84: google.protobuf.Duration
-	(*v1.Effect)(nil),                   // 85: cajun.effect.v1.Effect
+	(*Lane)(nil),                        // 9: cajun.admin.v1.Lane
+	(*UnreachablePeer)(nil),             // 10: cajun.admin.v1.UnreachablePeer
+	(*Kind)(nil),                        // 11: cajun.admin.v1.Kind
+	(*Shard)(nil),                       // 12: cajun.admin.v1.Shard
+	(*ListActorsRequest)(nil),           // 13: cajun.admin.v1.ListActorsRequest
+	(*ListActorsResponse)(nil),          // 14: cajun.admin.v1.ListActorsResponse
+	(*Actor)(nil),                       // 15: cajun.admin.v1.Actor
+	(*ActorWait)(nil),                   // 16: cajun.admin.v1.ActorWait
+	(*ActorError)(nil),                  // 17: cajun.admin.v1.ActorError
+	(*GetActorRequest)(nil),             // 18: cajun.admin.v1.GetActorRequest
+	(*GetActorResponse)(nil),            // 19: cajun.admin.v1.GetActorResponse
+	(*Process)(nil),                     // 20: cajun.admin.v1.Process
+	(*ProcessStep)(nil),                 // 21: cajun.admin.v1.ProcessStep
+	(*StoredMessage)(nil),               // 22: cajun.admin.v1.StoredMessage
+	(*RecentCall)(nil),                  // 23: cajun.admin.v1.RecentCall
+	(*Timer)(nil),                       // 24: cajun.admin.v1.Timer
+	(*ListTimersRequest)(nil),           // 25: cajun.admin.v1.ListTimersRequest
+	(*ListTimersResponse)(nil),          // 26: cajun.admin.v1.ListTimersResponse
+	(*DeadLetter)(nil),                  // 27: cajun.admin.v1.DeadLetter
+	(*ListDeadLettersRequest)(nil),      // 28: cajun.admin.v1.ListDeadLettersRequest
+	(*ListDeadLettersResponse)(nil),     // 29: cajun.admin.v1.ListDeadLettersResponse
+	(*ListFailingMessagesRequest)(nil),  // 30: cajun.admin.v1.ListFailingMessagesRequest
+	(*ListFailingMessagesResponse)(nil), // 31: cajun.admin.v1.ListFailingMessagesResponse
+	(*SlowStep)(nil),                    // 32: cajun.admin.v1.SlowStep
+	(*FailingMessages)(nil),             // 33: cajun.admin.v1.FailingMessages
+	(*DeadLetterSelection)(nil),         // 34: cajun.admin.v1.DeadLetterSelection
+	(*ResendDeadLettersRequest)(nil),    // 35: cajun.admin.v1.ResendDeadLettersRequest
+	(*ResendDeadLettersResponse)(nil),   // 36: cajun.admin.v1.ResendDeadLettersResponse
+	(*DiscardDeadLettersRequest)(nil),   // 37: cajun.admin.v1.DiscardDeadLettersRequest
+	(*DiscardDeadLettersResponse)(nil),  // 38: cajun.admin.v1.DiscardDeadLettersResponse
+	(*PassivateActorRequest)(nil),       // 39: cajun.admin.v1.PassivateActorRequest
+	(*PassivateActorResponse)(nil),      // 40: cajun.admin.v1.PassivateActorResponse
+	(*GetStateSchemasRequest)(nil),      // 41: cajun.admin.v1.GetStateSchemasRequest
+	(*GetStateSchemasResponse)(nil),     // 42: cajun.admin.v1.GetStateSchemasResponse
+	(*ResetStateSchemasRequest)(nil),    // 43: cajun.admin.v1.ResetStateSchemasRequest
+	(*ResetStateSchemasResponse)(nil),   // 44: cajun.admin.v1.ResetStateSchemasResponse
+	(*DeleteActorRequest)(nil),          // 45: cajun.admin.v1.DeleteActorRequest
+	(*DeleteActorResponse)(nil),         // 46: cajun.admin.v1.DeleteActorResponse
+	(*DrainNodeRequest)(nil),            // 47: cajun.admin.v1.DrainNodeRequest
+	(*DrainNodeResponse)(nil),           // 48: cajun.admin.v1.DrainNodeResponse
+	(*GetStatisticsRequest)(nil),        // 49: cajun.admin.v1.GetStatisticsRequest
+	(*GetStatisticsResponse)(nil),       // 50: cajun.admin.v1.GetStatisticsResponse
+	(*MethodStatistics)(nil),            // 51: cajun.admin.v1.MethodStatistics
+	(*Histogram)(nil),                   // 52: cajun.admin.v1.Histogram
+	(*WatchEventsRequest)(nil),          // 53: cajun.admin.v1.WatchEventsRequest
+	(*WatchEventsResponse)(nil),         // 54: cajun.admin.v1.WatchEventsResponse
+	(*Event)(nil),                       // 55: cajun.admin.v1.Event
+	(*ListIndexesRequest)(nil),          // 56: cajun.admin.v1.ListIndexesRequest
+	(*ListIndexesResponse)(nil),         // 57: cajun.admin.v1.ListIndexesResponse
+	(*KindIndexes)(nil),                 // 58: cajun.admin.v1.KindIndexes
+	(*ActorPass)(nil),                   // 59: cajun.admin.v1.ActorPass
+	(*FailedShard)(nil),                 // 60: cajun.admin.v1.FailedShard
+	(*RefreshActorsRequest)(nil),        // 61: cajun.admin.v1.RefreshActorsRequest
+	(*RefreshActorsResponse)(nil),       // 62: cajun.admin.v1.RefreshActorsResponse
+	(*ResumeClusterRequest)(nil),        // 63: cajun.admin.v1.ResumeClusterRequest
+	(*ResumeClusterResponse)(nil),       // 64: cajun.admin.v1.ResumeClusterResponse
+	(*ChangeTimerRequest)(nil),          // 65: cajun.admin.v1.ChangeTimerRequest
+	(*ChangeTimerResponse)(nil),         // 66: cajun.admin.v1.ChangeTimerResponse
+	(*ChangeProcessRequest)(nil),        // 67: cajun.admin.v1.ChangeProcessRequest
+	(*ChangeProcessResponse)(nil),       // 68: cajun.admin.v1.ChangeProcessResponse
+	(*ReadTableRequest)(nil),            // 69: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 70: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 71: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 72: cajun.admin.v1.TableRow
+	(*ListMethodsRequest)(nil),          // 73: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 74: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 75: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 76: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 77: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 78: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 79: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 80: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 81: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 82: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 83: cajun.admin.v1.MethodStatistics.CallsEntry
+	(*timestamppb.Timestamp)(nil),       // 84: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 85: google.protobuf.Duration
+	(*v1.Effect)(nil),                   // 86: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	7,   // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
-	10,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
-	11,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
+	11,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
+	12,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	8,   // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	83,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	84,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
-	9,   // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
-	83,  // 8: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
-	14,  // 9: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
-	15,  // 10: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	83,  // 11: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	83,  // 12: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
-	16,  // 13: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
-	15,  // 14: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
-	15,  // 15: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	83,  // 16: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	83,  // 17: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	83,  // 18: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
-	14,  // 19: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
-	23,  // 20: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
-	21,  // 21: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
-	21,  // 22: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
-	26,  // 23: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	22,  // 24: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
-	19,  // 25: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	83,  // 26: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
-	4,   // 27: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	83,  // 28: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	83,  // 29: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	20,  // 30: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	83,  // 31: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	83,  // 32: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	83,  // 33: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	83,  // 34: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	83,  // 35: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	84,  // 36: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	84,  // 37: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	83,  // 38: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	84,  // 39: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	23,  // 40: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	83,  // 41: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	83,  // 42: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	26,  // 43: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	32,  // 44: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	31,  // 45: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	83,  // 46: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	83,  // 47: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	83,  // 48: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	33,  // 49: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	33,  // 50: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	83,  // 51: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	50,  // 52: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	82,  // 53: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	51,  // 54: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	51,  // 55: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	54,  // 56: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	83,  // 57: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 58: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	57,  // 59: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	58,  // 60: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	83,  // 61: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	83,  // 62: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	59,  // 63: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 64: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 65: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	70,  // 66: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	71,  // 67: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	74,  // 68: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	85,  // 69: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	79,  // 70: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	83,  // 71: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	85,  // 72: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	83,  // 73: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	79,  // 74: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	5,   // 75: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	12,  // 76: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	68,  // 77: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	17,  // 78: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	24,  // 79: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	27,  // 80: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	29,  // 81: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	34,  // 82: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	36,  // 83: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	38,  // 84: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	40,  // 85: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	42,  // 86: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	44,  // 87: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	46,  // 88: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	55,  // 89: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	60,  // 90: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	62,  // 91: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	48,  // 92: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	52,  // 93: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	64,  // 94: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	66,  // 95: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	72,  // 96: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	75,  // 97: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	77,  // 98: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	80,  // 99: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	6,   // 100: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	13,  // 101: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	69,  // 102: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	18,  // 103: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	25,  // 104: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	28,  // 105: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	30,  // 106: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	35,  // 107: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	37,  // 108: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	39,  // 109: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	41,  // 110: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	43,  // 111: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	45,  // 112: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	47,  // 113: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	56,  // 114: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	61,  // 115: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	63,  // 116: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	49,  // 117: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	53,  // 118: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	65,  // 119: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	67,  // 120: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	73,  // 121: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	76,  // 122: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	78,  // 123: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	81,  // 124: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	100, // [100:125] is the sub-list for method output_type
-	75,  // [75:100] is the sub-list for method input_type
-	75,  // [75:75] is the sub-list for extension type_name
-	75,  // [75:75] is the sub-list for extension extendee
-	0,   // [0:75] is the sub-list for field type_name
+	84,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	85,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	10,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
+	9,   // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
+	85,  // 9: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	84,  // 10: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	15,  // 11: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
+	16,  // 12: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
+	84,  // 13: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	84,  // 14: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	17,  // 15: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
+	16,  // 16: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
+	16,  // 17: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
+	84,  // 18: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	84,  // 19: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	84,  // 20: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	15,  // 21: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
+	24,  // 22: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
+	22,  // 23: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
+	22,  // 24: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
+	27,  // 25: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	23,  // 26: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
+	20,  // 27: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
+	84,  // 28: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	4,   // 29: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
+	84,  // 30: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	84,  // 31: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	21,  // 32: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	84,  // 33: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	84,  // 34: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	84,  // 35: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	84,  // 36: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	84,  // 37: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	85,  // 38: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	85,  // 39: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	84,  // 40: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	85,  // 41: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	24,  // 42: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	84,  // 43: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	84,  // 44: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	27,  // 45: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	33,  // 46: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	32,  // 47: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	84,  // 48: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	84,  // 49: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	84,  // 50: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	34,  // 51: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	34,  // 52: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	84,  // 53: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	51,  // 54: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	83,  // 55: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	52,  // 56: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	52,  // 57: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	55,  // 58: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	84,  // 59: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 60: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	58,  // 61: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	59,  // 62: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	84,  // 63: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	84,  // 64: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	60,  // 65: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 66: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 67: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	71,  // 68: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	72,  // 69: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	75,  // 70: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	86,  // 71: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	80,  // 72: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	84,  // 73: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	86,  // 74: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	84,  // 75: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	80,  // 76: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	5,   // 77: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	13,  // 78: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	69,  // 79: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	18,  // 80: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	25,  // 81: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	28,  // 82: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	30,  // 83: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	35,  // 84: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	37,  // 85: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	39,  // 86: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	41,  // 87: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	43,  // 88: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	45,  // 89: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	47,  // 90: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	56,  // 91: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	61,  // 92: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	63,  // 93: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	49,  // 94: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	53,  // 95: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	65,  // 96: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	67,  // 97: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	73,  // 98: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	76,  // 99: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	78,  // 100: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	81,  // 101: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	6,   // 102: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	14,  // 103: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	70,  // 104: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	19,  // 105: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	26,  // 106: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	29,  // 107: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	31,  // 108: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	36,  // 109: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	38,  // 110: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	40,  // 111: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	42,  // 112: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	44,  // 113: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	46,  // 114: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	48,  // 115: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	57,  // 116: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	62,  // 117: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	64,  // 118: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	50,  // 119: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	54,  // 120: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	66,  // 121: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	68,  // 122: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	74,  // 123: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	77,  // 124: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	79,  // 125: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	82,  // 126: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	102, // [102:127] is the sub-list for method output_type
+	77,  // [77:102] is the sub-list for method input_type
+	77,  // [77:77] is the sub-list for extension type_name
+	77,  // [77:77] is the sub-list for extension extendee
+	0,   // [0:77] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -6509,15 +6660,15 @@ func file_cajun_admin_v1_admin_proto_init() {
 	if File_cajun_admin_v1_admin_proto != nil {
 		return
 	}
-	file_cajun_admin_v1_admin_proto_msgTypes[40].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[42].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[41].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[43].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   78,
+			NumMessages:   79,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

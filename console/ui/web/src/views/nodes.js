@@ -4,12 +4,14 @@ import { useCall } from "../data.js"
 import { bytes, compact, enumName, number, plural, seconds, span } from "../format.js"
 import { go, link } from "../route.js"
 import { Badge, Kind, KindSelect, Missing, Problem, Section, Table, since, useCluster, useConfirm } from "../parts.js"
+import { Overload, OverloadBadge } from "./overload.js"
 
 const tones = { JOINING: "warn", DRAINING: "warn", UNREACHABLE: "bad" }
 
 function State({ member: m }) {
   const state = m.state?.replace("MEMBER_STATE_", "")
   return html`<${Badge} tone=${m.load ? (tones[state] ?? "good") : "bad"}>${m.load ? enumName(state) : "no answer"}<//>
+    <${OverloadBadge} member=${m} />
     ${m.reason && html`<div class="detail">${m.reason}</div>`}
     ${(m.load?.unreachable ?? []).map(
       peer => html`<div class="detail bad">
@@ -157,6 +159,7 @@ export function Nodes({ query }) {
       <${Table} label="Nodes" columns=${columns(m => ask(question(m, members)))} rows=${cluster.data && members}
         id=${m => m.session} empty="The cluster has no members." />
     <//>
+    <${Overload} members=${members} />
     <${Section} id="shards" title="Shards by owner"
       note=${`Each square is a shard. ${unowned ? `${plural(unowned, "shard")} have never had an actor.` : ""}`}
       actions=${html`<${KindSelect} value=${chosen} all=${kinds.length <= fewKinds && "All kinds"}

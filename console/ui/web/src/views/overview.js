@@ -8,6 +8,7 @@ import { Plots } from "./charts.js"
 import { EventList } from "./events.js"
 import { Failing } from "./failing.js"
 import { methodColumns } from "./methods.js"
+import { OverloadProblem, overloadOf } from "./overload.js"
 
 const sum = (members, field) => (members ? compact(members.reduce((n, m) => n + Number(m.load?.[field] ?? 0), 0)) : "–")
 
@@ -30,6 +31,10 @@ function Figures({ members, latest, dead }) {
 
 function problems({ members = [], missing = [] }) {
   const list = missing.map(name => html`No answer from node <b>${name}</b>. Figures do not include it.`)
+  for (const m of members) {
+    const [lane] = overloadOf(m)
+    if (lane) list.push(html`<${OverloadProblem} node=${m.name} lane=${lane} />`)
+  }
   for (const m of members) {
     if (m.state === "MEMBER_STATE_UNREACHABLE") {
       list.push(html`Most nodes cannot reach <b>${m.name}</b>, so it hosts no actors. ${m.reason}`)

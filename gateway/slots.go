@@ -1,0 +1,56 @@
+package gateway
+
+import (
+	"strings"
+	"sync"
+	"time"
+)
+
+// noSlot begins the error of a request that gets no slot.
+const noSlot = "the gateway already serves the maximum number of requests"
+
+const (
+	// crowdedFor is how long a gateway counts as crowded after it has refused a request. Refused clients return within this time.
+	crowdedFor = 2 * usualRetry
+	// heldPerFree is how many slots one method may hold for each free one, in a crowded gateway.
+	heldPerFree = 8
+)
+
+// slots bounds the running requests. Calls that wait for a busy node hold their slots, so a flood of one method would take each slot
+// that becomes free. Therefore a crowded gateway keeps some slots free for the methods that hold few.
+type slots struct {
+	mu   sync.Mutex
+	free int
+	// held counts the running requests by method. It has no zeros, so the number of slots bounds it.
+	held map[string]int
+	// refused is the time of the latest refusal.
+	refused time.Time
+}
+
+// take reports whether a request of a method gets a slot. Then call release.
+func (s *slots) take(method string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.free == 0 || s.held[method] >= heldPerFree*s.free && time.Since(s.refused) < crowdedFor {
+		s.refused = time.Now()
+		return false
+	}
+	s.free--
+	s.held[method]++
+	return true
+}
+
+func (s *slots) release(method string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.free++
+	if s.held[method]--; s.held[method] == 0 {
+		delete(s.held, method)
+	}
+}
+
+// methodOf returns the last two parts of a path. In a call, these are the service and the method.
+func methodOf(path string) string {
+	last := max(strings.LastIndexByte(path, '/'), 0)
+	return path[strings.LastIndexByte(path[:last], '/')+1:]
+}
