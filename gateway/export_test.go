@@ -3,6 +3,7 @@ package gateway
 import (
 	"log/slog"
 	"net/http"
+	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -22,6 +23,9 @@ func KindServers(h http.Handler) int {
 
 // PublicError returns the error for clients outside the cluster.
 func PublicError(err error) error { return publicError(err) }
+
+// RetryAfter returns the time for the header Retry-After of a call's error.
+func RetryAfter(err error) time.Duration { return retryAfter(publicError(err)) }
 
 // HealthFile returns the descriptor of the health service.
 func HealthFile() (protoreflect.FileDescriptor, error) { return healthFile() }

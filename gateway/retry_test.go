@@ -97,8 +97,8 @@ func TestNoRetryAfterIfExecuted(t *testing.T) {
 	o.on("watch b", func(context.Context) error { return refused.Err() })
 	wantRetryAfter(t, o.here, "", "")
 	late := rpc.Overloaded("secret", "why", time.Second).WithOutcome(guarantee.MaybeExecuted)
-	if text := gateway.PublicError(late.Err()).Error(); strings.Contains(text, "not executed") {
-		t.Errorf("after an attempt without an answer: %s", text)
+	if text := gateway.PublicError(late.Err()).Error(); strings.Contains(text, "not executed") || gateway.RetryAfter(late.Err()) != 0 {
+		t.Errorf("after an attempt without an answer: %s, retry after %v", text, gateway.RetryAfter(late.Err()))
 	}
 }
 
