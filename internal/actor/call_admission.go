@@ -3,6 +3,7 @@ package actor
 import (
 	"time"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
@@ -34,20 +35,15 @@ func (c *call) isSent() bool { return c.isMessage || c.waiter == nil && c.peer =
 // isQuick reports whether the turn of a call costs less than its refusal, if the actor is in memory.
 func (c *call) isQuick() bool { return c.storesNothing && c.method.inline.isQuick() }
 
-// refuseOnArrival returns the failure of a new call that would wait too long, or nil.
+// refuseOnArrival returns the failure of a new call that would wait too long, or nil. Its caller waits for a result.
 func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
-	if !c.method.lane.Refuses() || c.repeat {
+	if lane := c.method.lane; lane == nil || !lane.Refuses() || !c.isNewWork() || c.repeat || c.isMessage {
 		return nil
 	}
-	if c.isQuick() {
-		s.mu.Lock()
-		_, isInMemory := s.actors[key]
-		s.mu.Unlock()
-		if isInMemory {
-			return nil
-		}
+	if c.Level < guarantee.ExactlyOnce && c.method.inline.isQuick() && s.find(key) != nil {
+		return nil // it needs no admission
 	}
-	return s.node.overloaded(c.method.lane.Check(c.work()))
+	return s.node.overloaded(c.method.lane.Check(admission.Work{Arrived: c.began, Deadline: c.turn.deadline}))
 }
 
 // overloaded returns the failure for a refusal, which may be nil.

@@ -37,10 +37,15 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.setTask(o.Task)
 		c.awaited = o.Awaited
 	}
+	c.turn.deadline = o.Deadline
+	if o.Transaction == nil && !o.IsOneWay() {
+		if fail := s.refuseOnArrival(o.Key, c); fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
 	if fail := c.takeRequest(o); fail != nil {
 		return rpc.Failed(fail)
 	}
-	c.turn.deadline = o.Deadline
 	if events != nil {
 		c.extras().stream = &streamRequest{events, events.Deadline()}
 	}
@@ -150,6 +155,9 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 		}
 	}
 	if !r.OneWay {
+		if fail := s.refuseOnArrival(r.Key, c); fail != nil {
+			return fail
+		}
 		c.peer, c.requestID = from, r.ID
 		from.Register(r.ID, c)
 	}

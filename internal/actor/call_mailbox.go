@@ -67,11 +67,7 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
 	}
-	if c.isNew = c.isNewWork(); c.isNew {
-		if fail := s.refuseOnArrival(key, c); fail != nil {
-			return fail
-		}
-	}
+	c.isNew = c.isNewWork()
 	if c.Level == guarantee.ExactlyOnce {
 		var err error
 		if c.extras().hash, err = journal.RequestHash(c.hashedName(), c.req); err != nil {

@@ -81,8 +81,8 @@ type Entry struct {
 	// handled is the time of its handler in nanoseconds, size the number of bytes that it stores, and loads that of the actors
 	// that were loaded for it.
 	handled, size, loads atomic.Int64
-	// nodeWait is the longest wait that other nodes have reported to it. The lane's mutex guards it.
-	nodeWait time.Duration
+	// called has the waits of its calls. The lane's mutex guards it.
+	called transactionWaits
 	// decidedNext links the entries whose owners have to be told.
 	decidedNext *Entry
 }
@@ -209,8 +209,10 @@ const ShortWait = time.Millisecond
 func (e *Entry) WaitedFor(actor uint64, wait, nodeWait time.Duration) {
 	e.lane.mu.Lock()
 	defer e.lane.mu.Unlock()
-	e.lane.called.add(actor, wait)
-	e.nodeWait = max(e.nodeWait, nodeWait)
+	w := &e.called
+	if w.sum, w.node = w.sum+wait, max(w.node, nodeWait); wait > w.longest {
+		w.longest, w.actor = wait, actor
+	}
 }
 
 // bytesPerCommit is about how many bytes cost the state store as much as one more commit.
@@ -230,7 +232,7 @@ func (e *Entry) Leave() {
 	case running:
 		l.running--
 		l.ended++
-		l.called.end(e.nodeWait)
+		l.called.add(e.called)
 		l.weight.add(1+float64(e.loads.Load())+float64(e.size.Load())/bytesPerCommit, now)
 		l.usual.add(e, now.Sub(e.admitted))
 	}

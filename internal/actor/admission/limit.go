@@ -14,6 +14,8 @@ const (
 	calmPeriod = time.Second
 	// callPeriod is the time in which the limit can double for handlers that wait for other actors.
 	callPeriod = 50 * time.Millisecond
+	// storeHops is about how often a request to the state store waits for a processor of this node.
+	storeHops = 10
 	// turnCost is about the processor time that the node itself needs for a turn with its commit.
 	turnCost = 200 * time.Microsecond
 )
@@ -110,6 +112,9 @@ func (l *Lane) worstWait(p *pressure) (w wait) {
 		b := Commits
 		if loaded(p.loads.most) > p.commits.most {
 			b = Loads
+		}
+		if p.processor >= p.processorTarget()/4 && max(p.commits.least, p.loads.least) < storeHops*p.processor {
+			b = Processor
 		}
 		w.add(b, p.commits.least+loaded(p.loads.least), p.commits.most+loaded(p.loads.most), p.storeTarget())
 		w.add(Nodes, loaded(l.called.nodes), loaded(l.called.nodes), p.timeout/3) // later than these nodes lower their own limits

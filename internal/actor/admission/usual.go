@@ -52,20 +52,20 @@ type calledWaits struct {
 	lead    time.Duration
 }
 
-// add notes a wait for an actor.
-func (w *calledWaits) add(actor uint64, wait time.Duration) {
-	w.sum += wait
-	if actor == w.suspect {
-		w.lead += wait
-	} else if w.lead -= wait; w.lead < 0 {
-		w.suspect, w.lead = actor, -w.lead
-	}
+// transactionWaits has the waits of one transaction: their sum, the longest one with its actor, and the longest that a node has reported.
+type transactionWaits struct {
+	sum, longest, node time.Duration
+	actor              uint64
 }
 
-// end notes the end of a transaction.
-func (w *calledWaits) end(nodeWait time.Duration) {
-	w.count++
-	w.nodesSum += nodeWait
+// add notes the end of a transaction. All its waits count for the actor with the longest one.
+func (w *calledWaits) add(t transactionWaits) {
+	w.count, w.sum, w.nodesSum = w.count+1, w.sum+t.sum, w.nodesSum+t.node
+	if t.actor == w.suspect {
+		w.lead += t.sum
+	} else if w.lead -= t.sum; w.lead < 0 {
+		w.suspect, w.lead = t.actor, -w.lead
+	}
 }
 
 // update takes the transactions that have ended since its last call, unless they are too few to say anything. Old results fade.
