@@ -110,9 +110,9 @@ type node struct {
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause
 
-	// gate admits new work. functions is its lane for Atomically.
-	gate      *admission.Gate
-	functions *admission.Lane
+	// gate admits new work. functions is its lane for Atomically, and queries that for queries.
+	gate               *admission.Gate
+	functions, queries *admission.Lane
 
 	workers      workers.Pool
 	outboxes     *outbox.Workers

@@ -2,17 +2,23 @@ package actor
 
 import (
 	"context"
+	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
 
 // This file sets up the admission of new work on a node, and shows it to operators.
 
-// atomicallyMethod takes the place of a method's name for the functions of Atomically. They have no kind.
-const atomicallyMethod = "Atomically"
+// These take the place of a method's name for the functions of Atomically and for queries, whose lanes have no kind.
+const (
+	atomicallyMethod = "Atomically"
+	queryMethod      = "Query"
+)
 
 // openGate gives each method of the node a lane.
 func (n *node) openGate() {
@@ -22,6 +28,7 @@ func (n *node) openGate() {
 	}
 	n.gate = admission.NewGate(c)
 	n.functions = n.gate.NewLane("", atomicallyMethod)
+	n.queries = n.gate.NewQueryLane("", queryMethod)
 	for _, k := range n.Kinds {
 		for _, name := range k.MethodNames() {
 			m := k.methods[name]
@@ -30,6 +37,29 @@ func (n *node) openGate() {
 			}
 		}
 	}
+}
+
+// admit waits until a lane admits work that has the caller's goroutine. The caller has to leave the entry, which may be nil.
+func (n *node) admit(ctx context.Context, lane *admission.Lane) (*admission.Entry, *rpc.Failure) {
+	w := admission.Work{Arrived: time.Now()}
+	w.Deadline, _ = ctx.Deadline()
+	if refusal := lane.Check(w); refusal != nil {
+		return nil, n.overloaded(refusal)
+	}
+	e := lane.Wait(ctx, w)
+	if e.Waits() {
+		return e, rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while the node had no room for new work")
+	}
+	return e, n.overloaded(e.Refusal())
+}
+
+// AdmitQuery waits until the node has room for a query. Those of running work do not wait. Call leave at least once, also after a failure.
+func (sys *System) AdmitQuery(ctx context.Context) (leave func(), fail *rpc.Failure) {
+	var e *admission.Entry
+	if !IsInside(ctx) {
+		e, fail = sys.admit(ctx, sys.queries)
+	}
+	return e.Leave, fail
 }
 
 // reportOverload tells operators that a lane refuses calls.

@@ -57,7 +57,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	var entry *admission.Entry
 	if showing == transaction.NotShown {
 		var fail *rpc.Failure
-		entry, fail = sys.admitFunction(ctx)
+		entry, fail = sys.admit(ctx, sys.functions)
 		defer entry.Leave()
 		if fail != nil {
 			return rpc.CallerError(ctx, time.Time{}, fail.Err())
@@ -86,20 +86,6 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 			return rpc.CallerError(ctx, time.Time{}, late.Err())
 		}
 	}
-}
-
-// admitFunction waits until the node has room for a function of Atomically. The caller has to leave the entry, which may be nil.
-func (n *node) admitFunction(ctx context.Context) (*admission.Entry, *rpc.Failure) {
-	w := admission.Work{Arrived: time.Now()}
-	w.Deadline, _ = ctx.Deadline()
-	if refusal := n.functions.Check(w); refusal != nil {
-		return nil, n.overloaded(refusal)
-	}
-	e := n.functions.Wait(ctx, w)
-	if e.Waits() {
-		return e, rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "before the function of Atomically ran")
-	}
-	return e, n.overloaded(e.Refusal())
 }
 
 // function is one run of a function of Atomically, and its context. It implements scopeOwner.

@@ -53,6 +53,16 @@ func (g *Gate) NewLane(kind, method string) *Lane {
 	return l
 }
 
+// NewQueryLane adds a lane for requests that go straight to the state store. Few of them keep the store busy, and they mostly come
+// before a call. So this lane gives way to all others.
+func (g *Gate) NewQueryLane(kind, method string) *Lane {
+	l := g.NewLane(kind, method)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.isQueries = true
+	return l
+}
+
 func (g *Gate) all() []*Lane {
 	g.mu.Lock()
 	defer g.mu.Unlock()

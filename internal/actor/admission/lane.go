@@ -18,7 +18,8 @@ type Lane struct {
 	refuses           atomic.Bool
 	handling, calling atomic.Int32
 
-	mu sync.Mutex
+	mu        sync.Mutex
+	isQueries bool
 	// limit bounds running. waiting counts the work in the queues, and next is the queue whose turn it is.
 	limit, running, waiting int
 	queues                  [queues]queue

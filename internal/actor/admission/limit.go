@@ -26,7 +26,7 @@ func (l *Lane) adjust(p *pressure) {
 		return
 	}
 	l.called.update(p.now)
-	w := l.worstWait(p)
+	w := l.ownWait(p)
 	if w.most > 0.25 {
 		l.bottleneck = w.bottleneck
 	}
@@ -36,7 +36,9 @@ func (l *Lane) adjust(p *pressure) {
 	since, shows := p.now.Sub(l.adjusted), max(p.longest(), l.called.mean, l.called.nodes)
 	switch {
 	case w.least > 1 && l.limit <= leastLimit:
-		l.relearn(p, w.bottleneck)
+		if !l.isQueries {
+			l.relearn(p, w.bottleneck)
+		}
 		return
 	case w.least > 1 && l.running <= l.limit && p.now.Sub(l.fallen) >= shows/2:
 		l.fallen = p.now
@@ -86,20 +88,24 @@ func (l *Lane) relearn(p *pressure, b Bottleneck) {
 // A wait is measured in multiples of the wait above which limits fall. They fall by its lower estimate, and rise by its higher one.
 type wait struct {
 	least, most float64
-	bottleneck  Bottleneck
+	// bottleneck has caused the largest part.
+	bottleneck Bottleneck
+	largest    float64
 }
 
-// add takes another wait, if it is longer.
+// add adds a part, because work waits for one thing after the other.
 func (w *wait) add(b Bottleneck, least, most, target time.Duration) {
 	l, m := float64(least)/float64(target), float64(most)/float64(target)
-	if l > w.least && l > 1 || m > w.most && w.least <= 1 {
-		w.bottleneck = b
+	if w.least, w.most = w.least+l, w.most+m; l+m > w.largest {
+		w.bottleneck, w.largest = b, l+m
 	}
-	w.least, w.most = max(w.least, l), max(w.most, m)
 }
 
-// worstWait returns the longest wait that the lane causes.
-func (l *Lane) worstWait(p *pressure) (w wait) {
+// ownWait returns the waits that the lane causes.
+func (l *Lane) ownWait(p *pressure) (w wait) {
+	if l.isQueries {
+		return l.queryWait(p)
+	}
 	switch target := p.processorTarget(); {
 	case int(l.handling.Load()) > 4*p.demand: // its handlers wait for something else
 	case l.running <= l.fewForProcessors(p):
@@ -116,11 +122,31 @@ func (l *Lane) worstWait(p *pressure) (w wait) {
 		if p.processor >= p.processorTarget()/4 && max(p.commits.least, p.loads.least) < storeHops*p.processor {
 			b = Processor
 		}
-		w.add(b, p.commits.least+loaded(p.loads.least), p.commits.most+loaded(p.loads.most), p.storeTarget())
-		w.add(Nodes, loaded(l.called.nodes), loaded(l.called.nodes), p.timeout/3) // later than these nodes lower their own limits
+		least, most := p.commits.least+loaded(p.loads.least), p.commits.most+loaded(p.loads.most)
+		// Other nodes mostly wait for the same store. Their waits count less, so that they lower their own limits first.
+		if nodes := loaded(l.called.nodes) * 3 / 4; nodes > least {
+			if least, most = nodes, max(most, nodes); nodes == most {
+				b = Nodes
+			}
+		}
+		w.add(b, least, most, p.storeTarget())
 	}
 	if !l.called.isOneActor { // a lower limit would also stop the transactions that do not call this actor
 		w.add(Actors, l.called.mean, l.called.mean, l.usual.calledTarget(l.called.mean))
+	}
+	return w
+}
+
+// queryWait is ownWait for the lane of queries. Their own time counts as a wait, because they wait for connections.
+func (l *Lane) queryWait(p *pressure) (w wait) {
+	w.add(Processor, p.processor, p.processor, p.processorTarget())
+	w.add(Commits, p.commits.least, p.commits.most, p.storeTarget())
+	w.add(Loads, p.loads.least, p.loads.most, p.storeTarget())
+	if l.limit > 2*leastLimit {
+		w.add(Queries, l.usual.total, l.usual.total, max(l.usual.timeout, shortTimeout)/4)
+	}
+	if p.lacksProcessors {
+		w.add(Processor, 2, 2, 1)
 	}
 	return w
 }

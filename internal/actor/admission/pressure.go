@@ -16,6 +16,7 @@ const (
 	Processor Bottleneck = "processor"
 	Commits   Bottleneck = "commits"
 	Loads     Bottleneck = "loads"
+	Queries   Bottleneck = "queries"
 	// Actors are the actors that transactions call, and Nodes the other nodes that have them.
 	Actors Bottleneck = "actors"
 	Nodes  Bottleneck = "nodes"
@@ -25,7 +26,7 @@ const (
 
 // Bottlenecks returns all values.
 func Bottlenecks() []Bottleneck {
-	return []Bottleneck{Processor, Commits, Loads, Actors, Nodes, Mailbox}
+	return []Bottleneck{Processor, Commits, Loads, Queries, Actors, Nodes, Mailbox}
 }
 
 // Explain returns a clause for errors and operators.
@@ -37,6 +38,8 @@ func (b Bottleneck) Explain() string {
 		return "commits wait for the state store"
 	case Loads:
 		return "actors wait to be loaded from the state store"
+	case Queries:
+		return "queries wait for the state store"
 	case Actors:
 		return "transactions wait for the actors that they call"
 	case Nodes:
@@ -86,6 +89,8 @@ type pressure struct {
 	timeout time.Duration
 	// heaviest is the weight per second of the lane that asks most of the state store.
 	heaviest float64
+	// lacksProcessors is true if a lane of calls refuses some because of the processors.
+	lacksProcessors bool
 }
 
 // requests describes one sort of requests to the state store.
@@ -131,7 +136,12 @@ func (g *Gate) measure() *pressure {
 		if l.running > 0 && l.usual.timeout > 0 {
 			p.timeout = min(p.timeout, max(l.usual.timeout, shortTimeout))
 		}
-		p.heaviest = max(p.heaviest, l.weight.perSecond(p.now))
+		if !l.isQueries {
+			p.heaviest = max(p.heaviest, l.weight.perSecond(p.now))
+		}
+		if !l.isQueries && l.isFull(p.now) && l.reason() == Processor {
+			p.lacksProcessors = true
+		}
 		l.mu.Unlock()
 	}
 	return p

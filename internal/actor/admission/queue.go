@@ -34,6 +34,23 @@ type queue struct {
 	entries []*Entry
 	// admitted is the rate at which work has left the queue to run.
 	admitted rate
+	// latest is the latest deadline that has entered the queue since it was empty.
+	latest time.Time
+}
+
+// ahead returns about how many entries begin before work with this deadline. Few do if its caller has made earlier calls with the same
+// deadline. So a request that needs several calls is seldom refused halfway.
+func (q *queue) ahead(deadline time.Time) int {
+	if q.Len() == 0 || !deadline.Before(q.latest) {
+		return q.Len()
+	}
+	first := q.entries[0].due
+	return int(float64(q.Len()) * float64(max(deadline.Sub(first), 0)) / float64(max(q.latest.Sub(first), 1)))
+}
+
+// expectedWait returns the wait of work behind so many entries.
+func (q *queue) expectedWait(ahead int, now time.Time) time.Duration {
+	return time.Duration(float64(ahead) / max(q.admitted.perSecond(now), 1) * float64(time.Second))
 }
 
 // Len, Less, Swap, Push and Pop implement heap.Interface.
@@ -54,7 +71,9 @@ func (q *queue) Swap(i, j int) {
 
 func (q *queue) Push(x any) {
 	e := x.(*Entry)
-	e.index = len(q.entries)
+	if e.index = len(q.entries); e.index == 0 || e.due.After(q.latest) {
+		q.latest = e.due
+	}
 	q.entries = append(q.entries, e)
 }
 

@@ -44,20 +44,19 @@ func (l *Lane) Check(w Work) *Refusal {
 		return nil
 	}
 	q, timeout := &l.queues[w.sort()], w.timeout()
+	if w.sort() == certain {
+		return nil
+	}
 	// Many calls end with one commit, so the queue must have enough to take their places.
-	if w.sort() == certain || q.Len() <= l.limit/2 {
+	ahead := q.ahead(w.Deadline)
+	if ahead <= l.limit/2 {
 		return nil
 	}
 	// The queue of an overloaded lane is always full. So it is kept short, unless the callers have much time.
-	if wait := q.expectedWait(now); wait > max(timeout/5, timeout-2*maxReserve-l.usual.total) {
+	if wait := q.expectedWait(ahead, now); wait > max(timeout/5, timeout-2*maxReserve-l.usual.total) {
 		return l.newRefusal(l.reason(), wait, now)
 	}
 	return nil
-}
-
-// expectedWait returns the wait of work that enters the queue now.
-func (q *queue) expectedWait(now time.Time) time.Duration {
-	return time.Duration(float64(q.Len()) / max(q.admitted.perSecond(now), 1) * float64(time.Second))
 }
 
 // isTooLate reports whether a call that waits in the lane has too little time left. The caller holds l.mu.
@@ -86,7 +85,8 @@ func (l *Lane) isTooLateInMailbox(w Work, now time.Time) bool {
 
 // refuse refuses an entry that is in no queue, and makes the lane check further calls on arrival. The caller holds l.mu.
 func (l *Lane) refuse(e *Entry, now time.Time) {
-	e.refusal = l.newRefusal(l.reason(), l.queues[e.sort()].expectedWait(now), now)
+	q := &l.queues[e.sort()]
+	e.refusal = l.newRefusal(l.reason(), q.expectedWait(q.Len(), now), now)
 	e.state.Store(refused)
 	l.refuses.Store(true)
 }

@@ -23,7 +23,12 @@ const enoughSamples = 32
 func (u *usual) add(e *Entry, total time.Duration) {
 	u.samples = min(u.samples+1, enoughSamples)
 	n := time.Duration(u.samples)
-	u.timeout += (min(e.timeout(), maxTimeout) - u.timeout) / n
+	// Calls that follow others have less time during an overload. Limits that followed that would only fall further.
+	if change := min(e.timeout(), maxTimeout) - u.timeout; change > 0 {
+		u.timeout += change / min(n, 4)
+	} else {
+		u.timeout += change / (8 * n)
+	}
 	u.loads += (float64(e.loads.Load()) - u.loads) / float64(n)
 	u.total += (total - u.total) / n
 	u.handler += (time.Duration(e.handled.Load()) - u.handler) / n

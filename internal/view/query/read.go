@@ -38,6 +38,7 @@ func (q Query) readEntries(ctx context.Context, r state.Range, yield func(entry)
 		return func(limited context.Context, s *search) *rpc.Failure {
 			isLate, hasLeft := false, false
 			fail := read(s, limited, func(f entry) bool {
+				s.leave() // the program's loop may take long, and may make further queries
 				isLate = limited.Err() != nil
 				hasLeft = !isLate && !yield(f)
 				return !isLate && !hasLeft

@@ -43,6 +43,8 @@ type search struct {
 	part state.Range
 	// building is set if the index does not contain all actors. Then the question has no answer.
 	building *adminv1.IndexProgress
+	// leave gives up the search's place among the node's running work. It is nil for the question of another node.
+	leave func()
 }
 
 // A searchFunc answers a search.
@@ -64,11 +66,16 @@ func (q Query) runSearch(ctx context.Context, r state.Range, timeout time.Durati
 	r.Kind, r.Index = identity, q.index.Name
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))
 	defer cancel()
-	s := &search{Dispatcher: d, part: r}
+	leave, fail := d.Actors.AdmitQuery(limited)
+	defer leave()
+	if fail != nil {
+		return rpc.CallerError(ctx, time.Time{}, fail.Err())
+	}
+	s := &search{Dispatcher: d, part: r, leave: leave}
 	if d.State == nil {
 		here = elsewhere
 	}
-	fail := here(limited, s)
+	fail = here(limited, s)
 	if s.building != nil {
 		building := &IndexBuildingError{Kind: q.kind.Name, Index: q.index.Fields, Done: int(s.building.GetDone()), Total: int(s.building.GetShards())}
 		fail = rpc.Unavailable("%v", building).WithCause(building)
