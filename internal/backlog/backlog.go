@@ -13,7 +13,7 @@ type Backlog struct {
 	// sum is the sum of the begins of the requests, since origin.
 	origin time.Time
 	sum    time.Duration
-	// fastest is the duration of the fastest request since Relearn, or 0.
+	// fastest is the duration of the fastest request since Relearn and since the latest one that was alone, or 0.
 	fastest time.Duration
 	// latest is a moving average of the requests that have succeeded, and lastEnd the end of the last one.
 	latest  time.Duration
@@ -32,14 +32,30 @@ func (b *Backlog) advance(now time.Time) {
 	if !now.After(b.busyUntil) {
 		return
 	}
-	if b.count > 0 {
-		b.busy += now.Sub(b.busyUntil)
+	if passed := now.Sub(b.busyUntil); b.count > 0 {
+		b.busy += passed
+	} else if b.ended > 1 { // the rate stays, but the next requests weigh more
+		kept := max(float64(memory)/float64(memory+min(passed, time.Hour)), 1/b.ended)
+		b.ended, b.busy = b.ended*kept, time.Duration(float64(b.busy)*kept)
 	}
 	b.busyUntil = now
 }
 
-// Begin adds a request. Pass the result to End.
-func (b *Backlog) Begin() time.Time {
+// A Request is a request that has begun.
+type Request struct {
+	began time.Time
+	// isAlone is true if it is small and hardly any others were before it. Its time is then not that of a queue.
+	isAlone bool
+}
+
+// These bound a request that counts as alone.
+const (
+	fewOthers = 3
+	fewActors = 16
+)
+
+// Begin adds a request for this number of actors. Pass the result to End.
+func (b *Backlog) Begin(actors int) Request {
 	now := time.Now()
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -48,13 +64,13 @@ func (b *Backlog) Begin() time.Time {
 		b.origin = now
 	}
 	b.sum += now.Sub(b.origin)
-	return now
+	return Request{began: now, isAlone: b.count <= 1+fewOthers && actors <= fewActors}
 }
 
 // End removes a request. Only one that has succeeded shows how long a request has to take.
-func (b *Backlog) End(began time.Time, succeeded bool) {
+func (b *Backlog) End(r Request, succeeded bool) {
 	now := time.Now()
-	took := max(now.Sub(began), 1)
+	took := max(now.Sub(r.began), 1)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.advance(now)
@@ -62,16 +78,16 @@ func (b *Backlog) End(began time.Time, succeeded bool) {
 		b.ended, b.busy = b.ended*float64(longest)/float64(b.busy), longest
 	}
 	b.count--
-	b.sum -= began.Sub(b.origin)
+	b.sum -= r.began.Sub(b.origin)
 	if !succeeded {
 		return
 	}
 	b.ended++
-	if now.Sub(b.lastEnd) > b.latest {
+	if now.Sub(b.lastEnd) > max(b.latest, memory/4) {
 		b.latest = took
 	}
 	b.latest, b.lastEnd = b.latest+(took-b.latest)/8, now
-	if b.fastest == 0 || took < b.fastest {
+	if b.fastest == 0 || took < b.fastest || r.isAlone {
 		b.fastest = took
 	}
 }
@@ -83,7 +99,7 @@ type Durations struct {
 	// Expected is the time that the requests need at the latest rate. It shows a change at once, but it is too high if the rate rises with
 	// their number.
 	Expected time.Duration
-	// Latest is the time of the requests that have just ended. The others are 0 for a moment if many requests end together.
+	// Latest is the time of the requests that have just ended. It is 0 if none has.
 	Latest time.Duration
 	// Each is what one more request adds to Expected.
 	Each time.Duration
@@ -99,7 +115,7 @@ func (b *Backlog) Durations() Durations {
 	d := Durations{Fastest: b.fastest}
 	b.advance(now)
 	d.Each = time.Duration(float64(b.busy) / max(b.ended, 1))
-	if now.Sub(b.lastEnd) < b.latest {
+	if now.Sub(b.lastEnd) < max(b.latest, memory/4) {
 		d.Latest = b.latest
 	}
 	if n := time.Duration(b.count); n > 0 {

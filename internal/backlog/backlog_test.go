@@ -20,14 +20,14 @@ func TestDurations(t *testing.T) {
 			}
 		}
 		want("at first", backlog.Durations{})
-		began := b.Begin()
+		began := b.Begin(20)
 		sleep.For(t.Context(), 10*ms)
 		b.End(began, true)
 		want("after a request", backlog.Durations{Latest: 10 * ms, Each: 10 * ms, Fastest: 10 * ms})
 
 		sleep.For(t.Context(), time.Hour)
 		for range 4 {
-			began = b.Begin()
+			began = b.Begin(20)
 		}
 		want("with new requests", backlog.Durations{Expected: 40 * ms, Each: 10 * ms, Fastest: 10 * ms})
 		sleep.For(t.Context(), 5*ms)
@@ -38,5 +38,11 @@ func TestDurations(t *testing.T) {
 		sleep.For(t.Context(), 25*ms)
 		b.End(began, true)
 		want("after Relearn", backlog.Durations{Aged: 60 * ms, Expected: 40 * ms, Latest: 30 * ms, Each: 20 * ms, Fastest: 30 * ms})
+
+		began = b.Begin(1)
+		sleep.For(t.Context(), time.Second)
+		if b.End(began, true); b.Durations().Fastest != time.Second {
+			t.Errorf("a request that was alone has not replaced the fastest one: %+v", b.Durations())
+		}
 	})
 }

@@ -69,7 +69,7 @@ func (m *machine) Demand() (time.Duration, int) {
 
 // commit takes the time d, whatever other commits there are.
 func (m *machine) commit(d time.Duration) {
-	began := m.commits.Begin()
+	began := m.commits.Begin(1)
 	m.sleep(d)
 	m.commits.End(began, true)
 }
@@ -205,12 +205,29 @@ func TestSlowerStore(t *testing.T) {
 	})
 }
 
+// TestSlowerStoreOfBusyNode is TestSlowerStore for a node that never has few commits, and whose callers have little time.
+func TestSlowerStoreOfBusyNode(t *testing.T) {
+	withMachine(t, func(t *testing.T, m *machine) {
+		slow := time.Now().Add(time.Second)
+		r := m.run(calls{500, 11 * time.Second, time.Second, nil, func() {
+			if time.Now().Before(slow) {
+				m.commit(20 * time.Millisecond)
+			} else {
+				m.commit(320 * time.Millisecond)
+			}
+		}})[0]
+		if t.Log(r); r.good.Load() < 500*8 {
+			t.Errorf("%v, want to lose less than three seconds", r)
+		}
+	})
+}
+
 // TestOneSlowPartition checks that one database of several does not stop all work.
 func TestOneSlowPartition(t *testing.T) {
 	withMachine(t, func(t *testing.T, m *machine) {
 		var stuck backlog.Backlog
 		m.Commits = append([]*backlog.Backlog{&stuck}, m.Commits...)
-		stuck.Begin()
+		stuck.Begin(1)
 		m.sleep(time.Second)
 		wantAllGood(t, "calls", m.run(calls{2000, time.Second, time.Second, nil, func() { m.commit(50 * time.Millisecond) }})[0])
 	})

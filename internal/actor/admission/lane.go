@@ -27,15 +27,15 @@ type Lane struct {
 	entered                 uint64
 	// adjusted is the latest change of the limit, and ended counts the work that has ended since then.
 	adjusted time.Time
-	// fallen is when it was lowered last, and countedCalls when blocked has counted all handlers. stuckSince is not zero while the lowest limit does not end a wait. lastWait is when
-	// work began to wait last.
-	fallen, countedCalls time.Time
-	stuckSince, lastWait time.Time
-	ended                int
-	bottleneck           Bottleneck
+	// fallen is when it was lowered last, countedCalls when blocked has counted all handlers, and lastWait when work began to wait last.
+	fallen, countedCalls, lastWait time.Time
+	descent                        descent
+	ended                          int
+	bottleneck                     Bottleneck
 	// weight measures what the work asks of the state store.
 	weight rate
 	usual  usual
+	hasty  hastyCalls
 	called calledWaits
 	// refused counts the refused calls. lastRefusal is the time of the latest one, and lastReason its bottleneck. lastFull is that of
 	// the latest one with another reason than Mailbox.
@@ -101,7 +101,9 @@ func (l *Lane) Enter(w Work, owner Owner) *Entry {
 	e, now := &Entry{Work: w, lane: l, owner: owner}, time.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.forgetLimit(now)
+	if l.forgetLimit(now); w.sort() == hasty {
+		l.hasty.add(w.timeout(), now)
+	}
 	switch {
 	case l.isTooLateInMailbox(w, now):
 		e.refusal = l.newRefusal(Mailbox, now.Sub(w.Arrived), now)
@@ -210,8 +212,9 @@ const ShortWait = time.Millisecond
 func (e *Entry) WaitedFor(actor uint64, wait, nodeWait time.Duration) {
 	e.lane.mu.Lock()
 	defer e.lane.mu.Unlock()
+	e.lane.called.nodesNow = max(e.lane.called.nodesNow, nodeWait)
 	w := &e.called
-	if w.sum, w.node = w.sum+wait, max(w.node, nodeWait); wait > w.longest {
+	if w.sum += wait; wait > w.longest {
 		w.longest, w.actor = wait, actor
 	}
 }

@@ -85,8 +85,8 @@ type pressure struct {
 	demand, processors int
 	commits            requests
 	loads              requests
-	// timeout is the shortest usual timeout of the lanes that have work. It decides which waits are too long.
-	timeout time.Duration
+	// shortest is the shortest usual timeout of the node's callers, and timeout is that within bounds. They decide which waits are too long.
+	shortest, timeout time.Duration
 	// heaviest is the weight per second of the lane that asks most of the state store.
 	heaviest float64
 	// lacksProcessors is true if a lane of calls refuses some because of the processors.
@@ -98,17 +98,22 @@ type requests struct {
 	// least and most are the lower and the higher estimate of the time that a request waits for others.
 	least, most time.Duration
 	// takes is the whole time of a request, and fastest that of one without others.
-	takes, fastest time.Duration
-	backlog        *backlog.Backlog
+	// latest is 0 unless a request has just succeeded.
+	takes, fastest, latest time.Duration
+	backlog                *backlog.Backlog
 }
 
 // storeWait returns the requests of the partition with the shortest wait. A single slow database must not stop the work of the others.
 func storeWait(partitions []*backlog.Backlog) (best requests) {
 	for i, b := range partitions {
 		d := b.Durations()
-		own := d.Fastest * 3 / 2
-		r := requests{least: max(0, min(max(d.Aged, d.Latest), d.Expected)-own), most: max(0, max(d.Aged, d.Expected, d.Latest)-own),
-			takes: max(d.Latest, min(d.Aged, d.Expected)), fastest: d.Fastest, backlog: b}
+		if d.Latest > 0 {
+			// Requests that begin together are twice as old as the mean in the end. A few stuck ones are no queue while others get through.
+			d.Aged = min(d.Aged/2, 4*d.Latest)
+		}
+		least, most := min(max(d.Aged, d.Latest), d.Expected), max(d.Aged, d.Expected, d.Latest)
+		r := requests{least: max(0, least-d.Fastest), most: max(0, most-d.Fastest), takes: max(least, d.Latest), fastest: d.Fastest,
+			latest: d.Latest, backlog: b}
 		if i == 0 || r.least < best.least {
 			best = r
 		}
@@ -125,7 +130,7 @@ const (
 
 // measure returns the present pressure.
 func (g *Gate) measure() *pressure {
-	p := &pressure{timeout: longTimeout, processors: g.Processors.Count()}
+	p := &pressure{shortest: maxTimeout, processors: g.Processors.Count()}
 	p.processor, p.demand = g.Processors.Demand()
 	if earlier := g.pressure.Load(); earlier != nil { // a single wait depends on chance
 		p.processor = (p.processor + earlier.processor) / 2
@@ -133,8 +138,8 @@ func (g *Gate) measure() *pressure {
 	p.now, p.commits, p.loads = time.Now(), storeWait(g.Commits), storeWait(g.Loads)
 	for _, l := range g.all() {
 		l.mu.Lock()
-		if l.running > 0 && l.usual.timeout > 0 {
-			p.timeout = min(p.timeout, max(l.usual.timeout, shortTimeout))
+		if p.now.Sub(l.hasty.latest) < calmPeriod {
+			p.shortest = min(p.shortest, max(l.hasty.timeout, shortTimeout))
 		}
 		if !l.isQueries {
 			p.heaviest = max(p.heaviest, l.weight.perSecond(p.now))
@@ -144,6 +149,7 @@ func (g *Gate) measure() *pressure {
 		}
 		l.mu.Unlock()
 	}
+	p.timeout = min(p.shortest, longTimeout)
 	return p
 }
 
@@ -162,7 +168,10 @@ func (p *pressure) nodeWait() time.Duration {
 	return max(p.commits.least, p.loads.least, p.processor*(p.timeout/4/time.Millisecond)/(p.processorTarget()/time.Millisecond))
 }
 
-// storeTarget is the wait for the state store above which limits fall. A slow store needs a longer queue for large commits.
+// storeTarget is the wait for other requests to the state store above which limits fall. A request may always have to wait for one
+// other, which is long in a slow store. But that may only seem slow because of other nodes, so the whole time stays well below the timeout.
 func (p *pressure) storeTarget() time.Duration {
-	return max(p.timeout/4-p.commits.fastest, p.commits.fastest, p.loads.fastest)
+	own := max(p.commits.fastest, p.loads.fastest)
+	whole := min(max(p.timeout/4, own*9/4), p.shortest*7/10)
+	return max(whole-own, own/20)
 }

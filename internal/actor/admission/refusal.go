@@ -53,7 +53,7 @@ func (l *Lane) Check(w Work) *Refusal {
 		return nil
 	}
 	// The queue of an overloaded lane is always full. So it is kept short, unless the callers have much time.
-	if wait := q.expectedWait(ahead, now); wait > max(timeout/5, timeout-2*maxReserve-l.usual.total) {
+	if wait := q.expectedWait(ahead, now); wait > max((timeout-l.usual.total)/4, timeout/20, timeout-2*maxReserve-l.usual.total) {
 		return l.newRefusal(l.reason(), wait, now)
 	}
 	return nil
@@ -66,15 +66,15 @@ func (l *Lane) isTooLate(e *Entry, now time.Time) bool {
 	}
 	reserve := l.reserve(e.Work)
 	if l.isFull(now) {
-		reserve = max(reserve, min(e.timeout()/3, maxReserve))
+		reserve = max(reserve, min(e.timeout()/2, maxReserve))
 	}
 	// The refusal must help another call, or else it only comes before the deadline.
 	return e.Deadline.Sub(now) < reserve && (l.waiting > 1 || l.running >= l.limit)
 }
 
-// reserve returns the time that a call must have left when it begins. It is at most half of its timeout.
+// reserve returns the time that a call must have left when it begins. It is at most three quarters of its timeout.
 func (l *Lane) reserve(w Work) time.Duration {
-	return min(max(l.usual.total*3/2, min(w.timeout()/10, maxReserve)), w.timeout()/2)
+	return min(max(l.usual.total*3/2, min(w.timeout()/10, maxReserve)), w.timeout()*3/4)
 }
 
 // isTooLateInMailbox reports whether a call has waited for its actor until too little of its time is left, and many others wait behind it.

@@ -23,15 +23,43 @@ const enoughSamples = 32
 func (u *usual) add(e *Entry, total time.Duration) {
 	u.samples = min(u.samples+1, enoughSamples)
 	n := time.Duration(u.samples)
-	// Calls that follow others have less time during an overload. Limits that followed that would only fall further.
-	if change := min(e.timeout(), maxTimeout) - u.timeout; change > 0 {
-		u.timeout += change / min(n, 4)
-	} else {
-		u.timeout += change / (8 * n)
-	}
+	u.timeout = nextTimeout(u.timeout, min(e.timeout(), maxTimeout))
 	u.loads += (float64(e.loads.Load()) - u.loads) / float64(n)
 	u.total += (total - u.total) / n
 	u.handler += (time.Duration(e.handled.Load()) - u.handler) / n
+}
+
+// nextTimeout returns a usual timeout after another call. It falls slowly, because calls that follow others have less time during an
+// overload. Limits that followed that would only fall further.
+func nextTimeout(usual, latest time.Duration) time.Duration {
+	switch {
+	case usual == 0:
+		return latest
+	case latest > usual:
+		return usual + (latest-usual)/4
+	}
+	return usual - (usual-latest)/128
+}
+
+// hastyCalls describes the calls with a short timeout. All work of the node has to leave room for them, however few they are.
+type hastyCalls struct {
+	timeout time.Duration
+	latest  time.Time
+}
+
+func (h *hastyCalls) add(timeout time.Duration, now time.Time) {
+	if now.Sub(h.latest) >= calmPeriod {
+		h.timeout = 0
+	}
+	h.timeout, h.latest = nextTimeout(h.timeout, max(timeout, 1)), now
+}
+
+// partLeft returns the part of the callers' time that is left for waits, if the handlers are slow by themselves.
+func (u *usual) partLeft(areSlow bool) float64 {
+	if !areSlow || u.timeout == 0 {
+		return 1
+	}
+	return max(1-float64(u.handler)/float64(u.timeout), 0.25)
 }
 
 // calledTarget returns the wait of transactions for other actors above which limits fall. Slow actors need longer queues to stay busy.
@@ -42,30 +70,30 @@ func (u *usual) calledTarget(present time.Duration) time.Duration {
 
 // calledWaits describes how long the transactions of a lane have waited for the actors that they call.
 type calledWaits struct {
-	// mean is the wait of one transaction. isOneActor is true if one actor has caused three quarters of it. nodes is the mean of the
-	// waits that other nodes have reported.
-	mean, nodes time.Duration
-	isOneActor  bool
-	updated     time.Time
+	// mean is the wait of one transaction. isOneActor is true if one actor has caused three quarters of it. nodes is the longest
+	// wait that other nodes have reported lately, and nodesNow that since update.
+	mean, nodes, nodesNow time.Duration
+	isOneActor            bool
+	updated               time.Time
 
-	// count and the sums are those of the transactions that have ended since update.
-	count         int
-	sum, nodesSum time.Duration
+	// count and sum are those of the transactions that have ended since update.
+	count int
+	sum   time.Duration
 	// suspect is the only actor that can have caused most of sum, and lead is about its part minus that of all others. See Boyer
 	// and Moore, "MJRTY: A Fast Majority Vote Algorithm" (1981).
 	suspect uint64
 	lead    time.Duration
 }
 
-// transactionWaits has the waits of one transaction: their sum, the longest one with its actor, and the longest that a node has reported.
+// transactionWaits has the waits of one transaction: their sum, and the longest one with its actor.
 type transactionWaits struct {
-	sum, longest, node time.Duration
-	actor              uint64
+	sum, longest time.Duration
+	actor        uint64
 }
 
 // add notes the end of a transaction. All its waits count for the actor with the longest one.
 func (w *calledWaits) add(t transactionWaits) {
-	w.count, w.sum, w.nodesSum = w.count+1, w.sum+t.sum, w.nodesSum+t.node
+	w.count, w.sum = w.count+1, w.sum+t.sum
 	if t.actor == w.suspect {
 		w.lead += t.sum
 	} else if w.lead -= t.sum; w.lead < 0 {
@@ -75,15 +103,16 @@ func (w *calledWaits) add(t transactionWaits) {
 
 // update takes the transactions that have ended since its last call, unless they are too few to say anything. Old results fade.
 func (w *calledWaits) update(now time.Time) {
-	if now.Sub(w.updated) < max(w.mean/2, w.nodes/2, longestStep) {
+	if now.Sub(w.updated) < max(w.mean/2, min(w.nodes/4, callPeriod), longestStep) {
 		return
 	}
+	w.nodes, w.nodesNow = max(w.nodesNow, w.nodes/2), 0
 	if w.count < leastLimit {
-		w.mean, w.nodes, w.updated = w.mean*7/8, w.nodes*7/8, now
+		w.mean, w.updated = w.mean*7/8, now
 		return
 	}
 	n := time.Duration(w.count)
-	*w = calledWaits{updated: now, mean: w.sum / n, nodes: w.nodesSum / n, isOneActor: w.lead > w.sum/2}
+	*w = calledWaits{updated: now, mean: w.sum / n, nodes: w.nodes, isOneActor: w.lead > w.sum/2}
 }
 
 // ratePeriod is about half the time over which a rate is measured.

@@ -180,9 +180,9 @@ func (j *Journal) write(commits []state.Commit, overdue bool) error {
 		j.tasks.Go(func() { j.drain(l) })
 	}
 	j.mu.Unlock()
-	began := l.backlog.Begin()
+	request := l.backlog.Begin(len(commits))
 	err := <-e.done
-	l.backlog.End(began, err == nil)
+	l.backlog.End(request, err == nil)
 	return err
 }
 
@@ -262,9 +262,14 @@ func (b *batch) add(e *entry) bool {
 }
 
 // writeBatch writes a batch in one transaction. If the store refuses an entry, that entry gets the error, and the
-// others are sent again.
+// others are sent again. The store names only one entry at a time, so after a second refusal they are sent in halves. Otherwise
+// the work of the store would grow with the square of their number.
 func (j *Journal) writeBatch(batch []*entry) {
-	for len(batch) > 0 {
+	for refusals := 0; len(batch) > 0; {
+		if refusals > 1 && len(batch) > 1 {
+			j.writeBatch(batch[:len(batch)/2])
+			batch, refusals = batch[len(batch)/2:], 0
+		}
 		commits := slices.Grow(slices.Clip(batch[0].commits), len(batch)-1)
 		for _, e := range batch[1:] {
 			commits = append(commits, e.commits...)
@@ -278,7 +283,7 @@ func (j *Journal) writeBatch(batch []*entry) {
 				continue
 			}
 			if kept, ok := removeRefused(batch, err); ok {
-				batch = kept
+				batch, refusals = kept, refusals+1
 				continue
 			}
 		}

@@ -325,6 +325,39 @@ func TestGroups(t *testing.T) {
 	}
 }
 
+// TestManyConflicts lets the store refuse each commit of a group. Its work must not grow with the square of their number.
+func TestManyConflicts(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		store := &groups{Store: memstate.New(), gate: make(chan struct{})}
+		if err := errors.Join(store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: mine}})...); err != nil {
+			t.Fatal(err)
+		}
+		j := journal.New(store, new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
+		defer j.Close()
+		const n = 60
+		var wg sync.WaitGroup
+		for i := range n {
+			id := state.Actor{Shard: shard, Key: fmt.Sprint("a", i)}
+			a, err := j.Load(t.Context(), id, mine, nil)
+			if err = errors.Join(err, store.Store.Commit(t.Context(), []state.Commit{{Actor: id, Fence: mine, Record: []byte("x")}})); err != nil {
+				t.Fatal(err)
+			}
+			wg.Go(func() {
+				if a.Commit(t.Context(), turn(1, "y")) == nil {
+					t.Errorf("commit %d has replaced another one", i)
+				}
+			})
+			synctest.Wait()
+		}
+		close(store.gate)
+		wg.Wait()
+		if sent := len(slices.Concat(store.seen...)); sent > 8*n {
+			t.Errorf("the store got %d commits for %d", sent, n)
+		}
+	})
+}
+
 // TestOtherShardsOfAGroup lets another owner take one of two shards. The commits of the other shard must succeed.
 func TestOtherShardsOfAGroup(t *testing.T) {
 	t.Parallel()

@@ -19,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// narrowStore serves one request at a time. Each written or loaded actor takes a fixed time.
+// narrowStore serves one request at a time. Each query, and each written or loaded actor takes a fixed time.
 type narrowStore struct {
 	state.Store
 	busy         chan struct{}
@@ -48,6 +48,11 @@ func (s *narrowStore) Load(ctx context.Context, id state.Actor, fence state.Fenc
 	s.loads.Add(1)
 	s.take(ctx, time.Duration(s.load.Load()))
 	return s.Store.Load(ctx, id, fence)
+}
+
+func (s *narrowStore) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
+	s.take(ctx, time.Duration(s.load.Load()))
+	return s.Store.Find(ctx, r)
 }
 
 // perActor is the time of the narrow store for one actor, and capacity the actors per second that follow from it.

@@ -90,7 +90,7 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			narrowWorld(t, nodes, func(t *testing.T, w *world, s *narrowStore) {
 				callers := rounds(1000, 10_000)
-				s.commit.Store(int64(25 * time.Second / time.Duration(callers))) // the default timeout is 30 s
+				s.commit.Store(int64(20 * time.Second / time.Duration(callers))) // the default timeout is 30 s
 				var all sync.WaitGroup
 				r := new(loadResult)
 				for i := range callers {
@@ -117,6 +117,43 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 				t.Errorf("the node was not overloaded: %v", r)
 			}
 		})
+	})
+}
+
+// TestBatchLeavesRoom checks that calls with a short timeout succeed while a batch job with much time fills the store.
+func TestBatchLeavesRoom(t *testing.T) {
+	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+		s.commit.Store(int64(perActor / 2))
+		users, batch := adding(w.Node(0), "user", 40, 5*time.Second), adding(w.Node(0), "batch", 1500, time.Second)
+		users.timeout, batch.timeout = 250*time.Millisecond, time.Minute
+		users.beside(t, func() { during(time.Second); batch.run(t).wantAllGood(t, "the batch", time.Minute) }).wantAllGood(t, "users", time.Second)
+	})
+}
+
+// TestQueriesDuringOverload checks that a flood of queries keeps the capacity of the store for them.
+func TestQueriesDuringOverload(t *testing.T) {
+	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+		s.load.Store(int64(perActor))
+		l := load{3 * capacity, 4 * time.Second, time.Second, func(ctx context.Context, _ int) error {
+			_, _, err := probev1cajun.CountersByKey(w.Node(0)).Page(ctx, "")
+			return err
+		}}
+		if r := l.run(t); r.steady < 3*capacity*9/10 || r.refused == 0 {
+			t.Errorf("%v, want 90 %% of %d, and refusals", r, 3*capacity)
+		}
+	})
+}
+
+// TestRefusalAfterResend checks that a refused call has the outcome NotExecuted, although it was sent again while it waited.
+func TestRefusalAfterResend(t *testing.T) {
+	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+		client := w.Client()
+		s.commit.Store(int64(perActor))
+		l := adding(client, "", 20*capacity, 250*time.Millisecond)
+		l.timeout = 3 * time.Second
+		if r := l.run(t); r.refused-r.quickly < capacity || r.failed > 0 {
+			t.Errorf("%v, want only successes, and many refusals after a wait", r)
+		}
 	})
 }
 
