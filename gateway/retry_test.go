@@ -67,7 +67,7 @@ func TestRetryAfter(t *testing.T) {
 		fail            *rpc.Failure
 		seconds, millis string
 	}{
-		"overload":  {rpc.Overloaded("secret", "why", 2010*time.Millisecond), "3", "2010"},
+		"overload":  {rpc.Overloaded("secret", "why", 2010*time.Millisecond, false), "3", "2010"},
 		"mailbox":   {rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX, "the mailbox is full"), "1", "1000"},
 		"memory":    {rpc.Exceeded(cajunv1.Limit_LIMIT_MEMORY, "the memory of secret is full"), "1", "1000"},
 		"owners":    {rpc.Refuse(connect.CodeResourceExhausted, "too many calls wait for owners of their actors: secret"), "1", "1000"},
@@ -92,11 +92,11 @@ func TestRetryAfter(t *testing.T) {
 
 func TestNoRetryAfterIfExecuted(t *testing.T) {
 	o := open(t, gateway.WithLogger(discard()))
-	refused := rpc.Overloaded("secret", "why", time.Second)
+	refused := rpc.Overloaded("secret", "why", time.Second, false)
 	o.on("", func(context.Context) error { return refused.Err() })
 	o.on("watch b", func(context.Context) error { return refused.Err() })
 	wantRetryAfter(t, o.here, "", "")
-	late := rpc.Overloaded("secret", "why", time.Second).WithOutcome(guarantee.MaybeExecuted)
+	late := rpc.Overloaded("secret", "why", time.Second, false).WithOutcome(guarantee.MaybeExecuted)
 	if text := gateway.PublicError(late.Err()).Error(); strings.Contains(text, "not executed") || gateway.RetryAfter(late.Err()) != 0 {
 		t.Errorf("after an attempt without an answer: %s, retry after %v", text, gateway.RetryAfter(late.Err()))
 	}

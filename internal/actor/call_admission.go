@@ -51,18 +51,12 @@ func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
 	if r == nil {
 		return nil
 	}
-	return rpc.Overloaded(n.Node, r.Bottleneck.Explain(), r.RetryAfter)
+	return rpc.Overloaded(n.Node, r.Bottleneck.Explain(), r.RetryAfter, r.Bottleneck == admission.Mailbox)
 }
 
 // needsAdmission reports whether a call has to wait unless its lane admits it. Only the activation's own goroutine calls it.
 func (a *activation) needsAdmission(c *call) bool {
-	switch {
-	case !c.isNew, c.isQuick() && a.actor != nil, c.isWithdrawn():
-		return false
-	case c.repeat && c.isDeduplicated && !c.isSent():
-		return a.durable == nil // otherwise it has mostly run, and only needs its reply
-	}
-	return true
+	return c.isNew && !(c.isQuick() && a.actor != nil) && !c.isWithdrawn()
 }
 
 // takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The

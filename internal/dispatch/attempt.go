@@ -54,7 +54,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 		result.Fail = o.visit(ctx, r.to)
 	default:
 		s.noteWait(o, r.to.Session)
-		result = o.callRemote(ctx, r)
+		result = o.callUnlessThrottled(ctx, r)
 	}
 	if result.Fail != nil && result.Fail.Redirect != nil {
 		s.followRedirect(o, r, result.Fail.Redirect)
@@ -71,6 +71,24 @@ func (s *sender) noteWait(o *outgoing, session string) {
 	case (o.turn != nil || o.scope != nil) && !o.IsOneWay():
 		o.wait = s.Actors.BeginWait(o.turn, o.scope, &o.Call, session)
 	}
+}
+
+// callUnlessThrottled is callRemote, unless the node is overloaded and has enough calls.
+func (o *outgoing) callUnlessThrottled(ctx context.Context, r route) rpc.Result {
+	if o.target == nil {
+		return o.callRemote(ctx, r)
+	}
+	ts := &o.target.throttles
+	if ts.any.Load() && !o.sent && o.tries == 0 && o.isThrottled() {
+		if fail := ts.check(r.to.Session, o.timeout()); fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
+	result := o.callRemote(ctx, r)
+	if (result.Fail != nil || ts.any.Load()) && o.isThrottled() {
+		ts.note(r.to.Session, o.timeout(), result.Fail)
+	}
+	return result
 }
 
 // callRemote makes an attempt at an actor of another node.

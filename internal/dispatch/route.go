@@ -168,11 +168,12 @@ type routeCache struct {
 
 // target is what all calls of a method have in common.
 type target struct {
-	identity string
-	shards   int
-	level    guarantee.Level // as declared
-	local    *actor.Hosted   // nil unless this node hosts the kind
-	metrics  *telemetry.Caller
+	identity  string
+	shards    int
+	level     guarantee.Level // as declared
+	local     *actor.Hosted   // nil unless this node hosts the kind
+	metrics   *telemetry.Caller
+	throttles throttles
 	// routes holds the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
 }

@@ -2,7 +2,7 @@
 //
 //  1. Each method has a Lane. A lane admits work at once while less than its limit runs. Other work waits in the lane (lane.go).
 //  2. While work waits in any lane, the Gate measures how long running work waits: for a processor, for commits, for loads, and for
-//     other actors (pressure.go). Short waits raise the limits. Long waits lower those of the lanes that cause them (limit.go).
+//     other actors (pressure.go). Short waits raise the limits (limit.go). Long waits lower those of the lanes that cause them (wait.go).
 //  3. Waiting work begins in the order of its deadlines. Stored work, and callers with short and long timeouts take turns (queue.go).
 //  4. A call that has waited until too little of its time is left is refused. From then on the lane is overloaded, and refuses
 //     calls on arrival if they would wait too long (refusal.go). So nothing is refused while all callers have time.

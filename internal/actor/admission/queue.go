@@ -4,7 +4,7 @@ import "time"
 
 // A lane has one queue for each sort of work. They take turns, so that none starves the others.
 const (
-	// hasty has calls with a timeout of up to hastyTimeout, and patient the other calls.
+	// hasty has calls with a timeout of up to HastyTimeout, and patient the other calls.
 	hasty = iota
 	patient
 	// certain has the work that is never refused.
@@ -13,7 +13,8 @@ const (
 )
 
 const (
-	hastyTimeout = 5 * time.Second
+	// HastyTimeout is the longest timeout of callers that count as being in a hurry.
+	HastyTimeout = 5 * time.Second
 	// maxTimeout takes the place of longer timeouts, and of none.
 	maxTimeout = time.Minute
 )
@@ -23,7 +24,7 @@ func (w *Work) sort() int {
 	switch {
 	case w.Deadline.IsZero():
 		return certain
-	case w.timeout() <= hastyTimeout:
+	case w.timeout() <= HastyTimeout:
 		return hasty
 	}
 	return patient

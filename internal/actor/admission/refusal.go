@@ -66,7 +66,7 @@ func (l *Lane) isTooLate(e *Entry, now time.Time) bool {
 	}
 	reserve := l.reserve(e.Work)
 	if l.isFull(now) {
-		reserve = max(reserve, min(e.timeout()/2, maxReserve))
+		reserve = max(reserve, min(e.timeout()*3/5, maxReserve))
 	}
 	// The refusal must help another call, or else it only comes before the deadline.
 	return e.Deadline.Sub(now) < reserve && (l.waiting > 1 || l.running >= l.limit)

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // The errors of calls that have exceeded a limit. They match with errors.Is also if the actor is on
@@ -40,13 +41,24 @@ func Exceeded(l cajunv1.Limit, format string, args ...any) *Failure {
 // IsMemoryFull reports whether a node has refused the call because its memory is full.
 func (f *Failure) IsMemoryFull() bool { return errors.Is(f.limit(), ErrMemoryFull) }
 
-// Overloaded returns the failure of a call that a node has refused, because it could not finish it in time. why is a clause.
-func Overloaded(node, why string, retryAfter time.Duration) *Failure {
+// Overloaded returns the failure of a call that a node has refused, because it could not finish it in time. why is a clause. isOneActor is true
+// if only the called actor has too many calls.
+func Overloaded(node, why string, retryAfter time.Duration, isOneActor bool) *Failure {
 	retryAfter = retryAfter.Round(10 * time.Millisecond)
 	f := Refuse(connect.CodeResourceExhausted, "the call was not executed, because node %s is overloaded (%s): try again in %v",
 		node, why, retryAfter)
-	f.Details = appendExceeded(nil, &cajunv1.ExceededLimit{Limit: cajunv1.Limit_LIMIT_OVERLOAD, RetryAfterMillis: uint32(retryAfter.Milliseconds())})
+	f.Details = appendExceeded(nil, &cajunv1.ExceededLimit{Limit: cajunv1.Limit_LIMIT_OVERLOAD, RetryAfterMillis: uint32(retryAfter.Milliseconds()),
+		OneActor: isOneActor})
 	return f
+}
+
+// IsFromFullNode reports whether a node has refused the call because it has too many calls of this method for all its actors.
+func (f *Failure) IsFromFullNode() bool {
+	if f.Code != connect.CodeResourceExhausted || f.Outcome != guarantee.NotExecuted {
+		return false
+	}
+	l := ExceededIn(f.Details)
+	return l.GetLimit() == cajunv1.Limit_LIMIT_OVERLOAD && !l.GetOneActor()
 }
 
 // RefusesAttempts notes in a failure of Overloaded that it is the answer to several attempts of a call, including the first one.

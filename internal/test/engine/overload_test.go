@@ -157,6 +157,26 @@ func TestRefusalAfterResend(t *testing.T) {
 	})
 }
 
+// TestCallerRefusesForFullNode checks that a node sends an overloaded one hardly more calls than that can finish.
+func TestCallerRefusesForFullNode(t *testing.T) {
+	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+		client, node := w.Client(), w.Node(0).Runtime().Actors()
+		s.commit.Store(int64(perActor))
+		var early, late uint64
+		refused := func() uint64 { return node.Lanes()[0].Refused["commits"] }
+		r := adding(client, "", 8*capacity, 5*time.Second).beside(t, func() {
+			during(2 * time.Second)
+			early = refused()
+			during(2 * time.Second)
+			late = refused()
+		})
+		if r.steady < 4*capacity*9/10 || int(late-early) > 3*capacity {
+			t.Errorf("%v, and the node itself has refused %d in two seconds", r, late-early)
+		}
+		adding(client, "after", capacity/2, time.Second).run(t).wantAllGood(t, "after the load", 10*perActor)
+	})
+}
+
 // TestBlockedHandlersAreNoOverload checks that any number of handlers can wait for something else at the same time.
 func TestBlockedHandlersAreNoOverload(t *testing.T) {
 	narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
