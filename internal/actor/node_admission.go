@@ -80,7 +80,7 @@ func (n *node) Lanes() (busy []admission.Status) {
 
 var (
 	workWaiting = telemetry.Metric{Name: "cajun.admission.waiting", Unit: "{call}", Type: telemetry.Sum,
-		Help: "Calls, messages, timers and steps that wait until this node has room for them."}
+		Help: "Calls, queries, messages, timers and steps that wait until this node has room for them."}
 	callsRefused = telemetry.Metric{Name: "cajun.admission.refused", Unit: "{call}", Type: telemetry.Counter,
 		Help: "Calls that this node has refused because it was overloaded."}
 )

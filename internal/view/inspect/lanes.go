@@ -59,6 +59,8 @@ func advice(b admission.Bottleneck) string {
 		return "give the store faster disks or more connections, or use several databases"
 	case admission.Loads:
 		return "give the store more connections, or keep actors in memory for longer"
+	case admission.Queries:
+		return "give the store more connections, or ask for fewer actors at a time"
 	case admission.Actors, admission.Mailbox:
 		return "divide the work of the busiest actors over more actors"
 	case admission.Nodes:

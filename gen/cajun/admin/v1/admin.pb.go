@@ -739,7 +739,7 @@ func (x *NodeLoad) GetLanes() []*Lane {
 // Lane is the new work of one method on a node: calls, messages, timers and steps.
 type Lane struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The kind is empty for the functions of Atomically. With the bottleneck memory, the lane stands for all actors that are not in
+	// The kind is empty for Atomically and for queries. With the bottleneck memory, the lane stands for all actors that are not in
 	// memory yet, and has neither names nor a limit.
 	Kind   string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	Method string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
