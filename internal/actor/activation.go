@@ -170,7 +170,7 @@ func (a *activation) runTurns() {
 		case nextTurn:
 			if refusal := c.entry.Refusal(); refusal != nil {
 				c.refuse(refusal)
-			} else if a.needsRoom() {
+			} else if a.needsRoom(!c.skipsHandler) {
 				a.enterFor(c)
 			} else {
 				a.runAfter(a.messageBefore(c), c)

@@ -3,10 +3,12 @@ package actor
 import (
 	"context"
 	"errors"
+	"math"
 	"time"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -18,19 +20,39 @@ import (
 // MemoryPressure tells whether actors that are not in memory wait for room now, or are refused. It takes no lock.
 func (sys *System) MemoryPressure() memory.Pressure { return sys.room.Pressure() }
 
-// needsRoom reports whether the actor has to ask for room before its next work. Only the activation's own goroutine calls it.
-func (a *activation) needsRoom() bool {
-	return a.actor == nil && a.durable == nil && a.lock == nil && a.shard.node.room.IsLimited()
+// needsRoom reports whether the actor has to ask for room before its next work, because that loads it or creates its instance. A
+// locked actor never asks, because the actors of its transaction cannot leave before it has answered. Only the activation's own
+// goroutine calls it.
+func (a *activation) needsRoom(runsHandler bool) bool {
+	return a.actor == nil && (a.durable == nil || runsHandler) && a.lock == nil && a.shard.node.room.IsLimited()
 }
 
 // awaitRoom waits until the actor may enter memory, at most until the deadline unless that is zero. After a success, the caller
-// has to call Keeper.Entered.
-func (a *activation) awaitRoom(rank memory.Rank, deadline time.Time) error {
+// has to call entered. entry is the place of the work in its lane, or nil.
+func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admission.Entry) error {
 	n := a.shard.node
-	if n.room.TryEnter(rank) {
+	if n.room.TryEnter(r.Rank) {
 		return nil
 	}
 	n.workers.Yield(a)
+	// The actor may be loaded. Its earlier turns must not wait for room, and waiting actors must not fill the memory themselves.
+	if _ = a.durable.flush(); a.durable.size() >= largeSize {
+		a.dropMemory()
+	}
+	// While actors enter, the lane keeps further calls away, which wait there without a goroutine. In a stall, it has to admit more
+	// as for a handler that waits, because the calls of the actors in memory need places.
+	var stalled time.Time
+	r.Stalled = func(way memory.GiveWayError) {
+		if stalled.IsZero() {
+			stalled = entry.BeginHandler()
+		}
+		a.rejectTransactions(way)
+	}
+	defer func() {
+		if !stalled.IsZero() {
+			entry.EndHandler(stalled)
+		}
+	}()
 	ctx := a.shard.ctx
 	if !deadline.IsZero() {
 		var cancel context.CancelFunc
@@ -39,7 +61,58 @@ func (a *activation) awaitRoom(rank memory.Rank, deadline time.Time) error {
 	}
 	a.setAwaitsRoom(true)
 	defer a.setAwaitsRoom(false)
-	return n.room.Enter(ctx, rank)
+	return n.room.Enter(ctx, r)
+}
+
+// rejectTransactions makes the transactions in the mailbox give way, because they keep other actors in memory while they wait.
+func (a *activation) rejectTransactions(way memory.GiveWayError) {
+	a.mu.Lock()
+	away := a.removeQueued(math.MaxInt, func(c *call) bool { return c.transaction != nil && c.stores == nil })
+	a.mu.Unlock()
+	for _, c := range away {
+		rejectAll([]*call{c}, c.giveWay(way))
+	}
+}
+
+// giveWay returns the failure of a call whose transaction has to begin again, because the memory is full.
+func (c *call) giveWay(way memory.GiveWayError) *rpc.Failure {
+	f := retryTransaction("the memory of node %s is full, and other work needs room first", c.activation.shard.node.Node)
+	f.AsksForPause(min(way.Pause, time.Until(c.turn.deadline)/2))
+	return f
+}
+
+// largeSize is the size of stored data, in bytes, from which they take more memory than the goroutine of a waiting actor.
+const largeSize = 8 << 10
+
+// size returns the number of bytes of the stored data. d may be nil.
+func (d *durable) size() int {
+	if d == nil {
+		return 0
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return len(d.base) + d.journal.Counts().Bytes
+}
+
+// entered reports that an actor with room has loaded its stored data, or does not load them. Call finish after its first turn.
+// A large actor then keeps its room until that turn is stored.
+func (a *activation) entered() (finish func()) {
+	room := a.shard.node.room
+	endTurn := room.Entered()
+	return func() {
+		defer endTurn()
+		d := a.durable
+		if d == nil || a.lock != nil || !d.hasPending() {
+			return
+		}
+		if stored := room.Storing(d.size()); stored != nil {
+			d.participant.Lock()
+			defer d.participant.Unlock()
+			if !d.participant.After(func(error) { stored() }) {
+				stored()
+			}
+		}
+	}
 }
 
 func (a *activation) setAwaitsRoom(waits bool) {
@@ -51,7 +124,11 @@ func (a *activation) setAwaitsRoom(waits bool) {
 // enterFor waits for room, loads the actor, and runs its first turn. The call fails if the actor gets no room.
 func (a *activation) enterFor(c *call) {
 	var first uint64
-	if err := a.awaitRoom(c.rank(), c.turn.deadline); err != nil {
+	r := memory.Request{Rank: c.rank()}
+	if c.transaction != nil {
+		r.Age = &c.transaction.Age
+	}
+	if err := a.awaitRoom(r, c.turn.deadline, c.entry); err != nil {
 		c.loadFailure = a.noRoom(c, err)
 		a.leaveUnlessUsed()
 		c.runCall()
@@ -65,7 +142,7 @@ func (a *activation) enterFor(c *call) {
 	case c.admit(time.Now()) == nil:
 		c.loadFailure = a.load()
 	}
-	finish := a.shard.node.room.Entered()
+	finish := a.entered()
 	defer finish()
 	a.runAfter(first, c)
 }
@@ -75,7 +152,7 @@ func (c *call) rank() memory.Rank {
 	switch task := c.task.Kind; {
 	case c.skipsHandler && task != link.TaskAccept && task != link.TaskSchedule && task != link.TaskScheduleCalendar:
 		return memory.Needed // the work of an operator, a removal, or the commit of a transaction
-	case c.mayPassDrain():
+	case c.mayPassDrain(), c.transaction != nil:
 		return memory.Awaited
 	}
 	return memory.Ordinary
@@ -86,6 +163,9 @@ func (a *activation) noRoom(c *call, err error) *rpc.Failure {
 	n := a.shard.node
 	if a.shard.ctx.Err() != nil {
 		return a.shard.notOwner()
+	}
+	if way, ok := errors.AsType[memory.GiveWayError](err); ok {
+		return c.giveWay(way)
 	}
 	if !errors.Is(err, memory.ErrFull) {
 		return rpc.Interrupted(err, guarantee.NotExecuted, "while the actor waited for room in the memory of its node")
@@ -98,15 +178,38 @@ func (a *activation) noRoom(c *call, err error) *rpc.Failure {
 	return f
 }
 
-// enterInBackground is awaitRoom for background work. It returns false if the actor gets no room. Its work then begins again later.
-func (a *activation) enterInBackground() bool {
-	rank := memory.Ordinary
+// backgroundRank returns how urgently the background work needs the stored data of the actor.
+func (a *activation) backgroundRank() memory.Rank {
 	a.mu.Lock()
+	defer a.mu.Unlock()
 	if w := a.background.pending; w != nil && len(w.updates)+len(w.failed)+len(w.chores) > 0 {
-		rank = memory.Needed
+		return memory.Needed
 	}
-	a.mu.Unlock()
-	if a.awaitRoom(rank, time.Time{}) == nil {
+	return memory.Ordinary
+}
+
+// enterForTask waits for room for the instance of a loaded actor. It then runs the task that is next by then.
+func (a *activation) enterForTask(entry **admission.Entry) {
+	waiting := &a.shard.kind.waitingTasks
+	waiting.Add(1) // the agendas must not wake all actors, because each wait takes a goroutine
+	hasRoom := a.enterInBackground(memory.Ordinary, *entry)
+	if waiting.Add(-1); !hasRoom {
+		return
+	}
+	fail := a.loadAgain()
+	finish := a.entered()
+	defer finish()
+	if fail != nil {
+		a.retryBackground()
+		return
+	}
+	a.runNextTask(entry, true)
+}
+
+// enterInBackground is awaitRoom for background work. It returns false if the actor gets no room. Its work then begins again later.
+// entry is that of its task, or nil.
+func (a *activation) enterInBackground(rank memory.Rank, entry *admission.Entry) bool {
+	if a.awaitRoom(memory.Request{Rank: rank}, time.Time{}, entry) == nil {
 		return true
 	}
 	a.mu.Lock()

@@ -171,9 +171,10 @@ func (c *call) retryTurn() {
 			next.answer(rpc.Failed(fail))
 		}
 	}
-	if next.attempt == 1 {
+	pause := c.turn.retried().Pause()
+	if next.attempt == 1 && pause == 0 {
 		put()
 		return
 	}
-	time.AfterFunc(turnBackoff.Pause(next.attempt-1), put)
+	time.AfterFunc(max(pause, turnBackoff.Pause(max(1, next.attempt-1))), put)
 }

@@ -47,7 +47,7 @@ type Hosted struct {
 	// taskMethod is the method of requests that call no method of the kind, such as a request to
 	// remove a timer.
 	taskMethod *hostedMethod
-	// waitingTasks counts the actors whose next stored task waits for its admission.
+	// waitingTasks counts the actors whose next stored task waits for its admission, or for room in memory.
 	waitingTasks atomic.Int32
 	metrics      *telemetry.KindCounters
 	capacity     int           // of a mailbox

@@ -9,7 +9,8 @@ import (
 
 // This file lets timers, accepted messages and steps wait until the node has room for them. They are never refused.
 
-// maxWaitingTasks is the number of a kind's actors whose tasks wait for an admission, from which its agendas load no further actors.
+// maxWaitingTasks is the number of a kind's actors whose tasks wait for an admission or for room in memory, from which its agendas
+// load no further actors.
 const maxWaitingTasks = 256
 
 // waitingTask is the place of an actor's next stored task in a lane. It implements admission.Owner.

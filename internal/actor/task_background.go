@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -76,13 +77,17 @@ func (a *activation) runBackground() {
 	}
 	a.inBackground = true
 	defer func() { a.inBackground = false }()
-	isNew := a.needsRoom()
-	if isNew && !a.enterInBackground() {
-		return
+	isNew, hasRoom := a.needsRoom(false), false
+	if isNew {
+		rank := a.backgroundRank()
+		if !a.enterInBackground(rank, entry) {
+			return
+		}
+		hasRoom = rank != memory.Needed // that rank is not for handlers
 	}
 	fail := a.loadAgain()
 	if isNew {
-		finish := a.shard.node.room.Entered()
+		finish := a.entered()
 		defer finish()
 	}
 	for do := a.takeChore(); do != nil; do = a.takeChore() {
@@ -111,13 +116,14 @@ func (a *activation) runBackground() {
 	if a.durable == nil { // it could not be loaded after a failed commit
 		a.retryBackground()
 	} else if !mustPause {
-		a.runNextTask(&entry)
+		a.runNextTask(&entry, hasRoom)
 	}
 }
 
 // runNextTask runs the next stored task that is due. If none can run, it starts the processes that are due, and tells the
-// shard's agenda when the actor has more to do. The task runs with the entry, which it sets if that is nil.
-func (a *activation) runNextTask(entry **admission.Entry) {
+// shard's agenda when the actor has more to do. The task runs with the entry, which it sets if that is nil. hasRoom is
+// true if the actor has just got room for its instance.
+func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d := a.durable
 	if a.shard.IsPaused() {
 		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
@@ -129,6 +135,14 @@ func (a *activation) runNextTask(entry **admission.Entry) {
 			if *entry = a.admitTask(c); *entry == nil {
 				return
 			}
+		}
+		if !hasRoom && a.needsRoom(true) {
+			if !a.shard.node.room.TryEnter(memory.Ordinary) {
+				a.enterForTask(entry)
+				return
+			}
+			finish := a.entered()
+			defer finish()
 		}
 		c.entry = *entry
 		switch a.screenTask(c, false) {

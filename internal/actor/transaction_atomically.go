@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -80,6 +81,9 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNotShown).WithOutcome(guarantee.NotCommitted).Err()
 		}
 		refusesStorer = refusesStorer || s.refusesStorer()
+		if pause := retry.Pause(); pause > 0 {
+			sleep.For(ctx, pause)
+		}
 		if ctx.Err() != nil || attempt > 0 && !turnBackoff.Wait(ctx, attempt) {
 			late := rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotCommitted,
 				"while other transactions were in the way: "+retry.Message)

@@ -4,7 +4,7 @@
 //
 //  1. Above the mark keep, actors with a state leave memory, the least recently used first (removal.go).
 //  2. Above the mark most, new actors wait (entry.go), and actors without a state leave. If the heap stays above this
-//     mark and nothing can leave, new actors are refused.
+//     mark and nothing can leave, transactions give way to the oldest one (stall.go). In the end, new actors are refused.
 //  3. The heap with its garbage stays below the mark ceiling. New actors wait for a garbage collection otherwise, because only
 //     that shows how much of the heap is live.
 //

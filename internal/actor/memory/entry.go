@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
 // This file lets new actors wait for room. Loads are faster than removals and collections, so the heap would pass its limit otherwise.
@@ -32,12 +34,24 @@ const (
 	lightSize, sampleSize = 64 << 10, 16
 	// firstTurn is how long the first turn of an actor keeps the reservation. A longer turn probably waits for something.
 	firstTurn = 50 * time.Millisecond
+	// firstCommit is how long the commit of that turn keeps it. One database that hangs must not stop the actors of the others.
+	firstCommit = time.Second
 	// patience is how long new actors wait while no actor can leave. The handlers that run may end in this time.
 	patience = 5 * time.Second
 )
 
+// A Request describes the work that needs room.
+type Request struct {
+	Rank Rank
+	// Age is that of the work's transaction, or nil.
+	Age *transaction.Age
+	// Stalled is called by Enter, now and then, while no actor can leave. Transactions that wait behind the work have to give way.
+	Stalled func(GiveWayError)
+}
+
 // waiter is an actor that waits for room.
 type waiter struct {
+	Request
 	// result gets nil if the actor may enter. place is nil from then on.
 	result chan error
 	place  *list.Element
@@ -59,11 +73,12 @@ func (k *Keeper) TryEnter(rank Rank) bool {
 }
 
 // Enter waits until there is room for a new actor. After a success, the caller loads the actor and calls Entered. The error is
-// ErrFull or that of ctx. If the memory is full, Enter returns before the deadline of ctx, so that the caller gets the reason.
-func (k *Keeper) Enter(ctx context.Context, rank Rank) error {
-	w := &waiter{result: make(chan error, 1)}
+// ErrFull, a GiveWayError or that of ctx. If the memory is full, Enter returns before the deadline of ctx, so that the caller gets
+// the reason.
+func (k *Keeper) Enter(ctx context.Context, r Request) error {
+	w, rank := &waiter{Request: r, result: make(chan error, 1)}, r.Rank
 	k.mu.Lock()
-	w.place = k.queues[rank].PushBack(w)
+	k.enqueue(w)
 	if k.admit(); w.place != nil && k.queues[rank].Len() == 1 {
 		k.Bell.Ring()
 	}
@@ -78,6 +93,7 @@ func (k *Keeper) Enter(ctx context.Context, rank Rank) error {
 		select {
 		case err := <-w.result:
 			return err
+		case <-k.watchStall(w):
 		case <-late:
 			k.giveUp(w, rank, ErrFull)
 		case <-ctx.Done():
@@ -113,12 +129,29 @@ func (k *Keeper) Entered() (finish func()) {
 		k.release()
 		return func() {}
 	}
+	return k.releaseWithin(firstTurn)
+}
+
+// Storing reserves room for the commit of a new actor's first turn, because a state store makes several copies of the data. It
+// does not wait. The caller calls finish after the commit. It returns nil if data of this size need no room.
+func (k *Keeper) Storing(size int) (finish func()) {
+	if size < lightSize {
+		return nil
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.loading, k.unread, k.areLight = k.loading+1, k.unread+1, false
+	return k.releaseWithin(firstCommit)
+}
+
+// releaseWithin ends a reservation when its result is called, and at the latest after d.
+func (k *Keeper) releaseWithin(d time.Duration) func() {
 	release := func() {
 		k.mu.Lock()
 		defer k.mu.Unlock()
 		k.release()
 	}
-	timer := time.AfterFunc(firstTurn, release)
+	timer := time.AfterFunc(d, release)
 	return func() {
 		if timer.Stop() {
 			release()

@@ -52,6 +52,9 @@ type Keeper struct {
 	overAt int64
 	// fullSince is the time since which the heap is above the mark most and no actor can leave, or zero.
 	fullSince time.Time
+	// stalled is closed and replaced when transactions give way. stalledFor is how long the memory had been full then, or 0.
+	stalled    chan struct{}
+	stalledFor time.Duration
 
 	// Only Step uses the other fields.
 	share share
@@ -75,7 +78,7 @@ type Keeper struct {
 
 // New returns a Keeper. Its owner has to call Step.
 func New(c Config) *Keeper {
-	k := &Keeper{Config: c, Bell: sleep.NewBell(), warned: make(map[string]time.Time)}
+	k := &Keeper{Config: c, Bell: sleep.NewBell(), stalled: make(chan struct{}), warned: make(map[string]time.Time)}
 	if c.Gauge != nil {
 		k.read()
 		k.others, k.cycles = k.reading.Heap, k.reading.Cycles
@@ -242,6 +245,7 @@ func (k *Keeper) settle(isFull bool) {
 		k.fullSince = time.Now()
 	}
 	k.admit()
+	k.checkStall()
 	k.mu.Unlock()
 	if k.Pressure() == Refusing {
 		k.warn("the memory is full and no actor can leave it, so the node refuses new actors: raise the limit, or add nodes")

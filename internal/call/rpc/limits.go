@@ -61,6 +61,19 @@ func (f *Failure) IsFromFullNode() bool {
 	return l.GetLimit() == cajunv1.Limit_LIMIT_OVERLOAD && !l.GetOneActor()
 }
 
+// AsksForPause notes in the reason for the retry of a transaction how long that has to pause first.
+func (f *Failure) AsksForPause(d time.Duration) {
+	f.Details = appendExceeded(nil, &cajunv1.ExceededLimit{RetryAfterMillis: uint32(max(0, d.Milliseconds()))})
+}
+
+// Pause returns the time that AsksForPause has noted, or 0. f may be nil.
+func (f *Failure) Pause() time.Duration {
+	if f == nil {
+		return 0
+	}
+	return time.Duration(ExceededIn(f.Details).GetRetryAfterMillis()) * time.Millisecond
+}
+
 // RefusesAttempts notes in a failure of Overloaded that it is the answer to several attempts of a call, including the first one.
 func (f *Failure) RefusesAttempts(n uint32) {
 	l := ExceededIn(f.Details)

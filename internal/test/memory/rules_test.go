@@ -159,18 +159,12 @@ func TestRefusalBeforeTheDeadline(t *testing.T) {
 // TestStoredWorkIsPostponed checks timers, messages and processes of actors that get no room. Each has only one attempt.
 func TestStoredWorkIsPostponed(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		schedule := func(k *kind, key any, script string, after time.Duration) {
-			send := func(ctx context.Context, r *text) error { return k.note.Send(ctx, w.pid(k, key), r) }
-			if err := cajun.Schedule(t.Context(), send, wrapperspb.String(script), cajun.Timer{Name: script + "!", After: after}); err != nil {
-				t.Fatal(err)
-			}
-		}
 		const timers = 300 // more than the node loads at the same time
 		for i := range timers {
-			schedule(w.stored, i, "", 2*time.Second)
+			w.schedule(w.stored, i, "", 2*time.Second)
 		}
-		schedule(w.other, "held0", "", 10*time.Second)
-		schedule(w.other, "held1", "call timer", 10*time.Second)
+		w.schedule(w.other, "held0", "", 10*time.Second)
+		w.schedule(w.other, "held1", "call timer", 10*time.Second)
 		if err := errors.Join(w.stored.process.Send(t.Context(), w.pid(w.stored, "process"), new(text)),
 			w.other.process.Send(t.Context(), w.pid(w.other, "held3"), wrapperspb.String("call step"))); err != nil {
 			t.Fatal(err)

@@ -75,8 +75,8 @@ func (h *heap) allocate(size int64) {
 // kind is a kind of cells with its methods.
 type kind struct {
 	*cajun.Kind
-	// add adds 1, and returns the sum. Its request is a script: see cell.add.
-	add           *cajun.Method[*text, *number]
+	// add adds 1, and returns the sum. Its request is a script: see cell.add. join does the same in a transaction.
+	add, join     *cajun.Method[*text, *number]
 	note, process *cajun.OneWay[*text]
 	watch         *cajun.Stream[*text, *number]
 }
@@ -84,7 +84,8 @@ type kind struct {
 func newKind(name string) *kind {
 	k := &cajun.Kind{Name: name, Shards: 4, IdleTimeout: 24 * time.Hour}
 	once := cajun.MethodOptions{Delivery: cajun.ExactlyOnce, Retry: guarantee.RetryPolicy{MaxAttempts: 1}}
-	return &kind{k, cajun.NewMethod[*text, *number](k, "Add", cajun.MethodOptions{}), cajun.NewOneWay[*text](k, "Note", once),
+	return &kind{k, cajun.NewMethod[*text, *number](k, "Add", cajun.MethodOptions{}),
+		cajun.NewMethod[*text, *number](k, "Join", cajun.MethodOptions{Delivery: cajun.ExactlyOnce}), cajun.NewOneWay[*text](k, "Note", once),
 		cajun.NewOneWay[*text](k, "Process", once), cajun.NewStream[*text, *number](k, "Watch", cajun.MethodOptions{})}
 }
 
@@ -122,7 +123,7 @@ func (w *world) hosts() cajun.Option {
 	}
 	handlers := func(k *kind) []cajun.Handler[*cell] {
 		return []cajun.Handler[*cell]{cajun.Handle(k.add, (*cell).add), cajun.HandleOneWay(k.note, (*cell).note),
-			cajun.HandleStream(k.watch, (*cell).watch)}
+			cajun.Handle(k.join, (*cell).add), cajun.HandleStream(k.watch, (*cell).watch)}
 	}
 	return cajun.Options(cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge, c.Rehearsal = w.heap, nil; return nil }),
 		cajun.HostWithState(w.stored.Kind, spawn, append(handlers(w.stored), cajun.HandleProcess(w.stored.process, addLater))...),
@@ -155,7 +156,7 @@ func (c *cell) add(ctx context.Context, script *text) (_ *number, err error) {
 		c.size += mib
 		c.w.allocate(mib)
 	case "wait":
-		d, _ := time.ParseDuration(rest)
+		d, _ := time.ParseDuration(key)
 		<-time.After(d)
 	case "call":
 		_, err = k.add.Call(ctx, cajun.NewPid(c.self, k.Kind, key), wrapperspb.String(next))
