@@ -168,7 +168,7 @@ func (a *activation) runTurns() {
 	for {
 		switch c, next := a.nextWork(); next {
 		case nextTurn:
-			if refusal := c.entry.Refusal(); refusal != nil {
+			if refusal := c.entry.Refusal(); refusal != nil && c.isNew {
 				c.refuse(refusal)
 			} else if a.needsRoom(!c.skipsHandler) {
 				a.enterFor(c)

@@ -37,11 +37,10 @@ type Lane struct {
 	usual  usual
 	hasty  hastyCalls
 	called calledWaits
-	// refused counts the refused calls. lastRefusal is the time of the latest one, and lastReason its bottleneck. lastFull is that of
-	// the latest one with another reason than Mailbox.
-	refused               map[Bottleneck]uint64
-	lastRefusal, lastFull time.Time
-	lastReason            Bottleneck
+	// refused counts the refused calls. lastRefusal is the time of the latest one, and lastReason its bottleneck.
+	refused     map[Bottleneck]uint64
+	lastRefusal time.Time
+	lastReason  Bottleneck
 }
 
 // Work is something that wants to begin.

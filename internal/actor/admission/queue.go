@@ -37,7 +37,12 @@ type queue struct {
 	admitted rate
 	// latest is the latest deadline that has entered the queue since it was empty.
 	latest time.Time
+	// lastRefusal is the time of the latest refusal of its work.
+	lastRefusal time.Time
 }
+
+// isFull reports whether work of this queue was refused lately. Other sorts of work may still have time.
+func (q *queue) isFull(now time.Time) bool { return now.Sub(q.lastRefusal) < overloadPeriod }
 
 // ahead returns about how many entries begin before work with this deadline. Few do if its caller has made earlier calls with the same
 // deadline. So a request that needs several calls is seldom refused halfway.

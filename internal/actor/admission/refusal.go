@@ -44,7 +44,7 @@ func (l *Lane) Check(w Work) *Refusal {
 		return nil
 	}
 	q, timeout := &l.queues[w.sort()], w.timeout()
-	if w.sort() == certain {
+	if !q.isFull(now) {
 		return nil
 	}
 	// Many calls end with one commit, so the queue must have enough to take their places.
@@ -54,6 +54,7 @@ func (l *Lane) Check(w Work) *Refusal {
 	}
 	// The queue of an overloaded lane is always full. So it is kept short, unless the callers have much time.
 	if wait := q.expectedWait(ahead, now); wait > max((timeout-l.usual.total)/4, timeout/20, timeout-2*maxReserve-l.usual.total) {
+		q.lastRefusal = now
 		return l.newRefusal(l.reason(), wait, now)
 	}
 	return nil
@@ -65,7 +66,7 @@ func (l *Lane) isTooLate(e *Entry, now time.Time) bool {
 		return false
 	}
 	reserve := l.reserve(e.Work)
-	if l.isFull(now) {
+	if l.queues[e.sort()].isFull(now) {
 		reserve = max(reserve, min(e.timeout()*3/5, maxReserve))
 	}
 	// The refusal must help another call, or else it only comes before the deadline.
@@ -86,6 +87,7 @@ func (l *Lane) isTooLateInMailbox(w Work, now time.Time) bool {
 // refuse refuses an entry that is in no queue, and makes the lane check further calls on arrival. The caller holds l.mu.
 func (l *Lane) refuse(e *Entry, now time.Time) {
 	q := &l.queues[e.sort()]
+	q.lastRefusal = now
 	e.refusal = l.newRefusal(l.reason(), q.expectedWait(q.Len(), now), now)
 	e.state.Store(refused)
 	l.refuses.Store(true)
@@ -93,9 +95,7 @@ func (l *Lane) refuse(e *Entry, now time.Time) {
 
 func (l *Lane) newRefusal(b Bottleneck, wait time.Duration, now time.Time) *Refusal {
 	l.refused[b]++
-	if l.lastRefusal, l.lastReason = now, b; b != Mailbox {
-		l.lastFull = now
-	}
+	l.lastRefusal, l.lastReason = now, b
 	return &Refusal{Bottleneck: b, RetryAfter: min(max(wait, leastRetry), mostRetry)}
 }
 
@@ -103,4 +103,6 @@ func (l *Lane) newRefusal(b Bottleneck, wait time.Duration, now time.Time) *Refu
 func (l *Lane) reason() Bottleneck { return cmp.Or(l.bottleneck, Processor) }
 
 // isFull reports whether the lane itself has refused a call lately. The refusals of one busy actor do not count.
-func (l *Lane) isFull(now time.Time) bool { return now.Sub(l.lastFull) < overloadPeriod }
+func (l *Lane) isFull(now time.Time) bool {
+	return l.queues[hasty].isFull(now) || l.queues[patient].isFull(now)
+}

@@ -25,6 +25,9 @@ func (u *usual) add(e *Entry, total time.Duration) {
 	n := time.Duration(u.samples)
 	u.timeout = nextTimeout(u.timeout, min(e.timeout(), maxTimeout))
 	u.loads += (float64(e.loads.Load()) - u.loads) / float64(n)
+	if u.samples == enoughSamples { // after an outage, the work that has waited for its end says nothing about the next
+		total = min(total, 4*u.total+callPeriod)
+	}
 	u.total += (total - u.total) / n
 	u.handler += (time.Duration(e.handled.Load()) - u.handler) / n
 }

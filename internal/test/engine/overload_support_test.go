@@ -24,6 +24,7 @@ type narrowStore struct {
 	state.Store
 	busy         chan struct{}
 	commit, load atomic.Int64 // nanoseconds
+	isAway       atomic.Bool  // commits wait
 	loads        atomic.Int64
 }
 
@@ -40,6 +41,11 @@ func (s *narrowStore) take(ctx context.Context, d time.Duration) {
 }
 
 func (s *narrowStore) Commit(ctx context.Context, commits []state.Commit) error {
+	for s.isAway.Load() {
+		if !sleep.For(ctx, 100*time.Millisecond) {
+			return ctx.Err()
+		}
+	}
 	s.take(ctx, time.Duration(s.commit.Load()*int64(len(commits))))
 	return s.Store.Commit(ctx, commits)
 }

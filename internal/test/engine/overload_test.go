@@ -120,6 +120,22 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 	})
 }
 
+// TestOutageRefusesNoPatientCallers checks that callers with time wait for the end of an outage, while others are refused.
+func TestOutageRefusesNoPatientCallers(t *testing.T) {
+	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+		const outage = 20 * time.Second
+		patient := adding(w.Node(0), "patient", 20, outage)
+		patient.timeout = 30 * time.Second
+		adding(w.Node(0), "before", 100, time.Second).run(t)
+		s.isAway.Store(true)
+		time.AfterFunc(outage, func() { s.isAway.Store(false) })
+		r := adding(w.Node(0), "hasty", 20, outage).beside(t, func() { patient.run(t).wantAllGood(t, "the patient callers", patient.timeout) })
+		if r.refused == 0 {
+			t.Errorf("the hasty callers: %v", r)
+		}
+	})
+}
+
 // TestBatchLeavesRoom checks that calls with a short timeout succeed while a batch job with much time fills the store.
 func TestBatchLeavesRoom(t *testing.T) {
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
