@@ -189,7 +189,7 @@ func TestOtherGoroutines(t *testing.T) {
 				}
 			})
 		}
-		wantAllGood(t, "cheap calls", m.run(calls{300, 3 * time.Second, time.Second, nil, nil})[0])
+		wantAllGood(t, "cheap calls", m.run(calls{600, 3 * time.Second, 2 * time.Second, nil, nil})[0])
 	})
 }
 
