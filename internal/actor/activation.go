@@ -219,9 +219,9 @@ func (a *activation) Run() {
 
 // gatherCalls lets the callers that got the last replies make their next calls. One commit for all
 // of them costs little more than one for the first call. It returns true if a call has arrived. It
-// does nothing for an actor with one caller.
+// does nothing for an actor with one caller, or with calls that wait for their admission.
 func (d *durable) gatherCalls() bool {
-	if !d.participant.IsContended() {
+	if !d.participant.IsContended() || d.activation.awaitsAdmission() {
 		return false
 	}
 	for range group.CallerSwitches {

@@ -59,6 +59,13 @@ func (a *activation) needsAdmission(c *call) bool {
 	return c.isNew && !(c.isQuick() && a.actor != nil) && !c.isWithdrawn()
 }
 
+// awaitsAdmission reports whether the first call in the mailbox waits in its lane.
+func (a *activation) awaitsAdmission() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.head != nil && a.head.entry != nil && a.head.entry.Waits()
+}
+
 // takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The
 // caller holds a.mu.
 func (a *activation) takeAdmitted() *call {
