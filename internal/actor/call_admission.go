@@ -26,7 +26,7 @@ func (c *call) work() admission.Work {
 	if c.isSent() {
 		return admission.Work{Arrived: c.began}
 	}
-	return admission.Work{Arrived: c.began, Deadline: c.turn.deadline}
+	return admission.Work{Arrived: c.began, Deadline: c.turn.deadline, IsRepeat: c.repeat}
 }
 
 // isSent reports whether the sender of a call has gone on without a reply. Its later calls must not overtake this one.
@@ -56,7 +56,13 @@ func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
 
 // needsAdmission reports whether a call has to wait unless its lane admits it. Only the activation's own goroutine calls it.
 func (a *activation) needsAdmission(c *call) bool {
-	return c.isNew && !(c.isQuick() && a.actor != nil) && !c.isWithdrawn()
+	switch {
+	case !c.isNew, c.isQuick() && a.actor != nil, c.isWithdrawn():
+		return false
+	case c.repeat && c.isDeduplicated && !c.isSent():
+		return a.durable == nil || !a.durable.participant.IsPending() // otherwise it has mostly run, and waits for its commit
+	}
+	return true
 }
 
 // awaitsAdmission reports whether the first call in the mailbox waits in its lane.

@@ -48,6 +48,8 @@ type Work struct {
 	Arrived time.Time
 	// Deadline is when its caller stops waiting. Work without one is never refused.
 	Deadline time.Time
+	// IsRepeat is true if an earlier attempt may have run. It then needs hardly any time, so it may begin until its deadline.
+	IsRepeat bool
 	// Behind is the number of calls that wait behind it for the same actor.
 	Behind int
 }

@@ -62,7 +62,7 @@ func (l *Lane) Check(w Work) *Refusal {
 
 // isTooLate reports whether a call that waits in the lane has too little time left. The caller holds l.mu.
 func (l *Lane) isTooLate(e *Entry, now time.Time) bool {
-	if e.Deadline.IsZero() {
+	if e.Deadline.IsZero() || e.IsRepeat && now.Before(e.Deadline) {
 		return false
 	}
 	reserve := l.reserve(e.Work)
@@ -81,7 +81,8 @@ func (l *Lane) reserve(w Work) time.Duration {
 // isTooLateInMailbox reports whether a call has waited for its actor until too little of its time is left, and many others wait behind it.
 // Without this rule, each call of a busy actor would begin just before its deadline. The caller holds l.mu.
 func (l *Lane) isTooLateInMailbox(w Work, now time.Time) bool {
-	return w.Behind >= DeepMailbox && l.usual.samples == enoughSamples && !w.Deadline.IsZero() && w.Deadline.Sub(now) < l.reserve(w)
+	return w.Behind >= DeepMailbox && l.usual.samples == enoughSamples && !w.Deadline.IsZero() && !w.IsRepeat &&
+		w.Deadline.Sub(now) < l.reserve(w)
 }
 
 // refuse refuses an entry that is in no queue, and makes the lane check further calls on arrival. The caller holds l.mu.

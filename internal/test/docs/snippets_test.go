@@ -35,6 +35,13 @@ type account struct {
 	state *bankv1.AccountState
 }
 `,
+	"overload.md": `
+var (
+	ctx   context.Context
+	alice *bankv1cajun.AccountPid
+	req   *bankv1.DepositRequest
+)
+`,
 	"guide.md": `
 var (
 	ctx  context.Context
