@@ -15,6 +15,8 @@ type Backlog struct {
 	sum    time.Duration
 	// fastest is the duration of the fastest request since Relearn and since the latest one that was alone, or 0.
 	fastest time.Duration
+	// heldUntil is the end of Hold.
+	heldUntil time.Time
 	// latest is a moving average of the requests that have succeeded, and lastEnd the end of the last one.
 	latest  time.Duration
 	lastEnd time.Time
@@ -64,7 +66,7 @@ func (b *Backlog) Begin(actors int) Request {
 		b.origin = now
 	}
 	b.sum += now.Sub(b.origin)
-	return Request{began: now, isAlone: b.count <= 1+fewOthers && actors <= fewActors}
+	return Request{began: now, isAlone: b.count <= 1+fewOthers && actors <= fewActors && now.After(b.heldUntil)}
 }
 
 // End removes a request. Only one that has succeeded shows how long a request has to take.
@@ -123,6 +125,14 @@ func (b *Backlog) Durations() Durations {
 		d.Expected = n * d.Each
 	}
 	return d
+}
+
+// Hold lets no request count as alone for some time. The requests are few then because others, such as those of other nodes, fill
+// the queue. Nodes that took these times as the least ones would raise them for each other without end.
+func (b *Backlog) Hold(d time.Duration) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.heldUntil = time.Now().Add(d)
 }
 
 // Relearn forgets the fastest request, because requests may take longer now even without others.

@@ -44,5 +44,12 @@ func TestDurations(t *testing.T) {
 		if b.End(began, true); b.Durations().Fastest != time.Second {
 			t.Errorf("a request that was alone has not replaced the fastest one: %+v", b.Durations())
 		}
+
+		b.Hold(time.Minute)
+		began = b.Begin(1)
+		sleep.For(t.Context(), 2*time.Second)
+		if b.End(began, true); b.Durations().Fastest != time.Second {
+			t.Errorf("a request has replaced the fastest one despite Hold: %+v", b.Durations())
+		}
 	})
 }

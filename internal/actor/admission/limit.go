@@ -26,6 +26,11 @@ func (l *Lane) adjust(p *pressure) {
 	if w.most > 0.25 {
 		l.bottleneck = w.bottleneck
 	}
+	for _, r := range []requests{p.commits, p.loads} {
+		if r.backlog != nil && l.isCareful(p.now) {
+			r.backlog.Hold(2 * calmPeriod)
+		}
+	}
 	switch shows := l.timeToShow(p); {
 	case w.least > 1 && l.running <= l.limit && p.now.Sub(l.fallen) >= shows/2:
 		if !l.relearn(p, w.bottleneck) {
