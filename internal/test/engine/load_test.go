@@ -126,6 +126,7 @@ func TestTakeOverReadsFewAgendas(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+		during(time.Second) // the node would warn about the agendas that it still reads when it is killed
 		w.Kill(0)
 		store.isSlow.Store(true)
 		w.Restart(0)
