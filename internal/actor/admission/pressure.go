@@ -69,9 +69,6 @@ func (scheduler) Demand() (time.Duration, int) {
 	began := time.Now()
 	runtime.Gosched()
 	wait := time.Since(began)
-	if wait < shortestStep {
-		return wait, runtime.GOMAXPROCS(0)
-	}
 	runnable := []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
 	metrics.Read(runnable)
 	return wait, int(runnable[0].Value.Uint64()) + runtime.GOMAXPROCS(0)

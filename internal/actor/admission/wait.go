@@ -33,7 +33,7 @@ func (l *Lane) ownWait(p *pressure) (w wait) {
 		return l.queryWait(p)
 	}
 	switch target := p.processorTarget(); {
-	case int(l.handling.Load()) > 4*p.demand: // its handlers wait for something else
+	case l.needsNoProcessors(p):
 	case l.running <= l.fewForProcessors(p):
 		w.add(Processor, 0, min(p.processor, target/2), target)
 	default:
@@ -87,6 +87,12 @@ func (l *Lane) queryWait(p *pressure) (w wait) {
 		w.add(Processor, 2, 2, 1)
 	}
 	return w
+}
+
+// needsNoProcessors reports whether more handlers of the lane run than can want a processor. So they wait for something else. They may
+// still compute, so that does not count if the wait for processors is much too long.
+func (l *Lane) needsNoProcessors(p *pressure) bool {
+	return (l.outside() > p.demand || int(l.handling.Load()) > 4*p.demand) && p.processor < 4*p.processorTarget()
 }
 
 // fewForProcessors returns how much work of the lane cannot be the cause of a long wait for processors. The cause may be another
