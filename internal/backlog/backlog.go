@@ -14,7 +14,8 @@ type Backlog struct {
 	origin time.Time
 	sum    time.Duration
 	// fastest is the duration of the fastest request since Relearn and since the latest one that was alone, or 0.
-	fastest time.Duration
+	fastest  time.Duration
+	relearns bool
 	// heldUntil is the end of Hold.
 	heldUntil time.Time
 	// latest is a moving average of the requests that have succeeded, and lastEnd the end of the last one.
@@ -46,7 +47,7 @@ func (b *Backlog) advance(now time.Time) {
 // A Request is a request that has begun.
 type Request struct {
 	began time.Time
-	// isAlone is true if it is small and hardly any others were before it. Its time is then not that of a queue.
+	// isAlone is true if hardly any others were before it. If it is also sent with few actors, its time is not that of a queue.
 	isAlone bool
 }
 
@@ -56,8 +57,8 @@ const (
 	fewActors = 16
 )
 
-// Begin adds a request for this number of actors. Pass the result to End.
-func (b *Backlog) Begin(actors int) Request {
+// Begin adds a request. Pass the result to End.
+func (b *Backlog) Begin() Request {
 	now := time.Now()
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -66,11 +67,12 @@ func (b *Backlog) Begin(actors int) Request {
 		b.origin = now
 	}
 	b.sum += now.Sub(b.origin)
-	return Request{began: now, isAlone: b.count <= 1+fewOthers && actors <= fewActors && now.After(b.heldUntil)}
+	return Request{began: now, isAlone: b.count <= 1+fewOthers && now.After(b.heldUntil)}
 }
 
-// End removes a request. Only one that has succeeded shows how long a request has to take.
-func (b *Backlog) End(r Request, succeeded bool) {
+// End removes a request that was sent with this number of actors, its own and those of others.
+// Only one that has succeeded shows how long a request has to take.
+func (b *Backlog) End(r Request, actors int, succeeded bool) {
 	now := time.Now()
 	took := max(now.Sub(r.began), 1)
 	b.mu.Lock()
@@ -89,8 +91,8 @@ func (b *Backlog) End(r Request, succeeded bool) {
 		b.latest = took
 	}
 	b.latest, b.lastEnd = b.latest+(took-b.latest)/8, now
-	if b.fastest == 0 || took < b.fastest || r.isAlone {
-		b.fastest = took
+	if b.relearns || took < b.fastest || actors <= fewActors && (r.isAlone || b.fastest == 0) {
+		b.fastest, b.relearns = took, false
 	}
 }
 
@@ -135,9 +137,9 @@ func (b *Backlog) Hold(d time.Duration) {
 	b.heldUntil = time.Now().Add(d)
 }
 
-// Relearn forgets the fastest request, because requests may take longer now even without others.
+// Relearn lets the next request replace the fastest one, because requests may take longer now even without others.
 func (b *Backlog) Relearn() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.fastest = 0
+	b.relearns = true
 }

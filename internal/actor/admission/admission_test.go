@@ -69,9 +69,9 @@ func (m *machine) Demand() (time.Duration, int) {
 
 // commit takes the time d, whatever other commits there are.
 func (m *machine) commit(d time.Duration) {
-	began := m.commits.Begin(1)
+	began := m.commits.Begin()
 	m.sleep(d)
-	m.commits.End(began, true)
+	m.commits.End(began, 1, true)
 }
 
 // calls arrive at a fixed rate. Each waits for a processor, runs its handler, and then its commit. Both may be nil.
@@ -227,7 +227,7 @@ func TestOneSlowPartition(t *testing.T) {
 	withMachine(t, func(t *testing.T, m *machine) {
 		var stuck backlog.Backlog
 		m.Commits = append([]*backlog.Backlog{&stuck}, m.Commits...)
-		stuck.Begin(1)
+		stuck.Begin()
 		m.sleep(time.Second)
 		wantAllGood(t, "calls", m.run(calls{2000, time.Second, time.Second, nil, func() { m.commit(50 * time.Millisecond) }})[0])
 	})

@@ -42,7 +42,7 @@ func (l *Lane) ownWait(p *pressure) (w wait) {
 	var store wait
 	if l.weight.perSecond(p.now) >= p.heaviest/2 {
 		b, least, most := l.storeWait(p)
-		target := time.Duration(float64(p.storeTarget()) * l.usual.partLeft(l.outside() > l.running/4))
+		target := time.Duration(float64(max(p.storeTarget(), l.urgentTarget(p))) * l.usual.partLeft(l.outside() > l.running/4))
 		store.add(b, least, most, target)
 		w.add(b, least, most, target)
 	}
@@ -54,6 +54,17 @@ func (l *Lane) ownWait(p *pressure) (w wait) {
 		w.add(store.bottleneck, l.called.mean, l.called.mean, target)
 	}
 	return w
+}
+
+// urgentTarget returns the wait that the lane accepts at the state store for callers with much time, or 0. It rises with their wait.
+// So of the nodes that share a store, the one whose callers have waited longest gets the larger part.
+func (l *Lane) urgentTarget(p *pressure) time.Duration {
+	q := &l.queues[patient]
+	if q.Len() == 0 || p.shortest < maxTimeout {
+		return 0
+	}
+	next := q.entries[0]
+	return time.Duration(float64(longTimeout) * min(1, float64(p.now.Sub(next.Arrived))/float64(next.timeout())))
 }
 
 // storeWait returns both estimates of how long the lane's work waits for other requests to the state store, and the reason.

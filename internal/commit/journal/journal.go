@@ -116,7 +116,9 @@ type entry struct {
 	rows    int
 	// alone is true if the entry has statements of the program. If the store refuses one, that concerns no other entry.
 	alone bool
-	done  chan error
+	// sentWith is the number of commits in the store transaction of the entry. It is set before done gets the result.
+	sentWith int
+	done     chan error
 }
 
 func newEntry(commits []state.Commit) *entry {
@@ -180,9 +182,9 @@ func (j *Journal) write(commits []state.Commit, overdue bool) error {
 		j.tasks.Go(func() { j.drain(l) })
 	}
 	j.mu.Unlock()
-	request := l.backlog.Begin(len(commits))
+	request := l.backlog.Begin()
 	err := <-e.done
-	l.backlog.End(request, err == nil)
+	l.backlog.End(request, e.sentWith, err == nil)
 	return err
 }
 
@@ -292,6 +294,7 @@ func (j *Journal) writeBatch(batch []*entry) {
 				"actors", len(commits), "error", err)
 		}
 		for _, e := range batch {
+			e.sentWith = len(commits)
 			e.done <- err
 		}
 		return

@@ -35,8 +35,8 @@ func newLoading(partitions int) *loading {
 func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (_ state.Snapshot, err error) {
 	partition := j.store.Limits().Partition(id.Shard)
 	slots, waiting := j.loading.slots[partition], &j.loading.backlogs[partition]
-	request := waiting.Begin(1)
-	defer func() { waiting.End(request, err == nil) }()
+	request := waiting.Begin()
+	defer func() { waiting.End(request, 1, err == nil) }()
 	select {
 	case slots <- struct{}{}:
 		defer func() { <-slots }()

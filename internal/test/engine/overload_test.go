@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -56,7 +57,7 @@ var overloads = []struct {
 func TestOverload(t *testing.T) {
 	for i, o := range overloads {
 		for _, times := range []int{2, 10} {
-			if !thorough.On() && (times == 10) != (i == 0) {
+			if (!thorough.On() || bubble.RaceDetector) && (times == 10) != (i == 0) {
 				continue
 			}
 			t.Run(fmt.Sprint(o.name, "/", times), func(t *testing.T) {
@@ -90,7 +91,8 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			narrowWorld(t, nodes, func(t *testing.T, w *world, s *narrowStore) {
 				callers := rounds(1000, 10_000)
-				s.commit.Store(int64(20 * time.Second / time.Duration(callers))) // the default timeout is 30 s
+				// The default timeout is 30 s. Two nodes need more room, because they get only about equal parts of the store.
+				s.commit.Store(int64(24 * time.Second / time.Duration(callers*nodes)))
 				var all sync.WaitGroup
 				r := new(loadResult)
 				for i := range callers {
