@@ -117,12 +117,16 @@ func runChild(settings string) error {
 	if err := json.Unmarshal([]byte(settings), &c.workload); err != nil {
 		return err
 	}
+	// The data exist before the node. If they grow while it runs, a few actors may leave: see TestOwnHeap.
+	ballast := bytes.Repeat([]byte("b"), int(c.Ballast))
+	defer runtime.KeepAlive(ballast)
+	runtime.GC()
 	if err := c.start(); err != nil {
 		return err
 	}
 	defer c.node.Close()
 	programs := map[string]func() error{"write": c.write, "read": c.read, "grow": c.grow, "unstored": c.fillUnstored,
-		"held": c.hold, "ballast": c.besideBallast}
+		"held": c.hold}
 	if err := programs[c.Program](); err != nil {
 		return err
 	}
@@ -249,12 +253,4 @@ func (c *child) hold() error {
 		}
 	}
 	return errors.New("the node has refused no actor")
-}
-
-// besideBallast uses actors in a program whose own data fill the memory.
-func (c *child) besideBallast() error {
-	ballast := bytes.Repeat([]byte("b"), int(c.Ballast))
-	defer runtime.KeepAlive(ballast)
-	runtime.GC()
-	return c.write()
 }

@@ -123,5 +123,5 @@ func TestNothingCanLeave(t *testing.T) {
 
 // TestOwnHeapAtTheLimit checks that a program whose own data fill the memory can use actors, also those without a state.
 func TestOwnHeapAtTheLimit(t *testing.T) {
-	run(t, "64MiB", workload{Program: "ballast", Ballast: 56 << 20, Actors: 200, Size: 1000, Callers: 8})
+	run(t, "64MiB", workload{Program: "write", Ballast: 56 << 20, Actors: 200, Size: 1000, Callers: 8})
 }
