@@ -263,8 +263,7 @@ func (c *call) Cancel() {
 }
 
 // callerLeft cancels the running turn of a call whose caller has stopped waiting. The turn of a stored message
-// continues, because the next owner of the sender's shard waits for the same turn. Nodes of release v0.2.0 send a
-// cancel when they hand the shard over.
+// continues, because the next owner of the sender's shard waits for the same turn.
 func (c *call) callerLeft(cause error) {
 	if !c.isMessage {
 		c.turn.cancel(cause)

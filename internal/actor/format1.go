@@ -6,8 +6,6 @@ import (
 	"errors"
 	"time"
 
-	"connectrpc.com/connect/v2"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -86,10 +84,9 @@ func (u *unfinishedTurn) isRemembered() bool {
 }
 
 // waitsFor reports whether the turn must run again because a call has failed in this way. Its handler would take the
-// failure for an answer, although other calls had their effect. An actor whose data cannot be read may be on a node of
-// release v0.2.0, which cannot end the actor's own unfinished turn.
+// failure for an answer, although other calls had their effect.
 func (u *unfinishedTurn) waitsFor(fail *rpc.Failure) bool {
-	return u != nil && (isTransient(fail) || fail.Code == connect.CodeDataLoss)
+	return u != nil && isTransient(fail)
 }
 
 // unfinishedFirst is the failure of a call that arrives while an unfinished turn waits for its next run.

@@ -90,8 +90,6 @@ type Network interface {
 	Inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error)
 	// AskAboutWait sends a question of a search for a circle to another node. It returns nil if there is no answer.
 	AskAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
-	// ExcludeOlderHosts records that nodes of v0.2.0 must not host a kind.
-	ExcludeOlderHosts(ctx context.Context, kind string) error
 }
 
 // Attempts watches the attempts to deliver a message.
@@ -135,8 +133,6 @@ type node struct {
 
 	// coarseClock is the cluster's time since the node has started, in nanoseconds. See System.advanceClock.
 	coarseClock atomic.Int64
-	// excluded has the kinds that nodes of v0.2.0 cannot host any more. See excludeOlderHosts.
-	excluded sync.Map
 	// streams counts the streams that the node's actors send. See maxStreams.
 	streams atomic.Int64
 }

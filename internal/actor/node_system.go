@@ -276,9 +276,6 @@ func (sys *System) Hosted(identity string) *Hosted { return sys.Kinds[identity] 
 // uniqueFields tells a journal what it has to know about the unique fields of all kinds.
 func (n *node) uniqueFields() journal.Unique {
 	return journal.Unique{
-		Admit: func(ctx context.Context, kind string) error {
-			return n.excludeOlderHosts(ctx, kind, aUniqueValue).Err()
-		},
 		Field: func(kind, index string) string {
 			if k := n.Kinds[kind]; k != nil {
 				for _, x := range k.spec.Indexes {

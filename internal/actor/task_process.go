@@ -32,10 +32,6 @@ const MaxProcesses = 1024
 func NewProcess(m *rpc.Method, f func(b *process.Branch, req proto.Message) error) Handler {
 	start := func(ctx context.Context, _ any, req proto.Message) (proto.Message, error) {
 		t := TurnFrom(ctx)
-		s := t.call.activation.shard
-		if fail := s.node.excludeOlderHosts(ctx, s.id.Kind, aProcess); fail != nil {
-			return nil, fail.Err()
-		}
 		return nil, t.change("a process", func(e *effects) *rpc.Failure { return t.call.startProcess(e, req) }).Err()
 	}
 	return Handler{spec: m, run: start, process: &process.Method{Spec: m, Run: f}}

@@ -113,9 +113,6 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 	if o.Task.Kind != link.TaskDeliver {
 		o.Level = guarantee.ExactlyOnce // a late repeat must not set a timer again
 	}
-	if m.GetDueNanos() != 0 {
-		o.Task.After = max(0, n.Clock.Until(m.GetDueNanos()))
-	}
 	timeout := storedtask.Timeout(m, deliveryTimeout)
 	o.Began = time.Now()
 	o.Deadline = o.Began.Add(timeout)

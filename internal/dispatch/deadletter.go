@@ -98,13 +98,10 @@ func Discard(ctx context.Context, from Caller, l DeadLetter) error {
 }
 
 // Change deletes an actor as its own handler would, or changes one of its dead letters. It reports whether there was
-// anything to change. The result found is nil if the actor's node runs an older version, which does not tell this.
-func Change(ctx context.Context, from Caller, kind, key string, task link.Task) (found *bool, err error) {
+// anything to change.
+func Change(ctx context.Context, from Caller, kind, key string, task link.Task) (found bool, err error) {
 	reply, err := deadLetterTask(ctx, from, kind, key, task)
-	if err != nil {
-		return nil, err
-	}
-	return reply.Found, nil
+	return reply.GetFound(), err
 }
 
 func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task) (*statev1.DeadList, error) {

@@ -53,7 +53,7 @@ func (n *Node) joinPause(ctx context.Context) (paused bool, err error) {
 			n.logger.Warn("WithPause has no effect, because the cluster was resumed: remove the option")
 		default:
 			return false, fmt.Errorf("cajun.WithPause: node %s runs timers and stored messages already: stop all nodes "+
-				"without this option first, and nodes of v0.2.0 or older", other)
+				"without this option first", other)
 		}
 	}
 	paused = status == pause.Paused

@@ -20,18 +20,6 @@ var (
 	fence = state.Fence{Epoch: 1, Session: "pause"}
 )
 
-// Nodes of releases without this package would run the timers. They read the copy of the cluster's kinds when they
-// start, see package placement. So a paused cluster has the row Guard there, which is no kind. These nodes then do not
-// start, and their error contains the name of the row.
-var (
-	// Kinds is the actor whose rows are the copy of the kinds. KindsFence is its fence.
-	Kinds      = state.Actor{Shard: state.Shard{Kind: "cajun.state.v1.Kind"}, Key: "kinds"}
-	KindsFence = state.Fence{Epoch: 1, Session: "kinds"}
-)
-
-// Guard is the name of a row among the kinds that stops nodes of earlier releases.
-const Guard = "timers and stored messages are paused, and this release of Cajun does not know that: use a newer one"
-
 // Status is the state of the pause of a cluster.
 type Status uint8
 
@@ -70,10 +58,8 @@ func loadStatus(ctx context.Context, store state.Store) (status Status, version 
 
 // Begin pauses the cluster. Nodes that run already notice nothing.
 func Begin(ctx context.Context, store state.Store) error {
-	for _, s := range []state.Seal{{Shard: actor.Shard, Fence: fence}, {Shard: Kinds.Shard, Fence: KindsFence}} {
-		if err := store.Seal(ctx, []state.Seal{s})[0]; err != nil {
-			return fmt.Errorf("pause: cannot prepare the state store: %w", err)
-		}
+	if err := store.Seal(ctx, []state.Seal{{Shard: actor.Shard, Fence: fence}})[0]; err != nil {
+		return fmt.Errorf("pause: cannot prepare the state store: %w", err)
 	}
 	_, err := setPaused(ctx, store, true)
 	return err
@@ -95,17 +81,7 @@ func setPaused(ctx context.Context, store state.Store, paused bool) (changed boo
 		if err != nil || (status == Paused) == paused {
 			return false, err
 		}
-		others, err := store.Load(ctx, Kinds, KindsFence)
-		if err != nil {
-			return false, fmt.Errorf("pause: cannot read the kinds: %w", err)
-		}
-		guard := state.Commit{Actor: Kinds, Fence: KindsFence, Version: others.Version}
-		if paused {
-			guard.Put = []state.Row{{Name: Guard}}
-		} else {
-			guard.Delete = []string{Guard}
-		}
-		err = store.Commit(ctx, []state.Commit{{Actor: actor, Fence: fence, Version: version, Record: value}, guard})
+		err = store.Commit(ctx, []state.Commit{{Actor: actor, Fence: fence, Version: version, Record: value}})
 		if conflict := new(state.ConflictError); !errors.As(err, &conflict) {
 			if err != nil {
 				return false, fmt.Errorf("pause: the record may or may not be written: %w", err)

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/cluster/pause"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -15,14 +14,6 @@ func TestPause(t *testing.T) {
 		t.Helper()
 		if got, err := pause.Read(ctx, store); got != want || err != nil {
 			t.Errorf("the status is %v, %v; want %v", got, err, want)
-		}
-		if want == pause.Never {
-			return
-		}
-		kinds, err := store.Load(ctx, state.Actor{Shard: state.Shard{Kind: "cajun.state.v1.Kind"}, Key: "kinds"},
-			state.Fence{Epoch: 1, Session: "kinds"})
-		if guarded := len(kinds.Rows) == 1 && kinds.Rows[0].Name == pause.Guard; guarded != (want == pause.Paused) || err != nil {
-			t.Errorf("with the status %v, the kinds have the rows %v, %v", want, kinds.Rows, err)
 		}
 	}
 	end := func(want bool) {

@@ -4,74 +4,17 @@ import (
 	"context"
 	"errors"
 	"regexp"
-	"slices"
-	"strings"
 	"testing"
 	"time"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/link/memlink"
-	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
-
-// TestStartExcludesOlderHosts starts a process. Nodes of release v0.2.0 cannot load its actor, so the records of the kind
-// must keep them from hosting it, also after all newer nodes have stopped.
-func TestStartExcludesOlderHosts(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		meta, records := memmeta.New(), memstate.New()
-		defer meta.Close()
-		defer records.Close()
-		space, err := metadata.NewSpace(cajun.DefaultCluster)
-		if err != nil {
-			t.Fatal(err)
-		}
-		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
-			cajun.WithTransport(memlink.NewNetwork().Transport()),
-			host(func(p *process, _ *wrapperspb.Int64Value) error { return setEnd(p, 1) }))
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer node.Close()
-		pid := cajun.NewPid(node, orders, "17")
-		begin(t, pid, 1)
-		await(t, pid, "end")
-		for _, k := range storedKinds(t, meta, space, records) {
-			if !strings.HasPrefix(k.GetHash(), "xxhash64 and with processes") {
-				t.Errorf("a node of release v0.2.0 would host the kind %v", k)
-			}
-		}
-	})
-}
-
-// storedKinds returns the records of orders in both stores.
-func storedKinds(t *testing.T, meta metadata.Store, space metadata.Space, records state.Store) (all [2]*statev1.Kind) {
-	t.Helper()
-	first, _, err := meta.Get(t.Context(), space.Kind(orders.Name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	copies, err := records.Load(t.Context(), pause.Kinds, pause.KindsFence)
-	if err != nil {
-		t.Fatal(err)
-	}
-	i := slices.IndexFunc(copies.Rows, func(r state.Row) bool { return r.Name == orders.Name })
-	for n, value := range [][]byte{first.Value, copies.Rows[i].Value} {
-		all[n] = new(statev1.Kind)
-		if err := proto.Unmarshal(value, all[n]); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return all
-}
 
 // TestPause starts the nodes of a cluster again with WithPause. Its processes wait until an operator ends the pause.
 func TestPause(t *testing.T) {

@@ -253,7 +253,8 @@ func (s *Service) ChangeTimer(_ context.Context, r *adminv1.ChangeTimerRequest) 
 
 // ListTimers implements the API.
 func (s *Service) ListTimers(_ context.Context, r *adminv1.ListTimersRequest) (*adminv1.ListTimersResponse, error) {
-	return &adminv1.ListTimersResponse{Timers: s.timers(r.GetKind(), "acc-001")}, nil
+	timers := slices.DeleteFunc(s.timers(r.GetKind(), "acc-001"), func(t *adminv1.Timer) bool { return r.GetPaused() && !t.GetPaused() })
+	return &adminv1.ListTimersResponse{Timers: timers}, nil
 }
 
 // ListDeadLetters implements the API.

@@ -60,7 +60,7 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 				receive(t, "the handler of the message", p.entered)
 				wire.watch(func(_ string, f link.Frame) bool {
 					if f.Cancel != nil {
-						t.Error("a node has sent a cancel, which nodes of release v0.2.0 obey")
+						t.Error("a node has sent a cancel for a stored message")
 					}
 					return true
 				})
@@ -175,31 +175,5 @@ func TestStuckHandlerDelaysDrain(t *testing.T) {
 		if got := <-drained; got.err != nil {
 			t.Error(got.err)
 		}
-	})
-}
-
-// TestCancelOfStoredMessage sends a cancel for a stored message, as nodes of release v0.2.0 do when they drain.
-func TestCancelOfStoredMessage(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		wire := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(wire))
-		p, target := w.pays(3*time.Second), w.counterOn(0, 1, "target")
-		sent := make(chan uint64, 1)
-		wire.watchSent(func(_ string, f link.Frame) {
-			if f.Request != nil && f.Request.Task != nil && f.Request.Task.Kind == link.TaskDeliver {
-				select {
-				case sent <- f.Request.ID:
-				default:
-				}
-			}
-		})
-		w.sendPayment(t, w.counterOn(0, 0, "sender"), target)
-		receive(t, "the handler of the message", p.entered)
-		wire.inject(w.Node(1).ID(), w.Node(0).ID(), link.Frame{Cancel: &link.Cancel{ID: receive(t, "the request", sent)}})
-		if err := receive(t, "the end of the handler", p.ended); err != nil {
-			t.Errorf("the handler was cancelled: %v", err)
-		}
-		w.sumOf(t, target, 1)
 	})
 }

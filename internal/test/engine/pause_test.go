@@ -11,13 +11,11 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -152,18 +150,6 @@ func TestPauseIsForTheWholeCluster(t *testing.T) {
 				t.Error("the cluster is not paused")
 			}
 			n.Close()
-		}
-		n, err := start()
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer n.Close()
-		// Nodes of earlier releases refuse to start, because they cannot read this row.
-		kinds, err := records.Load(t.Context(), state.Actor{Shard: state.Shard{Kind: "cajun.state.v1.Kind"}, Key: "kinds"},
-			state.Fence{Epoch: 1, Session: "kinds"})
-		guarded := slices.ContainsFunc(kinds.Rows, func(r state.Row) bool { return r.Name == pause.Guard && len(r.Value) == 0 })
-		if err != nil || !guarded {
-			t.Errorf("the kinds have no guard: %v", err)
 		}
 	})
 }

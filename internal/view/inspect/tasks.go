@@ -153,7 +153,7 @@ func (c *Cluster) ChangeTimer(ctx context.Context, r *adminv1.ChangeTimerRequest
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a timer", r.GetChange()).Err()
 	}
 	found, err := c.changeActor(ctx, r.GetKind(), r.GetKey(), link.Task{Kind: task, Name: r.GetName()})
-	return &adminv1.ChangeTimerResponse{Found: found != nil && *found}, err
+	return &adminv1.ChangeTimerResponse{Found: found}, err
 }
 
 // ChangeProcess implements the API.
@@ -168,12 +168,11 @@ func (c *Cluster) ChangeProcess(ctx context.Context, r *adminv1.ChangeProcessReq
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a process", r.GetChange()).Err()
 	}
 	found, err := c.changeActor(ctx, r.GetKind(), r.GetKey(), link.Task{Kind: task, Sequence: r.GetId()})
-	return &adminv1.ChangeProcessResponse{Found: found != nil && *found}, err
+	return &adminv1.ChangeProcessResponse{Found: found}, err
 }
 
-// changeActor changes an actor, or one of its timers, processes or dead letters. It reports whether that exists. The result is nil
-// if the owner does not tell it.
-func (c *Cluster) changeActor(ctx context.Context, kind, key string, task link.Task) (found *bool, err error) {
+// changeActor changes an actor, or one of its timers, processes or dead letters. It reports whether that exists.
+func (c *Cluster) changeActor(ctx context.Context, kind, key string, task link.Task) (found bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
 	defer cancel()
 	return dispatch.Change(ctx, c, kind, key, task)
@@ -264,7 +263,7 @@ func (c *Cluster) changeDeadLetters(
 		if err != nil {
 			return n, partialError(n, err)
 		}
-		if found == nil || *found {
+		if found {
 			n++
 		}
 	}

@@ -39,10 +39,7 @@ field found is false then.`,
 
 // deletion returns what a deletion has done, as the end of a sentence.
 func deletion(r *adminv1.DeleteActorResponse) string {
-	switch {
-	case r.Found == nil:
-		return "has no state now. A node of v0.2.0 or older does not tell whether there was one"
-	case r.GetFound():
+	if r.GetFound() {
 		return "is deleted"
 	}
 	return "has no state, no timers and no dead letters, so there was nothing to delete"

@@ -6,51 +6,39 @@ import (
 	"testing"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
 
-// earlier is a cluster whose nodes run the version before fields and requests were added.
-type earlier struct{ *adminfake.Service }
+// silent is a cluster with a node that stops answering between two requests.
+type silent struct{ *adminfake.Service }
 
-func (earlier) DeleteActor(context.Context, *adminv1.DeleteActorRequest) (*adminv1.DeleteActorResponse, error) {
-	return new(adminv1.DeleteActorResponse), nil
-}
-
-func (earlier) DrainNode(context.Context, *adminv1.DrainNodeRequest) (*adminv1.DrainNodeResponse, error) {
-	return new(adminv1.DrainNodeResponse), nil
-}
-
-func (earlier) ListFailingMessages(context.Context, *adminv1.ListFailingMessagesRequest) (
+func (silent) ListFailingMessages(context.Context, *adminv1.ListFailingMessagesRequest) (
 	*adminv1.ListFailingMessagesResponse, error,
 ) {
-	return nil, connect.Errorf(connect.CodeUnimplemented, "not registered")
+	return &adminv1.ListFailingMessagesResponse{Missing: []string{"shop-0"}}, nil
 }
 
-func (earlier) ListDeadLetters(context.Context, *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
+func (silent) ListDeadLetters(context.Context, *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
 	return new(adminv1.ListDeadLettersResponse), nil
 }
 
-func (earlier) GetCluster(context.Context, *adminv1.GetClusterRequest) (*adminv1.GetClusterResponse, error) {
+func (silent) GetCluster(context.Context, *adminv1.GetClusterRequest) (*adminv1.GetClusterResponse, error) {
 	return &adminv1.GetClusterResponse{AnsweredBy: "shop-0", Kinds: []*adminv1.Kind{{Name: adminfake.Account}}}, nil
 }
 
-func (earlier) ListActors(context.Context, *adminv1.ListActorsRequest) (*adminv1.ListActorsResponse, error) {
+func (silent) ListActors(context.Context, *adminv1.ListActorsRequest) (*adminv1.ListActorsResponse, error) {
 	return new(adminv1.ListActorsResponse), nil
 }
 
-// TestEarlierNodes checks that the commands claim nothing that earlier nodes do not tell.
-func TestEarlierNodes(t *testing.T) {
-	start(t, earlier{adminfake.New()})
+// TestSilentNode checks that the command waiting claims nothing that a node has not told.
+func TestSilentNode(t *testing.T) {
+	start(t, silent{adminfake.New()})
 	for line, want := range map[string]string{
-		"delete Account/a --yes":         "bank.v1.Account/a has no state now. A node of v0.2.0 or older does not tell",
-		"delete Account/a --yes -o json": "{}",
-		"drain shop-1 --yes":             "Node shop-1 hands over its actors, and then stops.",
-		"waiting":                        "there are no dead letters.\nMessages that fail for the first times are unknown, because v0.2.0 or older runs on shop-0.",
-		"waiting -o json":                `"unknown": [`,
+		"waiting":         "there are no dead letters.\nMessages that fail for the first times are unknown, because there was no answer from shop-0.",
+		"waiting -o json": `"unknown": [`,
 	} {
 		if code, stdout, stderr := cajun(t, line); code != 0 || stderr != "" || !strings.Contains(stdout, want) {
 			t.Errorf("%s: exit code %d\n%s\n%s", line, code, stdout, stderr)

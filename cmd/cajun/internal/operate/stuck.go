@@ -201,10 +201,9 @@ func deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
 // pausedTimers returns the methods whose timers an operator has paused.
 func pausedTimers(timers []*adminv1.Timer) (all []finding) {
 	for _, t := range timers {
-		if method := t.GetKind() + " " + t.GetMethod(); t.GetPaused() { // nodes of earlier versions return all
-			all = append(all, finding{Type: "paused_timers", What: method, alike: method, Waiting: 1,
-				Why: "an operator has paused the timer: cajun timers resume continues it"})
-		}
+		method := t.GetKind() + " " + t.GetMethod()
+		all = append(all, finding{Type: "paused_timers", What: method, alike: method, Waiting: 1,
+			Why: "an operator has paused the timer: cajun timers resume continues it"})
 	}
 	return byReason(all)
 }

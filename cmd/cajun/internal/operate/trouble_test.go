@@ -85,7 +85,7 @@ func TestWaitingReasons(t *testing.T) {
 		}},
 		failing: &adminv1.ListFailingMessagesResponse{SlowSteps: []*adminv1.SlowStep{{Kind: kind, Key: "slow", Method: "Fulfil",
 			Step: "charge", Since: ago(2 * time.Minute)}}},
-		timers: []*adminv1.Timer{{Kind: kind, Key: "a", Method: "Remind", Paused: true}, {Kind: kind, Key: "b", Method: "Other"}},
+		timers: []*adminv1.Timer{{Kind: kind, Key: "a", Method: "Remind", Paused: true}},
 	})
 	code, stdout, stderr := cajun(t, "waiting")
 	want := []string{

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
@@ -55,7 +54,7 @@ type report struct {
 	// More is true if the cluster has more busy actors, slow steps, failing messages, dead letters or paused timers than one
 	// reply contains.
 	More bool `json:"more"`
-	// Unknown are the nodes that do not tell which messages fail, because they run an older version.
+	// Unknown are the nodes that have not told which messages fail, although they have answered before.
 	Unknown []string `json:"unknown,omitempty"`
 }
 
@@ -118,14 +117,11 @@ func readDead(s *session) (*adminv1.ListDeadLettersResponse, error) {
 	}
 }
 
-// listFailing returns the messages that are tried again, and the nodes that answer, but do not know this request.
+// listFailing returns the messages that are tried again, and the nodes that answer, but not this request.
 func listFailing(s *session, c *adminv1.GetClusterResponse) (
 	list *adminv1.ListFailingMessagesResponse, unknown []string, err error,
 ) {
 	list, err = remote.Call(s.ctx, s.Client, s.ListFailingMessages, new(adminv1.ListFailingMessagesRequest))
-	if connect.CodeOf(err) == connect.CodeUnimplemented {
-		return nil, []string{c.GetAnsweredBy()}, nil
-	}
 	for _, node := range list.GetMissing() {
 		if !slices.Contains(c.GetMissing(), node) {
 			unknown = append(unknown, node)
@@ -154,7 +150,7 @@ func printWaiting(s *session, atLeast time.Duration) error {
 		fmt.Fprintf(s.out, "There is more: not all were read, so the numbers may be too low.\n")
 	}
 	if len(r.Unknown) > 0 {
-		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because v0.2.0 or older runs on %s.\n",
+		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because there was no answer from %s.\n",
 			human.Clean(strings.Join(r.Unknown, ", ")))
 	}
 	return nil

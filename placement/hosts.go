@@ -1,0 +1,84 @@
+package placement
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file keeps nodes of earlier releases from hosting a kind whose stored data they do not understand.
+
+// These texts replace HashName in the record of a kind. A node that does not know the text takes it for another hash function. So it
+// refuses to host the kind, and its error contains the text. It can still call the actors. Released nodes compare the texts, so they
+// cannot change.
+const (
+	// hostsSinceV3 is in each kind that this version has hosted, because nodes before protocol 3 do not compare protocols.
+	hostsSinceV3 = HashName + " and with processes or unique fields (this release of Cajun does not know them: use a newer one)"
+	hostsSinceV4 = HashName + " and with collections (this release of Cajun does not know them: use v0.4.0 or a newer one)"
+)
+
+// oldestHost returns the lowest protocol of the nodes that may host a kind. It returns 0 for another hash function.
+func oldestHost(k *statev1.Kind) protocol.Version {
+	switch k.GetHash() {
+	case HashName:
+		return protocol.V1
+	case hostsSinceV3:
+		return protocol.V3
+	case hostsSinceV4:
+		return protocol.V4
+	}
+	return 0
+}
+
+// hashOf returns the name of the hash function of a kind.
+func hashOf(k *statev1.Kind) string {
+	if oldestHost(k) != 0 {
+		return HashName
+	}
+	return k.GetHash()
+}
+
+// excludeBefore makes the record of a kind refuse hosts with a lower protocol than oldest. It reports whether that is a change.
+func excludeBefore(k *statev1.Kind, oldest protocol.Version) bool {
+	if was := oldestHost(k); was == 0 || was >= oldest {
+		return false
+	}
+	if k.Hash = hostsSinceV4; oldest < protocol.V4 {
+		k.Hash = hostsSinceV3
+	}
+	return true
+}
+
+// ExcludeOlderHosts records in both stores that nodes with a lower protocol than oldest must not start as hosts of a kind. After an
+// error, one of the stores may be written, and a retry is safe. KindInfo.OldestHost changes last.
+func ExcludeOlderHosts(ctx context.Context, store metadata.Store, space metadata.Space, records state.Store, identity string,
+	oldest protocol.Version) error {
+	for {
+		known, guard, err := listKinds(ctx, store, space)
+		if err != nil {
+			return err
+		}
+		copied, version, err := loadKinds(ctx, records)
+		switch {
+		case err != nil:
+			return err
+		case known[identity] == nil || copied[identity] == nil:
+			return fmt.Errorf("placement: the kind %q is not registered", identity)
+		case excludeBefore(copied[identity], oldest):
+			err = copyKinds(ctx, records, version, copied, []string{identity}, slices.Collect(maps.Keys(copied)))
+		case excludeBefore(known[identity], oldest):
+			err = putKinds(ctx, store, space, guard, known, []string{identity})
+		default:
+			return nil
+		}
+		if err != nil { // a conflict is none
+			return err
+		}
+	}
+}
