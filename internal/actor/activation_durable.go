@@ -84,6 +84,7 @@ func (d *durable) rebase(state proto.Message) *rpc.Failure {
 			d.activation.self.Kind(), err)
 	}
 	if !bytes.Equal(b, d.base) {
+		d.activation.noteSize(b)
 		before := d.base
 		if d.activated != nil && bytes.Equal(before, d.activated.after) { // the change of an earlier instance may not be stored yet
 			before = d.activated.before

@@ -136,7 +136,15 @@ func (a *activation) activationPanicked(p any) *rpc.Failure {
 // deactivate runs OnPassivate and removes the instance of the actor.
 func (a *activation) deactivate() {
 	defer a.dropMemory()
+	a.undoReadsForHook()
 	a.runPassivator(storeEffects, nil)
+}
+
+// undoReadsForHook keeps OnPassivate from sending what a read has changed.
+func (a *activation) undoReadsForHook() {
+	if _, ok := a.actor.(passivator); ok && a.durable != nil {
+		a.durable.undoReads()
+	}
 }
 
 // runPassivator runs OnPassivate, if the actor has it. Errors are logged. needs is the call for joinTurn.

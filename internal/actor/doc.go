@@ -11,6 +11,8 @@
 //     (durable.closeGroup in activation.go), and package journal writes them with Commit of the state store.
 //  6. durable.answerStored sends the reply after the commit (call_reply.go), with call.answer (call.go).
 //
+// A read of a large state skips the encoding in stage 4 (turn_read.go).
+//
 // A new call waits in the mailbox until package admission has room for it (call_admission.go). So do stored tasks (task_admission.go).
 // Near the memory limit, an actor that is not in memory waits for room before stage 3 (activation_memory.go).
 //

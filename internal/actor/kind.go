@@ -42,6 +42,8 @@ type Hosted struct {
 	unique int
 	// canNest reports whether messages of the state's type can contain each other without a limit.
 	canNest func() bool
+	// hasGrown is true after the warning about a large state.
+	hasGrown atomic.Bool
 	// features computes the result of Features once.
 	features func() []string
 	// taskMethod is the method of requests that call no method of the kind, such as a request to

@@ -39,6 +39,8 @@ type Host struct {
 	Processes process.Options
 	// Rehearsal runs the handlers twice, unless it is nil.
 	Rehearsal *Rehearsal
+	// ComparesReads makes the node compare a large state after each read, too. See turn_read.go.
+	ComparesReads bool
 }
 
 // NewAliases returns Host.Aliases. constructor is the function of the program that Spawn calls. Only its name is used.
@@ -147,6 +149,9 @@ func NewHosted(host Host, identity string) *Hosted {
 	for _, handler := range host.Handlers {
 		k.methods[handler.spec.Name] = newHostedMethod(handler)
 	}
+	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
+		k.numberReads()
+	}
 	return k
 }
 
@@ -197,6 +202,8 @@ type hostedMethod struct {
 	metrics *telemetry.MethodCounters
 	// mayBeInvalid reports whether protobuf can refuse to encode a reply, because of its type.
 	mayBeInvalid func() bool
+	// read is the bit of a method whose turns need not compare a large state, or 0.
+	read methodSet
 }
 
 func (m *hostedMethod) newRequest() proto.Message { return m.spec.Request().New().Interface() }

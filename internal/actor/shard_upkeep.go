@@ -153,8 +153,9 @@ func (a *activation) isUsed() bool {
 // expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
 // kept it.
 func (a *activation) expire() {
-	if a.durable.stageDelta(journal.Delta{}, a.whenStored(nil)) == nil {
-		a.durable.base = nil
+	if d := a.durable; d.stageDelta(journal.Delta{}, a.whenStored(nil)) == nil {
+		a.undoReadsForHook()
+		d.base = nil
 		a.retire()
 	}
 }

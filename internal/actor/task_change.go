@@ -68,6 +68,7 @@ func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	}
 	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)
 	if r.Fail == nil {
+		d.activation.undoReadsForHook()
 		d.base = nil
 		d.activation.retire()
 	}

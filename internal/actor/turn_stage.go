@@ -174,6 +174,9 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 // stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must
 // not change it.
 func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable *rpc.Failure) {
+	if d.uncompared != 0 { // see turn_read.go
+		return d.base, false, nil
+	}
 	a := d.activation
 	after, err := encodeState(d.state)
 	if err == nil && bytes.Equal(after, d.base) {
@@ -186,9 +189,10 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 	case err != nil:
 		return nil, false, rpc.Unstorable(connect.CodeInternal, "the actor's state cannot be encoded, and the turn is undone: %v", err)
 	case !c.method.spec.Options.NoSideEffects:
+		a.noteSize(after)
 		return after, true, nil
 	}
-	a.shard.node.Logger.Error("a NO_SIDE_EFFECTS method changed the actor's state; the change is undone", c.logFields()...)
+	a.shard.node.Logger.Error(forbiddenChange, c.logFields()...)
 	if err := d.rollback(); err != nil {
 		return nil, false, rpc.Unstorable(connect.CodeDataLoss, "the actor's state before the turn cannot be restored: %v", err)
 	}

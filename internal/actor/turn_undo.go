@@ -34,7 +34,7 @@ func (a *activation) undoTurn(e *effects) {
 	e.cancel(a.shard.outbox)
 	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
 		_ = a.lock.setStateTo(a.lock.present) // the activation's change of the state goes with its messages
-	} else if a.durable != nil && a.durable.rollback() != nil {
+	} else if d := a.durable; d != nil && d.uncompared == 0 && d.rollback() != nil {
 		a.dropMemory()
 	} else if e != nil && e.hasActivated {
 		a.discardInstance() // OnActivate has to set its timers again
@@ -60,6 +60,8 @@ type fitting struct {
 	isUndone, isStale bool
 	// isTentative is true if an undo may take back what the activation has done. Then each undo needs another activation.
 	isTentative bool
+	// uncompared has the reads that have run since the state was last equal to base. See turn_read.go.
+	uncompared methodSet
 }
 
 // rollback restores the state before the turn.
@@ -73,6 +75,7 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 	if d.state == nil {
 		return nil
 	}
+	d.uncompared = 0
 	decode := func() error {
 		if !isChanged {
 			return nil
@@ -89,23 +92,31 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 
 // undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
 func (d *durable) undoAfterError() {
-	if d.restore(d.base, d.isChanged()) != nil {
+	if d.uncompared == 0 && d.restore(d.base, d.isChanged()) != nil {
 		d.activation.dropMemory()
 	}
 }
 
 // ready makes the instance ready for a handler. c is the call that needs it.
-func (a *activation) ready(c *call) *rpc.Failure {
+func (a *activation) ready(c *call) (fail *rpc.Failure) {
+	if d := a.durable; d != nil && d.uncompared != 0 && !d.skipsComparison(c) {
+		d.undoReads()
+	}
 	switch d := a.durable; {
 	case a.actor == nil:
-		return a.activate(c)
+		fail = a.activate(c)
 	case d == nil || d.state == nil:
+		return nil
 	case d.isUndone:
-		return a.renew(c)
-	default:
+		fail = a.renew(c)
+	case !d.skipsComparison(c):
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
+		return nil
 	}
-	return nil
+	if d := a.durable; fail == nil && d != nil && d.skipsComparison(c) {
+		d.uncompared |= c.method.read
+	}
+	return fail
 }
 
 // renew makes the instance fit the state after an undo, for the call c. After a failure, the actor has left memory.

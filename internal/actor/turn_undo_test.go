@@ -7,6 +7,7 @@ import (
 	"iter"
 	"log/slog"
 	"maps"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -50,6 +51,7 @@ type tally struct {
 	self    *cajun.Self
 	state   *counts
 	field   map[string]*structpb.Value
+	number  *float64
 	runs    int
 	sum     int
 	topic   cajun.Topic[*text]
@@ -83,7 +85,7 @@ func open[T any, A actor[T]](t testing.TB, nodes int, construct func(A), options
 	}, cajun.Handle(s.do, do), cajun.Handle(s.once, do), cajun.Handle(s.sneak, do),
 		cajun.HandleOneWay(s.tell, func(a A, ctx context.Context, r *text) error { _, err := do(a, ctx, r); return err }),
 		cajun.HandleStream(s.watch, func(a A, ctx context.Context, r *text) (events, error) { return a.base().watch(ctx, r), nil }))
-	s.Cluster = cajuntest.Start(t, nodes, append(options, host, cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+	s.Cluster = cajuntest.Start(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...), host)
 	return s
 }
 
@@ -115,6 +117,11 @@ func (a *tally) do(ctx context.Context, r *text) (_ *text, err error) {
 			a.field = a.state.Fields
 		case "clone":
 			a.state.Fields = maps.Clone(a.state.Fields)
+		case "raise": // through a pointer that the instance keeps
+			if a.number == nil {
+				a.number = &a.state.Fields[key].Kind.(*structpb.Value_NumberValue).NumberValue
+			}
+			*a.number++
 		case "derive":
 			a.sum++
 		case "block":
@@ -131,6 +138,15 @@ func (a *tally) do(ctx context.Context, r *text) (_ *text, err error) {
 			_, err = s.once.Call(ctx, pid, req)
 		case "tell":
 			err = s.tell.Send(ctx, pid, req)
+		case "ask":
+			_, err = s.sneak.Call(ctx, pid, req)
+		case "pad": // entries of about 100 bytes
+			n, _ := strconv.Atoi(key)
+			for i := range n {
+				a.add(fmt.Sprintf("%085d", i))
+			}
+		case "count":
+			return wrapperspb.String(fmt.Sprint(a.state.Fields[key].GetNumberValue())), nil
 		case "runs":
 			return wrapperspb.String(fmt.Sprint(a.runs)), nil
 		case "sum":

@@ -47,7 +47,7 @@ func (s Self) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }
 // on returns the host for actors on a node.
 func (h Host) on(n *Node) actor.Host {
 	h.Host.Spawn = func(s *actor.Self, state proto.Message) (any, error) { return h.Spawn(Self{s, n.dispatcher}, state) }
-	h.Host.Rehearsal = n.config.Rehearsal
+	h.Host.Rehearsal, h.Host.ComparesReads = n.config.Rehearsal, n.config.ComparesReads
 	h.Host.Processes = process.Options{Replay: n.config.Replay, SkipsWaits: n.config.SkipsWaits,
 		KeepsPast: n.config.Telemetry.ProcessHistory, Caller: n}
 	return h.Host
