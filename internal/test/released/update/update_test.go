@@ -29,8 +29,8 @@ import (
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
-// TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns two of them to the
-// released version, and updates them again. Clients of both versions make calls all the time. No call may fail, and
+// TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the
+// released version, and updates two again. Clients of both versions make calls all the time. No call may fail, and
 // each one must have its effect once.
 func TestRollingUpdate(t *testing.T) {
 	t.Parallel()
@@ -66,7 +66,7 @@ func (c *cluster) update(released, current string) {
 	for step, next := range []struct {
 		node   int
 		binary string
-	}{{0, current}, {1, current}, {2, current}, {0, released}, {1, released}, {0, current}, {1, current}} {
+	}{{0, current}, {1, current}, {2, current}, {0, released}, {1, released}, {2, released}, {0, current}, {1, current}} {
 		old := nodes[next.node]
 		nodes[next.node] = c.start(next.binary, fmt.Sprintf("node-%d-%d", next.node, step))
 		c.stop(old)

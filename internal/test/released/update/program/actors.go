@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// host returns the options of a node that hosts all actors.
+// host returns the options of a node that hosts the actors of the examples.
 func host() cajun.Option {
 	return cajun.Options(
 		greeterv1cajun.HostGreeter(func(_ *cajun.Self, s *greeterv1.GreeterState) (*greeter, error) { return &greeter{state: s}, nil }),

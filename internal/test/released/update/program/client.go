@@ -38,6 +38,8 @@ type report struct {
 	// Orders has the numbers of all transfers, and Slowest the time of the slowest call.
 	Orders  []uint64
 	Slowest time.Duration
+	// Keys counts the idempotency keys. Tasks counts the dead letters, and as many processes have ended.
+	Keys, Tasks int
 	// Events counts the events of all streams, and Streams the streams.
 	Events, Streams int64
 	events, streams atomic.Int64
@@ -64,16 +66,24 @@ func call(ctx context.Context, opts cajun.Option) error {
 			return err
 		}
 	}
+	r, team := &report{}, make([]*worker, workers)
+	for i := range team {
+		key := fmt.Sprintf("%s-%d", node.ID(), i)
+		team[i] = &worker{node: node, key: key, report: r, customer: &customer{clerks: newClerks(), node: node, key: key}}
+		for range firstKeys {
+			if err := team[i].customer.askNew(ctx); err != nil {
+				return err
+			}
+		}
+	}
 	fmt.Println("ready", node.ID())
 	working, stop := context.WithCancel(ctx)
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 		stop()
 	}()
-	r := &report{}
 	var all sync.WaitGroup
-	for i := range workers {
-		w := &worker{node: node, key: fmt.Sprintf("%s-%d", node.ID(), i), report: r}
+	for _, w := range team {
 		all.Go(func() { w.work(ctx, working) })
 		all.Go(func() { w.watch(working) })
 	}
@@ -86,12 +96,13 @@ func accountOf(node *cajun.Node, i int) bankv1cajun.AccountPid {
 	return bankv1cajun.NewAccountPid(node, fmt.Sprint("account-", i))
 }
 
-// worker calls a greeter that nobody else calls, and the accounts.
+// worker calls a greeter and a clerk that nobody else calls, and the accounts.
 type worker struct {
-	node   *cajun.Node
-	key    string
-	report *report
-	counts [4]uint64
+	node     *cajun.Node
+	key      string
+	report   *report
+	counts   [4]uint64
+	customer *customer
 }
 
 // work makes rounds of calls until working ends. ctx is the context of the calls.
@@ -102,11 +113,19 @@ func (w *worker) work(ctx, working context.Context) {
 		}
 		w.measure("transfer", func() error { return w.transfer(ctx, n) })
 		w.measure("query", func() error { return w.query(ctx) })
+		w.measure("clerk", func() error { return w.customer.visit(ctx, n) })
 		select {
 		case <-working.Done():
 		case <-time.After(thinkTime):
 		}
 	}
+	if err := w.customer.audit(ctx); err != nil {
+		w.report.fail("audit of the clerk %s: %v", w.key, err)
+	}
+	w.report.mu.Lock()
+	defer w.report.mu.Unlock()
+	w.report.Keys += w.customer.keys
+	w.report.Tasks += w.customer.tasks
 }
 
 // greet calls the greeter, and checks that it has counted each call once.

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"flag"
 	"fmt"
@@ -28,6 +29,7 @@ func main() {
 	etcd := flag.String("etcd", "", "URL of etcd")
 	postgres := flag.String("postgres", "", "connection string of PostgreSQL, in place of etcd")
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
+	withoutClerks := flag.Bool("without-clerks", false, "host only the other kinds")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -36,10 +38,12 @@ func main() {
 		store = cajunpg.With(*postgres)
 	}
 	opts := cajun.Options(store, cajun.WithName(*name),
-		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+		cajun.WithLogger(slog.New(slog.NewTextHandler(unexpected{}, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 	run := serve
 	if *client {
 		run = call
+	} else if !*withoutClerks {
+		opts = cajun.Options(opts, newClerks().host())
 	}
 	if err := run(ctx, opts); err != nil {
 		fmt.Fprintln(os.Stderr, *name, err)
@@ -47,7 +51,17 @@ func main() {
 	}
 }
 
-// serve runs a node that hosts all actors, until SIGTERM. It prints the address of its gateway.
+// unexpected writes the lines of the log to standard error, except those about the dead letters of the load.
+type unexpected struct{}
+
+func (unexpected) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte("a message is given up")) && bytes.Contains(line, []byte("method=Refuse")) {
+		return len(line), nil
+	}
+	return os.Stderr.Write(line)
+}
+
+// serve runs a node that hosts actors, until SIGTERM. It prints the address of its gateway.
 func serve(ctx context.Context, opts cajun.Option) error {
 	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host())
 	if err != nil {
