@@ -64,7 +64,7 @@ func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, lim
 	defer unlock()
 	var list []state.Entry
 	from := agenda{actor: state.Actor{Shard: shard, Key: after}}
-	for a := range s.agendas.from(from) {
+	for a := range s.agendas.From(from) {
 		if a.actor.Shard != shard || len(list) == limit {
 			break
 		}
@@ -86,7 +86,7 @@ func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limi
 	for next := uint64(from); next <= math.MaxUint32 && len(list) < limit; {
 		found := false
 		first := agenda{actor: state.Actor{Shard: state.Shard{Kind: kind, Number: uint32(next)}}}
-		for a := range s.agendas.from(first) {
+		for a := range s.agendas.From(first) {
 			if found = a.actor.Shard.Kind == kind; found {
 				list = append(list, a.actor.Shard.Number)
 				next = uint64(a.actor.Shard.Number) + 1
@@ -123,9 +123,9 @@ func (s *Store) findLocked(r state.Range) []state.Found {
 		to = at(r.Index+"\x00", state.Position{}) // no index has a name between the two
 	}
 	var list []state.Found
-	entries := s.index.from(from)
+	entries := s.index.From(from)
 	if r.Descending {
-		entries = s.index.below(to)
+		entries = s.index.Below(to)
 	}
 	for e := range entries {
 		if len(list) == r.Limit || e.compare(from) < 0 || e.compare(to) >= 0 {
@@ -151,9 +151,10 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 	for _, f := range s.findLocked(r) {
 		if a := s.actors[f.Actor]; a != nil {
 			found := state.FoundActor{Found: f, Snapshot: state.Snapshot{Version: a.version, Record: bytes.Clone(a.record)}}
-			if value, ok := a.rows[row]; ok {
-				found.Rows = []state.Row{{Name: row, Value: bytes.Clone(value)}}
-			}
+			a.rows.within(state.KeySpan(row), false, func(r state.Row) bool {
+				found.Rows = []state.Row{{Name: row, Value: bytes.Clone(r.Value)}}
+				return false
+			})
 			list = append(list, found)
 		}
 	}
@@ -179,12 +180,12 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 	}
 	defer unlock()
 	var list []state.Stored
-	for a := range s.keys.from(state.Actor{Shard: shard, Key: after}) {
+	for a := range s.keys.From(state.Actor{Shard: shard, Key: after}) {
 		if a.Shard != shard || len(list) == limit {
 			break
 		}
 		if a.Key != after {
-			list = append(list, state.Stored{Key: a.Key, Snapshot: s.actors[a].snapshot()})
+			list = append(list, state.Stored{Key: a.Key, Snapshot: s.actors[a].snapshot(state.FirstRowsFrom(ctx))})
 		}
 	}
 	return list, nil

@@ -1,4 +1,7 @@
-package memstate
+// Package sorted has a set whose items are in order.
+//
+// It uses no library, because every program would have to download that, and because a node has thousands of sets with few items.
+package sorted
 
 import (
 	"iter"
@@ -6,20 +9,20 @@ import (
 	"sort"
 )
 
-// maxPage is the largest number of items on a page of a sorted set.
+// maxPage is the largest number of items on a page.
 const maxPage = 128
 
-// sorted is a set whose items are in order. It has pages, so that a change moves only a few items.
-//
-// It uses no library, because the tests of many packages import memstate. `go mod tidy` would download that library for
-// every program.
-type sorted[T any] struct {
+// Set is a set whose items are in order. It has pages, so that a change moves only a few items.
+type Set[T any] struct {
 	compare func(a, b T) int
 	pages   [][]T // none is empty
 }
 
+// New returns an empty set with this order.
+func New[T any](compare func(a, b T) int) Set[T] { return Set[T]{compare: compare} }
+
 // find returns the position of the first item that is not less than v. If there is none, that is the end of the last page.
-func (s *sorted[T]) find(v T) (page, i int, found bool) {
+func (s *Set[T]) find(v T) (page, i int, found bool) {
 	if len(s.pages) == 0 {
 		return 0, 0, false
 	}
@@ -28,8 +31,11 @@ func (s *sorted[T]) find(v T) (page, i int, found bool) {
 	return page, i, found
 }
 
-// put adds an item, or replaces the equal one.
-func (s *sorted[T]) put(v T) {
+// IsEmpty reports whether the set has no item.
+func (s *Set[T]) IsEmpty() bool { return len(s.pages) == 0 }
+
+// Put adds an item, or replaces the equal one.
+func (s *Set[T]) Put(v T) {
 	page, i, found := s.find(v)
 	switch {
 	case found:
@@ -45,19 +51,24 @@ func (s *sorted[T]) put(v T) {
 	}
 }
 
-// delete removes the item that equals v, if there is one.
-func (s *sorted[T]) delete(v T) {
+// Delete removes the item that equals v, if there is one.
+func (s *Set[T]) Delete(v T) {
 	page, i, found := s.find(v)
 	if !found {
 		return
 	}
-	if s.pages[page] = slices.Delete(s.pages[page], i, i+1); len(s.pages[page]) == 0 {
+	switch items := slices.Delete(s.pages[page], i, i+1); {
+	case len(items) == 0:
 		s.pages = slices.Delete(s.pages, page, page+1)
+	case len(items) < cap(items)/4: // so that the memory stays in line with the items
+		s.pages[page] = slices.Clone(items)
+	default:
+		s.pages[page] = items
 	}
 }
 
-// from returns the items that are not less than v, in ascending order.
-func (s *sorted[T]) from(v T) iter.Seq[T] {
+// From returns the items that are not less than v, in ascending order. The set must not change during the loop.
+func (s *Set[T]) From(v T) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		for page, i, _ := s.find(v); page < len(s.pages); page, i = page+1, 0 {
 			for _, item := range s.pages[page][i:] {
@@ -69,8 +80,8 @@ func (s *sorted[T]) from(v T) iter.Seq[T] {
 	}
 }
 
-// below returns the items that are less than v, in descending order.
-func (s *sorted[T]) below(v T) iter.Seq[T] {
+// Below returns the items that are less than v, in descending order. The set must not change during the loop.
+func (s *Set[T]) Below(v T) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		last, end, _ := s.find(v)
 		for page := min(last, len(s.pages)-1); page >= 0; page-- {

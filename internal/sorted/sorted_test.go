@@ -1,4 +1,4 @@
-package memstate
+package sorted
 
 import (
 	"cmp"
@@ -11,7 +11,7 @@ import (
 func TestSortedEqualsSlice(t *testing.T) {
 	type item struct{ key, value int }
 	const keys = 8 * maxPage
-	s := sorted[item]{compare: func(a, b item) int { return cmp.Compare(a.key, b.key) }}
+	s := New(func(a, b item) int { return cmp.Compare(a.key, b.key) })
 	var want []item
 	rnd := rand.New(rand.NewPCG(1, 2))
 	for round, puts := range []bool{true, true, false, false, true} {
@@ -23,15 +23,15 @@ func TestSortedEqualsSlice(t *testing.T) {
 			}
 			if puts {
 				want = slices.Insert(want, i, v)
-				s.put(v)
+				s.Put(v)
 			} else {
-				s.delete(v)
+				s.Delete(v)
 			}
 			at := item{key: rnd.IntN(keys+2) - 1}
 			i, _ = slices.BinarySearchFunc(want, at, s.compare)
-			below := slices.Collect(s.below(at))
+			below := slices.Collect(s.Below(at))
 			slices.Reverse(below)
-			if from := slices.Collect(s.from(at)); !slices.Equal(below, want[:i]) || !slices.Equal(from, want[i:]) {
+			if from := slices.Collect(s.From(at)); !slices.Equal(below, want[:i]) || !slices.Equal(from, want[i:]) {
 				t.Fatalf("round %d, at %d: got %v and %v, want %v", round, at.key, below, from, want)
 			}
 		}
