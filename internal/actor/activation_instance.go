@@ -45,7 +45,11 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 			e.cancel(a.shard.outbox)
 		}
 	}()
-	if err := hook(&c.turn); err != nil || mode == dropEffects {
+	err := hook(&c.turn)
+	if retry := c.turn.retried(); retry != nil { // it could not read rows
+		return retryCause{retry}
+	}
+	if err != nil || mode == dropEffects {
 		return err
 	}
 	e, _ := c.turn.end()

@@ -68,7 +68,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	}
 	a.shard.outbox.Load(a.self.key, j)
 	a.notifyLoaded(true)
-	if have := j.Counts(); !a.inBackground && have.Inbox+have.Timers+have.Processes > 0 {
+	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes > 0 || a.shard.kind.collections.Due(j.Headers()) != 0) {
 		a.wakeBackground()
 	}
 	return nil
@@ -135,11 +135,13 @@ func (a *activation) dropFailed() {
 func (a *activation) reload() {
 	old := a.durable
 	a.durable = nil
+	defer old.journal.ReleaseRows()
 	if a.actor == nil || a.load() != nil {
 		a.dropMemory()
 		return
 	}
 	d := a.durable
+	d.journal.InheritRows(old.journal)
 	d.state, d.activated, d.fitting = old.state, old.activated, old.fitting
 	if d.base = d.storedState(); d.rollback() != nil {
 		a.dropMemory()
@@ -151,6 +153,7 @@ func (a *activation) reload() {
 func (a *activation) dropMemory() {
 	if a.durable != nil {
 		a.durable.participant.Leave()
+		a.durable.journal.ReleaseRows()
 	}
 	if a.actor != nil {
 		a.shard.kind.metrics.Count(telemetry.Passivation)

@@ -63,6 +63,9 @@ func earlierTurnConflicted() *rpc.Failure {
 // cancellations and exceeded limits become CodeUnavailable, because they are not about the call
 // itself.
 func notActivated(kind string, err error) *rpc.Failure {
+	if retry, ok := errors.AsType[retryCause](err); ok {
+		return rpc.Unavailable("%s could not be activated, because its hook could not read rows: %s", kind, retry.why.Message)
+	}
 	f := rpc.HandlerError(err)
 	f.Message = fmt.Sprintf("%s could not be activated: %s", kind, f.Message)
 	f.Outcome = guarantee.NotExecuted

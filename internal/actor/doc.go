@@ -31,6 +31,11 @@
 //
 // An undo restores the state, and the next turn makes the instance fit it again (turn_undo.go).
 //
+// # Rows
+//
+// A handler uses the collections of its actor through Collection (turn_rows.go). Their changes are effects of the turn, like its
+// messages. durable.keepUpRows removes deleted and old rows in the background (task_rows.go).
+//
 // # A message
 //
 //  1. Turn.Store adds it to the commit of its sender (task_send.go).

@@ -1,8 +1,10 @@
 package actor
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"maps"
 	"slices"
 	"sync/atomic"
@@ -16,10 +18,12 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/alias"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/features"
 	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -34,6 +38,8 @@ type Hosted struct {
 	spawn    func(self *Self, state proto.Message) (any, error)
 	newState func() proto.Message // nil for kinds without state
 	index    journal.Index        // nil for kinds without state
+	// collections is empty for kinds without collections.
+	collections collection.Specs
 	// aliases inspects the instances. It is nil for kinds without state.
 	aliases func() *alias.Finder
 	// rehearsal is nil unless a test runs the handlers twice.
@@ -120,6 +126,11 @@ func (k *Hosted) State() protoreflect.MessageDescriptor {
 		return nil
 	}
 	return k.newState().ProtoReflect().Descriptor()
+}
+
+// Collections returns the collections of the kind, ordered by number.
+func (k *Hosted) Collections() []*rowspec.Spec {
+	return slices.SortedFunc(maps.Values(k.collections), func(a, b *rowspec.Spec) int { return cmp.Compare(a.Number, b.Number) })
 }
 
 // decodeState decodes a stored state.
@@ -221,6 +232,11 @@ func (k *Hosted) listFeatures() []string {
 	}
 	for _, index := range k.spec.Indexes {
 		list = append(list, features.IndexFeature(index.Name))
+	}
+	for _, s := range k.collections {
+		if s.TTL > 0 { // so rows that were stored before their collection got this ttl expire, too
+			list = append(list, features.IndexFeature(fmt.Sprintf("%s of collection %d: %v", expiry, s.Number, s.TTL)))
+		}
 	}
 	slices.Sort(list)
 	return append(list, schemaFeature(k.newState().ProtoReflect().Descriptor()))

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
 
@@ -62,6 +63,9 @@ func (h *Host) Check(hasState bool) error {
 	}
 	if _, err := fieldEntries(h.Kind.Indexes); err != nil {
 		return fmt.Errorf("cajun: an index of %s is invalid: %w", h.Kind.Name, err)
+	}
+	if _, err := h.Kind.Collections(); err != nil {
+		return fmt.Errorf("cajun: the collections of %s are invalid: %w", h.Kind.Name, err)
 	}
 	for _, handler := range h.Handlers {
 		if m := handler.spec; handler.process != nil && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
@@ -140,7 +144,11 @@ func NewHosted(host Host, identity string) *Hosted {
 				k.unique++
 			}
 		}
-		k.ttl = host.Kind.TTL
+		k.ttl, k.collections = host.Kind.TTL, make(collection.Specs)
+		specs, _ := host.Kind.Collections() // Host.Check has returned the error
+		for _, s := range specs {
+			k.collections[s.Number] = s
+		}
 		k.canNest = sync.OnceValue(func() bool {
 			return isRecursive(state().Descriptor(), make(map[protoreflect.FullName]bool))
 		})

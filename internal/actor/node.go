@@ -67,6 +67,8 @@ type Config struct {
 	// Gauge measures the memory. It is nil if the node does not watch it. MemoryLimit is the configured limit in bytes, or 0.
 	Gauge       memory.Gauge
 	MemoryLimit int64
+	// RowCache is the memory for rows of collections in bytes, or 0 for the default.
+	RowCache int64
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
 	// Tracer is nil without traces.
@@ -187,7 +189,7 @@ func (n *node) notOwner(kind string, number uint32) *rpc.Failure {
 // this node sets no limits, because the node that stores the transaction checks them.
 func (n *node) transactionLimits() state.Limits {
 	if n.State == nil {
-		return state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: n.MaxMessage}
+		return state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: n.MaxMessage, CollectionRows: math.MaxInt}
 	}
 	return n.State.Limits()
 }

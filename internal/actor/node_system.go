@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -44,6 +45,7 @@ func New(c Config) *System {
 		n.journal = journal.New(c.State, sessions{n}, c.Clock, c.Logger)
 		n.agendas = agenda.NewReader(c.Context, c.State, c.Tasks.Go)
 		n.journal.Unique, n.journal.Committed = n.uniqueFields(), c.Metrics.Committed
+		n.journal.Cache = collection.NewCache(c.rowCacheBytes())
 	}
 	n.openGate()
 	sys := &System{node: n}
@@ -287,4 +289,15 @@ func (n *node) uniqueFields() journal.Unique {
 			return "value in field " + index
 		},
 	}
+}
+
+// rowCacheBytes returns the size of the cache for rows. By default, it leaves most of a small memory limit to the actors.
+func (c *Config) rowCacheBytes() int64 {
+	if c.RowCache > 0 {
+		return c.RowCache
+	}
+	if limit := memory.Limit(c.Gauge, c.MemoryLimit); limit > 0 {
+		return min(collection.DefaultCacheBytes, limit/8)
+	}
+	return collection.DefaultCacheBytes
 }

@@ -88,6 +88,9 @@ func (p *shardPass) read(after string) ([]state.Stored, error) {
 // check checks a stored actor, and starts to refresh it if necessary. It returns false if the shard is gone.
 func (p *shardPass) check(stored state.Stored) bool {
 	current, hasState, err := journal.IsCurrent(stored.Snapshot, p.shard.kind.index)
+	if err == nil && current {
+		current, err = p.isPlanned(stored)
+	}
 	if err != nil || current && !(hasState && (p.activates || p.renews)) {
 		p.ended(stored.Key, false, err)
 		return true
@@ -114,6 +117,16 @@ func (p *shardPass) check(stored state.Stored) bool {
 		w.chores = append(w.chores, run)
 	})
 	return true
+}
+
+// isPlanned reports whether the searches for old rows of a stored actor follow the declared ttls.
+func (p *shardPass) isPlanned(stored state.Stored) (bool, error) {
+	specs := p.shard.kind.collections
+	if len(specs) == 0 {
+		return true, nil
+	}
+	headers, err := journal.HeadersIn(stored.Snapshot)
+	return specs.Plan(headers, time.Time{}) == nil, err
 }
 
 // wait waits until no actor is being refreshed. It returns false if the shard is gone.
@@ -159,7 +172,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		defer a.leaveUnlessUsed()
 	}
 	// An actor without a state may have been deleted. Its activation could create it again.
-	if p.activates && a.actor == nil && len(a.durable.base) > 0 {
+	if p.activates && a.actor == nil && a.durable.hasState() {
 		fail = a.activate(nil)
 	}
 	returned = true
@@ -170,12 +183,13 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	d := a.durable
 	d.participant.Lock()
 	current := bytes.Equal(d.base, d.journal.State()) && d.journal.IsIndexed()
+	plan := a.shard.kind.collections.Plan(d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
-	if current && !(p.renews && len(d.base) > 0) {
+	if current && plan == nil && !(p.renews && d.hasState()) {
 		end(false, nil)
 		return
 	}
-	turn := journal.Delta{State: d.base, UseReserve: true, Unused: !p.renews}
+	turn := journal.Delta{State: d.base, Rows: plan, UseReserve: true, Unused: !p.renews}
 	if a.shard.kind.unique > 0 {
 		err := d.claimAll(turn)
 		end(err == nil, err)

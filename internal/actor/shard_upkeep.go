@@ -130,7 +130,7 @@ func (a *activation) keepUp() {
 		a.removeStored()
 	case lifetime == journal.Expired && !a.isUsed():
 		a.expire()
-	case lifetime == journal.Lives && len(d.base) > 0:
+	case lifetime == journal.Lives && d.hasState():
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()
 		d.journal.ReplaceAgenda()
@@ -153,7 +153,11 @@ func (a *activation) isUsed() bool {
 // expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
 // kept it.
 func (a *activation) expire() {
-	if d := a.durable; d.stageDelta(journal.Delta{}, a.whenStored(nil)) == nil {
+	turn, after := journal.Delta{Rows: a.durable.dropRows()}, a.whenStored(nil)
+	if turn.Rows != nil {
+		after = a.whenStored(a.wakeBackground)
+	}
+	if d := a.durable; d.stageDelta(turn, after) == nil {
 		a.undoReadsForHook()
 		d.base = nil
 		a.retire()

@@ -129,6 +129,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
 		return
 	}
+	nextForRows := d.keepUpRows()
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {
@@ -160,7 +161,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, d.startProcesses(now)))
+	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, d.startProcesses(now)))
 }
 
 // takeChore removes the next chore and returns it, or nil.

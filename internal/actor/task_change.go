@@ -62,7 +62,7 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	e := &effects{deletion: deletion{wanted: true}}
 	d.clearActor(&turn, &e.deletion)
-	turn.Reply.Payload = foundReply(d.hasStoredState() || turn.Clear)
+	turn.Reply.Payload = foundReply(d.hasStoredState() || turn.Clear || turn.Rows != nil)
 	if fail := d.checkSize(turn); fail != nil {
 		return rpc.Failed(fail)
 	}

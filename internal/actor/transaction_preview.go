@@ -113,8 +113,9 @@ func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	}
 	p := w.shown
 	p.After, p.EndedNanos, p.Publishes = w.state, time.Now().UnixNano(), p.Publishes || publishes
+	p.Rows = append(p.Rows, w.effect.shownRows...)
 	if p.Tasks = append(p.Tasks, w.effect.shown...); w.effect.deletion.wanted {
-		p.IsDeleted = true
+		p.IsDeleted, p.Rows = true, nil
 		p.Tasks = slices.DeleteFunc(p.Tasks, func(t *linkv1.ShownTask) bool { // see clearActor
 			m := t.GetMessage()
 			return m.GetTimer() != "" && (rpc.ActorID{Kind: m.GetKind(), Key: m.GetKey()}) == c.activation.id()

@@ -119,7 +119,7 @@ func (d *durable) commitsWith(s *Scope, parts []transaction.Part) []state.Commit
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	view, _ := s.root.with(remote, state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: math.MaxInt})
+	view, _ := s.root.with(remote, state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: math.MaxInt, CollectionRows: math.MaxInt})
 	return view.Commits()
 }
 

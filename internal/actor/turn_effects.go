@@ -7,6 +7,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -32,6 +33,9 @@ type effects struct {
 	changes  []journal.Change
 	// statements run on the program's tables in the commit of the transaction.
 	statements []state.Statement
+	// rows has the turn's changes of collections. It is nil until the handler uses one. shownRows describes them for a person.
+	rows      *collection.Turn
+	shownRows []*linkv1.ShownRow
 	// scope is the transaction of the handler's calls, or nil without such calls.
 	scope atomic.Pointer[Scope]
 	// hasQueried is true if the handler of a called actor has run a query. See Turn.BeforeQuery.
@@ -116,7 +120,7 @@ func (e *effects) cancel(out *outbox.Outbox) {
 	for _, r := range e.reserved {
 		out.Sequencer.Finish(r.To, r.Sequence)
 	}
-	e.reserved, e.outbox, e.changes, e.statements = nil, nil, nil, nil
+	e.reserved, e.outbox, e.changes, e.statements, e.rows, e.shownRows = nil, nil, nil, nil, nil, nil
 }
 
 // lose releases the numbers of the messages after a commit that has failed with err.

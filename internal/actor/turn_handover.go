@@ -137,7 +137,7 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 		if e.deletes() {
 			e.deletion.stored(out, a.shard.processes, key)
 		}
-		if e.deletes() || e != nil && len(e.changes) > 0 || c.origin == originTimer {
+		if e.deletes() || e != nil && (len(e.changes) > 0 || e.rows.Changes().NeedsUpkeep()) || c.origin == originTimer {
 			if e != nil && len(e.reserved) > 0 {
 				out.Add(key, e.outbox, false)
 			}
@@ -148,7 +148,7 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 
 // afterTurn returns a function for the result of the commit with this delta, or nil if nothing waits for it.
 func (d *durable) afterTurn(c *call, delta journal.Delta, e *effects, succeeded bool) (after func(error)) {
-	if len(delta.Changes) > 0 || delta.Clear {
+	if len(delta.Changes) > 0 || delta.Clear || delta.Rows.NeedsUpkeep() {
 		after = d.afterChanges(c, e)
 	}
 	if succeeded && len(c.turn.afterCommit) > 0 {

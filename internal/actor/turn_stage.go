@@ -8,6 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -150,7 +151,7 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 		delta.Changes = d.changesAfterSuccess(c)
 	}
 	if e != nil {
-		delta.Changes = append(delta.Changes, e.changes...)
+		delta.Changes, delta.Rows = append(delta.Changes, e.changes...), e.rows.Changes()
 	}
 	if deletes {
 		d.clearActor(&delta, &e.deletion)
@@ -168,7 +169,7 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 		c.addReply(&delta, r)
 		return delta, true, nil
 	}
-	return delta, changes || len(delta.Changes) > 0 || delta.Clear || d.mustStoreUse(), nil
+	return delta, changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(), nil
 }
 
 // stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must
@@ -204,7 +205,7 @@ func (d *durable) clearActor(turn *journal.Delta, del *deletion) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	have := d.journal.Counts()
-	turn.State, turn.Clear = nil, have.Timers+have.Dead+have.Processes > 0
+	turn.State, turn.Rows, turn.Clear = nil, collection.DropAll(d.journal.Headers()), have.Timers+have.Dead+have.Processes > 0
 	turn.Changes = slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared)
 	del.numbers, del.processes = nil, nil
 	for number := range d.journal.Processes {

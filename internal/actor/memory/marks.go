@@ -33,6 +33,14 @@ func marksOf(r Reading, option int64) marks {
 	return m
 }
 
+// Limit returns the smallest memory limit of the process, or 0. g may be nil. option is the limit of the node's configuration, or 0.
+func Limit(g Gauge, option int64) int64 {
+	if g == nil {
+		return option
+	}
+	return marksOf(g.Read(), option).limit
+}
+
 // add lowers the marks to those of a limit. foreign is the memory outside of the runtime that counts for it.
 func (m *marks) add(r Reading, source string, limit, foreign int64) {
 	if limit <= 0 {

@@ -5,6 +5,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -54,6 +55,8 @@ type Delta struct {
 	Alone bool
 	// Changes are the turn's changes to the actor's items: at most MaxChanges, and at most one change per item.
 	Changes []Change
+	// Rows has the turn's changes of collections, or is nil.
+	Rows *collection.Changes
 }
 
 // Size is an estimate of how much turns add to a store transaction.
@@ -63,44 +66,61 @@ type Size struct {
 	Rows, Bytes    int
 	// Awaited is the number of turns with Delta.Others.
 	Awaited int
-	// own is the part of Bytes without Delta.With.
+	// own is the part of Bytes without Delta.With and Delta.Rows.
 	own int
+	// collectionRows counts against state.Limits.CollectionRows.
+	collectionRows int
 }
 
 // sizeOf returns the size of the commits of other actors, times sign.
 func sizeOf(others []state.Commit, sign int) (s Size) {
 	for i := range others {
 		s.Commits, s.Rows, s.Bytes = s.Commits+sign, s.Rows+sign*others[i].RowCount(), s.Bytes+sign*others[i].Size()
+		s.collectionRows += sign * others[i].CollectionRowCount()
 	}
 	return s
 }
 
 // Plus returns the sum of two sizes.
 func (s Size) Plus(o Size) Size {
-	return Size{s.Turns + o.Turns, s.Commits + o.Commits, s.Rows + o.Rows, s.Bytes + o.Bytes, s.Awaited + o.Awaited, s.own + o.own}
+	return Size{s.Turns + o.Turns, s.Commits + o.Commits, s.Rows + o.Rows, s.Bytes + o.Bytes, s.Awaited + o.Awaited, s.own + o.own,
+		s.collectionRows + o.collectionRows}
 }
 
 // Fits reports whether one store transaction can contain this much, and delete some obsolete rows.
 func (s Size) Fits(limits state.Limits) bool {
-	return s.Commits <= limits.Commits && s.Rows+maxObsolete <= limits.Rows && s.Bytes <= limits.Bytes
+	s.Rows += maxObsolete
+	return s.isWithin(limits)
+}
+
+// isWithin reports whether one store transaction can contain this much.
+func (s Size) isWithin(limits state.Limits) bool {
+	return s.Commits <= limits.Commits && s.Rows <= limits.Rows && s.Bytes <= limits.Bytes && s.collectionRows <= limits.CollectionRows
+}
+
+// sizeOfRows returns what changes of collections add to a store transaction. c may be nil.
+func sizeOfRows(c *collection.Changes) Size {
+	s := c.Size()
+	return Size{Rows: s.Headers, Bytes: s.Bytes, collectionRows: s.Rows}
 }
 
 // checkTogether returns nil if one store transaction can contain a commit of the actor with this size together with
 // others.
-func checkTogether(limits state.Limits, id state.Actor, rows, bytes int, others []state.Commit) error {
+func checkTogether(limits state.Limits, id state.Actor, own Size, others []state.Commit) error {
 	for i := range others {
 		if err := limits.Together(id, others[i].Actor); err != nil {
 			return &Error{Outcome: guarantee.NotCommitted, Err: err}
 		}
-		rows += others[i].RowCount()
-		bytes += others[i].Size()
 	}
-	actors := 1 + len(others)
-	if actors <= limits.Commits && rows <= limits.Rows && bytes <= limits.Bytes {
+	s := own.Plus(sizeOf(others, 1))
+	if s.isWithin(limits) {
 		return nil
 	}
 	err := fmt.Errorf("%w: a transaction of %d actors with %d rows and %d bytes, at most %d, %d and %d",
-		state.ErrTooLarge, actors, rows, bytes, limits.Commits, limits.Rows, limits.Bytes)
+		state.ErrTooLarge, s.Commits, s.Rows, s.Bytes, limits.Commits, limits.Rows, limits.Bytes)
+	if s.collectionRows > limits.CollectionRows {
+		err = fmt.Errorf("%w: a transaction changes %d rows of collections, at most %d", state.ErrTooLarge, s.collectionRows, limits.CollectionRows)
+	}
 	return &Error{Outcome: guarantee.NotCommitted, Err: err}
 }
 

@@ -15,6 +15,8 @@ type extras struct {
 	obsolete []string
 	// apart is true if the state is in a row, see isApart.
 	apart bool
+	// collections is nil until the actor has used one.
+	collections *collections
 }
 
 // own returns the extras of the actor for a change.
@@ -80,7 +82,7 @@ func (a *Actor) shrink() {
 		j.drafts.Put(a.draft)
 		a.draft = nil
 	}
-	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && !a.apart {
+	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && !a.apart && a.collections == nil {
 		a.extras = &j.noExtras
 	}
 }

@@ -31,9 +31,9 @@ func newLoading(partitions int) *loading {
 	return l
 }
 
-// read reads an actor when its partition has room for a load. If ctx ends before, the store is not asked.
-func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (_ state.Snapshot, err error) {
-	partition := j.store.Limits().Partition(id.Shard)
+// read calls load when the partition of a shard has room for a load. If ctx ends before, the store is not asked.
+func (j *Journal) read(ctx context.Context, shard state.Shard, load func(context.Context) error) (err error) {
+	partition := j.store.Limits().Partition(shard)
 	slots, waiting := j.loading.slots[partition], &j.loading.backlogs[partition]
 	request := waiting.Begin()
 	defer func() { waiting.End(request, 1, err == nil) }()
@@ -43,9 +43,9 @@ func (j *Journal) read(ctx context.Context, id state.Actor, fence state.Fence) (
 	case <-ctx.Done():
 	}
 	if err := ctx.Err(); err != nil {
-		return state.Snapshot{}, err
+		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	return j.store.Load(ctx, id, fence)
+	return load(ctx)
 }

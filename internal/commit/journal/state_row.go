@@ -10,8 +10,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file stores the state of an actor with processes in a row beside the record. A commit always replaces the record, but
-// it only writes the rows that have changed. So a step does not write the state again.
+// This file stores the state of an actor with processes or collections in a row beside the record. A commit always replaces the record, but
+// it only writes the rows that have changed. So a step or an append does not write the state again.
 
 const (
 	// StateRow is the name of the row with the state. The SQL views of package pgstate read it, too.
@@ -22,7 +22,7 @@ const (
 
 // isApart reports whether the next commit stores this state in a row.
 func (a *Actor) isApart(encoded []byte) bool {
-	return len(a.bySequence) > 0 && len(encoded) >= minApart
+	return a.stateRows() > 0 && len(encoded) >= minApart
 }
 
 // setApart notes whether the stored state is in a row.
@@ -33,7 +33,7 @@ func (a *Actor) setApart(apart bool) {
 }
 
 // stateRows returns how many rows putState may change.
-func (a *Actor) stateRows() int { return min(len(a.bySequence), 1) }
+func (a *Actor) stateRows() int { return min(len(a.bySequence)+len(a.Headers()), 1) }
 
 // withoutState returns a record without its state, if that is in a row.
 func withoutState(r *statev1.ActorRecord, apart bool) *statev1.ActorRecord {
@@ -72,5 +72,5 @@ func StateIn(stored state.Snapshot) ([]byte, error) {
 	if err := proto.Unmarshal(stored.Record, record); err != nil {
 		return nil, fmt.Errorf("%w: the record cannot be read: %w", ErrCorrupt, err)
 	}
-	return stateOf(record, stored.Rows), nil
+	return bare(stateOf(record, stored.Rows)), nil
 }

@@ -42,7 +42,7 @@ const basics = "basics"
 var groups = []group{
 	{basics, []string{"proto", "gen", "guarantee", "member", "internal/backlog", "internal/column", "internal/deadline", "internal/ended",
 		"internal/errorsort", "internal/goroutines", "internal/hosts", "internal/inflight", "internal/nanos", "internal/protocol",
-		"internal/protofile", "internal/servertls", "internal/sleep"}, nil},
+		"internal/protofile", "internal/rowspec", "internal/servertls", "internal/sleep", "internal/sorted"}, nil},
 	{"test basics", []string{"internal/test/bubble", "internal/test/thorough", "internal/test/pgserver", "internal/testserver"}, nil},
 
 	// Stores and links.
@@ -62,7 +62,7 @@ var groups = []group{
 	{"engine", []string{"runtime/engine"}, []string{"view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 
 	// What programs import.
-	{"cajun", []string{front}, []string{"engine", "view", "dispatch", "actor", "task", "call", "cluster", "link", "metadata", "state"}},
+	{"cajun", []string{front}, []string{"engine", "view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 	{"old names", []string{"runtime"}, []string{"cajun", "link", "metadata", "state"}},
 	{"stores", []string{"cajunetcd", "cajunpg"}, []string{"cajun", "actor", "clients", "metadata", "state"}},
 	{"cajuntest", []string{"cajuntest"}, []string{"cajun", "engine", "commit", "link", "metadata", "state"}},

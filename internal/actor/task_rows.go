@@ -1,0 +1,53 @@
+package actor
+
+import (
+	"math"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file removes deleted and old rows from the store, between the calls of their actor.
+
+// keepUpRows makes one step of the work on the actor's collections, if that is due. It returns when the actor has to look again, or 0.
+// Each step is followed by a rest that is as long, because calls come first.
+func (d *durable) keepUpRows() (next int64) {
+	a := d.activation
+	n, specs := a.shard.node, a.shard.kind.collections
+	d.participant.Lock()
+	due, rest := specs.Due(d.journal.Headers())*int64(time.Millisecond), d.journal.RowsRest()
+	d.participant.Unlock()
+	if due == 0 || rest.Load() == math.MaxInt64 { // the end of the commit wakes the actor
+		return 0
+	}
+	now, began := n.Clock.Now(), time.Now()
+	if next = max(due, rest.Load()); next > now {
+		return next
+	}
+	changes, err := d.beginRows().KeepUp(a.shard.ctx, specs, time.Unix(0, now))
+	if err != nil {
+		a.unreadRows(err)
+		return now + int64(recoveryBackoff.Longest)
+	}
+	rest.Store(math.MaxInt64)
+	d.stageDelta(journal.Delta{State: d.base, Rows: changes, UseReserve: true, Unused: true}, func(err error) {
+		rest.Store(n.Clock.Now() + int64(time.Since(began)))
+		a.whenStored(a.wakeBackground)(err)
+	})
+	return 0
+}
+
+// dropRows returns the changes that delete all collections of the actor, or nil.
+func (d *durable) dropRows() *collection.Changes {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return collection.DropAll(d.journal.Headers())
+}
+
+// hasState reports whether the actor has a state before the present turn. Collections count as one.
+func (d *durable) hasState() bool {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return len(d.base) > 0 || d.journal.Headers().AreLive()
+}
