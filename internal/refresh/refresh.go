@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -239,7 +240,7 @@ func (r *Refresher) isEmpty(ctx context.Context, shard state.Shard) bool {
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	first, err := r.State.Scan(ctx, shard, "", 1)
+	first, err := r.State.Scan(journal.WithFirstRows(ctx), shard, "", 1)
 	if err == nil && len(first) > 0 {
 		_, err = r.Manager.Claim(ctx, shard)
 	}

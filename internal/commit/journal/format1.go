@@ -77,7 +77,7 @@ var ErrUnfinished = errors.New("journal: the called actor has not ended the call
 // replies.
 func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string, c TurnCall) (*statev1.Reply, error) {
 	var fence state.Fence
-	snapshot, err := state.Peek(ctx, j.store, to, &fence)
+	snapshot, err := state.Peek(WithFirstRows(ctx), j.store, to, &fence)
 	if fence == (state.Fence{}) {
 		return nil, nil // the shard never had an actor
 	}
