@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/difference"
 )
 
 // clock tells which times in an effect derive from the time of its run.
@@ -43,9 +45,9 @@ func (c *clock) text(t time.Time) string {
 	case d == 0:
 		return "now"
 	case d > 0:
-		return "now+" + shortDuration(d)
+		return "now+" + difference.ShortDuration(d)
 	}
-	return "now" + shortDuration(d)
+	return "now" + difference.ShortDuration(d)
 }
 
 // roundDistance returns how far t is from a run, if that is a round duration.
@@ -77,8 +79,8 @@ func roundDistance(t, began, ended time.Time) (time.Duration, bool) {
 // timeWords are the ends of the names of integer fields that may contain a time at a distance from now.
 const timeWords = "at time timestamp unix epoch seconds secs millis ms micros us nanos ns expires expiry deadline due until"
 
-// number is text for an integer that may be a time in one of the usual units.
-func (c *clock) number(n int64, field string) string {
+// Number is text for an integer that may be a time in one of the usual units.
+func (c *clock) Number(n int64, field string) string {
 	isTime := slices.Contains(strings.Fields(timeWords), strings.ToLower(field[strings.LastIndexByte(field, '_')+1:]))
 	for _, t := range []time.Time{time.Unix(n, 0), time.UnixMilli(n), time.UnixMicro(n), time.Unix(0, n)} {
 		if min(t.Sub(c.ended).Abs(), t.Sub(c.ended.Add(c.ahead)).Abs()) < 10*365*24*time.Hour {
@@ -90,8 +92,8 @@ func (c *clock) number(n int64, field string) string {
 	return ""
 }
 
-// string is text for a string that may be a time.
-func (c *clock) string(s string) string {
+// String is text for a string that may be a time.
+func (c *clock) String(s string) string {
 	if len(s) < len(time.DateTime) || len(s) > len(time.RFC3339Nano) {
 		return ""
 	}
@@ -99,15 +101,4 @@ func (c *clock) string(s string) string {
 		return c.text(t)
 	}
 	return ""
-}
-
-// shortDuration returns a duration without zeros at its end, such as 24h.
-func shortDuration(d time.Duration) string {
-	text := d.String()
-	for _, end := range []string{"m0s", "h0m"} {
-		if strings.HasSuffix(text, end) {
-			text = text[:len(text)-2]
-		}
-	}
-	return text
 }

@@ -18,7 +18,9 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
+	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/difference"
 	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/link"
 )
@@ -85,7 +87,7 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 			return a, err
 		}
 		a.before, a.after = t.New(), t.New()
-		if err := errors.Join(decode(a.GetBefore(), a.before), decode(a.GetAfter(), a.after)); err != nil {
+		if err := errors.Join(difference.Decode(a.GetBefore(), a.before), difference.Decode(a.GetAfter(), a.after)); err != nil {
 			return a, err
 		}
 	}
@@ -100,7 +102,7 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 		}
 		if to.method, _ = to.kind.Method(m.GetMethod()); to.method != nil {
 			to.request = to.method.NewRequest(false).ProtoReflect()
-			if err := decode(m.GetPayload(), to.request); err != nil {
+			if err := difference.Decode(m.GetPayload(), to.request); err != nil {
 				return a, err
 			}
 		}
@@ -113,12 +115,12 @@ func (d *description) learn() {
 	d.clock.isLearning = true
 	defer func() { d.clock.isLearning = false }()
 	for _, a := range d.actors {
-		w := &writer{types: a.kind.Types(), clock: d.clock}
+		w := &difference.Writer{Types: a.kind.Types(), Clock: d.clock}
 		if d.request != nil {
-			w.message(d.request.ProtoReflect())
+			w.Message(d.request.ProtoReflect())
 		}
 		if a.before != nil {
-			w.message(a.before)
+			w.Message(a.before)
 		}
 	}
 }
@@ -153,28 +155,28 @@ func (d *description) effects() (whole, shown *effectv1.Effect) {
 func (d *description) effect(hides bool, secrets secrets) *effectv1.Effect {
 	e := new(effectv1.Effect)
 	for _, a := range d.actors {
-		c := &comparison{writer: &writer{types: a.kind.Types(), clock: d.clock, hides: hides}, isDeleted: a.GetIsDeleted()}
+		c := &difference.Comparison{Writer: &difference.Writer{Types: a.kind.Types(), Clock: d.clock, Hides: hides}, IsDeleted: a.GetIsDeleted()}
 		if a.before != nil {
-			c.messages("", a.before, a.after)
+			c.Messages("", a.before, a.after)
 		}
-		out := &effectv1.Actor{Kind: nameOf(a.kind), Key: a.key, IsDeleted: a.GetIsDeleted(), Publishes: a.GetPublishes(), Changes: c.changes}
+		out := &effectv1.Actor{Kind: nameOf(a.kind), Key: a.key, IsDeleted: a.GetIsDeleted(), Publishes: a.GetPublishes(), Changes: c.Changes}
 		for i, task := range a.GetTasks() {
-			out.Tasks = append(out.Tasks, c.writer.describeTask(task, a.receivers[i], secrets))
+			out.Tasks = append(out.Tasks, describeTask(c.Writer, task, a.receivers[i], secrets))
 		}
-		if c.isIncomplete {
+		if c.IsIncomplete {
 			e.Refusal = "those of " + out.Kind + " have fields that this node does not know: try again when all nodes run one version"
 		}
-		if c.isIncomplete || out.IsDeleted || out.Publishes || len(out.Changes)+len(out.Tasks) > 0 {
+		if c.IsIncomplete || out.IsDeleted || out.Publishes || len(out.Changes)+len(out.Tasks) > 0 {
 			e.Actors = append(e.Actors, out)
 		}
 	}
 	return e
 }
 
-func (w *writer) describeTask(shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
+func describeTask(w *difference.Writer, shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
 	m := shown.GetMessage()
 	if m == nil {
-		return w.describeStatement(shown.GetStatement(), secrets)
+		return describeStatement(w, shown.GetStatement(), secrets)
 	}
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
 	if link.TaskKind(m.GetTask()) == link.TaskUnschedule {
@@ -182,10 +184,10 @@ func (w *writer) describeTask(shown *linkv1.ShownTask, to receiver, secrets secr
 		return t
 	}
 	if t.Method = m.GetMethod(); to.method == nil {
-		w.isIncomplete = true
+		w.IsIncomplete = true
 		return t
 	}
-	t.Request = w.message(to.request)
+	t.Request = w.Message(to.request)
 	if options, _ := proto.GetExtension(to.method.Descriptor().Options(), cajunv1.E_Method).(*cajunv1.Method); options.GetProcess() {
 		t.Type = effectv1.Task_TYPE_PROCESS
 	}
@@ -197,27 +199,32 @@ func (w *writer) describeTask(shown *linkv1.ShownTask, to receiver, secrets secr
 		t.Due = "on " + strconv.Quote(m.GetCalendar())
 		return t
 	case m.GetDueNanos() != 0:
-		t.Due = "at " + strings.Trim(w.string(time.Unix(0, m.GetDueNanos()).UTC().Format(time.RFC3339Nano)), `"`)
+		t.Due = "at " + strings.Trim(w.String(time.Unix(0, m.GetDueNanos()).UTC().Format(time.RFC3339Nano)), `"`)
 	default:
-		t.Due = "in " + shortDuration(time.Duration(shown.GetAfterNanos()))
+		t.Due = "in " + difference.ShortDuration(time.Duration(shown.GetAfterNanos()))
 	}
 	if m.GetEveryNanos() != 0 {
-		t.Due += ", every " + shortDuration(time.Duration(m.GetEveryNanos()))
+		t.Due += ", every " + difference.ShortDuration(time.Duration(m.GetEveryNanos()))
 	}
 	return t
 }
 
 // describeStatement hides the arguments that contain a secret.
-func (w *writer) describeStatement(s *linkv1.Statement, secrets secrets) *effectv1.Task {
+func describeStatement(w *difference.Writer, s *linkv1.Statement, secrets secrets) *effectv1.Task {
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_STATEMENT, Sql: strings.ToValidUTF8(s.GetSql(), "?")}
 	for _, arg := range s.GetArgs() {
-		text := w.string(string(arg.GetValue()))
+		text := w.String(string(arg.GetValue()))
 		if arg.GetIsNull() {
 			text = "null"
 		} else if secrets.areIn(string(arg.GetValue())) {
-			text = hidden
+			text = difference.Hidden
 		}
 		t.Arguments = append(t.Arguments, text)
 	}
 	return t
+}
+
+// Show returns a message as people see it in an effect.
+func Show(m proto.Message, types column.Types) string {
+	return (&difference.Writer{Types: types, Hides: true}).Message(m.ProtoReflect())
 }

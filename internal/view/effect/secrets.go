@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/difference"
 )
 
 // secrets has the texts that the values of hidden fields usually have in the arguments of statements. An argument is only a
@@ -38,7 +39,7 @@ func (s secrets) addMessage(m protoreflect.Message, types column.Types, isHidden
 		s[time.Unix(get(1).Int(), 0).UTC().Format(time.DateOnly)] = true
 	case name == column.Any:
 		if t, err := types.FindMessageByURL(get(1).String()); err == nil {
-			if content := t.New(); decode(get(2).Bytes(), content) == nil {
+			if content := t.New(); difference.Decode(get(2).Bytes(), content) == nil {
 				s.addMessage(content, types, isHidden)
 			}
 		}

@@ -1,4 +1,6 @@
-package effect
+// Package difference compares two values of a message field by field, and writes values as texts. Previews and the history of actors
+// use it, so both show a change in the same way.
+package difference
 
 import (
 	"bytes"
@@ -10,33 +12,33 @@ import (
 	"github.com/cajun-go/cajun/internal/column"
 )
 
-// comparison collects the differences between two states.
-type comparison struct {
-	*writer
-	changes []*effectv1.Change
-	// isDeleted is true if the actor is deleted, also with fields that this node does not know.
-	isDeleted bool
+// Comparison collects the differences between two states.
+type Comparison struct {
+	*Writer
+	Changes []*effectv1.Change
+	// IsDeleted is true if the actor is deleted, also with fields that this node does not know.
+	IsDeleted bool
 }
 
-// messages adds the fields that differ. path is empty, or ends with a dot.
-func (c *comparison) messages(path string, before, after protoreflect.Message) {
-	if unknown := after.GetUnknown(); !bytes.Equal(before.GetUnknown(), unknown) && !(c.isDeleted && len(unknown) == 0) {
-		c.isIncomplete = true
+// Messages adds the fields that differ. path is empty, or ends with a dot.
+func (c *Comparison) Messages(path string, before, after protoreflect.Message) {
+	if unknown := after.GetUnknown(); !bytes.Equal(before.GetUnknown(), unknown) && !(c.IsDeleted && len(unknown) == 0) {
+		c.IsIncomplete = true
 	}
 	for _, f := range setFields(before, after) {
 		name, b, a := path+f.TextName(), before.Get(f), after.Get(f)
 		switch {
 		case before.Has(f) == after.Has(f) && b.Equal(a):
-		case column.IsHidden(f) && c.hides:
-			c.changes = append(c.changes, &effectv1.Change{Field: name, Before: hidden, After: hidden})
+		case column.IsHidden(f) && c.Hides:
+			c.Changes = append(c.Changes, &effectv1.Change{Field: name, Before: Hidden, After: Hidden})
 		case f.IsMap():
 			for _, key := range sortedKeys(b.Map(), a.Map()) {
-				c.values(name+"["+c.old().one(f.MapKey(), key.Value())+"]", f.MapValue(), b.Map().Get(key), a.Map().Get(key))
+				c.Values(name+"["+c.Old().Value(f.MapKey(), key.Value())+"]", f.MapValue(), b.Map().Get(key), a.Map().Get(key))
 			}
 		case f.IsList():
 			c.lists(name, f, b.List(), a.List())
 		default:
-			c.values(name, f, presentValue(before, f), presentValue(after, f))
+			c.Values(name, f, presentValue(before, f), presentValue(after, f))
 		}
 	}
 }
@@ -49,29 +51,29 @@ func presentValue(m protoreflect.Message, f protoreflect.FieldDescriptor) (v pro
 	return v
 }
 
-// values adds the change of one value. An invalid value is absent.
-func (c *comparison) values(name string, f protoreflect.FieldDescriptor, before, after protoreflect.Value) {
+// Values adds the change of one value. An invalid value is absent.
+func (c *Comparison) Values(name string, f protoreflect.FieldDescriptor, before, after protoreflect.Value) {
 	both := before.IsValid() && after.IsValid()
 	if both && before.Equal(after) {
 		return
 	}
 	if both && f.Message() != nil && f.Message().FullName().Parent() != "google.protobuf" {
-		c.messages(name+".", before.Message(), after.Message())
+		c.Messages(name+".", before.Message(), after.Message())
 		return
 	}
 	change := &effectv1.Change{Field: name}
 	if before.IsValid() {
-		change.Before = c.old().one(f, before)
+		change.Before = c.Old().Value(f, before)
 	}
 	if after.IsValid() {
-		change.After = c.one(f, after)
+		change.After = c.Value(f, after)
 	}
-	c.changes = append(c.changes, change)
+	c.Changes = append(c.Changes, change)
 }
 
 // lists adds the elements between the common beginning and the common end of two lists. A new last element has no position, because
 // others may add to the list while a person reads.
-func (c *comparison) lists(name string, f protoreflect.FieldDescriptor, before, after protoreflect.List) {
+func (c *Comparison) lists(name string, f protoreflect.FieldDescriptor, before, after protoreflect.List) {
 	first, b, a := 0, before.Len(), after.Len()
 	for first < min(b, a) && before.Get(first).Equal(after.Get(first)) {
 		first++
@@ -82,23 +84,23 @@ func (c *comparison) lists(name string, f protoreflect.FieldDescriptor, before, 
 	at := func(i int) string { return fmt.Sprintf("%s[%d]", name, i) }
 	if oldest := countDropped(before, after); oldest > 0 && first < min(b, a) {
 		for i := range oldest {
-			c.values(at(i), f, before.Get(i), protoreflect.Value{})
+			c.Values(at(i), f, before.Get(i), protoreflect.Value{})
 		}
 		for i := before.Len() - oldest; i < after.Len(); i++ {
-			c.values(name, f, protoreflect.Value{}, after.Get(i))
+			c.Values(name, f, protoreflect.Value{}, after.Get(i))
 		}
 		return
 	}
 	for i := first; i < max(b, a); i++ {
 		switch {
 		case i < min(b, a):
-			c.values(at(i), f, before.Get(i), after.Get(i))
+			c.Values(at(i), f, before.Get(i), after.Get(i))
 		case i < b:
-			c.values(at(i), f, before.Get(i), protoreflect.Value{})
+			c.Values(at(i), f, before.Get(i), protoreflect.Value{})
 		case b == before.Len():
-			c.values(name, f, protoreflect.Value{}, after.Get(i))
+			c.Values(name, f, protoreflect.Value{}, after.Get(i))
 		default:
-			c.values(at(i), f, protoreflect.Value{}, after.Get(i))
+			c.Values(at(i), f, protoreflect.Value{}, after.Get(i))
 		}
 	}
 }

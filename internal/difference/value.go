@@ -1,4 +1,4 @@
-package effect
+package difference
 
 import (
 	"cmp"
@@ -14,29 +14,35 @@ import (
 	"github.com/cajun-go/cajun/internal/column"
 )
 
-// hidden stands for the value of a field with debug_redact.
-const hidden = "(hidden)"
+// Hidden stands for the value of a field with debug_redact.
+const Hidden = "(hidden)"
 
-// writer writes the values of one actor as texts. Different values have different texts, except for hidden ones and the present time.
-type writer struct {
-	types column.Types
-	// clock is nil for values that were stored before.
-	clock *clock
-	// hides is true for people.
-	hides bool
-	// isIncomplete is set if a value has parts that this node does not know.
-	isIncomplete bool
+// Clock writes the times that derive from the present. Its methods return "" for other values.
+type Clock interface {
+	String(s string) string
+	Number(n int64, field string) string
 }
 
-// old returns the writer for the values before a change.
-func (w *writer) old() *writer { return &writer{types: w.types, hides: w.hides} }
+// Writer writes the values of one actor as texts. Different values have different texts, except for hidden ones and the present time.
+type Writer struct {
+	Types column.Types
+	// Clock is nil for values that were stored before.
+	Clock Clock
+	// Hides is true for people.
+	Hides bool
+	// IsIncomplete is set if a value has parts that this node does not know.
+	IsIncomplete bool
+}
+
+// Old returns the writer for the values before a change.
+func (w *Writer) Old() *Writer { return &Writer{Types: w.Types, Hides: w.Hides} }
 
 // field returns the value of a field, which may be a list or a map.
-func (w *writer) field(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
+func (w *Writer) field(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	var items []string
 	switch {
-	case column.IsHidden(f) && w.hides:
-		return hidden
+	case column.IsHidden(f) && w.Hides:
+		return Hidden
 	case f.IsList():
 		for i := range v.List().Len() {
 			items = append(items, w.nested(f, v.List().Get(i)))
@@ -51,9 +57,9 @@ func (w *writer) field(f protoreflect.FieldDescriptor, v protoreflect.Value) str
 	return w.nested(f, v)
 }
 
-// nested is one for a value inside of a message. Protobuf's JSON has large numbers and enums as strings.
-func (w *writer) nested(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
-	text := w.one(f, v)
+// nested is Value for a value inside of a message. Protobuf's JSON has large numbers and enums as strings.
+func (w *Writer) nested(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
+	text := w.Value(f, v)
 	switch v.Interface().(type) {
 	case int64, uint64, protoreflect.EnumNumber:
 		if !strings.HasPrefix(text, "now") || f.Enum() != nil {
@@ -63,18 +69,18 @@ func (w *writer) nested(f protoreflect.FieldDescriptor, v protoreflect.Value) st
 	return text
 }
 
-// one returns one value of a field.
-func (w *writer) one(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
+// Value returns one value of a field.
+func (w *Writer) Value(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	relative := ""
 	switch x := v.Interface().(type) {
 	case protoreflect.Message:
-		return w.message(x)
+		return w.Message(x)
 	case protoreflect.EnumNumber:
 		return column.Format(f, int64(x))
 	case []byte:
 		return `"` + base64.StdEncoding.EncodeToString(x) + `"`
 	case string:
-		return w.string(x)
+		return w.String(x)
 	case int64:
 		relative = w.number(f, x)
 	case uint64:
@@ -83,29 +89,31 @@ func (w *writer) one(f protoreflect.FieldDescriptor, v protoreflect.Value) strin
 	return cmp.Or(relative, v.String())
 }
 
-func (w *writer) string(s string) string {
-	if w.clock == nil {
+// String returns a string in quotes.
+func (w *Writer) String(s string) string {
+	if w.Clock == nil {
 		return strconv.Quote(s)
 	}
-	return cmp.Or(w.clock.string(s), strconv.Quote(s))
+	return cmp.Or(w.Clock.String(s), strconv.Quote(s))
 }
 
-func (w *writer) number(f protoreflect.FieldDescriptor, n int64) string {
-	if w.clock == nil {
+func (w *Writer) number(f protoreflect.FieldDescriptor, n int64) string {
+	if w.Clock == nil {
 		return ""
 	}
-	return w.clock.number(n, string(f.Name()))
+	return w.Clock.Number(n, string(f.Name()))
 }
 
-func (w *writer) message(m protoreflect.Message) string {
-	w.isIncomplete = w.isIncomplete || len(m.GetUnknown()) > 0
+// Message returns a whole message.
+func (w *Writer) Message(m protoreflect.Message) string {
+	w.IsIncomplete = w.IsIncomplete || len(m.GetUnknown()) > 0
 	get := func(n protoreflect.FieldNumber) protoreflect.Value { return m.Get(m.Descriptor().Fields().ByNumber(n)) }
 	switch m.Descriptor().FullName() {
 	case column.Timestamp:
-		return w.string(time.Unix(get(1).Int(), get(2).Int()).UTC().Format(time.RFC3339Nano))
+		return w.String(time.Unix(get(1).Int(), get(2).Int()).UTC().Format(time.RFC3339Nano))
 	case column.Duration:
 		if seconds := get(1).Int(); max(seconds, -seconds) < 1<<32 {
-			return `"` + shortDuration(time.Duration(seconds)*time.Second+time.Duration(get(2).Int())) + `"`
+			return `"` + ShortDuration(time.Duration(seconds)*time.Second+time.Duration(get(2).Int())) + `"`
 		}
 	case "google.protobuf.Any":
 		return w.packed(get(1).String(), get(2).Bytes())
@@ -118,18 +126,19 @@ func (w *writer) message(m protoreflect.Message) string {
 }
 
 // packed returns the content of an Any.
-func (w *writer) packed(url string, encoded []byte) string {
+func (w *Writer) packed(url string, encoded []byte) string {
 	content := "(unknown)"
-	if t, err := w.types.FindMessageByURL(url); err == nil {
-		if m := t.New(); decode(encoded, m) == nil {
-			content = w.message(m)
+	if t, err := w.Types.FindMessageByURL(url); err == nil {
+		if m := t.New(); Decode(encoded, m) == nil {
+			content = w.Message(m)
 		}
 	}
-	w.isIncomplete = w.isIncomplete || content == "(unknown)" && len(encoded) > 0
+	w.IsIncomplete = w.IsIncomplete || content == "(unknown)" && len(encoded) > 0
 	return `{"@type":` + strconv.Quote(url) + `,"value":` + content + "}"
 }
 
-func decode(encoded []byte, into protoreflect.Message) error {
+// Decode decodes a message, which may lack required fields.
+func Decode(encoded []byte, into protoreflect.Message) error {
 	return proto.UnmarshalOptions{AllowPartial: true}.Unmarshal(encoded, into.Interface())
 }
 
@@ -155,7 +164,13 @@ func sortedKeys(maps ...protoreflect.Map) (keys []protoreflect.MapKey) {
 	return slices.CompactFunc(keys, func(a, b protoreflect.MapKey) bool { return a.String() == b.String() })
 }
 
-// Show returns a message as people see it in an effect.
-func Show(m proto.Message, types column.Types) string {
-	return (&writer{types: types, hides: true}).message(m.ProtoReflect())
+// ShortDuration returns a duration without zeros at its end, such as 24h.
+func ShortDuration(d time.Duration) string {
+	text := d.String()
+	for _, end := range []string{"m0s", "h0m"} {
+		if strings.HasSuffix(text, end) {
+			text = text[:len(text)-2]
+		}
+	}
+	return text
 }
