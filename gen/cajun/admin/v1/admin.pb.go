@@ -1574,11 +1574,13 @@ func (x *ActorError) GetTime() *timestamppb.Timestamp {
 }
 
 type GetActorRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// The earlier_processes of a response. Then the response has only processes that have ended, and were started before those.
+	EarlierProcesses string `protobuf:"bytes,30,opt,name=earlier_processes,json=earlierProcesses,proto3" json:"earlier_processes,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *GetActorRequest) Reset() {
@@ -1625,6 +1627,13 @@ func (x *GetActorRequest) GetKey() string {
 	return ""
 }
 
+func (x *GetActorRequest) GetEarlierProcesses() string {
+	if x != nil {
+		return x.EarlierProcesses
+	}
+	return ""
+}
+
 type GetActorResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Actor *Actor                 `protobuf:"bytes,1,opt,name=actor,proto3" json:"actor,omitempty"`
@@ -1642,9 +1651,13 @@ type GetActorResponse struct {
 	// The latest calls, with the newest one first. The node remembers them for a short time.
 	RecentCalls []*RecentCall `protobuf:"bytes,9,rep,name=recent_calls,json=recentCalls,proto3" json:"recent_calls,omitempty"`
 	// The processes of the actor in the order of their starts. Those that have ended are first.
-	Processes     []*Process `protobuf:"bytes,20,rep,name=processes,proto3" json:"processes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Processes []*Process `protobuf:"bytes,20,rep,name=processes,proto3" json:"processes,omitempty"`
+	// The number of all dead letters. dead_letters has the first 1,024, and ListDeadLetters has all. Nodes before v0.4.0 do not set it.
+	DeadLetterCount uint64 `protobuf:"varint,30,opt,name=dead_letter_count,json=deadLetterCount,proto3" json:"dead_letter_count,omitempty"`
+	// A response has up to 100 processes that have ended. If there may be earlier ones, this is the token for the next request.
+	EarlierProcesses string `protobuf:"bytes,31,opt,name=earlier_processes,json=earlierProcesses,proto3" json:"earlier_processes,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *GetActorResponse) Reset() {
@@ -1745,6 +1758,20 @@ func (x *GetActorResponse) GetProcesses() []*Process {
 		return x.Processes
 	}
 	return nil
+}
+
+func (x *GetActorResponse) GetDeadLetterCount() uint64 {
+	if x != nil {
+		return x.DeadLetterCount
+	}
+	return 0
+}
+
+func (x *GetActorResponse) GetEarlierProcesses() string {
+	if x != nil {
+		return x.EarlierProcesses
+	}
+	return ""
 }
 
 // Process is a process of an actor.
@@ -2520,9 +2547,13 @@ type ListDeadLettersRequest struct {
 	// All kinds if empty.
 	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	// Only dead letters for this method.
-	Method        string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
-	PageSize      uint32 `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	Method    string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
+	PageSize  uint32 `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// Only the dead letters that this actor of the kind stores. Nodes before v0.4.0 ignore it.
+	Key string `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
+	// Asks for the total. That reads one entry for each actor with stored work.
+	Count         bool `protobuf:"varint,6,opt,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2585,10 +2616,26 @@ func (x *ListDeadLettersRequest) GetPageToken() string {
 	return ""
 }
 
+func (x *ListDeadLettersRequest) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *ListDeadLettersRequest) GetCount() bool {
+	if x != nil {
+		return x.Count
+	}
+	return false
+}
+
 type ListDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	DeadLetters   []*DeadLetter          `protobuf:"bytes,1,rep,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// The number of the dead letters on all pages and for all methods, if the request has count. Nodes before v0.4.0 do not set it.
+	Total         *uint64 `protobuf:"varint,3,opt,name=total,proto3,oneof" json:"total,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2635,6 +2682,13 @@ func (x *ListDeadLettersResponse) GetNextPageToken() string {
 		return x.NextPageToken
 	}
 	return ""
+}
+
+func (x *ListDeadLettersResponse) GetTotal() uint64 {
+	if x != nil && x.Total != nil {
+		return *x.Total
+	}
+	return 0
 }
 
 type ListFailingMessagesRequest struct {
@@ -3024,8 +3078,11 @@ func (x *DeadLetterSelection) GetMethod() string {
 }
 
 type ResendDeadLettersRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Selection     *DeadLetterSelection   `protobuf:"bytes,1,opt,name=selection,proto3" json:"selection,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Selection *DeadLetterSelection   `protobuf:"bytes,1,opt,name=selection,proto3" json:"selection,omitempty"`
+	// Lets the node answer after a few seconds, before it has changed all. The response then has a next_page_token for the next request.
+	InPages       bool   `protobuf:"varint,2,opt,name=in_pages,json=inPages,proto3" json:"in_pages,omitempty"`
+	PageToken     string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3067,9 +3124,24 @@ func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
 	return nil
 }
 
+func (x *ResendDeadLettersRequest) GetInPages() bool {
+	if x != nil {
+		return x.InPages
+	}
+	return false
+}
+
+func (x *ResendDeadLettersRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
 type ResendDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Resent        uint32                 `protobuf:"varint,1,opt,name=resent,proto3" json:"resent,omitempty"`
+	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3111,9 +3183,19 @@ func (x *ResendDeadLettersResponse) GetResent() uint32 {
 	return 0
 }
 
+func (x *ResendDeadLettersResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
 type DiscardDeadLettersRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Selection     *DeadLetterSelection   `protobuf:"bytes,1,opt,name=selection,proto3" json:"selection,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Selection *DeadLetterSelection   `protobuf:"bytes,1,opt,name=selection,proto3" json:"selection,omitempty"`
+	// Lets the node answer after a few seconds, before it has changed all. The response then has a next_page_token for the next request.
+	InPages       bool   `protobuf:"varint,2,opt,name=in_pages,json=inPages,proto3" json:"in_pages,omitempty"`
+	PageToken     string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3155,9 +3237,24 @@ func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
 	return nil
 }
 
+func (x *DiscardDeadLettersRequest) GetInPages() bool {
+	if x != nil {
+		return x.InPages
+	}
+	return false
+}
+
+func (x *DiscardDeadLettersRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
 type DiscardDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Discarded     uint32                 `protobuf:"varint,1,opt,name=discarded,proto3" json:"discarded,omitempty"`
+	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3197,6 +3294,13 @@ func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
 		return x.Discarded
 	}
 	return 0
+}
+
+func (x *DiscardDeadLettersResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
 }
 
 type PassivateActorRequest struct {
@@ -6019,10 +6123,11 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"ActorError\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x12\x17\n" +
 	"\x04text\x18\x02 \x01(\tB\x03\x80\x01\x01R\x04text\x12.\n" +
-	"\x04time\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\"<\n" +
+	"\x04time\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\"i\n" +
 	"\x0fGetActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
-	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\"\xfa\x03\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12+\n" +
+	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\xd3\x04\n" +
 	"\x10GetActorResponse\x12+\n" +
 	"\x05actor\x18\x01 \x01(\v2\x15.cajun.admin.v1.ActorR\x05actor\x12\"\n" +
 	"\n" +
@@ -6034,7 +6139,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fdead_letters\x18\a \x03(\v2\x1a.cajun.admin.v1.DeadLetterR\vdeadLetters\x12)\n" +
 	"\x10remembered_calls\x18\b \x01(\rR\x0frememberedCalls\x12=\n" +
 	"\frecent_calls\x18\t \x03(\v2\x1a.cajun.admin.v1.RecentCallR\vrecentCalls\x125\n" +
-	"\tprocesses\x18\x14 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\"\x8e\x05\n" +
+	"\tprocesses\x18\x14 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\x12*\n" +
+	"\x11dead_letter_count\x18\x1e \x01(\x04R\x0fdeadLetterCount\x12+\n" +
+	"\x11earlier_processes\x18\x1f \x01(\tR\x10earlierProcesses\"\x8e\x05\n" +
 	"\aProcess\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x124\n" +
 	"\astarted\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x126\n" +
@@ -6113,16 +6220,20 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05since\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12=\n" +
 	"\fnext_attempt\x18\n" +
 	" \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12%\n" +
-	"\x0emaybe_executed\x18\v \x01(\bR\rmaybeExecuted\"\x85\x01\n" +
+	"\x0emaybe_executed\x18\v \x01(\bR\rmaybeExecuted\"\xb2\x01\n" +
 	"\x16ListDeadLettersRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x1b\n" +
 	"\tpage_size\x18\x03 \x01(\rR\bpageSize\x12\"\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tB\x03\x80\x01\x01R\tpageToken\"\x85\x01\n" +
+	"page_token\x18\x04 \x01(\tB\x03\x80\x01\x01R\tpageToken\x12\x15\n" +
+	"\x03key\x18\x05 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x14\n" +
+	"\x05count\x18\x06 \x01(\bR\x05count\"\xaa\x01\n" +
 	"\x17ListDeadLettersResponse\x12=\n" +
 	"\fdead_letters\x18\x01 \x03(\v2\x1a.cajun.admin.v1.DeadLetterR\vdeadLetters\x12+\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\x1c\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\x12\x19\n" +
+	"\x05total\x18\x03 \x01(\x04H\x00R\x05total\x88\x01\x01B\b\n" +
+	"\x06_total\"\x1c\n" +
 	"\x1aListFailingMessagesRequest\"\xc1\x01\n" +
 	"\x1bListFailingMessagesResponse\x12;\n" +
 	"\bmessages\x18\x01 \x03(\v2\x1f.cajun.admin.v1.FailingMessagesR\bmessages\x12\x12\n" +
@@ -6153,15 +6264,23 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x0e\n" +
 	"\x02id\x18\x03 \x01(\x04R\x02id\x12\x16\n" +
-	"\x06method\x18\x04 \x01(\tR\x06method\"]\n" +
+	"\x06method\x18\x04 \x01(\tR\x06method\"\x9c\x01\n" +
 	"\x18ResendDeadLettersRequest\x12A\n" +
-	"\tselection\x18\x01 \x01(\v2#.cajun.admin.v1.DeadLetterSelectionR\tselection\"3\n" +
+	"\tselection\x18\x01 \x01(\v2#.cajun.admin.v1.DeadLetterSelectionR\tselection\x12\x19\n" +
+	"\bin_pages\x18\x02 \x01(\bR\ainPages\x12\"\n" +
+	"\n" +
+	"page_token\x18\x03 \x01(\tB\x03\x80\x01\x01R\tpageToken\"`\n" +
 	"\x19ResendDeadLettersResponse\x12\x16\n" +
-	"\x06resent\x18\x01 \x01(\rR\x06resent\"^\n" +
+	"\x06resent\x18\x01 \x01(\rR\x06resent\x12+\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\x9d\x01\n" +
 	"\x19DiscardDeadLettersRequest\x12A\n" +
-	"\tselection\x18\x01 \x01(\v2#.cajun.admin.v1.DeadLetterSelectionR\tselection\":\n" +
+	"\tselection\x18\x01 \x01(\v2#.cajun.admin.v1.DeadLetterSelectionR\tselection\x12\x19\n" +
+	"\bin_pages\x18\x02 \x01(\bR\ainPages\x12\"\n" +
+	"\n" +
+	"page_token\x18\x03 \x01(\tB\x03\x80\x01\x01R\tpageToken\"g\n" +
 	"\x1aDiscardDeadLettersResponse\x12\x1c\n" +
-	"\tdiscarded\x18\x01 \x01(\rR\tdiscarded\"B\n" +
+	"\tdiscarded\x18\x01 \x01(\rR\tdiscarded\x12+\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"B\n" +
 	"\x15PassivateActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\"<\n" +
@@ -6660,6 +6779,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 	if File_cajun_admin_v1_admin_proto != nil {
 		return
 	}
+	file_cajun_admin_v1_admin_proto_msgTypes[24].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[41].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[43].OneofWrappers = []any{}
 	type x struct{}
