@@ -1648,6 +1648,8 @@ type GetActorResponse struct {
 	DeadLetters []*DeadLetter    `protobuf:"bytes,7,rep,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	// The number of calls whose replies are stored for repeats.
 	RememberedCalls uint32 `protobuf:"varint,8,opt,name=remembered_calls,json=rememberedCalls,proto3" json:"remembered_calls,omitempty"`
+	// The actor has too many idempotency keys to count them, so remembered_calls is a lower bound.
+	MayRememberMore bool `protobuf:"varint,40,opt,name=may_remember_more,json=mayRememberMore,proto3" json:"may_remember_more,omitempty"`
 	// The latest calls, with the newest one first. The node remembers them for a short time.
 	RecentCalls []*RecentCall `protobuf:"bytes,9,rep,name=recent_calls,json=recentCalls,proto3" json:"recent_calls,omitempty"`
 	// The processes of the actor in the order of their starts. Those that have ended are first.
@@ -1744,6 +1746,13 @@ func (x *GetActorResponse) GetRememberedCalls() uint32 {
 		return x.RememberedCalls
 	}
 	return 0
+}
+
+func (x *GetActorResponse) GetMayRememberMore() bool {
+	if x != nil {
+		return x.MayRememberMore
+	}
+	return false
 }
 
 func (x *GetActorResponse) GetRecentCalls() []*RecentCall {
@@ -6127,7 +6136,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fGetActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12+\n" +
-	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\xd3\x04\n" +
+	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\xff\x04\n" +
 	"\x10GetActorResponse\x12+\n" +
 	"\x05actor\x18\x01 \x01(\v2\x15.cajun.admin.v1.ActorR\x05actor\x12\"\n" +
 	"\n" +
@@ -6137,7 +6146,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\breceived\x18\x05 \x03(\v2\x1d.cajun.admin.v1.StoredMessageR\breceived\x121\n" +
 	"\x04sent\x18\x06 \x03(\v2\x1d.cajun.admin.v1.StoredMessageR\x04sent\x12=\n" +
 	"\fdead_letters\x18\a \x03(\v2\x1a.cajun.admin.v1.DeadLetterR\vdeadLetters\x12)\n" +
-	"\x10remembered_calls\x18\b \x01(\rR\x0frememberedCalls\x12=\n" +
+	"\x10remembered_calls\x18\b \x01(\rR\x0frememberedCalls\x12*\n" +
+	"\x11may_remember_more\x18( \x01(\bR\x0fmayRememberMore\x12=\n" +
 	"\frecent_calls\x18\t \x03(\v2\x1a.cajun.admin.v1.RecentCallR\vrecentCalls\x125\n" +
 	"\tprocesses\x18\x14 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\x12*\n" +
 	"\x11dead_letter_count\x18\x1e \x01(\x04R\x0fdeadLetterCount\x12+\n" +
