@@ -200,10 +200,9 @@ func (t Tables) add(ctx context.Context, c *pgxpool.Conn) error {
 		return err
 	}
 	err := pgx.BeginTxFunc(ctx, c, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, patient+"; set local lock_timeout = '"+lockLimit+"'"); err != nil {
-			return err
-		}
-		if _, err := tx.Exec(ctx, "select pg_advisory_xact_lock($1)", int64(schemaLock)); err != nil {
+		// The wait for other migrations has no limit. Otherwise, a node that starts beside another one could miss the additions.
+		lock := fmt.Sprintf("%s; select pg_advisory_xact_lock(%d); set local lock_timeout = '%s'", patient, int64(schemaLock), lockLimit)
+		if _, err := tx.Exec(ctx, lock); err != nil {
 			return err
 		}
 		done, err := t.added(ctx, tx)

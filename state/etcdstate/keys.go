@@ -1,6 +1,8 @@
 package etcdstate
 
 import (
+	"crypto/sha256"
+	"encoding/base64"
 	"encoding/binary"
 	"fmt"
 	"strconv"
@@ -19,6 +21,7 @@ import (
 //	actors/<kind>/<shard>/<key>\0<name>  a row beside the record
 //	agendas/<kind>/<shard>/<key>         an actor's agenda, see encodeAgenda
 //	indexes/<kind>/<index>/<value>\0<key>\0<shard>  an entry of an index, without a value
+//	rows/<hash of the actor>/<collection>/<key>     a row of a collection
 //
 // The key of an agenda contains the shard's number with ten digits, so etcd lists agendas in the order of the numbers.
 //
@@ -48,6 +51,17 @@ func (k keyspace) actors(s state.Shard) string {
 
 // record returns the key of a's record. The key of a row is the record's key followed by the row's name.
 func (k keyspace) record(a state.Actor) string { return k.actors(a.Shard) + escape(a.Key) + terminator }
+
+// rows returns the common prefix of the keys of a collection's rows, or of state.RecordRows. It has a hash in the place of the
+// actor, because a commit repeats the prefix up to 720 times, and must fit into one request.
+func (k keyspace) rows(a state.Actor, collection uint64) string {
+	record := k.record(a)
+	if collection == state.RecordRows {
+		return record
+	}
+	hash := sha256.Sum256([]byte(record[len(k):]))
+	return fmt.Sprintf("%srows/%s/%016x/", string(k), base64.RawURLEncoding.EncodeToString(hash[:24]), collection)
+}
 
 // index returns the common prefix of the keys of an index's entries.
 func (k keyspace) index(kind, index string) string {

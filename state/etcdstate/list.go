@@ -14,6 +14,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/internal/loads"
 )
 
 const (
@@ -274,7 +275,7 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 }
 
 func (s *Store) scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	v := s.latest()
+	v, cut := s.latest(), loads.CutOf(ctx)
 	all := s.keys.actors(shard)
 	from, end := clientv3.GetPrefixRangeEnd(all+escape(after)+terminator), clientv3.GetPrefixRangeEnd(all)
 	var list []state.Stored
@@ -300,7 +301,8 @@ func (s *Store) scan(ctx context.Context, shard state.Shard, after string, limit
 		if size >= scanBytes && len(list) > 1 {
 			return slices.Delete(list, len(list)-1, len(list)), nil
 		}
-		from = string(found.Kvs[len(found.Kvs)-1].Key) + "\x00"
+		last := &list[len(list)-1]
+		from = all + escape(last.Key) + terminator + behindCut(last.Rows, cut)
 	}
 }
 

@@ -4,8 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun/state"
@@ -38,48 +41,131 @@ func (s *Store) Load(ctx context.Context, actor state.Actor, fence state.Fence) 
 }
 
 func (s *Store) loadOne(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
-	found, err := s.latest().read(ctx, s.loadOps(actor, 0)...)
-	if err != nil {
-		return state.Snapshot{}, fmt.Errorf("state: an actor of shard %s could not be loaded: %w", actor.Shard, err)
+	for {
+		l := &loads.Load{Actor: actor, Fence: fence}
+		switch err := s.latest().load(ctx, []*loads.Load{l}, 0); {
+		case errors.Is(err, rpctypes.ErrCompacted): // the revision was removed between two requests
+		case err != nil:
+			return state.Snapshot{}, fmt.Errorf("state: an actor of shard %s could not be loaded: %w", actor.Shard, err)
+		default:
+			return l.Snapshot, l.Err
+		}
 	}
-	return s.loaded(actor, fence, found)
 }
 
 func (s *Store) loadMany(ctx context.Context, all []*loads.Load) error {
-	ops := make([]clientv3.Op, 0, 2*len(all))
-	for _, l := range all {
-		ops = append(ops, s.loadOps(l.Actor, loadKeys)...)
-	}
-	found, err := s.latest().read(ctx, ops...)
-	if errors.Is(err, state.ErrTooLarge) {
+	err := s.latest().load(ctx, all, loadKeys)
+	if errors.Is(err, state.ErrTooLarge) || errors.Is(err, rpctypes.ErrCompacted) {
 		return loads.ErrAlone
 	}
 	if err != nil {
 		return fmt.Errorf("state: actors could not be loaded: %w", err)
 	}
+	return nil
+}
+
+// load sets the results of loads. An actor that needs more than limit keys of a range gets loads.ErrAlone. The limit 0 reads all keys.
+//
+// One request reads the fences and the first keys of the actors. Only actors with more keys need to know the state.FirstRows.
+func (v *view) load(ctx context.Context, all []*loads.Load, limit int64) error {
+	cut, first := loads.CutOf(ctx), limit
+	if cut.Limit > 0 && limit == 0 {
+		first = scanKeys
+	}
+	ops := make([]clientv3.Op, 0, 2*len(all))
+	for _, l := range all {
+		ops = append(ops, clientv3.OpGet(v.store.keys.fence(l.Actor.Shard)),
+			clientv3.OpGet(v.store.keys.record(l.Actor), clientv3.WithPrefix(), clientv3.WithLimit(first)))
+	}
+	found, err := v.read(ctx, ops...)
+	if err != nil {
+		return err
+	}
+	var later []laterRange
 	for i, l := range all {
-		l.Snapshot, l.Err = s.loaded(l.Actor, l.Fence, found[2*i:])
+		l.Snapshot, l.Err = state.Snapshot{}, nil
+		switch fence, keys := value(found[2*i]), found[2*i+1]; {
+		case string(fence) != encodeFence(l.Fence):
+			l.Err = fenced(l.Actor.Shard, fence)
+		case keys.More && cut.Limit == 0:
+			l.Err = loads.ErrAlone
+		default:
+			if v.addKeys(l, keys); keys.More {
+				later = append(later, v.laterRanges(l, cut, limit)...)
+			}
+		}
+	}
+	return v.loadLater(ctx, later)
+}
+
+func (v *view) addKeys(l *loads.Load, keys *pb.RangeResponse) {
+	skip := len(v.store.keys.record(l.Actor))
+	for _, kv := range keys.Kvs {
+		add(&l.Snapshot, string(kv.Key[skip:]), kv)
+	}
+}
+
+// laterRange is a range of an actor's rows behind those of the first request. isCut is true if the load needs only its beginning.
+type laterRange struct {
+	of    *loads.Load
+	read  clientv3.Op
+	isCut bool
+}
+
+// laterRanges returns what a load needs behind the rows that it has.
+func (v *view) laterRanges(l *loads.Load, cut loads.Cut, limit int64) (later []laterRange) {
+	record, rows := v.store.keys.record(l.Actor), l.Snapshot.Rows
+	for i := range len(cut.Bounds) - 1 {
+		from, end := record+max(string(cut.Bounds[i]), rows[len(rows)-1].Name+"\x00"), record+string(cut.Bounds[i+1])
+		if cut.Bounds[i+1] == nil {
+			end = clientv3.GetPrefixRangeEnd(record)
+		}
+		most, isCut := limit, i%2 == 1
+		if isCut {
+			most = int64(cut.Limit - rowsFrom(rows, cut.Bounds[i]))
+		}
+		if from < end && (most > 0 || !isCut) {
+			later = append(later, laterRange{l, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(most)), isCut})
+		}
+	}
+	return later
+}
+
+// rowsFrom returns the number of rows that are not before a name.
+func rowsFrom(rows []state.Row, name []byte) int {
+	before, _ := slices.BinarySearchFunc(rows, string(name), func(r state.Row, name string) int { return strings.Compare(r.Name, name) })
+	return len(rows) - before
+}
+
+func (v *view) loadLater(ctx context.Context, later []laterRange) error {
+	for part := range slices.Chunk(later, maxParts) {
+		ops := make([]clientv3.Op, len(part))
+		for i, r := range part {
+			ops[i] = r.read
+		}
+		found, err := v.read(ctx, ops...)
+		if err != nil {
+			return err
+		}
+		for i, r := range part {
+			if v.addKeys(r.of, found[i]); found[i].More && !r.isCut {
+				r.of.Err = loads.ErrAlone
+			}
+		}
 	}
 	return nil
 }
 
-// loadOps returns the two reads of a load: that of the fence, and that of the actor's first keys. The limit 0 reads all keys.
-func (s *Store) loadOps(actor state.Actor, limit int64) []clientv3.Op {
-	return []clientv3.Op{clientv3.OpGet(s.keys.fence(actor.Shard)),
-		clientv3.OpGet(s.keys.record(actor), clientv3.WithPrefix(), clientv3.WithLimit(limit))}
-}
-
-// loaded returns the result of a load. found begins with the responses to loadOps.
-func (s *Store) loaded(actor state.Actor, fence state.Fence, found []*pb.RangeResponse) (snap state.Snapshot, err error) {
-	if stored := value(found[0]); string(stored) != encodeFence(fence) {
-		return snap, fenced(actor.Shard, stored)
+// behindCut returns the name at which a scan continues behind the rows of an actor. It skips the rest of a prefix of which it has enough.
+func behindCut(rows []state.Row, cut loads.Cut) string {
+	if len(rows) == 0 {
+		return "\x00"
 	}
-	if found[1].More {
-		return snap, loads.ErrAlone
+	next := rows[len(rows)-1].Name + "\x00"
+	for i := 1; i < len(cut.Bounds)-1; i += 2 {
+		if rowsFrom(rows, cut.Bounds[i]) >= cut.Limit {
+			next = max(next, string(cut.Bounds[i+1]))
+		}
 	}
-	skip := len(s.keys.record(actor))
-	for _, kv := range found[1].Kvs {
-		add(&snap, string(kv.Key[skip:]), kv)
-	}
-	return snap, nil
+	return next
 }

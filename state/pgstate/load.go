@@ -22,13 +22,13 @@ const (
 	loadLinger = time.Second
 )
 
-// loadMany returns the rows of load_v4 for several actors. An actor fits if it has at most $4 bytes together with the actors before
+// loadMany returns the rows of load_v4 or load_v5 for several actors. An actor fits if it has at most $4 bytes together with the actors before
 // it. Of the others, only the fence is returned. The server knows the length of a large value without reading it.
 const loadMany = `
 select what, epoch::text, version, name, value, n, fits from (
   select l.*, a.n, sum(64 + coalesce(length(l.name), 0) + length(l.value)::bigint) over (order by a.n) <= $4::bigint as fits
   from unnest($1::bytea[], $2::bigint[], $3::bytea[]) with ordinality a (kind, shard, key, n),
-    lateral {schema}.load_v4(a.kind, a.shard, a.key) l
+    lateral {schema}.%s l
 ) found where fits or what = 0`
 
 // newLoads returns the queue of a store's loads. They use at most a quarter of the connections, because commits and seals must not
@@ -52,8 +52,8 @@ func (s *Store) loadOne(ctx context.Context, actor state.Actor, fence state.Fenc
 		_, err = pgx.ForEachRow(rows, row.columns(), func() error { found.add(row); return nil })
 		return found, err
 	}
-	found, err := query(ctx, s, nil, "an actor of shard "+actor.Shard.String()+" could not be loaded", scan,
-		s.sql.load, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
+	sql, args := s.withCut(ctx, s.sql.load, s.sql.loadCut, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
+	found, err := query(ctx, s, nil, "an actor of shard "+actor.Shard.String()+" could not be loaded", scan, sql, args...)
 	if err != nil {
 		return state.Snapshot{}, err
 	}
@@ -77,8 +77,8 @@ func (s *Store) loadMany(ctx context.Context, all []*loads.Load) error {
 		})
 		return found, err
 	}
-	found, err := query(ctx, s, nil, "actors could not be loaded", scan, s.sql.loadMany, actors.kinds, actors.shards, actors.keys,
-		int64(loadBytes))
+	sql, args := s.withCut(ctx, s.sql.loadMany, s.sql.loadManyCut, actors.kinds, actors.shards, actors.keys, int64(loadBytes))
+	found, err := query(ctx, s, nil, "actors could not be loaded", scan, sql, args...)
 	if pgclient.Code(err) != "" {
 		return loads.ErrAlone // the server works, and one actor may be the reason, such as one on a damaged page
 	}
@@ -86,6 +86,15 @@ func (s *Store) loadMany(ctx context.Context, all []*loads.Load) error {
 		all[i].Snapshot, all[i].Err = found[i].result(all[i].Actor.Shard, all[i].Fence)
 	}
 	return err
+}
+
+// withCut returns the statement whole, or the statement cut and its further arguments if ctx has state.FirstRows.
+func (s *Store) withCut(ctx context.Context, whole, cut string, args ...any) (string, []any) {
+	c := loads.CutOf(ctx)
+	if c.Limit == 0 || s.noCollections != nil {
+		return whole, args
+	}
+	return cut, append(args, c.Bounds, int64(c.Limit))
 }
 
 // loadedRow is a row of load_v4.

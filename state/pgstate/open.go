@@ -71,7 +71,10 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns},
 		slow: make(chan struct{}, max(1, cfg.MaxConns/4)), encoder: newEncoder(conns, cfg.MaxConns), hooks: hooksOf(cfg)}
 	s.loads = newLoads(s, cfg.MaxConns)
-	if err := tables(o.schema).Prepare(ctx, conns); err != nil {
+	if err = tables(o.schema).Prepare(ctx, conns); err == nil {
+		err = s.findCollections(ctx)
+	}
+	if err != nil {
 		return nil, errors.Join(fmt.Errorf("state: %w", err), s.Close())
 	}
 	return s, nil

@@ -64,6 +64,8 @@ type Store struct {
 	loads       *loads.Queue
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
+	// noCollections is the reason why the store cannot use addition 4, or nil. It does not change after Open.
+	noCollections error
 }
 
 var _ state.Store = (*Store)(nil)
@@ -130,8 +132,9 @@ func (s *Store) Upgrade(ctx context.Context, converted func(actors int)) error {
 // Scan implements state.Store with one statement, which sees the database at one moment. A page ends behind the actor
 // that reaches 4 MiB.
 func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
+	sql, args := s.withCut(ctx, s.sql.scan, s.sql.scanCut, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit), int64(scanBytes))
 	return query(ctx, s, state.CheckList(shard, limit), fmt.Sprintf("the actors of shard %s could not be listed", shard),
-		scanStored, s.sql.scan, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit), int64(scanBytes))
+		scanStored, sql, args...)
 }
 
 // Fences implements state.Store. It orders the shards by kind and number.

@@ -46,6 +46,7 @@ func TestConformance(t *testing.T) {
 				for _, sql := range []string{
 					"truncate {schema}.fences, {schema}.actors, {schema}.actor_rows, {schema}.agendas, {schema}.index_entries",
 					"delete from {schema}.meta where name not in ('version', 'additions')",
+					"delete from {schema}.collections", "delete from {schema}.collection_rows",
 				} {
 					if _, err := s.connections.Pool.Exec(deadline(t), inSchema(schema, sql)); err != nil {
 						t.Fatal(err)

@@ -18,6 +18,9 @@ declare
   total int := current_setting('spread.total');
   t text;
 begin
+  if to_regclass('cajun.collection_rows') is not null then
+    delete from cajun.collection_rows where owner in (select id from cajun.collections where shard % total <> place - 1);
+  end if;
   for t in select table_name from information_schema.columns where table_schema = 'cajun' and column_name = 'shard' loop
     execute format('delete from cajun.%I where shard %% %s <> %s', t, total, place - 1);
   end loop;

@@ -12,7 +12,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Run checks the whole contract of state.Store. open returns a new, empty store for each subtest, and Run closes it.
+// Run checks the whole contract of state.Store, and that of state.RowStore if the store has collections.
+// open returns a new, empty store for each subtest, and Run closes it.
 func Run(t *testing.T, open func(t testing.TB) state.Store) {
 	tests := []struct {
 		name string
@@ -81,6 +82,20 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"ScanLargeActors", testScanLarge},
 		{"Fences", testFences},
 		{"ScanReadsOneMoment", testScanMoment},
+
+		{"RowsNeedFence", withRows(testRowsFence)},
+		{"RowsInvalid", withRows(testRowsInvalid)},
+		{"RowsCopy", withRows(testRowsCopy)},
+		{"RowsOfManySpans", withRows(testRowsManySpans)},
+		{"RowsEndAtPageBytes", withRows(testRowsBytes)},
+		{"RowsSeeEarlierCommits", withRows(testRowsFresh)},
+		{"RowsAfterClose", withRows(testRowsClose)},
+		{"CollectionsAreApart", withRows(testCollectionsApart)},
+		{"CollectionsAreAtomic", withRows(testCollectionsAtomic)},
+		{"CollectionsInvalid", withRows(testCollectionsInvalid)},
+		{"CollectionLimits", withRows(testCollectionLimits)},
+		{"CollectionModel", withRows(testCollectionModel)},
+		{"FirstRows", testFirstRows},
 
 		{"Claims", testClaims},
 		{"Statements", testStatements},

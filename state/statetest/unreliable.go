@@ -83,15 +83,19 @@ func Random(seed uint64, rate float64) Plan {
 //
 // Its methods are safe for concurrent use.
 type Unreliable struct {
-	// Store is the wrapped store. Calls that do not write go to it without faults.
+	// Store is the wrapped store. Calls that do not write go to it without faults, except for Rows, see SetReadPlan.
 	state.Store
 
-	mu   sync.Mutex
-	plan Plan
-	late []lateWrite
+	mu       sync.Mutex
+	plan     Plan
+	late     []lateWrite
+	readPlan ReadPlan
 }
 
-var _ state.Store = (*Unreliable)(nil)
+var (
+	_ state.Store    = (*Unreliable)(nil)
+	_ state.RowStore = (*Unreliable)(nil)
+)
 
 type lateWrite struct {
 	ctx context.Context
@@ -113,6 +117,47 @@ func (u *Unreliable) SetPlan(plan Plan) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.plan = plan
+}
+
+// ErrReadLost is an error that a ReadPlan can return.
+var ErrReadLost = errors.New("statetest: injected fault: the read was lost")
+
+// A ReadPlan runs twice for each call of Rows: before the store reads, and with isAnswer after it has read. It delays the request
+// or the answer by waiting, and loses it by returning an error, which Rows then returns. Its calls can be concurrent.
+type ReadPlan func(ctx context.Context, q state.RowQuery, isAnswer bool) error
+
+// SetReadPlan sets the plan for later calls of Rows. With nil, they have no faults.
+func (u *Unreliable) SetReadPlan(plan ReadPlan) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	u.readPlan = plan
+}
+
+// Limits implements state.Store. Unreliable has collections only if the wrapped store has them.
+func (u *Unreliable) Limits() state.Limits {
+	l := u.Store.Limits()
+	if !state.HasCollections(u.Store) {
+		l.CollectionRows = 0
+	}
+	return l
+}
+
+// Rows implements state.RowStore according to the read plan.
+func (u *Unreliable) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	u.mu.Lock()
+	plan := u.readPlan
+	u.mu.Unlock()
+	if plan == nil {
+		return state.RowsOf(ctx, u.Store, q)
+	}
+	if err := plan(ctx, q, false); err != nil {
+		return state.RowPage{}, err
+	}
+	page, err := state.RowsOf(ctx, u.Store, q)
+	if lost := plan(ctx, q, true); lost != nil {
+		return state.RowPage{}, lost
+	}
+	return page, err
 }
 
 // Pending returns the number of late writes that have not run yet.
@@ -186,9 +231,10 @@ func (w Write) clone() Write {
 	for i := range w.Commits {
 		c := &w.Commits[i]
 		c.Record = bytes.Clone(c.Record)
-		c.Put = slices.Clone(c.Put)
-		for j := range c.Put {
-			c.Put[j].Value = bytes.Clone(c.Put[j].Value)
+		c.Put, c.Collections = cloneRows(c.Put), slices.Clone(c.Collections)
+		for j := range c.Collections {
+			of := &c.Collections[j]
+			of.Put, of.Delete, of.Purge, of.Gaps = cloneRows(of.Put), slices.Clone(of.Delete), slices.Clone(of.Purge), slices.Clone(of.Gaps)
 		}
 		c.Delete, c.DeletePrefixes = slices.Clone(c.Delete), slices.Clone(c.DeletePrefixes)
 		c.PutIndex, c.DeleteIndex = slices.Clone(c.PutIndex), slices.Clone(c.DeleteIndex)
@@ -198,4 +244,12 @@ func (w Write) clone() Write {
 		}
 	}
 	return w
+}
+
+func cloneRows(rows []state.Row) []state.Row {
+	rows = slices.Clone(rows)
+	for i := range rows {
+		rows[i].Value = bytes.Clone(rows[i].Value)
+	}
+	return rows
 }

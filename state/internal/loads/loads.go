@@ -33,6 +33,7 @@ type Config struct {
 	// Linger is how long a request goes on when nobody waits for it. It is for stores whose cancelled requests cost a connection.
 	Linger time.Duration
 	// One sends the request for one load, and Many that for several. An error of Many is the result of all its loads.
+	// All loads of a request have the state.FirstRows of its context.
 	One  func(context.Context, state.Actor, state.Fence) (state.Snapshot, error)
 	Many func(context.Context, []*Load) error
 }
@@ -136,10 +137,13 @@ func (q *Queue) take() *request {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	var all []*waiter
-	for q.waiting.Len() > 0 && len(all) < q.config.Actors {
-		w := q.waiting.Front().Value.(*waiter)
+	for next := q.waiting.Front(); next != nil && len(all) < q.config.Actors; {
+		w := next.Value.(*waiter)
 		if len(all) > 0 && (w.alone || all[0].alone) {
 			break
+		}
+		if next = next.Next(); len(all) > 0 && !haveSameCut(all[0].ctx, w.ctx) {
+			continue
 		}
 		q.waiting.Remove(w.place)
 		if w.place = nil; w.ctx.Err() == nil {
