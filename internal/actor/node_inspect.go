@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
@@ -180,6 +181,24 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 		return found, rpc.Unreadable(err)
 	}
 	return found, nil
+}
+
+// Headers reads the stored headers of the collections of an actor whose shard this node serves. It does not activate the actor.
+func (in Inspector) Headers(ctx context.Context, id state.Actor) (collection.Headers, *rpc.Failure) {
+	s := in.served(id.Shard)
+	if s == nil {
+		return nil, in.notOwner(id.Shard.Kind, id.Shard.Number)
+	}
+	if len(s.kind.collections) == 0 {
+		return nil, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
+	defer cancel()
+	stored, err := s.stored.Load(ctx, id.Key)
+	if err != nil {
+		return nil, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
+	}
+	return stored.Headers(), nil
 }
 
 // Notice tells operators about an actor, or about all actors of the node.

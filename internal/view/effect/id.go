@@ -99,7 +99,7 @@ func (i id) approves(key secret, call []byte, whole *effectv1.Effect) bool {
 	return hmac.Equal(i.signature[:], i.signed(key, call, whole)) && time.Now().Unix() <= int64(binary.BigEndian.Uint64(i.expires[:]))
 }
 
-// Cipher returns the cipher for requests that are stored until their approval. They may have hidden fields.
+// Cipher returns the cipher for requests that are stored until their approval, and for page tokens. Both may have hidden fields.
 func (r *Runner) Cipher(ctx context.Context) (cipher.AEAD, error) {
 	s, err := r.loadSecret(ctx)
 	if err != nil {

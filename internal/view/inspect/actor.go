@@ -29,6 +29,7 @@ func (l *Local) getActor(ctx context.Context, r *adminv1.GetActorRequest) (*admi
 	reply.Actor.InMemory = found.InMemory
 	if found.Stored != nil {
 		addStored(reply, found.Stored)
+		reply.Collections = describeCollections(l.Actors.Kinds[id.Shard.Kind].Collections(), found.Stored.Headers())
 		reply.Processes = describeProcesses(found, l.Actors.Clock.Now())
 	}
 	for _, c := range l.Actors.Calls(id) {

@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"context"
+	"crypto/cipher"
 	"errors"
 	"maps"
 	"runtime"
@@ -59,6 +60,8 @@ type Config struct {
 	Events        *Events
 	// State lists stored actors. It is nil without a state store.
 	State state.Store
+	// Cipher returns a cipher whose key all nodes have.
+	Cipher func(context.Context) (cipher.AEAD, error)
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
 	// Drain hands over all actors of the node and stops it.
@@ -131,6 +134,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return l.listActors(r), nil
 	case *adminv1.GetActorRequest:
 		return l.getActor(ctx, r)
+	case *adminv1.ReadRowsRequest:
+		return l.readRows(ctx, r)
 	case *adminv1.PassivateActorRequest:
 		id, fail := l.actorID(r.GetKind(), r.GetKey())
 		if fail != nil {

@@ -11,14 +11,21 @@ import (
 //
 // Unless isExact, the texts are made safe for spreadsheets.
 func toCSV(columns []field, rows []row, isExact bool) string {
+	names := make([]string, len(columns))
+	for i, c := range columns {
+		names[i] = c.name
+	}
+	return strings.Join(names, ",") + "\n" + csvLines(columns, rows, isExact)
+}
+
+// csvLines is toCSV without the line of headers.
+func csvLines(columns []field, rows []row, isExact bool) string {
 	safe := forSpreadsheets()
 	var b strings.Builder
-	var line []string
-	isNumber := make([]bool, len(columns))
+	line, isNumber := make([]string, len(columns)), make([]bool, len(columns))
 	for i, c := range columns {
-		line, isNumber[i] = append(line, c.name), c.isNumber()
+		isNumber[i] = c.isNumber()
 	}
-	b.WriteString(strings.Join(line, ",") + "\n")
 	for _, row := range rows {
 		for i, cell := range row.GetCells() {
 			if !isExact && !isNumber[i] {

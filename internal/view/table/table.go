@@ -1,5 +1,5 @@
 // Package table shows the stored states of a kind to operators as rows, which it filters and sorts. It works with every
-// state store.
+// state store. It also shows the collections of an actor, page by page.
 package table
 
 import (

@@ -82,7 +82,8 @@ func (Task_Type) EnumDescriptor() ([]byte, []int) {
 }
 
 // Effect is what a transaction changes. Values are texts like JSON. The present time is "now", and a time that is derived from
-// it is like "now+15m". The value of a field with debug_redact is "(hidden)".
+// it is like "now+15m". The value of a field with debug_redact is "(hidden)". The number of the first row that is appended
+// to a log is "next", and that of the second one "next+1".
 type Effect struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Sorted by kind and key.
@@ -176,9 +177,11 @@ type Actor struct {
 	Changes   []*Change `protobuf:"bytes,5,rep,name=changes,proto3" json:"changes,omitempty"`
 	Tasks     []*Task   `protobuf:"bytes,6,rep,name=tasks,proto3" json:"tasks,omitempty"`
 	// The actor sends events to the readers of its streams.
-	Publishes     bool `protobuf:"varint,7,opt,name=publishes,proto3" json:"publishes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Publishes bool `protobuf:"varint,7,opt,name=publishes,proto3" json:"publishes,omitempty"`
+	// The number of changes of rows that are left out, because the effect is too large. Then it has a refusal.
+	OmittedChanges uint32 `protobuf:"varint,8,opt,name=omitted_changes,json=omittedChanges,proto3" json:"omitted_changes,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Actor) Reset() {
@@ -260,11 +263,18 @@ func (x *Actor) GetPublishes() bool {
 	return false
 }
 
-// Change is the change of a field of the state. An element that is added to a list or a map has no value before, and one that is
-// removed has none after.
+func (x *Actor) GetOmittedChanges() uint32 {
+	if x != nil {
+		return x.OmittedChanges
+	}
+	return 0
+}
+
+// Change is the change of a field of the state, or of a row. An element that is added to a list, a map or a collection has no value
+// before, and one that is removed has none after. A deleted range of rows has the value "(all rows)" before.
 type Change struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Such as cents, address.city or items["lamp"].
+	// Such as cents, address.city, items["lamp"], messages[999].text or messages[up to 500].
 	Field         string `protobuf:"bytes,1,opt,name=field,proto3" json:"field,omitempty"`
 	Before        string `protobuf:"bytes,2,opt,name=before,proto3" json:"before,omitempty"`
 	After         string `protobuf:"bytes,3,opt,name=after,proto3" json:"after,omitempty"`
@@ -445,7 +455,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\arefusal\x18\x03 \x01(\tR\arefusal\x12\x12\n" +
 	"\x04text\x18\x04 \x01(\tR\x04text\x12\x1d\n" +
 	"\n" +
-	"is_unknown\x18\x05 \x01(\bR\tisUnknown\"\xe7\x01\n" +
+	"is_unknown\x18\x05 \x01(\bR\tisUnknown\"\x90\x02\n" +
 	"\x05Actor\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x1b\n" +
@@ -454,7 +464,8 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"is_deleted\x18\x04 \x01(\bR\tisDeleted\x121\n" +
 	"\achanges\x18\x05 \x03(\v2\x17.cajun.effect.v1.ChangeR\achanges\x12+\n" +
 	"\x05tasks\x18\x06 \x03(\v2\x15.cajun.effect.v1.TaskR\x05tasks\x12\x1c\n" +
-	"\tpublishes\x18\a \x01(\bR\tpublishes\"L\n" +
+	"\tpublishes\x18\a \x01(\bR\tpublishes\x12'\n" +
+	"\x0fomitted_changes\x18\b \x01(\rR\x0eomittedChanges\"L\n" +
 	"\x06Change\x12\x14\n" +
 	"\x05field\x18\x01 \x01(\tR\x05field\x12\x16\n" +
 	"\x06before\x18\x02 \x01(\tR\x06before\x12\x14\n" +

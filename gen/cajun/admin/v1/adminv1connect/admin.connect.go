@@ -33,6 +33,8 @@ const (
 	AdminServiceReadTableProcedure = "/cajun.admin.v1.AdminService/ReadTable"
 	// AdminServiceGetActorProcedure is the procedure name of the AdminService's GetActor RPC.
 	AdminServiceGetActorProcedure = "/cajun.admin.v1.AdminService/GetActor"
+	// AdminServiceReadRowsProcedure is the procedure name of the AdminService's ReadRows RPC.
+	AdminServiceReadRowsProcedure = "/cajun.admin.v1.AdminService/ReadRows"
 	// AdminServiceListTimersProcedure is the procedure name of the AdminService's ListTimers RPC.
 	AdminServiceListTimersProcedure = "/cajun.admin.v1.AdminService/ListTimers"
 	// AdminServiceListDeadLettersProcedure is the procedure name of the AdminService's ListDeadLetters
@@ -115,6 +117,14 @@ var (
 			StreamType:       connect.StreamTypeUnary,
 			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("GetActor"),
 			Procedure:        AdminServiceGetActorProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	adminServiceReadRowsSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ReadRows"),
+			Procedure:        AdminServiceReadRowsProcedure,
 			IdempotencyLevel: connect.IdempotencyNoSideEffects,
 		}
 	})
@@ -287,6 +297,9 @@ type AdminServiceClient interface {
 	ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error)
 	// GetActor returns everything about one actor. The actor need not be in memory, and GetActor does not activate it.
 	GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error)
+	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
+	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
+	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
 	ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error)
 	// ListDeadLetters returns stored messages whose handlers have failed again and again.
@@ -305,7 +318,7 @@ type AdminServiceClient interface {
 	// ResetStateSchemas forgets how programs have declared the state of a kind. Then a program can start whose declarations
 	// cannot read the stored states.
 	ResetStateSchemas(context.Context, *v1.ResetStateSchemasRequest) (*v1.ResetStateSchemasResponse, error)
-	// DeleteActor deletes the state, the timers and the dead letters of an actor, after the call that runs. The next call
+	// DeleteActor deletes the state, the rows, the timers and the dead letters of an actor, after the call that runs. The next call
 	// finds an actor with an empty state.
 	DeleteActor(context.Context, *v1.DeleteActorRequest) (*v1.DeleteActorResponse, error)
 	// DrainNode tells a node to hand over its actors and to stop. It returns when the node has begun.
@@ -374,6 +387,9 @@ type AdminServiceHandler interface {
 	ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error)
 	// GetActor returns everything about one actor. The actor need not be in memory, and GetActor does not activate it.
 	GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error)
+	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
+	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
+	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
 	ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error)
 	// ListDeadLetters returns stored messages whose handlers have failed again and again.
@@ -392,7 +408,7 @@ type AdminServiceHandler interface {
 	// ResetStateSchemas forgets how programs have declared the state of a kind. Then a program can start whose declarations
 	// cannot read the stored states.
 	ResetStateSchemas(context.Context, *v1.ResetStateSchemasRequest) (*v1.ResetStateSchemasResponse, error)
-	// DeleteActor deletes the state, the timers and the dead letters of an actor, after the call that runs. The next call
+	// DeleteActor deletes the state, the rows, the timers and the dead letters of an actor, after the call that runs. The next call
 	// finds an actor with an empty state.
 	DeleteActor(context.Context, *v1.DeleteActorRequest) (*v1.DeleteActorResponse, error)
 	// DrainNode tells a node to hand over its actors and to stop. It returns when the node has begun.
@@ -433,6 +449,7 @@ func RegisterAdminServiceHandler(server *connect.Server, svc AdminServiceHandler
 		connect.Method{Spec: adminServiceListActorsSpec(), Handler: adapter.listActors},
 		connect.Method{Spec: adminServiceReadTableSpec(), Handler: adapter.readTable},
 		connect.Method{Spec: adminServiceGetActorSpec(), Handler: adapter.getActor},
+		connect.Method{Spec: adminServiceReadRowsSpec(), Handler: adapter.readRows},
 		connect.Method{Spec: adminServiceListTimersSpec(), Handler: adapter.listTimers},
 		connect.Method{Spec: adminServiceListDeadLettersSpec(), Handler: adapter.listDeadLetters},
 		connect.Method{Spec: adminServiceListFailingMessagesSpec(), Handler: adapter.listFailingMessages},
@@ -489,6 +506,10 @@ func (UnimplementedAdminServiceHandler) ReadTable(context.Context, *v1.ReadTable
 
 func (UnimplementedAdminServiceHandler) GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.GetActor is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ReadRows is not implemented")
 }
 
 func (UnimplementedAdminServiceHandler) ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error) {
@@ -606,6 +627,14 @@ func (c *adminServiceClient) ReadTable(ctx context.Context, req *v1.ReadTableReq
 func (c *adminServiceClient) GetActor(ctx context.Context, req *v1.GetActorRequest) (*v1.GetActorResponse, error) {
 	var res v1.GetActorResponse
 	if err := c.client.CallUnary(ctx, adminServiceGetActorSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) ReadRows(ctx context.Context, req *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
+	var res v1.ReadRowsResponse
+	if err := c.client.CallUnary(ctx, adminServiceReadRowsSpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -823,6 +852,18 @@ func (h adminServiceHandler) getActor(ctx context.Context, _ connect.Spec, strea
 		return err
 	}
 	res, err := h.svc.GetActor(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) readRows(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ReadRowsRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ReadRows(ctx, &req)
 	if err != nil {
 		return err
 	}
