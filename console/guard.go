@@ -9,7 +9,9 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 )
 
@@ -47,7 +49,7 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 			s.node.Runtime().Announce(event) // before the change, which may stop this node
 		}
 	}
-	err := next(ctx, spec, g)
+	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, g) // for the histories of actors
 	if err != nil {
 		log.Warn("the change of an operator failed", "error", err)
 	}

@@ -36,6 +36,8 @@
 // A handler uses the collections of its actor through Collection (turn_rows.go). Their changes are effects of the turn, like its
 // messages. durable.keepUpRows removes deleted and old rows in the background (task_rows.go).
 //
+// The history of an actor is a collection, too. durable.recordTurn adds its entry after the handler (turn_history.go).
+//
 // # A message
 //
 //  1. Turn.Store adds it to the commit of its sender (task_send.go).

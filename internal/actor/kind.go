@@ -40,6 +40,9 @@ type Hosted struct {
 	index    journal.Index        // nil for kinds without state
 	// collections is empty for kinds without collections.
 	collections collection.Specs
+	// history is among them, or nil. stateType is nil for kinds without state.
+	history   *rowspec.Spec
+	stateType protoreflect.MessageType
 	// aliases inspects the instances. It is nil for kinds without state.
 	aliases func() *alias.Finder
 	// rehearsal is nil unless a test runs the handlers twice.

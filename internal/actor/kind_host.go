@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
 
@@ -149,6 +150,7 @@ func NewHosted(host Host, identity string) *Hosted {
 		for _, s := range specs {
 			k.collections[s.Number] = s
 		}
+		k.history, k.stateType = k.collections[rowspec.HistoryNumber], state()
 		k.canNest = sync.OnceValue(func() bool {
 			return isRecursive(state().Descriptor(), make(map[protoreflect.FullName]bool))
 		})

@@ -127,10 +127,12 @@ func (a *activation) keepUp() {
 	case lifetime == journal.Outdated:
 		a.stageUpdate(outbox.Update{Changes: old})
 	case lifetime == journal.Removable:
-		a.removeStored()
+		if !d.dropHistory() {
+			a.removeStored()
+		}
 	case lifetime == journal.Expired && !a.isUsed():
 		a.expire()
-	case lifetime == journal.Lives && d.hasState():
+	case lifetime == journal.Lives && (d.hasState() || d.keepsValues()):
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()
 		d.journal.ReplaceAgenda()
@@ -154,6 +156,9 @@ func (a *activation) isUsed() bool {
 // kept it.
 func (a *activation) expire() {
 	turn, after := journal.Delta{Rows: a.durable.dropRows()}, a.whenStored(nil)
+	if a.durable.recordExpiry(&turn) != nil {
+		return // the actor stays due
+	}
 	if turn.Rows != nil {
 		after = a.whenStored(a.wakeBackground)
 	}

@@ -39,9 +39,11 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	}
 	turn.Changes = changes
 	if c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess() {
-		turn.Reply.Payload = foundReply(len(changes) > 0)
+		if turn.Reply.Payload = foundReply(len(changes) > 0); len(changes) > 0 {
+			fail = d.recordRequest(&turn, c)
+		}
 	}
-	if fail := d.checkSize(turn); fail != nil {
+	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
 		if after != nil {
 			after(storedtask.ErrNotHandedOver)
 		}
@@ -62,8 +64,9 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	e := &effects{deletion: deletion{wanted: true}}
 	d.clearActor(&turn, &e.deletion)
-	turn.Reply.Payload = foundReply(d.hasStoredState() || turn.Clear || turn.Rows != nil)
-	if fail := d.checkSize(turn); fail != nil {
+	turn.Reply.Payload = foundReply(d.hasStoredState() || turn.Clear || turn.Rows != nil || d.keepsValues())
+	fail := d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
+	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
 		return rpc.Failed(fail)
 	}
 	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)

@@ -31,7 +31,8 @@ func (d *durable) keepUpRows() (next int64) {
 		return now + int64(recoveryBackoff.Longest)
 	}
 	rest.Store(math.MaxInt64)
-	d.stageDelta(journal.Delta{State: d.base, Rows: changes, UseReserve: true, Unused: true}, func(err error) {
+	// Not d.base, because a read may have activated a deleted actor. The state from its constructor would create it again.
+	d.stageDelta(journal.Delta{State: d.latestState(), Rows: changes, UseReserve: true, Unused: true}, func(err error) {
 		rest.Store(n.Clock.Now() + int64(time.Since(began)))
 		a.whenStored(a.wakeBackground)(err)
 	})

@@ -111,9 +111,9 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 	if !changes && !publishes && !isAwaited && (!c.isShown() || len(e.shown) == 0) {
 		return c.readParts(), nil
 	}
-	l, part, err := d.lockWith(c.transaction.Info, c.transaction.Place, delta, e, d.afterTurn(c, delta, e, true))
-	if err != nil {
-		return nil, notCommitted(err)
+	l, part, fail := d.lockWith(c.transaction.Info, c.transaction.Place, delta, e, d.afterTurn(c, delta, e, true))
+	if fail != nil {
+		return nil, fail
 	}
 	if c.isShown() {
 		part.Shown = c.describeWrite(l, publishes)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -137,13 +138,17 @@ func (a *activation) lockFor(info transaction.Info, place transaction.Place) *ac
 // lockWith locks the actor for a transaction that makes this change, and returns its part. after is for the result of the
 // commit.
 func (d *durable) lockWith(info transaction.Info, place transaction.Place, delta journal.Delta, e *effects, after func(error)) (
-	*actorLock, transaction.Part, error,
+	*actorLock, transaction.Part, *rpc.Failure,
 ) {
+	after, fail := d.recordOther(&delta, after)
+	if fail != nil {
+		return nil, transaction.Part{}, fail
+	}
 	d.participant.Lock()
 	p, err := d.journal.Prepare(delta)
 	d.participant.Unlock()
 	if err != nil {
-		return nil, transaction.Part{}, err
+		return nil, transaction.Part{}, notCommitted(err)
 	}
 	l, id := d.activation.lockFor(info, place), transaction.CommitID(p.ID)
 	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, of: d, effect: e, state: delta.State, after: after})

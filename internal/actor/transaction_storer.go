@@ -123,9 +123,9 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	if unstorable != nil {
 		return undo(s.retryWithoutStorer(unstorable.Message))
 	}
-	l, own, err := d.lockWith(s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
-	if err != nil {
-		return undo(s.retryWithoutStorer(err.Error()))
+	l, own, fail := d.lockWith(s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
+	if fail != nil {
+		return undo(s.retryWithoutStorer(fail.Message))
 	}
 	d.participant.Lock()
 	s.isStaged, s.root.running = true, nil

@@ -53,6 +53,10 @@ func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts [
 	reply *group.HeldReply) *rpc.Failure {
 	a := d.activation
 	a.shard.node.workers.Yield(a) // the hand-over may wait for the state store
+	after, fail := d.recordOther(&t, after)
+	if fail != nil {
+		return notHandedOver(fail, after)
+	}
 	var shared group.Joiner
 	var called []group.Called
 	if s != nil {
@@ -63,10 +67,7 @@ func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts [
 		if s != nil {
 			fail = retryTransaction("%v", err)
 		}
-		if after != nil {
-			after(fmt.Errorf("%w: %s", storedtask.ErrNotHandedOver, fail.Message))
-		}
-		return fail
+		return notHandedOver(fail, after)
 	}
 	if len(t.Changes) > 0 || t.Clear {
 		d.participant.Lock()
@@ -74,6 +75,14 @@ func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts [
 		d.participant.Unlock()
 	}
 	return nil
+}
+
+// notHandedOver returns a failure, and tells it to after, which may be nil.
+func notHandedOver(fail *rpc.Failure, after func(error)) *rpc.Failure {
+	if after != nil {
+		after(fmt.Errorf("%w: %s", storedtask.ErrNotHandedOver, fail.Message))
+	}
+	return fail
 }
 
 // Go implements group.Owner. A drain waits for the flight.

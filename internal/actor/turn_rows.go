@@ -100,6 +100,7 @@ func (c Collection) check(t *Turn, writes bool) *rpc.Failure {
 func (e *effects) collections() *collection.Turn {
 	if e.rows == nil {
 		e.rows = e.durable.beginRows()
+		e.rows.Reserve(e.durable.entriesOfTurn())
 	}
 	return e.rows
 }

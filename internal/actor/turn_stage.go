@@ -167,9 +167,13 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 	}
 	if c.isRemembered() {
 		c.addReply(&delta, r)
-		return delta, true, nil
 	}
-	return delta, changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(), nil
+	if changes || deletes || delta.Rows != nil {
+		if unstorable = d.recordTurn(&delta, c, e, deletes); unstorable != nil {
+			return delta, false, unstorable
+		}
+	}
+	return delta, c.isRemembered() || changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(), nil
 }
 
 // stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must

@@ -92,7 +92,7 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the call was not made, because the request is invalid: %v; write it like %s", err,
 			template(c.Method.Descriptor().Input(), c.Method.KeyField(), nil)).Err()
 	}
-	c.Key, c.Approved, c.IsUnasked, c.Principal = r.GetKey(), r.GetEffectId(), r.GetAnyEffect(), "operator:"+a.Operator(ctx)
+	c.Key, c.Approved, c.IsUnasked, c.Principal = r.GetKey(), r.GetEffectId(), r.GetAnyEffect(), rpc.OperatorPrincipal(a.Operator(ctx))
 	c.IsOperator, c.Headers = true, map[string]string{rpc.PrincipalHeader: c.Principal}
 	result, err := a.Node.Runtime().Effects().Try(ctx, c)
 	if err != nil {
@@ -182,6 +182,8 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 	if err != nil {
 		return nil, err
 	}
+	ctx = cajun.WithPrincipal(ctx, c.Principal) // and not the operator, also if the call has none
+	ctx = cajun.WithHeader(ctx, rpc.ApproverHeader, rpc.OperatorPrincipal(asked.GetDecision().GetOperator()))
 	c.Approved, c.Then = effectID, func(ctx context.Context, result effect.TryResult) error {
 		decided = proto.CloneOf(asked)
 		decided.Status = approvalv1.Status_STATUS_APPROVED

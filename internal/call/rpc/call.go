@@ -89,9 +89,9 @@ func (c *Call) BindKey() *Failure {
 }
 
 // ForwardTrace copies the headers of W3C Trace Context to a nested call, so that a trace contains
-// the whole chain.
+// the whole chain. It also copies ApproverHeader, because an approval covers the whole chain.
 func ForwardTrace(from, to map[string]string) map[string]string {
-	for _, h := range []string{"traceparent", "tracestate", "baggage"} {
+	for _, h := range []string{"traceparent", "tracestate", "baggage", ApproverHeader} {
 		v, ok := from[h]
 		if _, set := to[h]; !ok || set || len(to) >= link.MaxHeaders {
 			continue

@@ -9,16 +9,23 @@ import (
 	"github.com/cajun-go/cajun/internal/rowspec"
 )
 
-// Collections returns the collections that the kind declares.
-func (k *Kind) Collections() ([]*rowspec.Spec, error) {
+// Collections returns the collections that the kind declares, and its history.
+func (k *Kind) Collections() (all []*rowspec.Spec, err error) {
 	service, ok := k.Service()
-	if !ok || OptionsOf(service).GetRows() == "" {
+	if !ok {
 		return nil, nil
 	}
-	name := protoreflect.FullName(OptionsOf(service).GetRows())
-	rows, err := protoregistry.GlobalTypes.FindMessageByName(name)
-	if err != nil {
-		return nil, fmt.Errorf("the program does not have the message %s: generate its code again", name)
+	if name := protoreflect.FullName(OptionsOf(service).GetRows()); name != "" {
+		rows, err := protoregistry.GlobalTypes.FindMessageByName(name)
+		if err != nil {
+			return nil, fmt.Errorf("the program does not have the message %s: generate its code again", name)
+		}
+		if all, err = rowspec.All(rows.Descriptor()); err != nil {
+			return nil, err
+		}
 	}
-	return rowspec.All(rows.Descriptor())
+	if history := rowspec.History(OptionsOf(service)); history != nil {
+		all = append(all, history)
+	}
+	return all, nil
 }

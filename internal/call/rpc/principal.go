@@ -8,6 +8,12 @@ import (
 // PrincipalHeader is the header with who has made a call from outside of the cluster.
 const PrincipalHeader = "cajun-principal"
 
+// ApproverHeader is the header with the operator who has approved a call. It passes on like the trace.
+const ApproverHeader = "cajun-approver"
+
+// OperatorPrincipal returns the principal of the operator with this name.
+func OperatorPrincipal(name string) string { return "operator:" + name }
+
 // PrincipalKey is the context key of the principal that the calls with this context get. Its value is a string.
 type PrincipalKey struct{}
 

@@ -43,18 +43,23 @@ type lifetime struct {
 	// used is the stored time of the latest use, in seconds of Clock.Elapsed. It is 0 if it was not stored.
 	used  int64
 	clock Clock
+	// keepsValues is true if the history has old values. They last like a state, also if that has only default values now.
+	keepsValues bool
 }
 
 // life returns the lifetime of the actor.
 func (a *Actor) life() lifetime {
-	return lifetime{ttl: a.shard.TTL, used: a.used, clock: a.shard.Journal.clock}
+	return lifetime{ttl: a.shard.TTL, used: a.used, clock: a.shard.Journal.clock, keepsValues: a.collections != nil && a.Headers().KeepValues()}
 }
+
+// hasData reports whether an actor with this encoded state has something that only a deletion or its ttl removes.
+func (l lifetime) hasData(encoded []byte) bool { return len(encoded) > 0 || l.keepsValues }
 
 // period returns how long an actor with this encoded state stays without use, and the exactness of that time. It
 // returns 0 if the actor stays forever.
 func (l lifetime) period(encoded []byte) (stays, step time.Duration) {
 	switch {
-	case len(encoded) == 0:
+	case !l.hasData(encoded):
 		return Retention, retentionStep
 	case l.ttl > 0:
 		return l.ttl, max(l.ttl/ttlSteps, time.Second)

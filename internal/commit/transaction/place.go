@@ -14,6 +14,9 @@ type Place string
 // RootPlace returns the place of the n-th outermost handler. Several turns of a root can share a transaction.
 func RootPlace(n uint32) Place { return Place(binary.BigEndian.AppendUint32(nil, n)) }
 
+// Root returns the place of the outermost handler above p.
+func (p Place) Root() Place { return p[:min(len(p), 4)] }
+
 // Below returns the place of the n-th call that the handler at p makes.
 func (p Place) Below(n uint32) Place {
 	if p == "" {
