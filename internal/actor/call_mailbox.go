@@ -390,8 +390,8 @@ func (c *call) hashedName() string {
 }
 
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The
-// handler may change the request, call other actors, and then have to run again.
+// handler may change the request, call other actors or read rows, and then have to run again.
 func (c *call) needsRequestCopy() bool {
 	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && !c.method.spec.Options.Immutable &&
-		(c.method.inline.excluded.Load() || !c.storesNothing)
+		(c.method.inline.excluded.Load() || !c.storesNothing || c.method.hasRows)
 }

@@ -152,7 +152,7 @@ func (c *call) retryTurn() {
 		nested: c.nested, entry: c.entry, replyTo: c.replyTo, began: time.Now(),
 	}
 	extras := *c.callExtras
-	next.callExtras = &extras
+	next.callExtras, extras.requestCopy = &extras, nil // the next run may change the copy, so it needs another one
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
 		next.age, next.refusesStorer = s.Age, next.refusesStorer || s.refusesStorer()

@@ -157,7 +157,8 @@ func NewHosted(host Host, identity string) *Hosted {
 	}
 	k.features = sync.OnceValue(k.listFeatures)
 	for _, handler := range host.Handlers {
-		k.methods[handler.spec.Name] = newHostedMethod(handler)
+		m := newHostedMethod(handler)
+		k.methods[handler.spec.Name], m.hasRows = m, len(k.collections) > 0
 	}
 	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
 		k.numberReads()
@@ -212,6 +213,8 @@ type hostedMethod struct {
 	metrics *telemetry.MethodCounters
 	// mayBeInvalid reports whether protobuf can refuse to encode a reply, because of its type.
 	mayBeInvalid func() bool
+	// hasRows is true if the kind has collections.
+	hasRows bool
 	// read is the bit of a method whose turns need not compare a large state, or 0.
 	read methodSet
 }
