@@ -133,6 +133,7 @@ func (c *Cluster) asClient(clock *machineClock) cajun.Option {
 		}
 		cfg.Name, cfg.Clock, cfg.ClientOnly, cfg.Recovery.Pause = "client", clock, true, false
 		cfg.Hosts, cfg.Services, cfg.Link.Listen, cfg.Link.Advertise = nil, nil, "", ""
+		cfg.MemoryLimit, cfg.RowCache = 0, 0 // they only concern actors
 		return nil
 	})
 }
