@@ -28,7 +28,8 @@ func (d *durable) keepUpRows() (next int64) {
 	changes, err := d.beginRows().KeepUp(a.shard.ctx, specs, time.Unix(0, now))
 	if err != nil {
 		a.unreadRows(err)
-		return now + int64(recoveryBackoff.Longest)
+		rest.Store(n.Clock.Now() + int64(recoveryBackoff.Pause(int(a.failures.Add(1)))))
+		return rest.Load()
 	}
 	rest.Store(math.MaxInt64)
 	// Not d.base, because a read may have activated a deleted actor. The state from its constructor would create it again.

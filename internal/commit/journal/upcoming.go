@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"strings"
 	"context"
 	"fmt"
 	"math"
@@ -10,6 +11,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 )
 
 // Work is the next stored work of an actor: a timer, a message, a retry, or the end of the actor's lifetime.
@@ -44,6 +46,8 @@ type Copy struct {
 	actor   state.Actor
 	version uint64
 	items   items
+	// headers has the header of each collection, by the name of its row.
+	headers map[string]collection.Headers
 }
 
 // ReadCopy reads the items of an actor. It checks no fence.
@@ -52,13 +56,19 @@ func ReadCopy(ctx context.Context, store state.Store, a state.Actor) (*Copy, err
 	if err != nil {
 		return nil, err
 	}
-	c := &Copy{actor: a, version: snapshot.Version}
+	c := &Copy{actor: a, version: snapshot.Version, headers: make(map[string]collection.Headers)}
 	return c, c.put(snapshot.Rows)
 }
 
 func (c *Copy) put(rows []state.Row) error {
 	for _, row := range rows {
-		if _, err := c.items.load(row); err != nil {
+		var err error
+		if strings.HasPrefix(row.Name, collection.HeaderRow) {
+			c.headers[row.Name], err = collection.HeadersIn([]state.Row{row}, nil)
+		} else {
+			_, err = c.items.load(row)
+		}
+		if err != nil {
 			return fmt.Errorf("journal: row %q of %v cannot be read: %w", row.Name, c.actor, err)
 		}
 	}
@@ -76,6 +86,7 @@ func (c *Copy) Follow(commit *state.Commit) bool {
 		return false
 	}
 	for _, name := range slices.Concat(commit.DeletePrefixes, commit.Delete) {
+		delete(c.headers, name)
 		if prefix := name[:min(2, len(name))]; prefix == timerRow || prefix == stepRow || c.items.table(prefix) != nil {
 			c.items.apply(Change{name: name})
 		}
@@ -95,6 +106,13 @@ func (c *Copy) Work(idle int64) Work {
 		}
 		w.Latest = min(w.Latest, at)
 	})
+	for _, hs := range c.headers {
+		if at := hs.Due() * int64(time.Millisecond); hs.HaveGaps() {
+			w.Due, w.Latest = 0, 0
+		} else if at != 0 {
+			w.Due, w.Latest = min(w.Due, at), min(w.Latest, at)
+		}
+	}
 	return w
 }
 

@@ -35,6 +35,14 @@ type account struct {
 	state *bankv1.AccountState
 }
 `,
+	"rows.md": `
+var (
+	ctx       context.Context
+	rows      chatv1cajun.RoomCollections
+	id, token string
+	last      int64
+)
+`,
 	"overload.md": `
 var (
 	ctx   context.Context
@@ -193,6 +201,14 @@ message PayRequest { string to = 1; int64 cents = 2; }
 message PayResponse {}
 `
 
+// rowsHead is the beginning of the proto file for the service in rows.md.
+const rowsHead = `syntax = "proto3";
+package chat.v1;
+import "cajun/v1/options.proto";
+import "google/protobuf/timestamp.proto";
+option go_package = "example.com/bank/gen/chat/v1;chatv1";
+`
+
 // more adds methods and messages for guide.md and delivery.md to the proto file of the guide.
 var more = strings.NewReplacer(
 	"package bank.v1;", "package more.v1;",
@@ -228,6 +244,8 @@ var imports = map[string]string{
 	"rabbitlink":       "github.com/cajun-go/cajun/link/brokerlink/rabbitlink",
 	"redismeta":        "github.com/cajun-go/cajun/metadata/redismeta",
 	"zkmeta":           "github.com/cajun-go/cajun/metadata/zkmeta",
+	"chatv1":           "example.com/bank/gen/chat/v1",
+	"chatv1cajun":      "example.com/bank/gen/chat/v1/chatv1cajun",
 	"clientv3":         "go.etcd.io/etcd/client/v3",
 	"connect":          "connectrpc.com/connect/v2",
 	"connecthttp":      "connectrpc.com/connect/v2/connecthttp",
@@ -276,6 +294,11 @@ func TestSnippets(t *testing.T) {
 	for _, b := range blocks(t, read(t, "../README.md")) {
 		if b.language == "proto" {
 			f.Write("proto/readme/v1/readme.proto", strings.ReplaceAll(readmeHead+b.text, "bank.v1", "readme.v1"))
+		}
+	}
+	for _, b := range blocks(t, read(t, "rows.md")) {
+		if b.language == "proto" {
+			f.Write("proto/chat/v1/chat.proto", rowsHead+b.text)
 		}
 	}
 	for _, b := range blocks(t, read(t, "queries.md")) {
