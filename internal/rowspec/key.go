@@ -50,6 +50,22 @@ func (s *Spec) Split(key string) (fields []string) {
 	return fields
 }
 
+// EncodeAlike reports whether fields of two types give the same key for each value that both can have. A message is a timestamp.
+func EncodeAlike(a, b protoreflect.Kind) bool { return encodingOf(a) == encodingOf(b) }
+
+// encodingOf returns one type that stands for all with the same encoding.
+func encodingOf(k protoreflect.Kind) protoreflect.Kind {
+	switch k {
+	case protoreflect.StringKind, protoreflect.BytesKind:
+		return protoreflect.BytesKind
+	case protoreflect.MessageKind, protoreflect.GroupKind:
+		return protoreflect.MessageKind
+	case protoreflect.Uint64Kind, protoreflect.Fixed64Kind:
+		return protoreflect.Uint64Kind
+	}
+	return protoreflect.Int64Kind
+}
+
 // CanBeKey reports whether a field has a type that a key can have.
 func CanBeKey(f protoreflect.FieldDescriptor) bool {
 	return f.Cardinality() != protoreflect.Repeated && (f.Message() == nil || isTimestamp(f)) &&

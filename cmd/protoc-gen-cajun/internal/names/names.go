@@ -66,6 +66,12 @@ func (a Actor) Handlers() string { return string(a) + "Handlers" }
 // Processes returns the name of the interface with the processes.
 func (a Actor) Processes() string { return string(a) + "Processes" }
 
+// Collections returns the name of the type with the actor's collections.
+func (a Actor) Collections() string { return string(a) + "Collections" }
+
+// NewCollections returns the name of the function that returns the Collections.
+func (a Actor) NewCollections() string { return "New" + a.Collections() }
+
 // Unimplemented returns the name of the type whose methods all return an error.
 func (a Actor) Unimplemented() string { return "Unimplemented" + string(a) }
 
@@ -88,7 +94,7 @@ func (a Actor) unexported() string {
 
 // All returns every identifier that the actor's code declares in its package. Actors with a state have a List. An index
 // has the Go names of its fields.
-func (a Actor) All(methods []string, hasState, hasProcesses bool, indexes []string) []string {
+func (a Actor) All(methods []string, hasState, hasProcesses, hasRows bool, indexes []string) []string {
 	all := []string{
 		a.Interface(), a.KindConst(), a.Host(), a.Pid(), a.NewPid(), a.Unimplemented(),
 		a.KindVar(), a.PidAlias(),
@@ -98,6 +104,9 @@ func (a Actor) All(methods []string, hasState, hasProcesses bool, indexes []stri
 	}
 	if hasProcesses {
 		all = append(all, a.Handlers(), a.Processes())
+	}
+	if hasRows {
+		all = append(all, a.Collections(), a.NewCollections())
 	}
 	for _, index := range indexes {
 		all = append(all, a.Query(index))

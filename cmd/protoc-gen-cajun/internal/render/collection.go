@@ -12,20 +12,22 @@ func (w writer) collections() {
 	if a.Rows == nil {
 		return
 	}
-	name := a.GoName + "Collections"
-	comment(w.Group, wrap(name+" has the collections of one "+a.GoName+". Only its handlers can use them."))
+	name, constructor := w.names.Collections(), w.names.NewCollections()
+	comment(w.Group, wrap(name+" has the collections of one "+a.GoName+". Only its handlers can use them."), w.alsoDeprecated())
+	var fields []field
 	w.Type().Id(name).StructFunc(func(g *jen.Group) {
 		for _, c := range a.Collections {
+			comment(g, commentOr(c.Comment, c.GoName+" has rows in the order of "+and(c.KeyNames)+"."),
+				deprecated(c.Deprecated, w.file.Source, c.Comment))
 			g.Id(c.GoName).Add(collectionType(c, c.Key))
+			fields = append(fields, field{c.GoName, jen.Qual(cajunPath, "NewCollection").Types(collectionType(c, c.Key), pointer(*a.Rows)).
+				Call(jen.Id(localSelf), jen.Lit(c.Number))})
 		}
 	})
-	var fields []field
-	for _, c := range a.Collections {
-		fields = append(fields, field{c.GoName, jen.Qual(cajunPath, "NewCollection").Types(collectionType(c, c.Key), pointer(*a.Rows)).
-			Call(jen.Id("self"), jen.Lit(c.Number))})
-	}
-	comment(w.Group, wrap("New"+name+" returns the collections of an actor. It reads nothing."))
-	w.Func().Id("New" + name).Params(jen.Id("self").Op("*").Qual(cajunPath, "Self")).Id(name).Block(jen.Return(jen.Id(name).Add(literal(fields))))
+	comment(w.Group, wrap(constructor+" returns the collections of an actor. Call it in the function that creates the actor. It reads nothing."),
+		w.alsoDeprecated())
+	w.Func().Id(constructor).Params(jen.Id(localSelf).Op("*").Qual(cajunPath, "Self")).Id(name).
+		Block(jen.Return(jen.Id(name).Add(literal(fields))))
 }
 
 // collectionType returns the type of a collection, or of its groups with the last fields of the key.

@@ -30,6 +30,8 @@ const (
 	localSpawn   = "spawn"
 	// localProcesses exists only in the code of actors with processes.
 	localProcesses = "processes"
+	// localSelf exists only in the code of actors with collections.
+	localSelf = "self"
 )
 
 // declareImports sets the name under which out imports each package, because out does not know the
@@ -54,7 +56,13 @@ func declareImports(out *jen.File, f *schema.File) {
 // packagesUsed returns the names of the other packages whose messages f uses, by import path.
 func packagesUsed(f *schema.File) map[string]string {
 	packages := make(map[string]string)
-	use := func(m schema.Message) { packages[m.Package.Path] = m.Package.Name }
+	use := func(types ...schema.Message) {
+		for _, t := range types {
+			if t.Package.Path != "" && t.Package.Path != "time" {
+				packages[t.Package.Path] = t.Package.Name
+			}
+		}
+	}
 	packages[f.Messages.Path] = f.Messages.Name // for the descriptor
 	for _, a := range f.Actors {
 		if a.State != nil {
@@ -62,10 +70,12 @@ func packagesUsed(f *schema.File) map[string]string {
 		}
 		for _, x := range a.Indexes {
 			for _, c := range x.Columns {
-				if c.Type.Package.Path != "" && c.Type.Package.Path != "time" {
-					use(c.Type)
-				}
+				use(c.Type)
 			}
+		}
+		for _, c := range a.Collections {
+			use(*a.Rows, c.Row)
+			use(c.Key...)
 		}
 		for _, m := range a.Methods {
 			use(m.Request)
@@ -105,7 +115,10 @@ func takenNames(f *schema.File) map[string]bool {
 		if a.HasProcesses() {
 			taken[localProcesses] = true
 		}
-		for _, id := range names.Actor(a.GoName).All(methods, a.State != nil, a.HasProcesses(), indexes) {
+		if a.Rows != nil {
+			taken[localSelf] = true
+		}
+		for _, id := range names.Actor(a.GoName).All(methods, a.State != nil, a.HasProcesses(), a.Rows != nil, indexes) {
 			taken[id] = true
 		}
 	}

@@ -98,7 +98,7 @@ func declareActor(
 	self := declaration{"actor " + string(service.Desc.Name()), file, path}
 	clash := ""
 	actor, hasState := names.Actor(service.GoName), actorOptions(service).GetState() != ""
-	for _, id := range actor.All(goNames, hasState, hasProcesses, indexes) {
+	for _, id := range actor.All(goNames, hasState, hasProcesses, protos.rowsOf(service) != nil, indexes) {
 		if protos.signatures == V02 && id == actor.KeyQuery(indexes) {
 			continue
 		}

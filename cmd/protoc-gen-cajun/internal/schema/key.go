@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/rowspec"
 )
 
 // keyField returns the number of the request field with the option (cajun.v1.key), or 0.
@@ -33,7 +34,7 @@ func keyField(request *protogen.Message, found *Problems) int32 {
 	return int32(keys[0].Desc.Number())
 }
 
-// refuseExtensions refuses the options (cajun.v1.key) and (cajun.v1.index) on extensions in files with
+// refuseExtensions refuses the options for fields on extensions in files with
 // actors. The runtime looks for them only in the fields that a message declares itself.
 func refuseExtensions(file *protogen.File, found *Problems) {
 	extensions := slices.Clone(file.Extensions)
@@ -46,6 +47,9 @@ func refuseExtensions(file *protogen.File, found *Problems) {
 		}
 		if isIndexed(x) || isUnique(x) {
 			refuseIndex(found, x, "an extension cannot be indexed: mark a field that the state declares itself")
+		}
+		if rowspec.OptionsOf(x.Desc) != nil {
+			atField(x, cajunv1.E_Rows, found).refuse("an extension cannot be a collection: declare the field in the message itself")
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/rowspec"
 )
 
 const (
@@ -18,8 +19,6 @@ const (
 	minTimeout = time.Millisecond
 	// maxDuration detects milliseconds or nanoseconds that were written as seconds.
 	maxDuration = 365 * 24 * time.Hour
-	// minTTL and maxTTL do the same for the lifetime of data, which can be longer.
-	minTTL, maxTTL = time.Minute, 20 * maxDuration
 )
 
 // where is an option of a service, a method or a field, or a part of that option.
@@ -142,16 +141,21 @@ func (w where) durationUpTo(limit time.Duration, years string, d *durationpb.Dur
 	return 0
 }
 
+// lifetime reads the time for which data is kept. It returns 0 if that is not set or not valid.
+func (w where) lifetime(d *durationpb.Duration) time.Duration {
+	v := w.durationUpTo(rowspec.MaxTTL, "20 years", d)
+	if v > 0 && v < rowspec.MinTTL {
+		w.refuse("%s %v is too short: write at least {seconds: 60}", w.field.Name(), v)
+		return 0
+	}
+	return v
+}
+
 // ttl reads the lifetime of an unused actor.
 func (w where) ttl(options *cajunv1.Actor) time.Duration {
-	v := w.durationUpTo(maxTTL, "20 years", options.GetTtl())
-	switch {
-	case v == 0:
-	case v < minTTL:
-		w.refuse("ttl %v is too short: write at least {seconds: 60}", v)
-	case options.GetState() == "":
-		w.refuse("ttl deletes the state of unused actors, but they have no state: " +
-			"remove ttl, or set state")
+	v := w.lifetime(options.GetTtl())
+	if v > 0 && options.GetState() == "" {
+		w.refuse("ttl deletes the state of unused actors, but they have no state: remove ttl, or set state")
 	}
 	return v
 }

@@ -78,6 +78,7 @@ func (p *protoFiles) filesUsed(file *protogen.File) []*protogen.File {
 		if state, ok := p.messages[protoreflect.FullName(options.GetState())]; ok {
 			used = append(used, p.declaring(state))
 		}
+		used = append(used, p.filesOfRows(p.rowsOf(service))...)
 	}
 	return used
 }

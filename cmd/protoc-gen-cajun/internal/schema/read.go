@@ -32,6 +32,7 @@ func Read(gen *protogen.Plugin, settings Settings) ([]*File, error) {
 		}
 	}
 	refuseUnusedIndexes(protos, &found)
+	refuseUnusedCollections(protos, &found)
 	checkAliases(protos, &found)
 	if !refuseUnnamed(protos, &found) {
 		checkGoNames(protos, &found)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"google.golang.org/protobuf/compiler/protogen"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
@@ -12,14 +13,30 @@ import (
 
 // state finds the message that holds the durable state. It returns nil if there is none.
 func (p *protoFiles) state(in where, name string) *Message {
+	m := p.named(in.at("state"), name, "State")
+	if m == nil {
+		return nil
+	}
+	if required := m.Desc.RequiredNumbers(); required.Len() > 0 {
+		// The runtime could not load a new actor.
+		in.at("state").refuse("state %q has the required field %q, but the state of a new actor is empty: make the field optional",
+			name, m.Desc.Fields().ByNumber(required.Get(0)).Name())
+		return nil
+	}
+	return new(p.message(m))
+}
+
+// named finds the message that an option of an actor names. It returns nil if there is none. The name of such a message usually ends
+// with suffix.
+func (p *protoFiles) named(in where, name, suffix string) *protogen.Message {
 	if name == "" {
 		return nil
 	}
-	refuse := func(format string, args ...any) *Message {
-		in.at("state").refuse("state %q "+format, append([]any{name}, args...)...)
+	refuse := func(format string, args ...any) *protogen.Message {
+		in.refuse("%s %q "+format, append([]any{in.field.Name(), name}, args...)...)
 		return nil
 	}
-	example := in.file.Package().Append(protoreflect.Name(in.subject + "State"))
+	example := in.file.Package().Append(protoreflect.Name(in.subject + suffix))
 	full := protoreflect.FullName(name)
 	m, ok := p.messages[full]
 	switch {
@@ -28,20 +45,15 @@ func (p *protoFiles) state(in where, name string) *Message {
 	case ok && !sees(in.file, m.Desc.ParentFile()):
 		// The file is known only because another file of this run imports it.
 		return refuse("is declared in a file that this one does not import: add import %q", m.Desc.ParentFile().Path())
-	case ok && m.Desc.RequiredNumbers().Len() > 0:
-		// The runtime could not load a new actor.
-		return refuse("has the required field %q, but the state of a new actor is empty: make the field optional",
-			m.Desc.Fields().ByNumber(m.Desc.RequiredNumbers().Get(0)).Name())
 	case ok:
-		state := p.message(m)
-		return &state
+		return m
 	}
 	if nearby, ok := p.nearby(in.file.Package(), name); ok {
 		return refuse("is not a full message name: write %q", nearby)
 	}
 	if kind := p.kindOf(full); kind != "" {
-		return refuse("is %s, but an actor's state must be a message: write the full name of a message, such as %q", kind,
-			example)
+		return refuse("is %s, but an actor's %s must be a message: write the full name of a message, such as %q", kind,
+			in.field.Name(), example)
 	}
 	if similar := p.similar(in.file, name); similar != "" {
 		return refuse("is not a message: did you mean %q?", similar)
