@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
@@ -39,8 +40,12 @@ func refuse(option protoreflect.Name, format string, args ...any) error {
 
 // OptionsOf returns the option (cajun.v1.rows) of a field, or nil.
 func OptionsOf(f protoreflect.FieldDescriptor) *cajunv1.Rows {
-	options, _ := proto.GetExtension(f.Options(), cajunv1.E_Rows).(*cajunv1.Rows)
-	return options
+	// A compiler gives a dynamic message, for which GetExtension would panic.
+	options := new(descriptorpb.FieldOptions)
+	if encoded, err := proto.Marshal(f.Options()); err != nil || proto.Unmarshal(encoded, options) != nil {
+		return nil
+	}
+	return proto.GetExtension(options, cajunv1.E_Rows).(*cajunv1.Rows)
 }
 
 // All reads the collections of the message that the option (cajun.v1.actor).rows names.

@@ -42,7 +42,8 @@ var ErrRefused = errors.New("the program would read stored states wrongly")
 type RefusedError struct {
 	// Kinds contains the problems by the identities of the kinds.
 	Kinds map[string][]Problem
-	// Code identifies the refused schemas and the earlier ones. Remember accepts them if it gets this code.
+	// Code identifies the refused schemas and the earlier ones. Remember accepts them if it gets this code. It is empty if a
+	// collection has another key, or the number of a removed one, because no reset allows that.
 	Code string
 }
 
@@ -71,8 +72,10 @@ type History struct {
 // Remember compares the state messages of a program with the schemas of all earlier programs, and stores the new ones.
 // The keys of the map are the identities of the kinds. If one kind is refused, Remember stores nothing.
 //
-// With the code of a RefusedError, Remember forgets the earlier schemas of the refused kinds. The code has no effect
-// for other schemas, and none later.
+// The message with the collections of a kind has the key RowsOf(identity). It is an empty message if the kind has none.
+//
+// With the code of a RefusedError, Remember forgets the earlier schemas of the refused kinds, except for the keys of
+// collections. The code has no effect for other schemas, and none later.
 //
 // A program must not write states before Remember has returned. After an error other than a *RefusedError, the schemas
 // may have been stored, and a retry is safe.
@@ -91,7 +94,7 @@ func Remember(ctx context.Context, store state.Store, kinds map[string]protorefl
 			return err
 		}
 		refused := check(now, known)
-		if refused != nil && refused.Code != code {
+		if refused != nil && (code == "" || refused.Code != code) {
 			return refused
 		}
 		var commits []state.Commit
@@ -157,16 +160,26 @@ func load(ctx context.Context, store state.Store, kind string) (h History, err e
 }
 
 // Forget removes the stored schemas of a kind. It reports whether there were any. Nodes that start later can declare
-// the state in any way.
+// the state and the rows in any way. Only the keys of the collections must stay.
 func Forget(ctx context.Context, store state.Store, kind string) (bool, error) {
 	for {
-		known, err := Load(ctx, store, []string{kind})
-		if err != nil || len(known[kind].Schemas) == 0 {
+		known, err := Load(ctx, store, []string{kind, RowsOf(kind)})
+		if err != nil {
 			return false, err
 		}
-		err = store.Commit(ctx, []state.Commit{known[kind].change(kind, known[kind].names)})
+		var commits []state.Commit
+		for _, name := range []string{RowsOf(kind), kind} {
+			commit, err := known[name].reset(name)
+			if err != nil {
+				return false, err
+			}
+			if len(known[name].Schemas) > 0 {
+				commits = append(commits, commit)
+			}
+		}
+		err = write(ctx, store, commits)
 		if conflict := new(state.ConflictError); !errors.As(err, &conflict) {
-			return err == nil, err
+			return err == nil && len(commits) > 0, err
 		}
 	}
 }
@@ -196,6 +209,9 @@ func valid(s *statev1.StateSchema) bool {
 				fieldOf(s.Messages[f.Index], 1) == nil || fieldOf(s.Messages[f.Index], 2) == nil) {
 				return false
 			}
+			if f.Key != nil && (!isMessage(f) || slices.Contains(keyOf(s, f), nil)) {
+				return false
+			}
 		}
 	}
 	return len(s.Messages) > 0
@@ -204,49 +220,89 @@ func valid(s *statev1.StateSchema) bool {
 // check returns the refused kinds, or nil.
 func check(now map[string]*statev1.StateSchema, known map[string]History) *RefusedError {
 	refused, hash := &RefusedError{Kinds: make(map[string][]Problem)}, sha256.New()
+	canReset := true
 	for _, kind := range slices.Sorted(maps.Keys(now)) {
 		problems := Compare(now[kind], known[kind].Schemas...)
 		if len(problems) == 0 {
 			continue
 		}
 		refused.Kinds[kind] = problems
+		canReset = canReset && len(Compare(now[kind], known[kind].afterReset(kind)...)) == 0
 		fmt.Fprintf(hash, "%s/%d/%v\n", kind, known[kind].version, problems)
 	}
 	if len(refused.Kinds) == 0 {
 		return nil
 	}
-	refused.Code = hex.EncodeToString(hash.Sum(nil)[:8])
+	if canReset {
+		refused.Code = hex.EncodeToString(hash.Sum(nil)[:8])
+	}
 	return refused
 }
 
-// add returns the commit that adds a schema. It deletes the schemas that the new one contains, or all with replace. It
-// reports false if the schema is already the latest one.
-func (h History) add(kind string, s *statev1.StateSchema, replace bool) (state.Commit, bool, error) {
+// add returns the commit that adds a schema. It deletes the schemas that the new one contains, or resets all with replace. It
+// reports false if the schema is already the latest one, or if the kind has never had collections.
+func (h History) add(kind string, s *statev1.StateSchema, replace bool) (commit state.Commit, changed bool, err error) {
 	next := uint64(1)
 	if n := len(h.Schemas); n > 0 {
 		if proto.Equal(h.Schemas[n-1], s) {
-			return state.Commit{}, false, nil
+			return commit, false, nil
 		}
 		next = binary.BigEndian.Uint64([]byte(h.names[n-1])) + 1
+	} else if isRows(kind) && len(s.Messages[0].Fields) == 0 {
+		return commit, false, nil
 	}
-	var outdated []string
-	for i, old := range h.Schemas {
-		if replace || covers(s, old) {
-			outdated = append(outdated, h.names[i])
+	if replace {
+		commit, err = h.reset(kind)
+	} else {
+		commit = h.change(kind)
+		for i, old := range h.Schemas {
+			if covers(s, old) {
+				commit.Delete = append(commit.Delete, h.names[i])
+			}
 		}
 	}
-	value, err := proto.MarshalOptions{Deterministic: true}.Marshal(s)
-	if err != nil {
-		return state.Commit{}, false, fmt.Errorf("the state of %s cannot be described: %w", kind, err)
+	if err == nil {
+		err = put(&commit, string(binary.BigEndian.AppendUint64(nil, next)), s) // rows are sorted by name
 	}
-	commit := h.change(kind, outdated)
-	// Rows are sorted by name.
-	commit.Put = []state.Row{{Name: string(binary.BigEndian.AppendUint64(nil, next)), Value: value}}
-	return commit, true, nil
+	return commit, true, err
 }
 
-func (h History) change(kind string, remove []string) state.Commit {
-	return state.Commit{Actor: state.Actor{Shard: shard, Key: kind}, Fence: fence, Version: h.version, Delete: remove}
+// afterReset returns what a reset leaves of the schemas.
+func (h History) afterReset(kind string) (left []*statev1.StateSchema) {
+	for _, s := range h.Schemas {
+		if isRows(kind) {
+			left = append(left, onlyKeys(s))
+		}
+	}
+	return left
+}
+
+// reset returns the commit that forgets the schemas.
+func (h History) reset(kind string) (state.Commit, error) {
+	commit, left := h.change(kind), h.afterReset(kind)
+	if left == nil {
+		commit.Delete = h.names
+	}
+	for i, s := range left {
+		if err := put(&commit, h.names[i], s); err != nil {
+			return commit, err
+		}
+	}
+	return commit, nil
+}
+
+func (h History) change(kind string) state.Commit {
+	return state.Commit{Actor: state.Actor{Shard: shard, Key: kind}, Fence: fence, Version: h.version}
+}
+
+// put adds the row with a schema to a commit.
+func put(commit *state.Commit, name string, s *statev1.StateSchema) error {
+	value, err := proto.MarshalOptions{Deterministic: true}.Marshal(s)
+	if err != nil {
+		return fmt.Errorf("the state of %s cannot be described: %w", commit.Actor.Key, err)
+	}
+	commit.Put = append(commit.Put, state.Row{Name: name, Value: value})
+	return nil
 }
 
 // write stores the commits together if the store accepts that, and otherwise in parts.

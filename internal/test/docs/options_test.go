@@ -39,7 +39,7 @@ func TestOptionsAreAllDescribed(t *testing.T) {
 	example := blocks(t, document)[0].text
 	var want []string
 	file := cajunv1.File_cajun_v1_options_proto
-	for _, message := range []protoreflect.Name{"Actor", "Method", "Retry"} {
+	for _, message := range []protoreflect.Name{"Actor", "Method", "Retry", "Rows"} {
 		fields := file.Messages().ByName(message).Fields()
 		for i := range fields.Len() {
 			name := string(fields.Get(i).Name())
@@ -53,7 +53,7 @@ func TestOptionsAreAllDescribed(t *testing.T) {
 		extension := file.Extensions().Get(i)
 		if extension.Kind() != protoreflect.MessageKind { // the fields of these messages are in the list already
 			want = append(want, "Field "+string(extension.Name()))
-		} else if !strings.Contains(document, "`option ("+string(extension.FullName())+") = {…};`") {
+		} else if !strings.Contains(document, "("+string(extension.FullName())+") = {…}") {
 			t.Errorf("%s is not mentioned", extension.FullName())
 		}
 		if !strings.Contains(example, "("+string(extension.FullName())+") = ") {

@@ -28,10 +28,12 @@ import (
 	_ "google.golang.org/protobuf/types/known/structpb"
 	_ "google.golang.org/protobuf/types/known/timestamppb"
 	_ "google.golang.org/protobuf/types/known/wrapperspb"
+
+	_ "github.com/cajun-go/cajun/gen/cajun/v1"
 )
 
-// Compile returns the descriptor of a proto file, which may import the well-known types. The test fails if the source
-// has an error.
+// Compile returns the descriptor of a proto file, which may import the well-known types and Cajun's options. The test fails
+// if the source has an error.
 func Compile(t testing.TB, source string) protoreflect.FileDescriptor {
 	t.Helper()
 	c, err := shared()

@@ -117,7 +117,7 @@ func checkStates(cmd *cobra.Command, connect operate.Connector, dir string, clus
 
 // storedSchemas returns the schemas with which a cluster has stored states.
 func storedSchemas(client *remote.Client) doctor.Earlier {
-	return func(ctx context.Context, names []string) (known []*statev1.StateSchema, err error) {
+	return func(ctx context.Context, names []string, ofRows bool) (known []*statev1.StateSchema, err error) {
 		for _, name := range names {
 			limited, cancel := client.Limit(ctx)
 			reply, err := client.GetStateSchemas(limited, &adminv1.GetStateSchemasRequest{Kind: name})
@@ -127,7 +127,11 @@ func storedSchemas(client *remote.Client) doctor.Earlier {
 			} else if err != nil {
 				return nil, client.Explain(err)
 			}
-			for _, encoded := range reply.GetSchemas() {
+			schemas := reply.GetSchemas()
+			if ofRows {
+				schemas = reply.GetRowSchemas()
+			}
+			for _, encoded := range schemas {
 				s, err := stateschema.Decode(encoded)
 				if err != nil {
 					return nil, fmt.Errorf("the cluster's answer about %s cannot be read: %w", name, err)

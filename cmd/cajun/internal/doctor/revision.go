@@ -41,9 +41,9 @@ func AtRevision(ctx context.Context, dir, revision string) (Earlier, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the state messages of %s cannot be compared: %w", revision, err)
 	}
-	return func(_ context.Context, names []string) (known []*statev1.StateSchema, _ error) {
+	return func(_ context.Context, names []string, ofRows bool) (known []*statev1.StateSchema, _ error) {
 		for _, s := range states {
-			if slices.ContainsFunc(s.names, func(name string) bool { return slices.Contains(names, name) }) {
+			if s.isRows == ofRows && slices.ContainsFunc(s.names, func(name string) bool { return slices.Contains(names, name) }) {
 				known = append(known, stateschema.Describe(s.message))
 			}
 		}

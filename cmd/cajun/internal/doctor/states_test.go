@@ -24,6 +24,8 @@ func TestStatesAgainstRevision(t *testing.T) {
 			t.Fatalf("git %v: %v %s", args, err, out)
 		}
 	}
+	replace(greeterProto, `GreeterState"}`, `GreeterState", rows: "greeter.v1.GreeterRows"}`)(t, files)
+	files[greeterProto] += `message GreeterRows { repeated GreeterState old = 1 [(cajun.v1.rows).key = "exactly_once"]; }`
 	save()
 	run("init", "--quiet")
 	run("add", ".")
@@ -49,6 +51,12 @@ func TestStatesAgainstRevision(t *testing.T) {
 	if found := compare(); len(found) > 0 {
 		t.Errorf("with a new field: %v", found)
 	}
+	replace(greeterProto, `key = "exactly_once"`, `key = "motto"`)(t, files)
+	save()
+	if found := compare(); len(found) != 1 || !strings.Contains(found[0].Wrong, "changes the stored rows") {
+		t.Errorf("with another key: %v", found)
+	}
+	replace(greeterProto, `, rows: "greeter.v1.GreeterRows"`, "")(t, files)
 	replace(greeterProto, "uint64 at_least_once = 2;", "string at_least_once = 2;")(t, files)
 	save()
 	found := compare()
@@ -68,7 +76,7 @@ func TestStatesOfRenamedKind(t *testing.T) {
 	for name, content := range files {
 		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
 	}
-	_, compared, err := CheckStates(t.Context(), dir, func(_ context.Context, names []string) ([]*statev1.StateSchema, error) {
+	_, compared, err := CheckStates(t.Context(), dir, func(_ context.Context, names []string, _ bool) ([]*statev1.StateSchema, error) {
 		if strings.Join(names, " ") != "greeter.v1.Greeter old.Greeter" {
 			t.Errorf("the names are %v", names)
 		}

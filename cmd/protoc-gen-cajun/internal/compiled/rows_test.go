@@ -22,7 +22,9 @@ import (
 // runner is an actor whose only handler is a function.
 type runner func(context.Context) error
 
-func (r runner) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) { return req, r(ctx) }
+func (r runner) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
+	return req, r(ctx)
+}
 
 // checkOrder stores rows with ascending keys, the last one first. It then finds each of them by its key, and all in their order.
 func checkOrder[K any](ctx context.Context, t *testing.T, rows cajun.Rows[K, *rowsv1.Document], set func(*rowsv1.Document, K), keys ...K) {

@@ -3860,7 +3860,9 @@ func (x *GetStateSchemasRequest) GetKind() string {
 type GetStateSchemasResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Each schema is an encoded cajun.state.v1.StateSchema. The latest one is the last.
-	Schemas       [][]byte `protobuf:"bytes,1,rep,name=schemas,proto3" json:"schemas,omitempty"`
+	Schemas [][]byte `protobuf:"bytes,1,rep,name=schemas,proto3" json:"schemas,omitempty"`
+	// The same for the message that declares the collections of the kind.
+	RowSchemas    [][]byte `protobuf:"bytes,2,rep,name=row_schemas,json=rowSchemas,proto3" json:"row_schemas,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3898,6 +3900,13 @@ func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
 	if x != nil {
 		return x.Schemas
+	}
+	return nil
+}
+
+func (x *GetStateSchemasResponse) GetRowSchemas() [][]byte {
+	if x != nil {
+		return x.RowSchemas
 	}
 	return nil
 }
@@ -6741,9 +6750,11 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x16PassivateActorResponse\x12\"\n" +
 	"\rwas_in_memory\x18\x01 \x01(\bR\vwasInMemory\",\n" +
 	"\x16GetStateSchemasRequest\x12\x12\n" +
-	"\x04kind\x18\x01 \x01(\tR\x04kind\"3\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\"T\n" +
 	"\x17GetStateSchemasResponse\x12\x18\n" +
-	"\aschemas\x18\x01 \x03(\fR\aschemas\".\n" +
+	"\aschemas\x18\x01 \x03(\fR\aschemas\x12\x1f\n" +
+	"\vrow_schemas\x18\x02 \x03(\fR\n" +
+	"rowSchemas\".\n" +
 	"\x18ResetStateSchemasRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\"8\n" +
 	"\x19ResetStateSchemasResponse\x12\x1b\n" +

@@ -10,6 +10,8 @@ import (
 	"github.com/bufbuild/protocompile"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protodesc"
+
+	cajunproto "github.com/cajun-go/cajun/proto"
 )
 
 func main() {
@@ -36,7 +38,8 @@ func main() {
 // compile returns the encoded descriptor of a source.
 func compile(source string) ([]byte, error) {
 	const name = "t.proto"
-	files := &protocompile.SourceResolver{Accessor: protocompile.SourceAccessorFromMap(map[string]string{name: source})}
+	files := &protocompile.SourceResolver{Accessor: protocompile.SourceAccessorFromMap(map[string]string{
+		name: source, cajunproto.OptionsPath: cajunproto.Options()})}
 	compiler := protocompile.Compiler{Resolver: protocompile.WithStandardImports(files)}
 	compiled, err := compiler.Compile(context.Background(), name)
 	if err != nil {

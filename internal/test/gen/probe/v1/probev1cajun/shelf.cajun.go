@@ -151,13 +151,18 @@ func ShelfsByKey(from cajun.Caller) cajun.StateQuery[ShelfPid, string, *probev1.
 // ShelfCollections has the collections of one Shelf. Only its handlers can use
 // them.
 type ShelfCollections struct {
-	Lines   cajun.Log[*probev1.ShelfRow]
-	Named   cajun.Rows[string, *probev1.ShelfRow]
+	// Lines has rows in the order of number.
+	Lines cajun.Log[*probev1.ShelfRow]
+	// Named has rows in the order of name.
+	Named cajun.Rows[string, *probev1.ShelfRow]
+	// Grouped has rows in the order of name and number.
 	Grouped cajun.Groups[string, cajun.Rows[int64, *probev1.ShelfRow], *probev1.ShelfRow]
-	Recent  cajun.Rows[string, *probev1.ShelfRow]
+	// Recent has rows in the order of name.
+	Recent cajun.Rows[string, *probev1.ShelfRow]
 }
 
-// NewShelfCollections returns the collections of an actor. It reads nothing.
+// NewShelfCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
 func NewShelfCollections(self *cajun.Self) ShelfCollections {
 	return ShelfCollections{
 		Lines:   cajun.NewCollection[cajun.Log[*probev1.ShelfRow], *probev1.ShelfRows](self, 1),
@@ -282,13 +287,18 @@ func TraysByKey(from cajun.Caller) cajun.StateQuery[TrayPid, string, *probev1.Sh
 // TrayCollections has the collections of one Tray. Only its handlers can use
 // them.
 type TrayCollections struct {
-	Lines   cajun.Log[*probev1.ShelfRow]
-	Named   cajun.Rows[string, *probev1.ShelfRow]
+	// Lines has rows in the order of number.
+	Lines cajun.Log[*probev1.ShelfRow]
+	// Named has rows in the order of name.
+	Named cajun.Rows[string, *probev1.ShelfRow]
+	// Grouped has rows in the order of name and number.
 	Grouped cajun.Groups[string, cajun.Rows[int64, *probev1.ShelfRow], *probev1.ShelfRow]
-	Recent  cajun.Rows[string, *probev1.ShelfRow]
+	// Recent has rows in the order of name.
+	Recent cajun.Rows[string, *probev1.ShelfRow]
 }
 
-// NewTrayCollections returns the collections of an actor. It reads nothing.
+// NewTrayCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
 func NewTrayCollections(self *cajun.Self) TrayCollections {
 	return TrayCollections{
 		Lines:   cajun.NewCollection[cajun.Log[*probev1.ShelfRow], *probev1.ShelfRows](self, 1),
