@@ -104,12 +104,13 @@ func (d *durable) isChanged() bool {
 	return err != nil || !bytes.Equal(encoded, d.base)
 }
 
-// updateFlags updates sends and accepted, which calls read without a lock. The caller must hold
+// updateFlags updates sends and accepted, which calls read without a lock, and the time of the next sweep. The caller must hold
 // d.participant, unless d is new.
 func (d *durable) updateFlags() {
 	d.sends.Store(d.journal.Counts().Outbox > 0)
 	d.accepted.Store(d.journal.Unhandled())
 	d.hasProcesses.Store(d.journal.Counts().Processes > 0)
+	d.planSweep()
 }
 
 // hasPending reports whether replies have to wait for a commit.

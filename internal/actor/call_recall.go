@@ -29,6 +29,12 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	d.participant.Lock()
 	reply, verdict := d.journal.Look(c.CallID, c.method.spec.Name, c.watermark, c.open...)
 	d.participant.Unlock()
+	if verdict == journal.Unread {
+		var fail *rpc.Failure
+		if reply, verdict, fail = c.readKey(); fail != nil {
+			return rpc.Failed(fail), true
+		}
+	}
 	if verdict == guarantee.Full && c.stores != nil {
 		return rpc.Result{}, false // the calls whose replies fill the window may wait for this transaction
 	}
@@ -46,13 +52,54 @@ func (c *call) recall() (r rpc.Result, done bool) {
 		if c.CallID.Key != "" {
 			return rpc.Result{Fail: rpc.Refuse(connect.CodeResourceExhausted,
 				"the actor has the maximum number of stored replies to calls with idempotency keys, and keeps each for %v: use "+
-					"more actors, or use keys only where they are necessary", journal.KeyRetention)}, true
+					"more actors, or a state store with collections, which has no such limit", journal.KeyRetention)}, true
 		}
 		return rpc.Result{Fail: rpc.Refuse(connect.CodeResourceExhausted,
 			"the caller has more than %d EXACTLY_ONCE calls to this actor "+
 				"whose replies it has not acknowledged", guarantee.MaxOutstanding)}, true
 	}
 	return rpc.Result{}, false
+}
+
+// readKey asks the store about the idempotency key of the call. The same read serves the calls in the mailbox.
+func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail *rpc.Failure) {
+	a := c.activation
+	d, own := a.durable, journal.KeyedCall{Method: c.method.spec.Name, Key: c.CallID.Key}
+	a.shard.node.workers.Yield(a)
+	var corrupt error
+	// The large replies to other calls may fill the first page.
+	for _, following := range [][]journal.KeyedCall{a.queuedKeys(), nil} {
+		d.participant.Lock()
+		q := d.journal.KeyQuery(own, following)
+		d.participant.Unlock()
+		page, err := d.journal.ReadRows(a.shard.ctx, q)
+		if err != nil {
+			if fail = a.unreadRows(err); c.transaction == nil {
+				fail = rpc.Unavailable("the actor's idempotency keys cannot be read now, so the call has not run: %v", err).WithCause(err)
+			}
+			return nil, verdict, fail
+		}
+		d.participant.Lock()
+		corrupt = d.journal.LearnKeys(q, page)
+		reply, verdict = d.journal.Look(c.CallID, own.Method, 0)
+		d.participant.Unlock()
+		if verdict != journal.Unread {
+			return reply, verdict, nil
+		}
+	}
+	return nil, verdict, rpc.Refuse(connect.CodeDataLoss, "the call has not run: %v", corrupt).WithCause(corrupt)
+}
+
+// queuedKeys returns the first calls with idempotency keys in the mailbox.
+func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for n, c := 0, a.head; c != nil && n < maxGuessCalls && len(calls) < journal.MaxKeysAhead; n, c = n+1, c.next {
+		if c.CallID.Key != "" {
+			calls = append(calls, journal.KeyedCall{Method: c.method.spec.Name, Key: c.CallID.Key})
+		}
+	}
+	return calls
 }
 
 // replay returns the stored reply to a repeated call.

@@ -132,6 +132,7 @@ func (a *activation) keepUp() {
 		}
 	case lifetime == journal.Expired && !a.isUsed():
 		a.expire()
+	case d.sweepKeys():
 	case lifetime == journal.Lives && (d.hasState() || d.keepsValues()):
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()

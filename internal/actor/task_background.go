@@ -130,6 +130,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		return
 	}
 	nextForRows := d.keepUpRows()
+	d.sweepKeys()
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {
@@ -162,6 +163,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
 	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, d.startProcesses(now)))
+	d.planSweep()
 }
 
 // takeChore removes the next chore and returns it, or nil.

@@ -106,6 +106,7 @@ func (d *durable) IsShared() bool { return d.root.inUse() && !d.root.isNeeded.Lo
 
 // Launched implements group.Owner.
 func (d *durable) Launched() {
+	d.planSweep()
 	if d.root == nil {
 		return
 	}

@@ -57,6 +57,8 @@ type Delta struct {
 	Changes []Change
 	// Rows has the turn's changes of collections, or is nil.
 	Rows *collection.Changes
+	// Sweep deletes expired idempotency keys, or is nil. See NextSweep.
+	Sweep *Sweep
 }
 
 // Size is an estimate of how much turns add to a store transaction.

@@ -77,7 +77,7 @@ var ErrUnfinished = errors.New("journal: the called actor has not ended the call
 // replies.
 func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string, c TurnCall) (*statev1.Reply, error) {
 	var fence state.Fence
-	snapshot, err := state.Peek(WithFirstRows(ctx), j.store, to, &fence)
+	snapshot, err := state.Peek(WithFirstRows(ctx, j.store), j.store, to, &fence)
 	if fence == (state.Fence{}) {
 		return nil, nil // the shard never had an actor
 	}
@@ -90,7 +90,15 @@ func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string
 			return reply, err
 		}
 	}
-	return nil, nil
+	if !j.hasCollections || len(snapshot.Rows) < FirstRows {
+		return nil, nil
+	}
+	page, err := state.RowsOf(ctx, j.store, state.RowQuery{Actor: to, Collection: state.RecordRows, Limit: 1,
+		Spans: []state.Span{state.KeySpan(keyRow + keyName(method, c.String()))}})
+	if err != nil || len(page.Rows) == 0 {
+		return nil, err
+	}
+	return c.replyIn(page.Rows[0], method)
 }
 
 // replyIn returns the reply that a row contains, or nil.

@@ -3,11 +3,13 @@ package journal
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 const (
@@ -17,7 +19,7 @@ const (
 	// MaxCallKey is the maximum length of an idempotency key in bytes.
 	MaxCallKey = 256
 	// MaxKeys and MaxKeyBytes limit the number of idempotency keys that an actor remembers, and their approximate size
-	// with their replies. The actor loads all of them into memory before its first turn.
+	// with their replies, in a store without collections. There the actor loads all of them before its first turn.
 	MaxKeys     = 16 << 10
 	MaxKeyBytes = 16 << 20
 	// keyOverhead estimates the memory of a key besides its text.
@@ -37,6 +39,15 @@ type keys struct {
 	bytes int
 	// aging holds the names of keys, ordered by expiry time. A key that was used again is in it several times.
 	aging []aged
+	// isPartial is true if the store may have further keys. Then aging is nil, and absent has the names that the latest read has not
+	// found. See key_reads.go.
+	isPartial bool
+	absent    map[string]struct{}
+	// launched holds the names that the latest commit writes. It may be on its way.
+	launched []string
+	// plan and rest tell when expired keys are deleted, see key_sweep.go.
+	plan sweepPlan
+	rest int64
 }
 
 // aged is a key with the expiry time of its row at the time when it was added.
@@ -52,8 +63,16 @@ func (k *keys) remember(name string, row *statev1.KeyRow) {
 	}
 	k.bytes += keySize(name, row) - keySize(name, k.rows[name])
 	k.rows[name] = row
-	k.aging = append(k.aging, aged{name, row.GetExpires()})
+	if delete(k.absent, name); !k.isPartial {
+		k.aging = append(k.aging, aged{name, row.GetExpires()})
+	}
 }
+
+// holds reports whether a row belongs to a key that is in memory.
+func (k *keys) holds(row string) bool { return isKeyRow(row) && k.rows[row[len(keyRow):]] != nil }
+
+// isKeyRow reports whether the row with this name belongs to a key.
+func isKeyRow(name string) bool { return strings.HasPrefix(name, keyRow) }
 
 // forget removes the row of a key.
 func (k *keys) forget(name string) {
@@ -61,13 +80,40 @@ func (k *keys) forget(name string) {
 	delete(k.rows, name)
 }
 
-// sort orders aging after the stored rows were added in the order of their names.
-func (k *keys) sort() {
+// openKeys ends the load of the keys. stored is the plan in the record, or nil.
+func (a *Actor) openKeys(stored *statev1.KeySweep) {
+	if len(a.keys.rows) == 0 && stored == nil {
+		return
+	}
+	j, k := a.shard.Journal, &a.own().keys
+	k.plan = sweepPlan{due: cmp.Or(stored.GetDueMillis(), sweepNow), firstExpiry: stored.GetFirstExpiry(), from: string(stored.GetFrom())}
+	if j.hasCollections && len(k.rows) >= FirstRows {
+		a.leaveKeysToStore()
+	}
 	slices.SortFunc(k.aging, func(x, y aged) int { return cmp.Compare(x.expires, y.expires) })
+	a.discard(k.expire(j.clock)...)
+	a.trimKeys()
 }
 
-// isFull reports whether the actor cannot remember another key.
-func (k *keys) isFull() bool { return len(k.rows) >= MaxKeys || k.bytes >= MaxKeyBytes }
+// lookKey is Look for a call with an idempotency key.
+func (a *Actor) lookKey(name string) (*statev1.Reply, guarantee.Verdict) {
+	j := a.shard.Journal
+	row, isRead := a.keys.rows[name]
+	if isRead && !isOver(j.clock, row.GetExpires()) {
+		return row.GetReply(), guarantee.Known
+	}
+	if _, isAbsent := a.keys.absent[name]; isAbsent || !a.keys.isPartial {
+		isRead = true
+	}
+	a.discard(a.keys.expire(j.clock)...)
+	switch a.trimKeys(); {
+	case !isRead:
+		return nil, Unread
+	case !j.hasCollections && (len(a.keys.rows) >= MaxKeys || a.keys.bytes >= MaxKeyBytes):
+		return nil, guarantee.Full
+	}
+	return nil, guarantee.New
+}
 
 // expire forgets the expired keys, and returns the names of their rows.
 func (k *keys) expire(clock Clock) (rows []string) {
@@ -88,8 +134,11 @@ func keyExpiry(clock Clock) int64 {
 }
 
 // isOver reports whether a key with this expiry time has expired.
-func isOver(clock Clock, expires int64) bool {
-	return clock.Since(expires*int64(time.Second)-int64(KeyRetention)) > KeyRetention
+func isOver(clock Clock, expires int64) bool { return keyAge(clock, expires) > KeyRetention }
+
+// keyAge returns the time that has certainly passed since a key with this expiry time was stored.
+func keyAge(clock Clock, expires int64) time.Duration {
+	return clock.Since(expires*int64(time.Second) - int64(KeyRetention))
 }
 
 // keySize estimates the memory of a remembered key. It returns 0 if row is nil.

@@ -1,6 +1,10 @@
 package journal
 
-import "github.com/cajun-go/cajun/state"
+import (
+	"math"
+
+	"github.com/cajun-go/cajun/state"
+)
 
 // This file keeps idle actors small. Most of them have only a state and a few answered calls, and do without the two parts here.
 
@@ -82,7 +86,8 @@ func (a *Actor) shrink() {
 		j.drafts.Put(a.draft)
 		a.draft = nil
 	}
-	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && !a.apart && a.collections == nil {
+	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && a.keys.plan.due == 0 &&
+		a.keys.rest != math.MaxInt64 && !a.apart && a.collections == nil {
 		a.extras = &j.noExtras
 	}
 }

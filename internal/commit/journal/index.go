@@ -69,7 +69,7 @@ func IsCurrent(stored state.Snapshot, by Index) (current, hasState bool, err err
 	}
 	x := indexed{by: by, stored: state.DecodeIndex(record.GetIndex())}
 	encoded := stateOf(record, stored.Rows)
-	return x.follows(encoded), len(encoded) > 0, nil
+	return x.follows(encoded) && !lacksSweep(record, stored.Rows), len(encoded) > 0, nil
 }
 
 // without returns the entries of list that others does not contain.

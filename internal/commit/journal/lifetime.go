@@ -23,7 +23,8 @@ import (
 //  4. Versions start again after Remove, so an old commit could match a version of the next actor. No commit can be
 //     so late: the store has got it before Retention began, or never will. A commit of a transaction is written within
 //     guarantee.MaxCallTime after its first call. Each commit and each probe of findStored begins Retention again.
-//     For that reason, Remove does not try again after a write whose outcome was unknown.
+//     For that reason, Remove does not try again after a write whose outcome was unknown. Only the step of a sweep
+//     does not begin Retention again. So it is not written again after a probe, which it would undo.
 //  5. Only time that has certainly passed counts, see Clock.
 
 // Retention is how long the store keeps the last trace of an actor at least. It takes up to one retentionStep longer.
@@ -104,7 +105,7 @@ func upkeepDue(at int64, d time.Duration) int64 {
 	return nanos.Add(nanos.Add(at, d), time.Second)/int64(time.Second)*1000 + 1
 }
 
-// IsUpkeep reports whether an actor is due only because its lifetime ends. Its due time is an odd number. The due times
+// IsUpkeep reports whether an actor is due only because its lifetime ends, or that of its keys. Its due time is an odd number. The due times
 // of timers and retries are even.
 func IsUpkeep(a state.Agenda) bool { return a.Due > AtOnce && a.Due%2 == 1 }
 

@@ -44,12 +44,13 @@ func TestLookAndWatermark(t *testing.T) {
 	}
 }
 
-// TestKeysAreBounded checks that an actor refuses new idempotency keys when it remembers the maximum number, until some
-// expire. The same holds after the actor was loaded again.
+// TestKeysAreBounded checks that an actor in a store without collections refuses new idempotency keys when it remembers the maximum
+// number, until some expire. The same holds after the actor was loaded again.
 func TestKeysAreBounded(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
+		b.use(withoutRows{b.real})
 		a := b.load("a", mine)
 		byKey := func(key string, reply []byte) journal.Delta {
 			return journal.Delta{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: reply}}

@@ -100,7 +100,7 @@ func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, erro
 				r.tooMany = true
 				return r, nil
 			}
-			snapshot, err := state.Peek(WithFirstRows(ctx), s.store, state.Actor{Shard: shard, Key: e.Key}, &fence)
+			snapshot, err := state.Peek(WithFirstRows(ctx, s.store), s.store, state.Actor{Shard: shard, Key: e.Key}, &fence)
 			if err != nil {
 				return nil, err
 			}

@@ -57,6 +57,7 @@ func (l *Local) pastCall(c actor.PastCall) *adminv1.RecentCall {
 func addStored(reply *adminv1.GetActorResponse, j *journal.Actor) {
 	kind, key := reply.GetActor().GetKind(), reply.GetActor().GetKey()
 	reply.Version, reply.RememberedCalls = j.Check().Version, uint32(j.Remembered())
+	reply.MayRememberMore = j.HasUnreadKeys()
 	for name, row := range j.Timers {
 		reply.Timers = append(reply.Timers, describeTimer(kind, key, name, row))
 	}

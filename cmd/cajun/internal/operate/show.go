@@ -47,13 +47,16 @@ func printActor(out io.Writer, r *adminv1.GetActorResponse, key string) error {
 		now += fmt.Sprintf("; %s, the oldest for %s", plural(a.GetQueued(), "call waits", "calls wait"),
 			age(a.GetWaitingSince()))
 	}
+	replies := plural(r.GetRememberedCalls(), "reply is", "replies are")
+	if r.GetMayRememberMore() {
+		replies = "at least " + replies
+	}
 	for _, line := range [][2]string{
 		{"Actor", actorName(a.GetKind(), key)},
 		{"Node", fmt.Sprintf("%s (shard %d)", cmp.Or(a.GetNode(), "none"), a.GetShard())},
 		{"Now", now},
 		{"Error", latestError(a)},
-		{"Version", fmt.Sprintf("%d (%s stored for repeated calls)", r.GetVersion(),
-			plural(r.GetRememberedCalls(), "reply is", "replies are"))},
+		{"Version", fmt.Sprintf("%d (%s stored for repeated calls)", r.GetVersion(), replies)},
 	} {
 		if line[1] != "" {
 			fmt.Fprintf(out, "%-9s%s\n", line[0]+":", human.Clean(line[1]))
