@@ -40,7 +40,8 @@ func TestSecondDatabase(t *testing.T) {
 		if err := errors.Join(one.Seal(ctx, []state.Seal{{Shard: a.Shard, Fence: fence}})...); err != nil {
 			t.Fatal(err)
 		}
-		commit := state.Commit{Actor: a, Fence: fence, Put: []state.Row{{Name: "r"}}, Agenda: &state.Agenda{Due: 1}}
+		commit := state.Commit{Actor: a, Fence: fence, Put: []state.Row{{Name: "r"}}, Agenda: &state.Agenda{Due: 1},
+			Collections: putting(0, a.Key).Collections}
 		if err := one.Commit(ctx, []state.Commit{commit}); err != nil {
 			t.Fatal(err)
 		}
@@ -68,6 +69,13 @@ end $$`))
 		if snap, err := both.Load(ctx, a, fence); err != nil || snap.Version != 1 || len(snap.Rows) != 1 {
 			t.Errorf("actor %s of shard %s: %+v, %v", a.Key, a.Shard, snap, err)
 		}
+		q := state.RowQuery{Actor: a, Collection: testCollection, Spans: []state.Span{state.AllKeys()}, Limit: 2}
+		if page, err := both.Rows(ctx, q); err != nil || len(page.Rows) != 1 || page.Rows[0].Name != a.Key {
+			t.Errorf("the collection of actor %s: %q, %v", a.Key, page.Rows, err)
+		}
+	}
+	if n := db.number(fmt.Sprintf("select count(*) from (table %s.collection_rows union all table %s.collection_rows) r", schemas[0], schemas[1])); n != actors {
+		t.Errorf("both databases have %d rows of collections, want %d", n, actors)
 	}
 	listed := 0
 	err := state.Agendas(ctx, both, "k", state.Actor{}, func(state.Actor, state.Agenda) bool { listed++; return true })

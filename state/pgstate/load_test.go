@@ -46,7 +46,7 @@ func TestLoadsShareStatements(t *testing.T) {
 	var waiting, all sync.WaitGroup
 	for range 1000 {
 		waiting.Add(1)
-		ctx := watchedContext{deadline(t), sync.OnceFunc(waiting.Done)}
+		ctx := watchedContext{state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"k/"}, Limit: 1}), sync.OnceFunc(waiting.Done)}
 		all.Go(func() {
 			if snap, err := s.Load(ctx, aCommit(older, 0, "").Actor, older); err != nil || string(snap.Record) != "r" {
 				t.Error(snap, err)

@@ -177,6 +177,7 @@ func TestMigrateKeepsRights(t *testing.T) {
 			give(admin(t), schema)
 			open(t, schema)
 			s := open(t, schema, plain)
+			useCollections(t, s)
 			for version, due := range []int64{1, 2, 0, 3} {
 				mustCommit(t, s, withAgenda(older, uint64(version), "r", due))
 			}

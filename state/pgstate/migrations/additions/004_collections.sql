@@ -17,6 +17,70 @@ create table {schema}.collection_rows (
   primary key (owner, lead, name)
 ) with (autovacuum_vacuum_scale_factor = 0.01);
 
+create function {schema}.new_collection_v5(in_kind bytea, in_shard bigint, in_key bytea, in_collection bigint)
+returns bigint language plpgsql
+as $function$
+declare
+  one bigint;
+begin
+  while one is null loop
+    insert into {schema}.collections (id, kind, shard, key, collection, key_text)
+      values (extract(epoch from clock_timestamp()) * 1000000, in_kind, in_shard, in_key, in_collection, {schema}.readable_v1(in_key))
+      on conflict (id) do nothing returning id into one;
+  end loop;
+  return one;
+end
+$function$;
+
+create function {schema}.put_v5(
+  in_kind bytea, in_shard bigint, in_key bytea, in_epoch numeric, in_session bytea, in_version bigint, in_record bytea,
+  put_names bytea[], put_values bytea[], row_collections bigint[], row_leads bigint[], row_names bytea[], row_values bytea[]
+) returns boolean language plpgsql
+set enable_seqscan = off set plan_cache_mode = force_generic_plan
+as $function$
+#variable_conflict use_column
+declare
+  one bigint;
+  first int := 1;
+  last int;
+begin
+  update {schema}.actors a set version = in_version + 1, record = in_record
+    where a.kind = in_kind and a.shard = in_shard and a.key = in_key and a.version = in_version
+      and exists (select from {schema}.fences f
+        where f.kind = in_kind and f.shard = in_shard and f.epoch = in_epoch and f.session = in_session for share)
+    returning (select c.id from {schema}.collections c
+      where c.kind = in_kind and c.shard = in_shard and c.key = in_key and c.collection = row_collections[1]) into one;
+  if not found then
+    return false;
+  end if;
+  if put_names is not null then
+    insert into {schema}.actor_rows (kind, shard, key, name, value)
+      select in_kind, in_shard, in_key, p.name, p.value from unnest(put_names, put_values) as p (name, value)
+      on conflict (kind, shard, key, name) do update set value = excluded.value;
+  end if;
+  loop
+    if one is null then
+      one := {schema}.new_collection_v5(in_kind, in_shard, in_key, row_collections[first]);
+    end if;
+    last := first + cardinality(array_positions(row_collections, row_collections[first])) - 1;
+    if first = last then
+      insert into {schema}.collection_rows (owner, lead, name, value) values (one, row_leads[first], row_names[first], row_values[first])
+        on conflict (owner, lead, name) do update set value = excluded.value;
+    else
+      insert into {schema}.collection_rows (owner, lead, name, value)
+        select one, unnest(row_leads[first : last]), unnest(row_names[first : last]), unnest(row_values[first : last])
+        on conflict (owner, lead, name) do update set value = excluded.value;
+    end if;
+    if last = cardinality(row_collections) then
+      return true;
+    end if;
+    first := last + 1;
+    select c.id into one from {schema}.collections c
+      where c.kind = in_kind and c.shard = in_shard and c.key = in_key and c.collection = row_collections[first];
+  end loop;
+end
+$function$;
+
 create function {schema}.commit_v5(
   kinds bytea[], shards bigint[], keys bytea[], epochs numeric[], sessions bytea[], versions bigint[], records bytea[],
   put_kinds bytea[], put_shards bigint[], put_keys bytea[], put_names bytea[], put_values bytea[],
@@ -47,12 +111,9 @@ begin
     at := of_commits[i];
     select c.id into one from {schema}.collections c
       where c.kind = kinds[at] and c.shard = shards[at] and c.key = keys[at] and c.collection = of_collections[i];
-    while one is null loop
-      insert into {schema}.collections (id, kind, shard, key, collection, key_text)
-        values (extract(epoch from clock_timestamp()) * 1000000, kinds[at], shards[at], keys[at], of_collections[i],
-          {schema}.readable_v1(keys[at]))
-        on conflict (id) do nothing returning id into one;
-    end loop;
+    if one is null then
+      one := {schema}.new_collection_v5(kinds[at], shards[at], keys[at], of_collections[i]);
+    end if;
     owners[i] := one;
     if of_removals[i] then
       delete from {schema}.collections c where c.id = one;
@@ -79,8 +140,52 @@ begin
 end
 $function$;
 
+create function {schema}.span_v5(
+  in_kind bytea, in_shard bigint, in_key bytea, in_collection bigint, descending boolean, max_rows bigint, max_value bigint,
+  from_lead bigint, from_name bytea, to_lead bigint, to_name bytea
+) returns table (name bytea, value bytea) language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set max_parallel_workers_per_gather = 0
+set plan_cache_mode = force_generic_plan
+as $function$
+#variable_conflict use_column
+declare
+  one bigint;
+  returned bigint := 0;
+begin
+  select f.epoch::text::bytea, f.session, (select c.id from {schema}.collections c
+      where c.kind = in_kind and c.shard = in_shard and c.key = in_key and c.collection = in_collection) into name, value, one
+    from {schema}.fences f where f.kind = in_kind and f.shard = in_shard;
+  return next;
+  if descending then
+    if from_lead < to_lead then
+      return query select r.name, case when length(r.value) <= max_value then r.value end from {schema}.collection_rows r
+        where r.owner = one and r.lead > from_lead and r.lead <= to_lead and r.name < to_name
+        order by r.lead desc, r.name desc limit max_rows;
+      get diagnostics returned = row_count;
+    end if;
+    if returned < max_rows then
+      return query select r.name, case when length(r.value) <= max_value then r.value end from {schema}.collection_rows r
+        where r.owner = one and r.lead = from_lead and r.name >= from_name and r.name < to_name
+        order by r.name desc limit max_rows - returned;
+    end if;
+  else
+    if from_lead < to_lead then
+      return query select r.name, case when length(r.value) <= max_value then r.value end from {schema}.collection_rows r
+        where r.owner = one and r.lead >= from_lead and r.lead < to_lead and r.name >= from_name
+        order by r.lead, r.name limit max_rows;
+      get diagnostics returned = row_count;
+    end if;
+    if returned < max_rows then
+      return query select r.name, case when length(r.value) <= max_value then r.value end from {schema}.collection_rows r
+        where r.owner = one and r.lead = to_lead and r.name >= from_name and r.name < to_name
+        order by r.name limit max_rows - returned;
+    end if;
+  end if;
+end
+$function$;
+
 create function {schema}.rows_v5(
-  in_kind bytea, in_shard bigint, in_key bytea, in_collection bigint, descending boolean, keys_only boolean, max_rows bigint,
+  in_kind bytea, in_shard bigint, in_key bytea, in_collection bigint, descending boolean, max_rows bigint, keys_only boolean,
   max_bytes bigint, from_leads bigint[], from_names bytea[], to_leads bigint[], to_names bytea[]
 ) returns table (name bytea, value bytea) language plpgsql stable
 set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan
@@ -250,8 +355,8 @@ begin
     from pg_catalog.pg_proc p, pg_catalog.aclexplode(coalesce(p.proacl, pg_catalog.acldefault('f', p.proowner))) a
     where p.pronamespace = '{schema}'::regnamespace and p.proname = 'commit_v4'
   loop
-    execute format('grant execute on function {schema}.commit_v5, {schema}.rows_v5, {schema}.later_rows_v5, {schema}.load_v5,
-      {schema}.scan_v5, {schema}.readable_v1 to %s', r.whom);
+    execute format('grant execute on function {schema}.new_collection_v5, {schema}.put_v5, {schema}.commit_v5, {schema}.span_v5,
+      {schema}.rows_v5, {schema}.later_rows_v5, {schema}.load_v5, {schema}.scan_v5, {schema}.readable_v1 to %s', r.whom);
   end loop;
 end
 $rights$;

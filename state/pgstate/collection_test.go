@@ -1,0 +1,229 @@
+package pgstate
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
+)
+
+const testCollection = 1 << 32
+
+// changing returns aCommit with a change of testCollection.
+func changing(version uint64, change state.CollectionChange) state.Commit {
+	c := aCommit(older, version, "r")
+	change.Collection = testCollection
+	c.Collections = []state.CollectionChange{change}
+	return c
+}
+
+func putting(version uint64, key string) state.Commit {
+	return changing(version, state.CollectionChange{Put: []state.Row{{Name: key}}})
+}
+
+func rowQuery(collection uint64, limit int, spans ...state.Span) state.RowQuery {
+	return state.RowQuery{Actor: aCommit(older, 0, "").Actor, Fence: older, Collection: collection, Spans: spans, Limit: limit}
+}
+
+// useCollections calls each function of addition 4. The actor of aCommit must not be stored.
+func useCollections(t *testing.T, s *Store) {
+	t.Helper()
+	mustCommit(t, s, putting(0, "a"))
+	mustCommit(t, s, putting(1, "b"))
+	for _, spans := range [][]state.Span{{state.AllKeys()}, {state.KeySpan("a"), state.KeySpan("b")}} {
+		if page, err := s.Rows(deadline(t), rowQuery(testCollection, 9, spans...)); err != nil || len(page.Rows) != 2 {
+			t.Fatal(page, err)
+		}
+	}
+	ctx := state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"r"}, Limit: 1})
+	_, loading := s.Load(ctx, aCommit(older, 0, "").Actor, older)
+	if _, err := s.Scan(ctx, testShard, "", 9); err != nil || loading != nil {
+		t.Fatal(loading, err)
+	}
+	mustCommit(t, s, changing(2, state.CollectionChange{Purge: []state.Span{state.AllKeys()}, Remove: true}))
+	mustCommit(t, s, removal(older, 3))
+}
+
+// TestGaps checks the table that the views read.
+func TestGaps(t *testing.T) {
+	s, a := open(t, newSchema(t)), admin(t)
+	mustSeal(t, s, older)
+	for version, step := range []struct {
+		change state.CollectionChange
+		want   string
+	}{
+		{state.CollectionChange{SetsGaps: true}, `{}`},
+		{state.CollectionChange{SetsGaps: true, Gaps: []state.Span{{To: "\x00"}, {From: "a", To: "b"}}}, `{"\\x","\\x00","\\x61","\\x62"}`},
+		{state.CollectionChange{Delete: []string{"a"}}, `{"\\x","\\x00","\\x61","\\x62"}`},
+		{state.CollectionChange{SetsGaps: true, Put: []state.Row{{Name: "a"}}}, `{}`},
+		{state.CollectionChange{Remove: true, Delete: []string{"a"}}, ``},
+	} {
+		mustCommit(t, s, changing(uint64(version), step.change))
+		var got string
+		err := a.QueryRow(a.ctx, inSchema(s.schema, "select coalesce(max(gaps::text), '') from {schema}.collections where key_text = 'a'")).Scan(&got)
+		if err != nil || got != step.want {
+			t.Errorf("after commit %d, the gaps are %s, want %s: %v", version, got, step.want, err)
+		}
+	}
+}
+
+// TestWithoutCollections opens a schema of v0.3.0 with a role that may not add to it, and then one on whose new tables it has no rights.
+func TestWithoutCollections(t *testing.T) {
+	role, plain := plainRole(t)
+	schema, a, old := newSchema(t), admin(t), open(t, newSchema(t))
+	released := tables(schema)
+	released.Additions = released.Additions[:2]
+	if err := released.Prepare(deadline(t), old.connections); err != nil {
+		t.Fatal(err)
+	}
+	a.grantUse(schema, role)
+	wantRefusal := func(s *Store, reason string) {
+		t.Helper()
+		if err := collection.CheckStore(deadline(t), statetest.NewUnreliable(s, nil)); err == nil || !strings.Contains(err.Error(), reason) {
+			t.Errorf("got %v, want the reason %q", err, reason)
+		}
+		if err := s.Commit(deadline(t), []state.Commit{putting(1, "a")}); !errors.Is(err, state.ErrInvalid) {
+			t.Errorf("got %v, want ErrInvalid", err)
+		}
+		cut := state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"k"}, Limit: 1})
+		if snap, err := s.Load(cut, aCommit(older, 0, "").Actor, older); err != nil || len(snap.Rows) != 4 {
+			t.Errorf("the load returns %v, %v", snap, err)
+		}
+		q := rowQuery(state.RecordRows, 2, state.KeySpan("k1"), state.Span{From: "k3", To: "z"})
+		for _, want := range []string{`[{"k1" "1"} {"k3" "3"}]`, `[{"row" ""} {"k3" ""}]`} {
+			if page, err := s.Rows(deadline(t), q); err != nil || fmt.Sprintf("%q", page.Rows) != want || !page.More {
+				t.Errorf("got %q, %v, want %s", page.Rows, err, want)
+			}
+			q.Descending, q.KeysOnly = true, true
+		}
+	}
+	s, c := open(t, schema, plain), aCommit(older, 0, "r")
+	c.Put = append(c.Put, state.Row{Name: "k1", Value: []byte("1")}, state.Row{Name: "k2"}, state.Row{Name: "k3", Value: []byte("3")})
+	mustSeal(t, s, older)
+	mustCommit(t, s, c)
+	wantRefusal(s, "start one node with the role that owns the schema")
+
+	open(t, schema)
+	if !state.HasCollections(open(t, schema, plain)) {
+		t.Error("the addition has not passed the rights on")
+	}
+	a.exec(inSchema(schema, "revoke delete on {schema}.collection_rows from "+role+"; revoke execute on function {schema}.load_v5 from public, "+role))
+	wantRefusal(open(t, schema, plain), "lacks rights on collection_rows, load_v5")
+}
+
+// TestAdditionWaitsForOtherMigrations holds the lock of all migrations. A node that gave up would start without collections.
+func TestAdditionWaitsForOtherMigrations(t *testing.T) {
+	own := database(t, "")
+	s, a := open(t, "cajun", own), admin(t)
+	later := tables("cajun")
+	later.Additions = append(later.Additions, "create table {schema}.later ()")
+	holder, err := s.connections.Pool.Begin(deadline(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := holder.Exec(deadline(t), "select pg_advisory_xact_lock(x'63616a756e'::bigint)"); err != nil {
+		t.Fatal(err)
+	}
+	done := make(chan error, 1)
+	go func() { done <- later.Prepare(deadline(t), s.connections) }()
+	until(t, "the addition has waited longer than for a table", func() bool {
+		return len(done) > 0 || a.number(`select count(*) from pg_stat_activity
+			where application_name = 'cajun' and wait_event = 'advisory' and query_start < now() - interval '1.1 s'`) > 0
+	})
+	err = errors.Join(holder.Rollback(deadline(t)), <-done)
+	if _, missing := s.connections.Pool.Exec(deadline(t), "table cajun.later"); err != nil || missing != nil {
+		t.Fatal(err, missing)
+	}
+}
+
+// TestPutHoldsFence stops put_v5 at its last row. A seal must wait for it, and must refuse the next one.
+func TestPutHoldsFence(t *testing.T) {
+	s, locker, a := open(t, newSchema(t)), admin(t), admin(t)
+	mustSeal(t, s, older)
+	mustCommit(t, s, putting(0, "a"))
+	locker.exec(inSchema(s.schema, "begin; select from {schema}.collection_rows for update"))
+	done := make(chan error, 2)
+	go func() { done <- s.Commit(deadline(t), []state.Commit{putting(1, "a")}) }()
+	until(t, "the commit waits", func() bool { return a.waiting(s.schema) == 1 })
+	go func() { done <- seal(s, deadline(t), newer) }()
+	until(t, "the seal waits", func() bool { return len(done) > 0 || a.waiting(s.schema) == 2 })
+	if len(done) > 0 {
+		t.Error("the seal has ended before the commit")
+	}
+	locker.exec("commit")
+	if err := errors.Join(<-done, <-done); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Commit(deadline(t), []state.Commit{putting(2, "a")}); !errors.As(err, new(*state.FencedError)) {
+		t.Errorf("got %v, want a FencedError", err)
+	}
+}
+
+// TestRowsCostTheSame counts the blocks that the server reads for an actor with many rows. Half of the keys have the same first
+// eight bytes. The server makes its plans for tiny tables first, and then for large ones.
+func TestRowsCostTheSame(t *testing.T) {
+	s, plans := explained(t, "set auto_explain.log_analyze = on; set auto_explain.log_buffers = on; set auto_explain.log_timing = off")
+	a, version := admin(t), uint64(1)
+	analyze := inSchema(s.schema, "analyze {schema}.fences, {schema}.actors, {schema}.actor_rows, {schema}.collections, {schema}.collection_rows")
+	mustSeal(t, s, older)
+	mustCommit(t, s, putting(0, "a"))
+	a.exec(inSchema(s.schema, `alter table {schema}.collection_rows set (autovacuum_enabled = off);
+		alter table {schema}.actor_rows set (autovacuum_enabled = off);`) + analyze)
+	blocks := regexp.MustCompile(`Buffers: shared(?: hit=(\d+))?(?: read=(\d+))?`)
+	check := func(what string, err error, isLarge bool) {
+		t.Helper()
+		all := plans()
+		if err != nil || len(all) == 0 {
+			t.Fatalf("%s: %d plans, %v", what, len(all), err)
+		}
+		found := blocks.FindStringSubmatch(all[len(all)-1])
+		hit, _ := strconv.Atoi(found[1])
+		read, _ := strconv.Atoi(found[2])
+		if text := strings.Join(all, "\n"); isLarge && hit+read > 90 || strings.Contains(text, "JIT:") || strings.Contains(text, "Seq Scan on") {
+			t.Errorf("%s has read %d blocks:\n%s", what, hit+read, text)
+		}
+	}
+	work := func(isLarge bool) {
+		plans()
+		for _, middle := range []string{"00020000", "evt_2026_00020000"} {
+			for _, spans := range [][]state.Span{{{To: middle}}, {{From: middle, To: state.EndOfKeys}}, {state.KeySpan(middle + "x")},
+				{{From: "evt_2025", To: "evt_2026_00000003"}}, {{From: "evt_2026_00039997", To: "f"}}} {
+				for n := range 8 {
+					q := rowQuery([]uint64{testCollection, state.RecordRows}[n%2], 10, spans...)
+					if q.Descending = n&2 != 0; n&4 != 0 && spans[0].To != state.EndOfKeys {
+						q.Spans = append(q.Spans, state.KeySpan("z"))
+					}
+					_, err := s.Rows(deadline(t), q)
+					check(fmt.Sprintf("%+.30q, variant %d", q.Spans, n), err, isLarge)
+				}
+			}
+			c := changing(version, state.CollectionChange{Delete: []string{middle}, Purge: []state.Span{{From: "evt", To: "evt_2026_00000002"}}})
+			c.DeletePrefixes = []string{"c/"}
+			check("a deletion", s.Commit(deadline(t), []state.Commit{c}), isLarge)
+			check("a put", s.Commit(deadline(t), []state.Commit{putting(version+1, middle)}), isLarge)
+			version += 2
+		}
+		cut := state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"0", "evt"}, Limit: 1})
+		_, err := s.Load(cut, aCommit(older, 0, "").Actor, older)
+		check("a load", err, isLarge)
+		_, err = s.Scan(cut, testShard, "", 10)
+		check("a scan", err, isLarge)
+	}
+	work(false)
+	a.exec(inSchema(s.schema, `
+		insert into {schema}.collection_rows
+			select id, ('x' || encode(substr(name, 1, 8), 'hex'))::bit(64)::bigint # (1::bigint << 63), name, ''
+			from {schema}.collections, unnest(array['', 'evt_2026_']) prefix, generate_series(1, 40000) n,
+				convert_to(prefix || to_char(n, 'FM00000000'), 'UTF8') name on conflict do nothing;
+		insert into {schema}.actor_rows select kind, shard, key, name, value from {schema}.actors, {schema}.collection_rows`))
+	work(true)
+	a.exec(analyze)
+	work(false) // the new plans read the catalogue
+	work(true)
+}
