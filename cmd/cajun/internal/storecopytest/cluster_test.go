@@ -87,7 +87,7 @@ func (c *counters) start(store cajun.Option, runs int64) (stop func()) {
 	}
 }
 
-// TestCluster moves a cluster from etcd to PostgreSQL, and from there to another etcd. States and remembered calls must
+// TestCluster moves a cluster from etcd to PostgreSQL, and from there to another etcd. States, rows and remembered calls must
 // survive.
 func TestCluster(t *testing.T) {
 	postgres, _ := databases(t)
@@ -103,6 +103,7 @@ func TestCluster(t *testing.T) {
 		addresses[i] = strings.Replace(etcds[i].Config().Endpoints[0], "http://", "etcd://", 1)
 	}
 	c.run(cajunetcd.With(etcds[0].Config()), 1)
+	c.chat(cajunetcd.With(etcds[0].Config()), 1)
 	c.copy(addresses[0], postgres)
 	for range 2 { // the first call must create nothing
 		if _, err := storecopy.Open(t.Context(), postgres, "shoop", true); err == nil || !strings.Contains(err.Error(), `no schema "cajun_shoop"`) {
@@ -110,8 +111,10 @@ func TestCluster(t *testing.T) {
 		}
 	}
 	c.run(cajunpg.With(postgres), 2)
+	c.chat(cajunpg.With(postgres), 2)
 	c.copy(postgres, addresses[1])
 	c.run(cajunetcd.With(etcds[1].Config()), 3)
+	c.chat(cajunetcd.With(etcds[1].Config()), 3)
 }
 
 // copy copies the cluster, and checks that a second copy is refused.

@@ -19,7 +19,7 @@ import (
 
 // TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md, with the roles of docs/stores.md and without a
 // superuser. The first command runs while a node is running. A node with the restored database must continue with the same
-// states, remembered calls and own tables, and with paused timers and stored messages.
+// states, rows, remembered calls and own tables, and with paused timers and stored messages.
 func TestBackup(t *testing.T) {
 	thorough.Only(t, "a backup of a real database takes long")
 	database, restored := databases(t)
@@ -57,6 +57,7 @@ func TestBackup(t *testing.T) {
 	}
 	c := newCounters(t, "")
 	c.statement = "insert into additions values ($1, $2)"
+	c.chat(cajunpg.With(as("cajun", database)), 1)
 	stop := c.start(cajunpg.With(as("cajun", database)), 1)
 	pgtest.Until(t, "the view exists", func() bool { return manager.Number("select count(to_regclass('actors.counter'))") > 0 })
 	manager.Do(roles[1] + `grant insert on additions to cajun_node;
@@ -74,6 +75,7 @@ func TestBackup(t *testing.T) {
 			t.Errorf("%d of 50 actors agree with their rows", n)
 		}
 		c.run(cajunpg.With(as(role, restored)), int64(2+i))
+		c.chat(cajunpg.With(as(role, restored)), int64(2+i))
 	}
 	practice, err := storecopy.Open(t.Context(), restored, cajun.DefaultCluster, true)
 	if err != nil {

@@ -1,0 +1,136 @@
+package storecopytest
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/test/club"
+	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// chat starts a node with collections, and appends 300 messages to a room that has had the given number of runs.
+func (c *counters) chat(store cajun.Option, runs int64) {
+	c.Helper()
+	rooms := new(club.Club)
+	node, err := cajun.Start(c.Context(), store, cajun.WithCluster(c.cluster), cajun.WithLogger(slog.New(slog.DiscardHandler)), rooms.Host())
+	if err != nil {
+		c.Fatal(err)
+	}
+	defer node.Close()
+	rooms.Fill(c, node, "go", 300)
+	rooms.Run(c, node, "go", func(ctx context.Context, r *club.Room) error {
+		all, err := r.Messages.Collect(ctx)
+		if want := 300 * runs; int64(len(all)) != want || all[0].GetText() != "m1" || all[want-1].GetText() != fmt.Sprint("m", want) {
+			c.Errorf("the room has %d messages, want %d", len(all), want)
+		}
+		return err
+	})
+	if err := node.Drain(c.Context()); err != nil {
+		c.Error(err)
+	}
+}
+
+// TestGuard checks what makes the copy of v0.3.0 fail: it decodes the records of all kinds outside of "cajun.state.".
+func TestGuard(t *testing.T) {
+	c, store := newCounters(t, ""), memstate.New()
+	stores := cajun.Options(cajun.WithMetadata(memmeta.New()), cajun.WithState(store))
+	unreadable := func() (n int) {
+		fences, err := store.Fences(t.Context(), state.Shard{}, 10_000)
+		for i := 0; i < len(fences) && err == nil; i++ {
+			var all []state.Stored
+			all, err = store.Scan(t.Context(), fences[i].Shard, "", 100)
+			for _, a := range all {
+				if !strings.HasPrefix(fences[i].Shard.Kind, "cajun.state.") && proto.Unmarshal(a.Record, new(statev1.ActorRecord)) != nil {
+					n++
+				}
+			}
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		return n
+	}
+	if c.run(stores, 1); unreadable() != 0 {
+		t.Error("a program without collections has written the guard")
+	}
+	if c.chat(stores, 1); unreadable() != 1 {
+		t.Error("a program with collections has not written the guard")
+	}
+}
+
+var (
+	large      = state.Actor{Shard: state.Shard{Kind: "chat.v1.Room"}, Key: "large"}
+	largeFence = state.Fence{Epoch: 1, Session: "s"}
+)
+
+const largeCollection = 1 << 32
+
+// fillLarge writes an actor with a record that nearly fills a commit, 5,000 rows beside it, and a collection of 5,000 rows, of
+// which 1,000 are in a gap.
+func fillLarge(t *testing.T) (s *memstate.Store, version uint64) {
+	s = memstate.New()
+	s.Seal(t.Context(), []state.Seal{{Shard: large.Shard, Fence: largeFence}})
+	for ; version < 50; version++ {
+		var rows []state.Row
+		for i := range uint64(100) {
+			rows = append(rows, state.Row{Name: fmt.Sprintf("k/%04d", 100*version+i), Value: make([]byte, 1+i*i)})
+		}
+		commit(t, s, state.Commit{Actor: large, Fence: largeFence, Version: version, Put: rows,
+			Collections: []state.CollectionChange{{Collection: largeCollection, Put: rows}}})
+	}
+	header, _ := proto.Marshal(&statev1.CollectionHeader{Gaps: collection.EncodeSpans([]state.Span{{From: "k/1000", To: "k/2000"}})})
+	record, _ := proto.Marshal(&statev1.ActorRecord{State: make([]byte, s.Limits().Bytes-1000)})
+	commit(t, s, state.Commit{Actor: large, Fence: largeFence, Version: version, Record: record,
+		Put: []state.Row{{Name: collection.HeaderRow + "\x00\x00\x00\x01\x00\x00\x00\x00", Value: header}}})
+	return s, version + 1
+}
+
+// shortScans fails if a scan returns a large actor whole.
+type shortScans struct{ *memstate.Store }
+
+func (s shortScans) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
+	all, err := s.Store.Scan(ctx, shard, after, limit)
+	if len(all) > 0 && len(all[0].Rows) > 1000 {
+		return nil, fmt.Errorf("a scan has returned %d rows of one actor", len(all[0].Rows))
+	}
+	return all, err
+}
+
+func TestLargeActor(t *testing.T) {
+	from, version := fillLarge(t)
+	to := memstate.New()
+	read, err := storecopy.State(t.Context(), shortScans{from}, to, nil)
+	if err != nil || read.Rows != 5001+4000 || read != sumOf(t, to) || to.CollectionRows() != 4000 {
+		t.Fatalf("the copy has read %+v, and written %d rows of collections: %v", read, to.CollectionRows(), err)
+	}
+	stored, err := to.Load(t.Context(), large, largeFence)
+	if err != nil || len(stored.Rows) != 5001 || len(stored.Record) == 0 {
+		t.Fatalf("the target has %d rows beside the record: %v", len(stored.Rows), err)
+	}
+	commit(t, from, state.Commit{Actor: large, Fence: largeFence, Version: version, Record: stored.Record,
+		Collections: []state.CollectionChange{{Collection: largeCollection, Put: []state.Row{{Name: "k/4000", Value: []byte{1}}}}}})
+	if sumOf(t, from).Hash == read.Hash {
+		t.Error("the hash does not depend on the rows of collections")
+	}
+}
+
+func TestStoreWithoutCollections(t *testing.T) {
+	type without struct{ state.Store }
+	from, _ := fillLarge(t)
+	for _, stores := range [][2]state.Store{{without{from}, memstate.New()}, {from, without{memstate.New()}}} {
+		if _, err := storecopy.State(t.Context(), stores[0], stores[1], nil); err == nil || !strings.Contains(err.Error(), "has collections") {
+			t.Errorf("got %v, want a refusal", err)
+		}
+	}
+}
