@@ -29,6 +29,7 @@ func TestPage(t *testing.T) {
 		"Timers":      testTimers,
 		"Calls":       testCalls,
 		"Table":       testTable,
+		"History":     testHistory,
 		"Pause":       testPause,
 		"Overload":    testOverload,
 		"HostileKey":  testHostileKey,

@@ -36,7 +36,7 @@ func Changes(t protoreflect.MessageType, before, after []byte, specs collection.
 		}
 	}
 	if c.IsIncomplete {
-		all = append(all, &historyv1.Change{Field: unknownFields, IsCut: true})
+		all = append(all, &historyv1.Change{Field: unknownFields, New: present("(not listed)"), IsCut: true})
 	}
 	return all
 }

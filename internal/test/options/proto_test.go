@@ -9,8 +9,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"google.golang.org/protobuf/types/known/durationpb"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
@@ -46,6 +49,27 @@ func TestSQLCopy(t *testing.T) {
 			synctest.Wait()
 			if len(store.tables) != 1 || store.tables[0].HasCopy != want {
 				t.Errorf("with sql_copy: %v, the store gets %+v", want, store.tables)
+			}
+		})
+	}
+}
+
+// TestHistory checks the options history and history_ttl. Package audit tests the entries.
+func TestHistory(t *testing.T) {
+	for want, options := range []*cajunv1.Actor{{}, {History: true, HistoryTtl: durationpb.New(90 * time.Minute)}, {History: true}} {
+		bubble.Test(t, func(t *testing.T) {
+			options.State = "google.protobuf.Int64Value"
+			k := declared(t, options)
+			c := cajuntest.Start(t, 1, k.host())
+			for range 2 {
+				if _, err := k.method.Call(t.Context(), cajun.NewPid(c.Node(0), k.kind, "a"), &number{Value: 1}); err != nil {
+					t.Fatal(err)
+				}
+				c.Advance(time.Hour)
+			}
+			page, err := c.Node(0).Runtime().Admin().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
+			if len(page.GetEntries()) != want || (err == nil) != options.GetHistory() {
+				t.Errorf("with %v, the history is %v: %v", options, page, err)
 			}
 		})
 	}

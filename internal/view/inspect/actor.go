@@ -26,7 +26,7 @@ func (l *Local) getActor(ctx context.Context, r *adminv1.GetActorRequest) (*admi
 	}
 	shown := l.describe(found.Status, l.Actors.Failures())
 	reply := &adminv1.GetActorResponse{Actor: shown, StateJson: string(found.State)}
-	reply.Actor.InMemory = found.InMemory
+	reply.Actor.InMemory, reply.HasHistory = found.InMemory, l.hasHistory(id)
 	if found.Stored != nil {
 		addStored(reply, found.Stored)
 		reply.Collections = describeCollections(l.Actors.Kinds[id.Shard.Kind].Collections(), found.Stored.Headers())

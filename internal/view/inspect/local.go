@@ -134,6 +134,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return l.listActors(r), nil
 	case *adminv1.GetActorRequest:
 		return l.getActor(ctx, r)
+	case *adminv1.ReadHistoryRequest:
+		return l.readHistory(ctx, r)
 	case *adminv1.ReadRowsRequest:
 		return l.readRows(ctx, r)
 	case *adminv1.PassivateActorRequest:

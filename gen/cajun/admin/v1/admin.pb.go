@@ -9,7 +9,8 @@
 package adminv1
 
 import (
-	v1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	v11 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	v1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	durationpb "google.golang.org/protobuf/types/known/durationpb"
@@ -327,7 +328,7 @@ func (x ReadRowsRequest_Format) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadRowsRequest_Format.Descriptor instead.
 func (ReadRowsRequest_Format) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18, 0}
 }
 
 type Process_Status int32
@@ -396,7 +397,7 @@ func (x Process_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Process_Status.Descriptor instead.
 func (Process_Status) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21, 0}
 }
 
 type GetClusterRequest struct {
@@ -1715,7 +1716,9 @@ type GetActorResponse struct {
 	// A response has up to 100 processes that have ended. If there may be earlier ones, this is the token for the next request.
 	EarlierProcesses string `protobuf:"bytes,31,opt,name=earlier_processes,json=earlierProcesses,proto3" json:"earlier_processes,omitempty"`
 	// The collections that the kind declares, ordered by number.
-	Collections   []*Collection `protobuf:"bytes,21,rep,name=collections,proto3" json:"collections,omitempty"`
+	Collections []*Collection `protobuf:"bytes,21,rep,name=collections,proto3" json:"collections,omitempty"`
+	// The kind has the option history, see ReadHistory.
+	HasHistory    bool `protobuf:"varint,60,opt,name=has_history,json=hasHistory,proto3" json:"has_history,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1848,6 +1851,144 @@ func (x *GetActorResponse) GetCollections() []*Collection {
 	return nil
 }
 
+func (x *GetActorResponse) GetHasHistory() bool {
+	if x != nil {
+		return x.HasHistory
+	}
+	return false
+}
+
+type ReadHistoryRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// Selects the changes of a field such as address.city, of its parts and of what contains it. The deletion of the actor counts, too.
+	Field string `protobuf:"bytes,3,opt,name=field,proto3" json:"field,omitempty"`
+	// At most 1,000. 0 is 100. A page also ends when it has about 1 MiB, or after 10,000 entries were searched. So it may be empty.
+	PageSize      uint32 `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken     string `protobuf:"bytes,5,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadHistoryRequest) Reset() {
+	*x = ReadHistoryRequest{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadHistoryRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadHistoryRequest) ProtoMessage() {}
+
+func (x *ReadHistoryRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadHistoryRequest.ProtoReflect.Descriptor instead.
+func (*ReadHistoryRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *ReadHistoryRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ReadHistoryRequest) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *ReadHistoryRequest) GetField() string {
+	if x != nil {
+		return x.Field
+	}
+	return ""
+}
+
+func (x *ReadHistoryRequest) GetPageSize() uint32 {
+	if x != nil {
+		return x.PageSize
+	}
+	return 0
+}
+
+func (x *ReadHistoryRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+type ReadHistoryResponse struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Entries []*v1.Entry            `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	// It is empty on the last page.
+	NextPageToken string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadHistoryResponse) Reset() {
+	*x = ReadHistoryResponse{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadHistoryResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadHistoryResponse) ProtoMessage() {}
+
+func (x *ReadHistoryResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadHistoryResponse.ProtoReflect.Descriptor instead.
+func (*ReadHistoryResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *ReadHistoryResponse) GetEntries() []*v1.Entry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *ReadHistoryResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
 // Collection is a collection of an actor.
 type Collection struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1868,7 +2009,7 @@ type Collection struct {
 
 func (x *Collection) Reset() {
 	*x = Collection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1880,7 +2021,7 @@ func (x *Collection) String() string {
 func (*Collection) ProtoMessage() {}
 
 func (x *Collection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1893,7 +2034,7 @@ func (x *Collection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collection.ProtoReflect.Descriptor instead.
 func (*Collection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Collection) GetName() string {
@@ -1959,7 +2100,7 @@ type ReadRowsRequest struct {
 
 func (x *ReadRowsRequest) Reset() {
 	*x = ReadRowsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1971,7 +2112,7 @@ func (x *ReadRowsRequest) String() string {
 func (*ReadRowsRequest) ProtoMessage() {}
 
 func (x *ReadRowsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1984,7 +2125,7 @@ func (x *ReadRowsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadRowsRequest.ProtoReflect.Descriptor instead.
 func (*ReadRowsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ReadRowsRequest) GetKind() string {
@@ -2060,7 +2201,7 @@ type ReadRowsResponse struct {
 
 func (x *ReadRowsResponse) Reset() {
 	*x = ReadRowsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2072,7 +2213,7 @@ func (x *ReadRowsResponse) String() string {
 func (*ReadRowsResponse) ProtoMessage() {}
 
 func (x *ReadRowsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2085,7 +2226,7 @@ func (x *ReadRowsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadRowsResponse.ProtoReflect.Descriptor instead.
 func (*ReadRowsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ReadRowsResponse) GetColumns() []*TableColumn {
@@ -2138,7 +2279,7 @@ type CollectionRow struct {
 
 func (x *CollectionRow) Reset() {
 	*x = CollectionRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2150,7 +2291,7 @@ func (x *CollectionRow) String() string {
 func (*CollectionRow) ProtoMessage() {}
 
 func (x *CollectionRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2163,7 +2304,7 @@ func (x *CollectionRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectionRow.ProtoReflect.Descriptor instead.
 func (*CollectionRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CollectionRow) GetCells() []string {
@@ -2215,7 +2356,7 @@ type Process struct {
 
 func (x *Process) Reset() {
 	*x = Process{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2227,7 +2368,7 @@ func (x *Process) String() string {
 func (*Process) ProtoMessage() {}
 
 func (x *Process) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2240,7 +2381,7 @@ func (x *Process) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Process.ProtoReflect.Descriptor instead.
 func (*Process) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Process) GetMethod() string {
@@ -2346,7 +2487,7 @@ type ProcessStep struct {
 
 func (x *ProcessStep) Reset() {
 	*x = ProcessStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2358,7 +2499,7 @@ func (x *ProcessStep) String() string {
 func (*ProcessStep) ProtoMessage() {}
 
 func (x *ProcessStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2371,7 +2512,7 @@ func (x *ProcessStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStep.ProtoReflect.Descriptor instead.
 func (*ProcessStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ProcessStep) GetName() string {
@@ -2431,7 +2572,7 @@ type StoredMessage struct {
 
 func (x *StoredMessage) Reset() {
 	*x = StoredMessage{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2443,7 +2584,7 @@ func (x *StoredMessage) String() string {
 func (*StoredMessage) ProtoMessage() {}
 
 func (x *StoredMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2456,7 +2597,7 @@ func (x *StoredMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredMessage.ProtoReflect.Descriptor instead.
 func (*StoredMessage) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *StoredMessage) GetKind() string {
@@ -2519,7 +2660,7 @@ type RecentCall struct {
 
 func (x *RecentCall) Reset() {
 	*x = RecentCall{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2531,7 +2672,7 @@ func (x *RecentCall) String() string {
 func (*RecentCall) ProtoMessage() {}
 
 func (x *RecentCall) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2544,7 +2685,7 @@ func (x *RecentCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecentCall.ProtoReflect.Descriptor instead.
 func (*RecentCall) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RecentCall) GetMethod() string {
@@ -2623,7 +2764,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2635,7 +2776,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2648,7 +2789,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Timer) GetKind() string {
@@ -2720,7 +2861,7 @@ type ListTimersRequest struct {
 
 func (x *ListTimersRequest) Reset() {
 	*x = ListTimersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2732,7 +2873,7 @@ func (x *ListTimersRequest) String() string {
 func (*ListTimersRequest) ProtoMessage() {}
 
 func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2745,7 +2886,7 @@ func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersRequest.ProtoReflect.Descriptor instead.
 func (*ListTimersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ListTimersRequest) GetKind() string {
@@ -2786,7 +2927,7 @@ type ListTimersResponse struct {
 
 func (x *ListTimersResponse) Reset() {
 	*x = ListTimersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2798,7 +2939,7 @@ func (x *ListTimersResponse) String() string {
 func (*ListTimersResponse) ProtoMessage() {}
 
 func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2811,7 +2952,7 @@ func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersResponse.ProtoReflect.Descriptor instead.
 func (*ListTimersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ListTimersResponse) GetTimers() []*Timer {
@@ -2850,7 +2991,7 @@ type DeadLetter struct {
 
 func (x *DeadLetter) Reset() {
 	*x = DeadLetter{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2862,7 +3003,7 @@ func (x *DeadLetter) String() string {
 func (*DeadLetter) ProtoMessage() {}
 
 func (x *DeadLetter) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2875,7 +3016,7 @@ func (x *DeadLetter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetter.ProtoReflect.Descriptor instead.
 func (*DeadLetter) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *DeadLetter) GetKind() string {
@@ -2973,7 +3114,7 @@ type ListDeadLettersRequest struct {
 
 func (x *ListDeadLettersRequest) Reset() {
 	*x = ListDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2985,7 +3126,7 @@ func (x *ListDeadLettersRequest) String() string {
 func (*ListDeadLettersRequest) ProtoMessage() {}
 
 func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2998,7 +3139,7 @@ func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ListDeadLettersRequest) GetKind() string {
@@ -3055,7 +3196,7 @@ type ListDeadLettersResponse struct {
 
 func (x *ListDeadLettersResponse) Reset() {
 	*x = ListDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3067,7 +3208,7 @@ func (x *ListDeadLettersResponse) String() string {
 func (*ListDeadLettersResponse) ProtoMessage() {}
 
 func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3080,7 +3221,7 @@ func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListDeadLettersResponse) GetDeadLetters() []*DeadLetter {
@@ -3112,7 +3253,7 @@ type ListFailingMessagesRequest struct {
 
 func (x *ListFailingMessagesRequest) Reset() {
 	*x = ListFailingMessagesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3124,7 +3265,7 @@ func (x *ListFailingMessagesRequest) String() string {
 func (*ListFailingMessagesRequest) ProtoMessage() {}
 
 func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3137,7 +3278,7 @@ func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesRequest.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 type ListFailingMessagesResponse struct {
@@ -3156,7 +3297,7 @@ type ListFailingMessagesResponse struct {
 
 func (x *ListFailingMessagesResponse) Reset() {
 	*x = ListFailingMessagesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3168,7 +3309,7 @@ func (x *ListFailingMessagesResponse) String() string {
 func (*ListFailingMessagesResponse) ProtoMessage() {}
 
 func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3181,7 +3322,7 @@ func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesResponse.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ListFailingMessagesResponse) GetMessages() []*FailingMessages {
@@ -3228,7 +3369,7 @@ type SlowStep struct {
 
 func (x *SlowStep) Reset() {
 	*x = SlowStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3240,7 +3381,7 @@ func (x *SlowStep) String() string {
 func (*SlowStep) ProtoMessage() {}
 
 func (x *SlowStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3253,7 +3394,7 @@ func (x *SlowStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowStep.ProtoReflect.Descriptor instead.
 func (*SlowStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *SlowStep) GetKind() string {
@@ -3322,7 +3463,7 @@ type FailingMessages struct {
 
 func (x *FailingMessages) Reset() {
 	*x = FailingMessages{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3334,7 +3475,7 @@ func (x *FailingMessages) String() string {
 func (*FailingMessages) ProtoMessage() {}
 
 func (x *FailingMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3347,7 +3488,7 @@ func (x *FailingMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingMessages.ProtoReflect.Descriptor instead.
 func (*FailingMessages) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *FailingMessages) GetKind() string {
@@ -3434,7 +3575,7 @@ type DeadLetterSelection struct {
 
 func (x *DeadLetterSelection) Reset() {
 	*x = DeadLetterSelection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3446,7 +3587,7 @@ func (x *DeadLetterSelection) String() string {
 func (*DeadLetterSelection) ProtoMessage() {}
 
 func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3459,7 +3600,7 @@ func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterSelection.ProtoReflect.Descriptor instead.
 func (*DeadLetterSelection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *DeadLetterSelection) GetKind() string {
@@ -3502,7 +3643,7 @@ type ResendDeadLettersRequest struct {
 
 func (x *ResendDeadLettersRequest) Reset() {
 	*x = ResendDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3514,7 +3655,7 @@ func (x *ResendDeadLettersRequest) String() string {
 func (*ResendDeadLettersRequest) ProtoMessage() {}
 
 func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3527,7 +3668,7 @@ func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -3561,7 +3702,7 @@ type ResendDeadLettersResponse struct {
 
 func (x *ResendDeadLettersResponse) Reset() {
 	*x = ResendDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3573,7 +3714,7 @@ func (x *ResendDeadLettersResponse) String() string {
 func (*ResendDeadLettersResponse) ProtoMessage() {}
 
 func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3586,7 +3727,7 @@ func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ResendDeadLettersResponse) GetResent() uint32 {
@@ -3615,7 +3756,7 @@ type DiscardDeadLettersRequest struct {
 
 func (x *DiscardDeadLettersRequest) Reset() {
 	*x = DiscardDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3627,7 +3768,7 @@ func (x *DiscardDeadLettersRequest) String() string {
 func (*DiscardDeadLettersRequest) ProtoMessage() {}
 
 func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3640,7 +3781,7 @@ func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -3674,7 +3815,7 @@ type DiscardDeadLettersResponse struct {
 
 func (x *DiscardDeadLettersResponse) Reset() {
 	*x = DiscardDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3686,7 +3827,7 @@ func (x *DiscardDeadLettersResponse) String() string {
 func (*DiscardDeadLettersResponse) ProtoMessage() {}
 
 func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3699,7 +3840,7 @@ func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
@@ -3726,7 +3867,7 @@ type PassivateActorRequest struct {
 
 func (x *PassivateActorRequest) Reset() {
 	*x = PassivateActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3738,7 +3879,7 @@ func (x *PassivateActorRequest) String() string {
 func (*PassivateActorRequest) ProtoMessage() {}
 
 func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3751,7 +3892,7 @@ func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorRequest.ProtoReflect.Descriptor instead.
 func (*PassivateActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *PassivateActorRequest) GetKind() string {
@@ -3778,7 +3919,7 @@ type PassivateActorResponse struct {
 
 func (x *PassivateActorResponse) Reset() {
 	*x = PassivateActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3790,7 +3931,7 @@ func (x *PassivateActorResponse) String() string {
 func (*PassivateActorResponse) ProtoMessage() {}
 
 func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3803,7 +3944,7 @@ func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorResponse.ProtoReflect.Descriptor instead.
 func (*PassivateActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *PassivateActorResponse) GetWasInMemory() bool {
@@ -3822,7 +3963,7 @@ type GetStateSchemasRequest struct {
 
 func (x *GetStateSchemasRequest) Reset() {
 	*x = GetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3834,7 +3975,7 @@ func (x *GetStateSchemasRequest) String() string {
 func (*GetStateSchemasRequest) ProtoMessage() {}
 
 func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3847,7 +3988,7 @@ func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *GetStateSchemasRequest) GetKind() string {
@@ -3869,7 +4010,7 @@ type GetStateSchemasResponse struct {
 
 func (x *GetStateSchemasResponse) Reset() {
 	*x = GetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3881,7 +4022,7 @@ func (x *GetStateSchemasResponse) String() string {
 func (*GetStateSchemasResponse) ProtoMessage() {}
 
 func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3894,7 +4035,7 @@ func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
@@ -3920,7 +4061,7 @@ type ResetStateSchemasRequest struct {
 
 func (x *ResetStateSchemasRequest) Reset() {
 	*x = ResetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3932,7 +4073,7 @@ func (x *ResetStateSchemasRequest) String() string {
 func (*ResetStateSchemasRequest) ProtoMessage() {}
 
 func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3945,7 +4086,7 @@ func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ResetStateSchemasRequest) GetKind() string {
@@ -3965,7 +4106,7 @@ type ResetStateSchemasResponse struct {
 
 func (x *ResetStateSchemasResponse) Reset() {
 	*x = ResetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3977,7 +4118,7 @@ func (x *ResetStateSchemasResponse) String() string {
 func (*ResetStateSchemasResponse) ProtoMessage() {}
 
 func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3990,7 +4131,7 @@ func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ResetStateSchemasResponse) GetWasKnown() bool {
@@ -4010,7 +4151,7 @@ type DeleteActorRequest struct {
 
 func (x *DeleteActorRequest) Reset() {
 	*x = DeleteActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4022,7 +4163,7 @@ func (x *DeleteActorRequest) String() string {
 func (*DeleteActorRequest) ProtoMessage() {}
 
 func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4035,7 +4176,7 @@ func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorRequest.ProtoReflect.Descriptor instead.
 func (*DeleteActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *DeleteActorRequest) GetKind() string {
@@ -4063,7 +4204,7 @@ type DeleteActorResponse struct {
 
 func (x *DeleteActorResponse) Reset() {
 	*x = DeleteActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4075,7 +4216,7 @@ func (x *DeleteActorResponse) String() string {
 func (*DeleteActorResponse) ProtoMessage() {}
 
 func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4088,7 +4229,7 @@ func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorResponse.ProtoReflect.Descriptor instead.
 func (*DeleteActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *DeleteActorResponse) GetFound() bool {
@@ -4108,7 +4249,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4120,7 +4261,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4133,7 +4274,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -4155,7 +4296,7 @@ type DrainNodeResponse struct {
 
 func (x *DrainNodeResponse) Reset() {
 	*x = DrainNodeResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4167,7 +4308,7 @@ func (x *DrainNodeResponse) String() string {
 func (*DrainNodeResponse) ProtoMessage() {}
 
 func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4180,7 +4321,7 @@ func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeResponse.ProtoReflect.Descriptor instead.
 func (*DrainNodeResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *DrainNodeResponse) GetWasDraining() bool {
@@ -4205,7 +4346,7 @@ type GetStatisticsRequest struct {
 
 func (x *GetStatisticsRequest) Reset() {
 	*x = GetStatisticsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4217,7 +4358,7 @@ func (x *GetStatisticsRequest) String() string {
 func (*GetStatisticsRequest) ProtoMessage() {}
 
 func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4230,7 +4371,7 @@ func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsRequest.ProtoReflect.Descriptor instead.
 func (*GetStatisticsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 type GetStatisticsResponse struct {
@@ -4244,7 +4385,7 @@ type GetStatisticsResponse struct {
 
 func (x *GetStatisticsResponse) Reset() {
 	*x = GetStatisticsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4256,7 +4397,7 @@ func (x *GetStatisticsResponse) String() string {
 func (*GetStatisticsResponse) ProtoMessage() {}
 
 func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4269,7 +4410,7 @@ func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsResponse.ProtoReflect.Descriptor instead.
 func (*GetStatisticsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *GetStatisticsResponse) GetTime() *timestamppb.Timestamp {
@@ -4310,7 +4451,7 @@ type MethodStatistics struct {
 
 func (x *MethodStatistics) Reset() {
 	*x = MethodStatistics{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4322,7 +4463,7 @@ func (x *MethodStatistics) String() string {
 func (*MethodStatistics) ProtoMessage() {}
 
 func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4335,7 +4476,7 @@ func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodStatistics.ProtoReflect.Descriptor instead.
 func (*MethodStatistics) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *MethodStatistics) GetNode() string {
@@ -4393,7 +4534,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4405,7 +4546,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4418,7 +4559,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Histogram) GetLimits() []float64 {
@@ -4454,7 +4595,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4466,7 +4607,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4479,7 +4620,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *WatchEventsRequest) GetHistory() uint32 {
@@ -4505,7 +4646,7 @@ type WatchEventsResponse struct {
 
 func (x *WatchEventsResponse) Reset() {
 	*x = WatchEventsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4517,7 +4658,7 @@ func (x *WatchEventsResponse) String() string {
 func (*WatchEventsResponse) ProtoMessage() {}
 
 func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4530,7 +4671,7 @@ func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsResponse.ProtoReflect.Descriptor instead.
 func (*WatchEventsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *WatchEventsResponse) GetEvent() *Event {
@@ -4561,7 +4702,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4573,7 +4714,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4586,7 +4727,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Event) GetTime() *timestamppb.Timestamp {
@@ -4660,7 +4801,7 @@ type ListIndexesRequest struct {
 
 func (x *ListIndexesRequest) Reset() {
 	*x = ListIndexesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4672,7 +4813,7 @@ func (x *ListIndexesRequest) String() string {
 func (*ListIndexesRequest) ProtoMessage() {}
 
 func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4685,7 +4826,7 @@ func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesRequest.ProtoReflect.Descriptor instead.
 func (*ListIndexesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 type ListIndexesResponse struct {
@@ -4698,7 +4839,7 @@ type ListIndexesResponse struct {
 
 func (x *ListIndexesResponse) Reset() {
 	*x = ListIndexesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4710,7 +4851,7 @@ func (x *ListIndexesResponse) String() string {
 func (*ListIndexesResponse) ProtoMessage() {}
 
 func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4723,7 +4864,7 @@ func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesResponse.ProtoReflect.Descriptor instead.
 func (*ListIndexesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *ListIndexesResponse) GetKinds() []*KindIndexes {
@@ -4754,7 +4895,7 @@ type KindIndexes struct {
 
 func (x *KindIndexes) Reset() {
 	*x = KindIndexes{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4766,7 +4907,7 @@ func (x *KindIndexes) String() string {
 func (*KindIndexes) ProtoMessage() {}
 
 func (x *KindIndexes) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4779,7 +4920,7 @@ func (x *KindIndexes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindIndexes.ProtoReflect.Descriptor instead.
 func (*KindIndexes) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *KindIndexes) GetKind() string {
@@ -4846,7 +4987,7 @@ type ActorPass struct {
 
 func (x *ActorPass) Reset() {
 	*x = ActorPass{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4858,7 +4999,7 @@ func (x *ActorPass) String() string {
 func (*ActorPass) ProtoMessage() {}
 
 func (x *ActorPass) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4871,7 +5012,7 @@ func (x *ActorPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorPass.ProtoReflect.Descriptor instead.
 func (*ActorPass) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *ActorPass) GetBegan() *timestamppb.Timestamp {
@@ -4943,7 +5084,7 @@ type FailedShard struct {
 
 func (x *FailedShard) Reset() {
 	*x = FailedShard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4955,7 +5096,7 @@ func (x *FailedShard) String() string {
 func (*FailedShard) ProtoMessage() {}
 
 func (x *FailedShard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4968,7 +5109,7 @@ func (x *FailedShard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedShard.ProtoReflect.Descriptor instead.
 func (*FailedShard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *FailedShard) GetNumber() uint32 {
@@ -5010,7 +5151,7 @@ type RefreshActorsRequest struct {
 
 func (x *RefreshActorsRequest) Reset() {
 	*x = RefreshActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5022,7 +5163,7 @@ func (x *RefreshActorsRequest) String() string {
 func (*RefreshActorsRequest) ProtoMessage() {}
 
 func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5035,7 +5176,7 @@ func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsRequest.ProtoReflect.Descriptor instead.
 func (*RefreshActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *RefreshActorsRequest) GetKind() string {
@@ -5062,7 +5203,7 @@ type RefreshActorsResponse struct {
 
 func (x *RefreshActorsResponse) Reset() {
 	*x = RefreshActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5074,7 +5215,7 @@ func (x *RefreshActorsResponse) String() string {
 func (*RefreshActorsResponse) ProtoMessage() {}
 
 func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5087,7 +5228,7 @@ func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsResponse.ProtoReflect.Descriptor instead.
 func (*RefreshActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *RefreshActorsResponse) GetStarted() bool {
@@ -5105,7 +5246,7 @@ type ResumeClusterRequest struct {
 
 func (x *ResumeClusterRequest) Reset() {
 	*x = ResumeClusterRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5117,7 +5258,7 @@ func (x *ResumeClusterRequest) String() string {
 func (*ResumeClusterRequest) ProtoMessage() {}
 
 func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5130,7 +5271,7 @@ func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterRequest.ProtoReflect.Descriptor instead.
 func (*ResumeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 type ResumeClusterResponse struct {
@@ -5143,7 +5284,7 @@ type ResumeClusterResponse struct {
 
 func (x *ResumeClusterResponse) Reset() {
 	*x = ResumeClusterResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5155,7 +5296,7 @@ func (x *ResumeClusterResponse) String() string {
 func (*ResumeClusterResponse) ProtoMessage() {}
 
 func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5168,7 +5309,7 @@ func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterResponse.ProtoReflect.Descriptor instead.
 func (*ResumeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ResumeClusterResponse) GetWasPaused() bool {
@@ -5190,7 +5331,7 @@ type ChangeTimerRequest struct {
 
 func (x *ChangeTimerRequest) Reset() {
 	*x = ChangeTimerRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5202,7 +5343,7 @@ func (x *ChangeTimerRequest) String() string {
 func (*ChangeTimerRequest) ProtoMessage() {}
 
 func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5215,7 +5356,7 @@ func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerRequest.ProtoReflect.Descriptor instead.
 func (*ChangeTimerRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *ChangeTimerRequest) GetKind() string {
@@ -5256,7 +5397,7 @@ type ChangeTimerResponse struct {
 
 func (x *ChangeTimerResponse) Reset() {
 	*x = ChangeTimerResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5268,7 +5409,7 @@ func (x *ChangeTimerResponse) String() string {
 func (*ChangeTimerResponse) ProtoMessage() {}
 
 func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5281,7 +5422,7 @@ func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerResponse.ProtoReflect.Descriptor instead.
 func (*ChangeTimerResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *ChangeTimerResponse) GetFound() bool {
@@ -5303,7 +5444,7 @@ type ChangeProcessRequest struct {
 
 func (x *ChangeProcessRequest) Reset() {
 	*x = ChangeProcessRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5315,7 +5456,7 @@ func (x *ChangeProcessRequest) String() string {
 func (*ChangeProcessRequest) ProtoMessage() {}
 
 func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5328,7 +5469,7 @@ func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ChangeProcessRequest) GetKind() string {
@@ -5369,7 +5510,7 @@ type ChangeProcessResponse struct {
 
 func (x *ChangeProcessResponse) Reset() {
 	*x = ChangeProcessResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5381,7 +5522,7 @@ func (x *ChangeProcessResponse) String() string {
 func (*ChangeProcessResponse) ProtoMessage() {}
 
 func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5394,7 +5535,7 @@ func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ChangeProcessResponse) GetFound() bool {
@@ -5428,7 +5569,7 @@ type ReadTableRequest struct {
 
 func (x *ReadTableRequest) Reset() {
 	*x = ReadTableRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5440,7 +5581,7 @@ func (x *ReadTableRequest) String() string {
 func (*ReadTableRequest) ProtoMessage() {}
 
 func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5453,7 +5594,7 @@ func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
 func (*ReadTableRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ReadTableRequest) GetKind() string {
@@ -5542,7 +5683,7 @@ type ReadTableResponse struct {
 
 func (x *ReadTableResponse) Reset() {
 	*x = ReadTableResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5554,7 +5695,7 @@ func (x *ReadTableResponse) String() string {
 func (*ReadTableResponse) ProtoMessage() {}
 
 func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5567,7 +5708,7 @@ func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
 func (*ReadTableResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ReadTableResponse) GetColumns() []*TableColumn {
@@ -5618,7 +5759,7 @@ type TableColumn struct {
 
 func (x *TableColumn) Reset() {
 	*x = TableColumn{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5630,7 +5771,7 @@ func (x *TableColumn) String() string {
 func (*TableColumn) ProtoMessage() {}
 
 func (x *TableColumn) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5643,7 +5784,7 @@ func (x *TableColumn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
 func (*TableColumn) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *TableColumn) GetName() string {
@@ -5685,7 +5826,7 @@ type TableRow struct {
 
 func (x *TableRow) Reset() {
 	*x = TableRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5697,7 +5838,7 @@ func (x *TableRow) String() string {
 func (*TableRow) ProtoMessage() {}
 
 func (x *TableRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5710,7 +5851,7 @@ func (x *TableRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
 func (*TableRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TableRow) GetKey() string {
@@ -5736,7 +5877,7 @@ type ListMethodsRequest struct {
 
 func (x *ListMethodsRequest) Reset() {
 	*x = ListMethodsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5748,7 +5889,7 @@ func (x *ListMethodsRequest) String() string {
 func (*ListMethodsRequest) ProtoMessage() {}
 
 func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5761,7 +5902,7 @@ func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
 func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ListMethodsRequest) GetKind() string {
@@ -5780,7 +5921,7 @@ type ListMethodsResponse struct {
 
 func (x *ListMethodsResponse) Reset() {
 	*x = ListMethodsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5792,7 +5933,7 @@ func (x *ListMethodsResponse) String() string {
 func (*ListMethodsResponse) ProtoMessage() {}
 
 func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5805,7 +5946,7 @@ func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
 func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
@@ -5829,7 +5970,7 @@ type MethodDescription struct {
 
 func (x *MethodDescription) Reset() {
 	*x = MethodDescription{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5841,7 +5982,7 @@ func (x *MethodDescription) String() string {
 func (*MethodDescription) ProtoMessage() {}
 
 func (x *MethodDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5854,7 +5995,7 @@ func (x *MethodDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
 func (*MethodDescription) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *MethodDescription) GetName() string {
@@ -5901,7 +6042,7 @@ type CallActorRequest struct {
 
 func (x *CallActorRequest) Reset() {
 	*x = CallActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5913,7 +6054,7 @@ func (x *CallActorRequest) String() string {
 func (*CallActorRequest) ProtoMessage() {}
 
 func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5926,7 +6067,7 @@ func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
 func (*CallActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *CallActorRequest) GetKind() string {
@@ -5973,7 +6114,7 @@ func (x *CallActorRequest) GetAnyEffect() bool {
 
 type CallActorResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
-	Effect    *v1.Effect             `protobuf:"bytes,1,opt,name=effect,proto3" json:"effect,omitempty"`
+	Effect    *v11.Effect            `protobuf:"bytes,1,opt,name=effect,proto3" json:"effect,omitempty"`
 	ReplyJson string                 `protobuf:"bytes,2,opt,name=reply_json,json=replyJson,proto3" json:"reply_json,omitempty"`
 	IsStored  bool                   `protobuf:"varint,3,opt,name=is_stored,json=isStored,proto3" json:"is_stored,omitempty"`
 	// An earlier request with this ID has stored the call. The effect is empty.
@@ -5984,7 +6125,7 @@ type CallActorResponse struct {
 
 func (x *CallActorResponse) Reset() {
 	*x = CallActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5996,7 +6137,7 @@ func (x *CallActorResponse) String() string {
 func (*CallActorResponse) ProtoMessage() {}
 
 func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6009,10 +6150,10 @@ func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
 func (*CallActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
-func (x *CallActorResponse) GetEffect() *v1.Effect {
+func (x *CallActorResponse) GetEffect() *v11.Effect {
 	if x != nil {
 		return x.Effect
 	}
@@ -6054,7 +6195,7 @@ type ListApprovalsRequest struct {
 
 func (x *ListApprovalsRequest) Reset() {
 	*x = ListApprovalsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6066,7 +6207,7 @@ func (x *ListApprovalsRequest) String() string {
 func (*ListApprovalsRequest) ProtoMessage() {}
 
 func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6079,7 +6220,7 @@ func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
 func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *ListApprovalsRequest) GetAll() bool {
@@ -6120,7 +6261,7 @@ type ListApprovalsResponse struct {
 
 func (x *ListApprovalsResponse) Reset() {
 	*x = ListApprovalsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6132,7 +6273,7 @@ func (x *ListApprovalsResponse) String() string {
 func (*ListApprovalsResponse) ProtoMessage() {}
 
 func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6145,7 +6286,7 @@ func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
 func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ListApprovalsResponse) GetApprovals() []*Approval {
@@ -6174,7 +6315,7 @@ type Approval struct {
 	Key       string                 `protobuf:"bytes,6,opt,name=key,proto3" json:"key,omitempty"`
 	Principal string                 `protobuf:"bytes,7,opt,name=principal,proto3" json:"principal,omitempty"`
 	Request   string                 `protobuf:"bytes,8,opt,name=request,proto3" json:"request,omitempty"`
-	Effect    *v1.Effect             `protobuf:"bytes,9,opt,name=effect,proto3" json:"effect,omitempty"`
+	Effect    *v11.Effect            `protobuf:"bytes,9,opt,name=effect,proto3" json:"effect,omitempty"`
 	// Who has decided, when and why.
 	Operator string                 `protobuf:"bytes,10,opt,name=operator,proto3" json:"operator,omitempty"`
 	Decided  *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=decided,proto3" json:"decided,omitempty"`
@@ -6187,7 +6328,7 @@ type Approval struct {
 
 func (x *Approval) Reset() {
 	*x = Approval{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6199,7 +6340,7 @@ func (x *Approval) String() string {
 func (*Approval) ProtoMessage() {}
 
 func (x *Approval) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6212,7 +6353,7 @@ func (x *Approval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Approval.ProtoReflect.Descriptor instead.
 func (*Approval) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Approval) GetId() string {
@@ -6271,7 +6412,7 @@ func (x *Approval) GetRequest() string {
 	return ""
 }
 
-func (x *Approval) GetEffect() *v1.Effect {
+func (x *Approval) GetEffect() *v11.Effect {
 	if x != nil {
 		return x.Effect
 	}
@@ -6320,7 +6461,7 @@ type DecideApprovalRequest struct {
 
 func (x *DecideApprovalRequest) Reset() {
 	*x = DecideApprovalRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6332,7 +6473,7 @@ func (x *DecideApprovalRequest) String() string {
 func (*DecideApprovalRequest) ProtoMessage() {}
 
 func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6345,7 +6486,7 @@ func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
 func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *DecideApprovalRequest) GetId() string {
@@ -6386,7 +6527,7 @@ type DecideApprovalResponse struct {
 
 func (x *DecideApprovalResponse) Reset() {
 	*x = DecideApprovalResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6398,7 +6539,7 @@ func (x *DecideApprovalResponse) String() string {
 func (*DecideApprovalResponse) ProtoMessage() {}
 
 func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6411,7 +6552,7 @@ func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
 func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *DecideApprovalResponse) GetApproval() *Approval {
@@ -6425,7 +6566,7 @@ var File_cajun_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
+	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1ecajun/history/v1/history.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
 	"\x11GetClusterRequest\x12\x1f\n" +
 	"\vwith_shards\x18\x01 \x01(\bR\n" +
 	"withShards\"\x88\x02\n" +
@@ -6549,7 +6690,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fGetActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12+\n" +
-	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\xbd\x05\n" +
+	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\xde\x05\n" +
 	"\x10GetActorResponse\x12+\n" +
 	"\x05actor\x18\x01 \x01(\v2\x15.cajun.admin.v1.ActorR\x05actor\x12\"\n" +
 	"\n" +
@@ -6565,7 +6706,19 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\tprocesses\x18\x14 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\x12*\n" +
 	"\x11dead_letter_count\x18\x1e \x01(\x04R\x0fdeadLetterCount\x12+\n" +
 	"\x11earlier_processes\x18\x1f \x01(\tR\x10earlierProcesses\x12<\n" +
-	"\vcollections\x18\x15 \x03(\v2\x1a.cajun.admin.v1.CollectionR\vcollections\"\xb9\x01\n" +
+	"\vcollections\x18\x15 \x03(\v2\x1a.cajun.admin.v1.CollectionR\vcollections\x12\x1f\n" +
+	"\vhas_history\x18< \x01(\bR\n" +
+	"hasHistory\"\x96\x01\n" +
+	"\x12ReadHistoryRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x19\n" +
+	"\x05field\x18\x03 \x01(\tB\x03\x80\x01\x01R\x05field\x12\x1b\n" +
+	"\tpage_size\x18\x04 \x01(\rR\bpageSize\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x05 \x01(\tR\tpageToken\"u\n" +
+	"\x13ReadHistoryResponse\x126\n" +
+	"\aentries\x18\x01 \x03(\v2\x17.cajun.history.v1.EntryB\x03\x80\x01\x01R\aentries\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\xb9\x01\n" +
 	"\n" +
 	"Collection\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
@@ -6970,7 +7123,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +
 	"\x14PROCESS_CHANGE_RETRY\x10\x02\x12\x1c\n" +
 	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x03\x12\x1e\n" +
-	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x042\xb2\x13\n" +
+	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x042\x8f\x14\n" +
 	"\fAdminService\x12X\n" +
 	"\n" +
 	"GetCluster\x12!.cajun.admin.v1.GetClusterRequest\x1a\".cajun.admin.v1.GetClusterResponse\"\x03\x90\x02\x01\x12X\n" +
@@ -6978,7 +7131,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"ListActors\x12!.cajun.admin.v1.ListActorsRequest\x1a\".cajun.admin.v1.ListActorsResponse\"\x03\x90\x02\x01\x12U\n" +
 	"\tReadTable\x12 .cajun.admin.v1.ReadTableRequest\x1a!.cajun.admin.v1.ReadTableResponse\"\x03\x90\x02\x01\x12R\n" +
 	"\bGetActor\x12\x1f.cajun.admin.v1.GetActorRequest\x1a .cajun.admin.v1.GetActorResponse\"\x03\x90\x02\x01\x12R\n" +
-	"\bReadRows\x12\x1f.cajun.admin.v1.ReadRowsRequest\x1a .cajun.admin.v1.ReadRowsResponse\"\x03\x90\x02\x01\x12X\n" +
+	"\bReadRows\x12\x1f.cajun.admin.v1.ReadRowsRequest\x1a .cajun.admin.v1.ReadRowsResponse\"\x03\x90\x02\x01\x12[\n" +
+	"\vReadHistory\x12\".cajun.admin.v1.ReadHistoryRequest\x1a#.cajun.admin.v1.ReadHistoryResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
 	"ListTimers\x12!.cajun.admin.v1.ListTimersRequest\x1a\".cajun.admin.v1.ListTimersResponse\"\x03\x90\x02\x01\x12g\n" +
 	"\x0fListDeadLetters\x12&.cajun.admin.v1.ListDeadLettersRequest\x1a'.cajun.admin.v1.ListDeadLettersResponse\"\x03\x90\x02\x01\x12s\n" +
@@ -7015,7 +7169,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -7038,77 +7192,80 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*ActorError)(nil),                  // 18: cajun.admin.v1.ActorError
 	(*GetActorRequest)(nil),             // 19: cajun.admin.v1.GetActorRequest
 	(*GetActorResponse)(nil),            // 20: cajun.admin.v1.GetActorResponse
-	(*Collection)(nil),                  // 21: cajun.admin.v1.Collection
-	(*ReadRowsRequest)(nil),             // 22: cajun.admin.v1.ReadRowsRequest
-	(*ReadRowsResponse)(nil),            // 23: cajun.admin.v1.ReadRowsResponse
-	(*CollectionRow)(nil),               // 24: cajun.admin.v1.CollectionRow
-	(*Process)(nil),                     // 25: cajun.admin.v1.Process
-	(*ProcessStep)(nil),                 // 26: cajun.admin.v1.ProcessStep
-	(*StoredMessage)(nil),               // 27: cajun.admin.v1.StoredMessage
-	(*RecentCall)(nil),                  // 28: cajun.admin.v1.RecentCall
-	(*Timer)(nil),                       // 29: cajun.admin.v1.Timer
-	(*ListTimersRequest)(nil),           // 30: cajun.admin.v1.ListTimersRequest
-	(*ListTimersResponse)(nil),          // 31: cajun.admin.v1.ListTimersResponse
-	(*DeadLetter)(nil),                  // 32: cajun.admin.v1.DeadLetter
-	(*ListDeadLettersRequest)(nil),      // 33: cajun.admin.v1.ListDeadLettersRequest
-	(*ListDeadLettersResponse)(nil),     // 34: cajun.admin.v1.ListDeadLettersResponse
-	(*ListFailingMessagesRequest)(nil),  // 35: cajun.admin.v1.ListFailingMessagesRequest
-	(*ListFailingMessagesResponse)(nil), // 36: cajun.admin.v1.ListFailingMessagesResponse
-	(*SlowStep)(nil),                    // 37: cajun.admin.v1.SlowStep
-	(*FailingMessages)(nil),             // 38: cajun.admin.v1.FailingMessages
-	(*DeadLetterSelection)(nil),         // 39: cajun.admin.v1.DeadLetterSelection
-	(*ResendDeadLettersRequest)(nil),    // 40: cajun.admin.v1.ResendDeadLettersRequest
-	(*ResendDeadLettersResponse)(nil),   // 41: cajun.admin.v1.ResendDeadLettersResponse
-	(*DiscardDeadLettersRequest)(nil),   // 42: cajun.admin.v1.DiscardDeadLettersRequest
-	(*DiscardDeadLettersResponse)(nil),  // 43: cajun.admin.v1.DiscardDeadLettersResponse
-	(*PassivateActorRequest)(nil),       // 44: cajun.admin.v1.PassivateActorRequest
-	(*PassivateActorResponse)(nil),      // 45: cajun.admin.v1.PassivateActorResponse
-	(*GetStateSchemasRequest)(nil),      // 46: cajun.admin.v1.GetStateSchemasRequest
-	(*GetStateSchemasResponse)(nil),     // 47: cajun.admin.v1.GetStateSchemasResponse
-	(*ResetStateSchemasRequest)(nil),    // 48: cajun.admin.v1.ResetStateSchemasRequest
-	(*ResetStateSchemasResponse)(nil),   // 49: cajun.admin.v1.ResetStateSchemasResponse
-	(*DeleteActorRequest)(nil),          // 50: cajun.admin.v1.DeleteActorRequest
-	(*DeleteActorResponse)(nil),         // 51: cajun.admin.v1.DeleteActorResponse
-	(*DrainNodeRequest)(nil),            // 52: cajun.admin.v1.DrainNodeRequest
-	(*DrainNodeResponse)(nil),           // 53: cajun.admin.v1.DrainNodeResponse
-	(*GetStatisticsRequest)(nil),        // 54: cajun.admin.v1.GetStatisticsRequest
-	(*GetStatisticsResponse)(nil),       // 55: cajun.admin.v1.GetStatisticsResponse
-	(*MethodStatistics)(nil),            // 56: cajun.admin.v1.MethodStatistics
-	(*Histogram)(nil),                   // 57: cajun.admin.v1.Histogram
-	(*WatchEventsRequest)(nil),          // 58: cajun.admin.v1.WatchEventsRequest
-	(*WatchEventsResponse)(nil),         // 59: cajun.admin.v1.WatchEventsResponse
-	(*Event)(nil),                       // 60: cajun.admin.v1.Event
-	(*ListIndexesRequest)(nil),          // 61: cajun.admin.v1.ListIndexesRequest
-	(*ListIndexesResponse)(nil),         // 62: cajun.admin.v1.ListIndexesResponse
-	(*KindIndexes)(nil),                 // 63: cajun.admin.v1.KindIndexes
-	(*ActorPass)(nil),                   // 64: cajun.admin.v1.ActorPass
-	(*FailedShard)(nil),                 // 65: cajun.admin.v1.FailedShard
-	(*RefreshActorsRequest)(nil),        // 66: cajun.admin.v1.RefreshActorsRequest
-	(*RefreshActorsResponse)(nil),       // 67: cajun.admin.v1.RefreshActorsResponse
-	(*ResumeClusterRequest)(nil),        // 68: cajun.admin.v1.ResumeClusterRequest
-	(*ResumeClusterResponse)(nil),       // 69: cajun.admin.v1.ResumeClusterResponse
-	(*ChangeTimerRequest)(nil),          // 70: cajun.admin.v1.ChangeTimerRequest
-	(*ChangeTimerResponse)(nil),         // 71: cajun.admin.v1.ChangeTimerResponse
-	(*ChangeProcessRequest)(nil),        // 72: cajun.admin.v1.ChangeProcessRequest
-	(*ChangeProcessResponse)(nil),       // 73: cajun.admin.v1.ChangeProcessResponse
-	(*ReadTableRequest)(nil),            // 74: cajun.admin.v1.ReadTableRequest
-	(*ReadTableResponse)(nil),           // 75: cajun.admin.v1.ReadTableResponse
-	(*TableColumn)(nil),                 // 76: cajun.admin.v1.TableColumn
-	(*TableRow)(nil),                    // 77: cajun.admin.v1.TableRow
-	(*ListMethodsRequest)(nil),          // 78: cajun.admin.v1.ListMethodsRequest
-	(*ListMethodsResponse)(nil),         // 79: cajun.admin.v1.ListMethodsResponse
-	(*MethodDescription)(nil),           // 80: cajun.admin.v1.MethodDescription
-	(*CallActorRequest)(nil),            // 81: cajun.admin.v1.CallActorRequest
-	(*CallActorResponse)(nil),           // 82: cajun.admin.v1.CallActorResponse
-	(*ListApprovalsRequest)(nil),        // 83: cajun.admin.v1.ListApprovalsRequest
-	(*ListApprovalsResponse)(nil),       // 84: cajun.admin.v1.ListApprovalsResponse
-	(*Approval)(nil),                    // 85: cajun.admin.v1.Approval
-	(*DecideApprovalRequest)(nil),       // 86: cajun.admin.v1.DecideApprovalRequest
-	(*DecideApprovalResponse)(nil),      // 87: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 88: cajun.admin.v1.MethodStatistics.CallsEntry
-	(*timestamppb.Timestamp)(nil),       // 89: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 90: google.protobuf.Duration
-	(*v1.Effect)(nil),                   // 91: cajun.effect.v1.Effect
+	(*ReadHistoryRequest)(nil),          // 21: cajun.admin.v1.ReadHistoryRequest
+	(*ReadHistoryResponse)(nil),         // 22: cajun.admin.v1.ReadHistoryResponse
+	(*Collection)(nil),                  // 23: cajun.admin.v1.Collection
+	(*ReadRowsRequest)(nil),             // 24: cajun.admin.v1.ReadRowsRequest
+	(*ReadRowsResponse)(nil),            // 25: cajun.admin.v1.ReadRowsResponse
+	(*CollectionRow)(nil),               // 26: cajun.admin.v1.CollectionRow
+	(*Process)(nil),                     // 27: cajun.admin.v1.Process
+	(*ProcessStep)(nil),                 // 28: cajun.admin.v1.ProcessStep
+	(*StoredMessage)(nil),               // 29: cajun.admin.v1.StoredMessage
+	(*RecentCall)(nil),                  // 30: cajun.admin.v1.RecentCall
+	(*Timer)(nil),                       // 31: cajun.admin.v1.Timer
+	(*ListTimersRequest)(nil),           // 32: cajun.admin.v1.ListTimersRequest
+	(*ListTimersResponse)(nil),          // 33: cajun.admin.v1.ListTimersResponse
+	(*DeadLetter)(nil),                  // 34: cajun.admin.v1.DeadLetter
+	(*ListDeadLettersRequest)(nil),      // 35: cajun.admin.v1.ListDeadLettersRequest
+	(*ListDeadLettersResponse)(nil),     // 36: cajun.admin.v1.ListDeadLettersResponse
+	(*ListFailingMessagesRequest)(nil),  // 37: cajun.admin.v1.ListFailingMessagesRequest
+	(*ListFailingMessagesResponse)(nil), // 38: cajun.admin.v1.ListFailingMessagesResponse
+	(*SlowStep)(nil),                    // 39: cajun.admin.v1.SlowStep
+	(*FailingMessages)(nil),             // 40: cajun.admin.v1.FailingMessages
+	(*DeadLetterSelection)(nil),         // 41: cajun.admin.v1.DeadLetterSelection
+	(*ResendDeadLettersRequest)(nil),    // 42: cajun.admin.v1.ResendDeadLettersRequest
+	(*ResendDeadLettersResponse)(nil),   // 43: cajun.admin.v1.ResendDeadLettersResponse
+	(*DiscardDeadLettersRequest)(nil),   // 44: cajun.admin.v1.DiscardDeadLettersRequest
+	(*DiscardDeadLettersResponse)(nil),  // 45: cajun.admin.v1.DiscardDeadLettersResponse
+	(*PassivateActorRequest)(nil),       // 46: cajun.admin.v1.PassivateActorRequest
+	(*PassivateActorResponse)(nil),      // 47: cajun.admin.v1.PassivateActorResponse
+	(*GetStateSchemasRequest)(nil),      // 48: cajun.admin.v1.GetStateSchemasRequest
+	(*GetStateSchemasResponse)(nil),     // 49: cajun.admin.v1.GetStateSchemasResponse
+	(*ResetStateSchemasRequest)(nil),    // 50: cajun.admin.v1.ResetStateSchemasRequest
+	(*ResetStateSchemasResponse)(nil),   // 51: cajun.admin.v1.ResetStateSchemasResponse
+	(*DeleteActorRequest)(nil),          // 52: cajun.admin.v1.DeleteActorRequest
+	(*DeleteActorResponse)(nil),         // 53: cajun.admin.v1.DeleteActorResponse
+	(*DrainNodeRequest)(nil),            // 54: cajun.admin.v1.DrainNodeRequest
+	(*DrainNodeResponse)(nil),           // 55: cajun.admin.v1.DrainNodeResponse
+	(*GetStatisticsRequest)(nil),        // 56: cajun.admin.v1.GetStatisticsRequest
+	(*GetStatisticsResponse)(nil),       // 57: cajun.admin.v1.GetStatisticsResponse
+	(*MethodStatistics)(nil),            // 58: cajun.admin.v1.MethodStatistics
+	(*Histogram)(nil),                   // 59: cajun.admin.v1.Histogram
+	(*WatchEventsRequest)(nil),          // 60: cajun.admin.v1.WatchEventsRequest
+	(*WatchEventsResponse)(nil),         // 61: cajun.admin.v1.WatchEventsResponse
+	(*Event)(nil),                       // 62: cajun.admin.v1.Event
+	(*ListIndexesRequest)(nil),          // 63: cajun.admin.v1.ListIndexesRequest
+	(*ListIndexesResponse)(nil),         // 64: cajun.admin.v1.ListIndexesResponse
+	(*KindIndexes)(nil),                 // 65: cajun.admin.v1.KindIndexes
+	(*ActorPass)(nil),                   // 66: cajun.admin.v1.ActorPass
+	(*FailedShard)(nil),                 // 67: cajun.admin.v1.FailedShard
+	(*RefreshActorsRequest)(nil),        // 68: cajun.admin.v1.RefreshActorsRequest
+	(*RefreshActorsResponse)(nil),       // 69: cajun.admin.v1.RefreshActorsResponse
+	(*ResumeClusterRequest)(nil),        // 70: cajun.admin.v1.ResumeClusterRequest
+	(*ResumeClusterResponse)(nil),       // 71: cajun.admin.v1.ResumeClusterResponse
+	(*ChangeTimerRequest)(nil),          // 72: cajun.admin.v1.ChangeTimerRequest
+	(*ChangeTimerResponse)(nil),         // 73: cajun.admin.v1.ChangeTimerResponse
+	(*ChangeProcessRequest)(nil),        // 74: cajun.admin.v1.ChangeProcessRequest
+	(*ChangeProcessResponse)(nil),       // 75: cajun.admin.v1.ChangeProcessResponse
+	(*ReadTableRequest)(nil),            // 76: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 77: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 78: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 79: cajun.admin.v1.TableRow
+	(*ListMethodsRequest)(nil),          // 80: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 81: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 82: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 83: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 84: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 85: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 86: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 87: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 88: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 89: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 90: cajun.admin.v1.MethodStatistics.CallsEntry
+	(*timestamppb.Timestamp)(nil),       // 91: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 92: google.protobuf.Duration
+	(*v1.Entry)(nil),                    // 93: cajun.history.v1.Entry
+	(*v11.Effect)(nil),                  // 94: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	8,   // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
@@ -7116,139 +7273,142 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	13,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	9,   // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	89,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	90,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	91,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	92,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
 	11,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
 	10,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
-	90,  // 9: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
-	89,  // 10: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	92,  // 9: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	91,  // 10: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
 	16,  // 11: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
 	17,  // 12: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	89,  // 13: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	89,  // 14: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	91,  // 13: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	91,  // 14: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
 	18,  // 15: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
 	17,  // 16: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
 	17,  // 17: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	89,  // 18: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	89,  // 19: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	89,  // 20: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	91,  // 18: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	91,  // 19: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	91,  // 20: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
 	16,  // 21: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
-	29,  // 22: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
-	27,  // 23: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
-	27,  // 24: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
-	32,  // 25: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	28,  // 26: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
-	25,  // 27: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	21,  // 28: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	4,   // 29: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	76,  // 30: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	24,  // 31: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	89,  // 32: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
-	5,   // 33: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	89,  // 34: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	89,  // 35: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	26,  // 36: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	89,  // 37: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	89,  // 38: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	89,  // 39: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	89,  // 40: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	89,  // 41: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	90,  // 42: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	90,  // 43: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	89,  // 44: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	90,  // 45: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	29,  // 46: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	89,  // 47: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	89,  // 48: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	32,  // 49: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	38,  // 50: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	37,  // 51: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	89,  // 52: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	89,  // 53: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	89,  // 54: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	39,  // 55: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	39,  // 56: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	89,  // 57: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	56,  // 58: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	88,  // 59: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	57,  // 60: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	57,  // 61: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	60,  // 62: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	89,  // 63: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 64: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	63,  // 65: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	64,  // 66: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	89,  // 67: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	89,  // 68: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	65,  // 69: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 70: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 71: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	76,  // 72: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	77,  // 73: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	80,  // 74: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	91,  // 75: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	85,  // 76: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	89,  // 77: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	91,  // 78: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	89,  // 79: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	85,  // 80: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	6,   // 81: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	14,  // 82: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	74,  // 83: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	19,  // 84: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	22,  // 85: cajun.admin.v1.AdminService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	30,  // 86: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	33,  // 87: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	35,  // 88: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	40,  // 89: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	42,  // 90: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	44,  // 91: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	46,  // 92: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	48,  // 93: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	50,  // 94: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	52,  // 95: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	61,  // 96: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	66,  // 97: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	68,  // 98: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	54,  // 99: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	58,  // 100: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	70,  // 101: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	72,  // 102: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	78,  // 103: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	81,  // 104: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	83,  // 105: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	86,  // 106: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	7,   // 107: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	15,  // 108: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	75,  // 109: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	20,  // 110: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	23,  // 111: cajun.admin.v1.AdminService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	31,  // 112: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	34,  // 113: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	36,  // 114: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	41,  // 115: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	43,  // 116: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	45,  // 117: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	47,  // 118: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	49,  // 119: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	51,  // 120: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	53,  // 121: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	62,  // 122: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	67,  // 123: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	69,  // 124: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	55,  // 125: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	59,  // 126: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	71,  // 127: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	73,  // 128: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	79,  // 129: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	82,  // 130: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	84,  // 131: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	87,  // 132: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	107, // [107:133] is the sub-list for method output_type
-	81,  // [81:107] is the sub-list for method input_type
-	81,  // [81:81] is the sub-list for extension type_name
-	81,  // [81:81] is the sub-list for extension extendee
-	0,   // [0:81] is the sub-list for field type_name
+	31,  // 22: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
+	29,  // 23: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
+	29,  // 24: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
+	34,  // 25: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	30,  // 26: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
+	27,  // 27: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
+	23,  // 28: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
+	93,  // 29: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	4,   // 30: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
+	78,  // 31: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	26,  // 32: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
+	91,  // 33: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	5,   // 34: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
+	91,  // 35: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	91,  // 36: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	28,  // 37: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	91,  // 38: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	91,  // 39: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	91,  // 40: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	91,  // 41: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	91,  // 42: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	92,  // 43: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	92,  // 44: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	91,  // 45: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	92,  // 46: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	31,  // 47: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	91,  // 48: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	91,  // 49: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	34,  // 50: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	40,  // 51: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	39,  // 52: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	91,  // 53: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	91,  // 54: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	91,  // 55: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	41,  // 56: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	41,  // 57: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	91,  // 58: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	58,  // 59: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	90,  // 60: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	59,  // 61: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	59,  // 62: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	62,  // 63: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	91,  // 64: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 65: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	65,  // 66: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	66,  // 67: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	91,  // 68: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	91,  // 69: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	67,  // 70: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 71: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 72: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	78,  // 73: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	79,  // 74: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	82,  // 75: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	94,  // 76: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	87,  // 77: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	91,  // 78: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	94,  // 79: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	91,  // 80: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	87,  // 81: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	6,   // 82: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	14,  // 83: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	76,  // 84: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	19,  // 85: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	24,  // 86: cajun.admin.v1.AdminService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	21,  // 87: cajun.admin.v1.AdminService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	32,  // 88: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	35,  // 89: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	37,  // 90: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	42,  // 91: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	44,  // 92: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	46,  // 93: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	48,  // 94: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	50,  // 95: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	52,  // 96: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	54,  // 97: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	63,  // 98: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	68,  // 99: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	70,  // 100: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	56,  // 101: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	60,  // 102: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	72,  // 103: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	74,  // 104: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	80,  // 105: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	83,  // 106: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	85,  // 107: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	88,  // 108: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	7,   // 109: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	15,  // 110: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	77,  // 111: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	20,  // 112: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	25,  // 113: cajun.admin.v1.AdminService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	22,  // 114: cajun.admin.v1.AdminService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	33,  // 115: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	36,  // 116: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	38,  // 117: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	43,  // 118: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	45,  // 119: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	47,  // 120: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	49,  // 121: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	51,  // 122: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	53,  // 123: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	55,  // 124: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	64,  // 125: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	69,  // 126: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	71,  // 127: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	57,  // 128: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	61,  // 129: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	73,  // 130: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	75,  // 131: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	81,  // 132: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	84,  // 133: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	86,  // 134: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	89,  // 135: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	109, // [109:136] is the sub-list for method output_type
+	82,  // [82:109] is the sub-list for method input_type
+	82,  // [82:82] is the sub-list for extension type_name
+	82,  // [82:82] is the sub-list for extension extendee
+	0,   // [0:82] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -7256,16 +7416,16 @@ func file_cajun_admin_v1_admin_proto_init() {
 	if File_cajun_admin_v1_admin_proto != nil {
 		return
 	}
-	file_cajun_admin_v1_admin_proto_msgTypes[28].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[45].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[30].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[47].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[49].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   83,
+			NumMessages:   85,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

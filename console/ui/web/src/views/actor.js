@@ -6,6 +6,7 @@ import { link } from "../route.js"
 import { ActorName, Ago, Badge, Problem, Section, Table, Until, since, useConfirm } from "../parts.js"
 import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
+import { History } from "./history.js"
 import { isStuck } from "./busy.js"
 import { timerColumns } from "./timers.js"
 
@@ -233,5 +234,6 @@ export function Actor({ kind, name: key }) {
     ${got.data && html`<${Facts} reply=${got.data} actor=${actor} />`}
     <${LastError} error=${actor.lastError} />
     ${got.data && html`<${Details} reply=${got.data} kind=${kind} actorKey=${key} ask=${ask} />`}
+    ${got.data?.hasHistory && html`<${History} key=${kind + "/" + key} kind=${kind} actorKey=${key} />`}
     <${Call} kind=${kind} name=${key} changed=${got.refresh} />`
 }

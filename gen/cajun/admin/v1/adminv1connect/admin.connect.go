@@ -35,6 +35,8 @@ const (
 	AdminServiceGetActorProcedure = "/cajun.admin.v1.AdminService/GetActor"
 	// AdminServiceReadRowsProcedure is the procedure name of the AdminService's ReadRows RPC.
 	AdminServiceReadRowsProcedure = "/cajun.admin.v1.AdminService/ReadRows"
+	// AdminServiceReadHistoryProcedure is the procedure name of the AdminService's ReadHistory RPC.
+	AdminServiceReadHistoryProcedure = "/cajun.admin.v1.AdminService/ReadHistory"
 	// AdminServiceListTimersProcedure is the procedure name of the AdminService's ListTimers RPC.
 	AdminServiceListTimersProcedure = "/cajun.admin.v1.AdminService/ListTimers"
 	// AdminServiceListDeadLettersProcedure is the procedure name of the AdminService's ListDeadLetters
@@ -125,6 +127,14 @@ var (
 			StreamType:       connect.StreamTypeUnary,
 			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ReadRows"),
 			Procedure:        AdminServiceReadRowsProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	adminServiceReadHistorySpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ReadHistory"),
+			Procedure:        AdminServiceReadHistoryProcedure,
 			IdempotencyLevel: connect.IdempotencyNoSideEffects,
 		}
 	})
@@ -300,6 +310,8 @@ type AdminServiceClient interface {
 	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
 	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
 	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
+	// ReadHistory returns the stored history of an actor, the newest entry first. It does not activate the actor.
+	ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
 	ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error)
 	// ListDeadLetters returns stored messages whose handlers have failed again and again.
@@ -390,6 +402,8 @@ type AdminServiceHandler interface {
 	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
 	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
 	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
+	// ReadHistory returns the stored history of an actor, the newest entry first. It does not activate the actor.
+	ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
 	ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error)
 	// ListDeadLetters returns stored messages whose handlers have failed again and again.
@@ -450,6 +464,7 @@ func RegisterAdminServiceHandler(server *connect.Server, svc AdminServiceHandler
 		connect.Method{Spec: adminServiceReadTableSpec(), Handler: adapter.readTable},
 		connect.Method{Spec: adminServiceGetActorSpec(), Handler: adapter.getActor},
 		connect.Method{Spec: adminServiceReadRowsSpec(), Handler: adapter.readRows},
+		connect.Method{Spec: adminServiceReadHistorySpec(), Handler: adapter.readHistory},
 		connect.Method{Spec: adminServiceListTimersSpec(), Handler: adapter.listTimers},
 		connect.Method{Spec: adminServiceListDeadLettersSpec(), Handler: adapter.listDeadLetters},
 		connect.Method{Spec: adminServiceListFailingMessagesSpec(), Handler: adapter.listFailingMessages},
@@ -510,6 +525,10 @@ func (UnimplementedAdminServiceHandler) GetActor(context.Context, *v1.GetActorRe
 
 func (UnimplementedAdminServiceHandler) ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ReadRows is not implemented")
+}
+
+func (UnimplementedAdminServiceHandler) ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ReadHistory is not implemented")
 }
 
 func (UnimplementedAdminServiceHandler) ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error) {
@@ -635,6 +654,14 @@ func (c *adminServiceClient) GetActor(ctx context.Context, req *v1.GetActorReque
 func (c *adminServiceClient) ReadRows(ctx context.Context, req *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
 	var res v1.ReadRowsResponse
 	if err := c.client.CallUnary(ctx, adminServiceReadRowsSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *adminServiceClient) ReadHistory(ctx context.Context, req *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error) {
+	var res v1.ReadHistoryResponse
+	if err := c.client.CallUnary(ctx, adminServiceReadHistorySpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -864,6 +891,18 @@ func (h adminServiceHandler) readRows(ctx context.Context, _ connect.Spec, strea
 		return err
 	}
 	res, err := h.svc.ReadRows(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h adminServiceHandler) readHistory(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ReadHistoryRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ReadHistory(ctx, &req)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,126 @@
+package inspect
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/state"
+)
+
+const (
+	// historyPageBytes ends a page of a history. searchedEntries and searchedBytes end its search for a field.
+	historyPageBytes               = 1 << 20
+	searchedEntries, searchedBytes = 10_000, 16 << 20
+	// entriesPerSearch is the number of entries that one read of such a search asks for.
+	entriesPerSearch = 1000
+)
+
+// ReadHistory implements the API. The owner of the actor answers, because it has the state store.
+func (c *Cluster) ReadHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) (*adminv1.ReadHistoryResponse, error) {
+	reply := new(adminv1.ReadHistoryResponse)
+	if fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply); fail != nil {
+		return nil, fail.Err()
+	}
+	return reply, nil
+}
+
+// hasHistory reports whether the kind of an actor of this node has the option history.
+func (l *Local) hasHistory(id state.Actor) bool {
+	return slices.ContainsFunc(l.Actors.Kinds[id.Shard.Kind].Collections(), func(s *rowspec.Spec) bool { return s.Number == rowspec.HistoryNumber })
+}
+
+// readHistory returns entries of an actor whose shard this node serves. A token is the number of the last entry that was searched.
+func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) (*adminv1.ReadHistoryResponse, *rpc.Failure) {
+	id, fail := l.actorID(r.GetKind(), r.GetKey())
+	if fail != nil {
+		return nil, fail
+	}
+	headers, fail := l.Actors.Headers(ctx, id)
+	if fail != nil {
+		return nil, fail
+	}
+	if !l.hasHistory(id) {
+		return nil, rpc.FailedPrecondition("%s has no history: set the option history: true in its proto file", r.GetKind())
+	}
+	p := &historyPage{field: r.GetField(), size: int(pageSize(r.GetPageSize())), before: math.MaxInt64}
+	if token := r.GetPageToken(); token != "" {
+		var err error
+		if p.before, err = strconv.ParseInt(token, 10, 64); err != nil {
+			return nil, rpc.Refuse(connect.CodeInvalidArgument, "the page token is invalid: use that of an earlier reply")
+		}
+	}
+	for more := true; more; {
+		stored, err := collection.Read(ctx, l.State, headers.History(), p.query(id))
+		if err != nil {
+			return nil, rpc.Unavailable("the history cannot be read now: %v", err)
+		}
+		for _, row := range stored.Rows {
+			if p.isFull() {
+				return &adminv1.ReadHistoryResponse{Entries: p.entries, NextPageToken: strconv.FormatInt(p.before, 10)}, nil
+			}
+			if err := p.add(row.Value); err != nil {
+				return nil, rpc.Refuse(connect.CodeDataLoss, "an entry of the history cannot be read: %v", err)
+			}
+		}
+		more = stored.More
+	}
+	return &adminv1.ReadHistoryResponse{Entries: p.entries}, nil
+}
+
+// historyPage collects the entries of a reply.
+type historyPage struct {
+	field string
+	size  int
+	// before is the number of the latest entry that was read.
+	before                 int64
+	entries                []*historyv1.Entry
+	bytes, read, readBytes int
+}
+
+func (p *historyPage) isFull() bool {
+	return len(p.entries) == p.size || p.bytes >= historyPageBytes || p.read >= searchedEntries || p.readBytes >= searchedBytes
+}
+
+// query returns the query for the next entries. One more than the page needs shows whether there is another page.
+func (p *historyPage) query(id state.Actor) state.RowQuery {
+	q := state.RowQuery{Actor: id, Spans: []state.Span{{To: rowspec.Encode(p.before)}}, Descending: true, Limit: p.size - len(p.entries) + 1}
+	if p.field != "" {
+		q.Limit = entriesPerSearch
+	}
+	return q
+}
+
+// add adds a stored entry, if it concerns the field.
+func (p *historyPage) add(encoded []byte) error {
+	e := new(historyv1.Entry)
+	if err := proto.Unmarshal(encoded, e); err != nil {
+		return err
+	}
+	p.before, p.read, p.readBytes = e.GetNumber(), p.read+1, p.readBytes+len(encoded)
+	if p.field != "" {
+		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool {
+			return !isWithin(c.GetField(), p.field) && !isWithin(p.field, c.GetField())
+		})
+	}
+	if p.field == "" || len(e.GetChanges()) > 0 || e.GetIsDeletion() {
+		p.entries, p.bytes = append(p.entries, e), p.bytes+proto.Size(e)
+	}
+	return nil
+}
+
+// isWithin reports whether a field is another one, or a part of it.
+func isWithin(field, whole string) bool {
+	rest, ok := strings.CutPrefix(field, whole)
+	return ok && (rest == "" || rest[0] == '.' || rest[0] == '[')
+}
