@@ -14,7 +14,8 @@ import (
 )
 
 // Limits implements state.Store. The limits are valid for etcd's default settings. They also keep a request below
-// etcd's maximum size if every key has its full length and every byte must be escaped.
+// etcd's maximum size if every key has its full length and every byte must be escaped. If the same call also purges a span around
+// hundreds of long keys that it puts, Commit can return state.ErrTooLarge.
 func (s *Store) Limits() state.Limits { return limits() }
 
 // Commit implements state.Store with one transaction, which is sent once.

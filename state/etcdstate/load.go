@@ -22,6 +22,8 @@ const (
 	// response only by the number of keys.
 	loadActors = 32
 	loadKeys   = 16
+	// laterKeys is the number of keys at which a request for the further rows of several actors ends.
+	laterKeys = 2048
 )
 
 func newLoads(s *Store) *loads.Queue {
@@ -110,6 +112,7 @@ type laterRange struct {
 	of    *loads.Load
 	read  clientv3.Op
 	isCut bool
+	limit int64
 }
 
 // laterRanges returns what a load needs behind the rows that it has.
@@ -125,7 +128,7 @@ func (v *view) laterRanges(l *loads.Load, cut loads.Cut, limit int64) (later []l
 			most = int64(cut.Limit - rowsFrom(rows, cut.Bounds[i]))
 		}
 		if from < end && (most > 0 || !isCut) {
-			later = append(later, laterRange{l, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(most)), isCut})
+			later = append(later, laterRange{l, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(most)), isCut, most})
 		}
 	}
 	return later
@@ -138,20 +141,22 @@ func rowsFrom(rows []state.Row, name []byte) int {
 }
 
 func (v *view) loadLater(ctx context.Context, later []laterRange) error {
-	for part := range slices.Chunk(later, maxParts) {
-		ops := make([]clientv3.Op, len(part))
-		for i, r := range part {
-			ops[i] = r.read
+	for len(later) > 0 {
+		var ops []clientv3.Op
+		for keys := int64(0); len(ops) < min(len(later), maxParts) && keys < laterKeys; {
+			r := later[len(ops)]
+			ops, keys = append(ops, r.read), keys+r.limit
 		}
 		found, err := v.read(ctx, ops...)
 		if err != nil {
 			return err
 		}
-		for i, r := range part {
+		for i, r := range later[:len(ops)] {
 			if v.addKeys(r.of, found[i]); found[i].More && !r.isCut {
 				r.of.Err = loads.ErrAlone
 			}
 		}
+		later = later[len(ops):]
 	}
 	return nil
 }

@@ -282,6 +282,11 @@ func TestOperationsFitEtcd(t *testing.T) {
 				c.Delete = append(c.Delete, string(rune('a'+i)))
 			}
 		}
+		purges := state.CollectionChange{Purge: []state.Span{state.AllKeys()}} // each put divides it
+		for i := range maxCollectionRows - 1 {
+			purges.Put = append(purges.Put, state.Row{Name: string(rune('a' + i))})
+		}
+		cs[commits-1].Collections = []state.CollectionChange{purges}
 		request := keys.commitRequest(cs)
 		outer := max(len(request.Compare), len(request.Success))
 		if outer > maxOps {
@@ -293,13 +298,10 @@ func TestOperationsFitEtcd(t *testing.T) {
 			if len(nested) > 128-outer {
 				t.Fatalf("%d commits: %d operations nested in %d", commits, len(nested), outer)
 			}
-			rows += len(nested)
-			if r := op.GetRequestDeleteRange(); r != nil && r.RangeEnd == nil {
-				rows++
-			}
+			rows += max(len(nested), 1)
 		}
-		if rows != maxRows+removed {
-			t.Fatalf("%d commits: %d of %d rows are written", commits, rows, maxRows)
+		if want := commits + maxRows + removed + 2*maxCollectionRows - 1; rows != want {
+			t.Fatalf("%d commits: %d of %d operations are sent", commits, rows, want)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
 )
@@ -119,6 +120,7 @@ func TestWithoutCollections(t *testing.T) {
 
 // TestAdditionWaitsForOtherMigrations holds the lock of all migrations. A node that gave up would start without collections.
 func TestAdditionWaitsForOtherMigrations(t *testing.T) {
+	thorough.Only(t, "it waits longer than an addition waits for a table")
 	own := database(t, "")
 	s, a := open(t, "cajun", own), admin(t)
 	later := tables("cajun")

@@ -171,3 +171,9 @@ func TestOneStoreDown(t *testing.T) {
 		t.Errorf("a commit to the other store: %v", err)
 	}
 }
+
+func TestOneStoreWithoutCollections(t *testing.T) {
+	if !state.HasCollections(spread.New(stores(2)...)) || state.HasCollections(spread.New(memstate.New(), struct{ state.Store }{memstate.New()})) {
+		t.Error("a spread store must have collections exactly if all its stores have them")
+	}
+}

@@ -174,3 +174,34 @@ func TestRandomPlan(t *testing.T) {
 		t.Errorf("rate 1: %v", always)
 	}
 }
+
+// TestUnreliableRows loses a request and an answer, and commits while an answer is on its way.
+func TestUnreliableRows(t *testing.T) {
+	u := newStore(t, statetest.Script(statetest.Late))
+	put := []state.Row{{Name: "a", Value: []byte("sent")}}
+	_ = u.Commit(t.Context(), []state.Commit{{Actor: actor, Fence: first, Collections: []state.CollectionChange{{Collection: 1 << 32, Put: put}}}})
+	clear(put[0].Value)
+	q := state.RowQuery{Actor: actor, Collection: 1 << 32, Spans: []state.Span{state.AllKeys()}, Limit: 9}
+	for _, losesAnswer := range []bool{false, true} {
+		u.SetReadPlan(func(_ context.Context, _ state.RowQuery, isAnswer bool) error {
+			return map[bool]error{losesAnswer: statetest.ErrReadLost}[isAnswer]
+		})
+		if _, err := u.Rows(t.Context(), q); !errors.Is(err, statetest.ErrReadLost) {
+			t.Errorf("got %v, want ErrReadLost", err)
+		}
+	}
+	u.SetReadPlan(func(_ context.Context, _ state.RowQuery, isAnswer bool) error {
+		if !isAnswer {
+			return nil
+		}
+		return errors.Join(u.Flush()...)
+	})
+	before, err := u.Rows(t.Context(), q)
+	after, _ := u.Rows(t.Context(), q)
+	if err != nil || len(before.Rows) != 0 || len(after.Rows) != 1 || string(after.Rows[0].Value) != "sent" {
+		t.Errorf("the reads return %q and %q: %v", before.Rows, after.Rows, err)
+	}
+	if state.HasCollections(statetest.NewUnreliable(struct{ state.Store }{u}, nil)) {
+		t.Error("it has collections, although its store has no method Rows")
+	}
+}

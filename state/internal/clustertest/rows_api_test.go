@@ -116,7 +116,10 @@ func TestRefusedRowsChangeNothing(t *testing.T) {
 			"actors": func(ctx context.Context, s *shelf) error {
 				return errors.Join(many(ctx, s), w.write(ctx, s.self, "b", many))
 			},
-			"state": func(ctx context.Context, s *shelf) error { s.state.Note = strings.Repeat("x", 600_000); return big(ctx, s) },
+			"state": func(ctx context.Context, s *shelf) error {
+				s.state.Note = strings.Repeat("x", 600_000)
+				return big(ctx, s)
+			},
 		} {
 			if err := hasCode(what, w.write(t.Context(), w.Client(), "a", f), connect.CodeResourceExhausted); err != nil {
 				t.Error(err)

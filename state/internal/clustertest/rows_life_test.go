@@ -21,7 +21,9 @@ import (
 )
 
 // earlierShelf is an actor of the program before that of shelf.
-type earlierShelf struct{ earlierv1cajun.ShelfCollections }
+type earlierShelf struct {
+	earlierv1cajun.ShelfCollections
+}
 
 func (s *earlierShelf) Put(ctx context.Context, r *earlierv1.ShelfRow) (*earlierv1.ShelfRow, error) {
 	return r, errors.Join(s.Recent.Put(ctx, r), s.Lines.Put(ctx, r))

@@ -131,7 +131,9 @@ func handlerSeesUnstoredTurns(t *testing.T, w *shelves) {
 		}
 	}
 	all.Go(func() {
-		call(func(ctx context.Context, s *shelf) error { return errors.Join(s.Lines.Delete(ctx, 1), appending("c")(ctx, s)) })
+		call(func(ctx context.Context, s *shelf) error {
+			return errors.Join(s.Lines.Delete(ctx, 1), appending("c")(ctx, s))
+		})
 	})
 	<-held
 	seen := make(chan error, 10)
@@ -240,7 +242,9 @@ func numbersAreNotSkipped(t *testing.T, w *shelves) {
 	}
 	w.do(t, "numbers", appending("f"))
 	w.expect(t, "numbers", "312f")
-	w.do(t, "numbers", func(ctx context.Context, s *shelf) error { return errors.Join(s.self.Delete(ctx), appending("dropped")(ctx, s)) })
+	w.do(t, "numbers", func(ctx context.Context, s *shelf) error {
+		return errors.Join(s.self.Delete(ctx), appending("dropped")(ctx, s))
+	})
 	w.do(t, "numbers", appending("g"))
 	w.expect(t, "numbers", "1g")
 }
@@ -254,7 +258,9 @@ func deletionsAreBounded(t *testing.T, w *shelves) {
 		"range": {func(ctx context.Context, s *shelf) error {
 			return errors.Join(s.Lines.After(1).Before(n).DeleteAll(ctx), s.Lines.Put(ctx, &row{Number: 500, Text: "new"}))
 		}, "1x 500new 2400x"},
-		"all":   {func(ctx context.Context, s *shelf) error { return errors.Join(s.Lines.DeleteAll(ctx), appending("new")(ctx, s)) }, "2401new"},
+		"all": {func(ctx context.Context, s *shelf) error {
+			return errors.Join(s.Lines.DeleteAll(ctx), appending("new")(ctx, s))
+		}, "2401new"},
 		"actor": {func(ctx context.Context, s *shelf) error { return s.self.Delete(ctx) }, ""},
 	} {
 		w.fill(t, key, n)
@@ -351,7 +357,9 @@ func failedReadRepeatsTheTurn(t *testing.T, w *shelves) {
 		return appending(r.GetText()+"?")(context.WithoutCancel(ctx), s)
 	}
 	for i, call := range []func() error{
-		func() error { return w.write(cajun.WithIdempotencyKey(t.Context(), "k"), w.Client(), "failed", careless) },
+		func() error {
+			return w.write(cajun.WithIdempotencyKey(t.Context(), "k"), w.Client(), "failed", careless)
+		},
 		func() error { return pid.Tell(t.Context(), w.request(careless)) },
 		func() error { return pid.Work(t.Context(), w.request(careless)) },
 		func() error {

@@ -119,8 +119,9 @@ func TestLayout(t *testing.T) {
 		err := store.Commit(ctx, []state.Commit{{
 			Actor: state.Actor{Shard: shard, Key: "a\x00b"}, Fence: fence, Version: uint64(version),
 			Record: []byte(record), Put: []state.Row{{Name: "row/\x00", Value: []byte("v")}},
-			Agenda:   &state.Agenda{Due: 258, Dead: uint32(version)},
-			PutIndex: []state.IndexEntry{{Index: "owner", Value: "b\x01b/"}},
+			Agenda:      &state.Agenda{Due: 258, Dead: uint32(version)},
+			PutIndex:    []state.IndexEntry{{Index: "owner", Value: "b\x01b/"}},
+			Collections: []state.CollectionChange{{Collection: 10<<32 + 1, Put: []state.Row{{Name: "\x00k", Value: []byte("w")}}}},
 		}})
 		if err != nil {
 			t.Fatal(err)
@@ -133,6 +134,7 @@ func TestLayout(t *testing.T) {
 		"/cajun/prod/actors/bank.v1.Account/12/a\x01\x01b\x00row/\x00":              "v v3",
 		"/cajun/prod/agendas/bank.v1.Account/0000000012/a\x01\x01b":                 "\x00\x00\x00\x00\x00\x00\x01\x02\x00\x00\x00\x02 v3",
 		"/cajun/prod/indexes/bank.v1.Account/owner/b\x01\x02b/\x00a\x01\x01b\x0012": " v3",
+		"/cajun/prod/rows/_xb-a4TjS1CgVisdxELQUDlr76CCYMTV/0000000a00000001/\x00k":  "w v3",
 	}
 	resp, err := client.Get(ctx, "\x00", clientv3.WithFromKey())
 	if err != nil {

@@ -3,6 +3,7 @@ package loads_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -68,6 +69,7 @@ func (d *database) load(keys string, patience time.Duration, want error) {
 		d.callers.Go(func() {
 			ctx, cancel := context.WithTimeout(d.t.Context(), patience)
 			defer cancel()
+			ctx = state.WithFirstRows(ctx, &state.FirstRows{Prefixes: []string{fmt.Sprint(key == "A" || key == "B")}})
 			began := time.Now()
 			got, err := d.Load(ctx, state.Actor{Shard: state.Shard{Kind: "k"}, Key: key}, state.Fence{})
 			if !errors.Is(err, want) || err == nil && string(got.Record) != key || time.Since(began) > patience {
@@ -130,5 +132,14 @@ func TestCloseEndsLoads(t *testing.T) {
 		d.load("d", time.Hour, state.ErrClosed)
 		d.callers.Wait()
 		d.want("a!")
+	})
+}
+
+// TestRequestsHaveOneCut mixes the loads of A and B with others, which have other state.FirstRows.
+func TestRequestsHaveOneCut(t *testing.T) {
+	withDatabase(t, 1, func(d *database) {
+		d.load("abAcB", time.Hour, nil)
+		d.callers.Wait()
+		d.want("AB", "a", "bc")
 	})
 }
