@@ -19,6 +19,9 @@ import (
 // sendResult sends the result of a turn, or runs the turn again. It returns true if the caller has to wait for that.
 func (c *call) sendResult(r rpc.Result) (waits bool) {
 	a := c.activation
+	if c.mustRetry(r) {
+		r.Fail = cmp.Or(c.endWaitForUpdate(r.Fail), r.Fail)
+	}
 	if c.mustRetry(r) && r.Fail.Retryable && c.isMessage {
 		r.Fail = deadlockSuspected()
 	}

@@ -51,6 +51,8 @@ type Hosted struct {
 	unique int
 	// canNest reports whether messages of the state's type can contain each other without a limit.
 	canNest func() bool
+	// rows says whether turns may change rows.
+	rows rowAdmission
 	// hasGrown is true after the warning about a large state.
 	hasGrown atomic.Bool
 	// features computes the result of Features once.

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
+	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -138,7 +139,7 @@ func NewHosted(host Host, identity string) *Hosted {
 		processes: host.Processes, shards: make([]atomic.Pointer[Shard], host.Kind.ShardCount())}
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
-		k.aliases = host.Aliases
+		k.aliases, k.rows.writer = host.Aliases, make(slots.Slots, 1)
 		k.index = indexEntries(host.Kind.Indexes)
 		for _, x := range host.Kind.Indexes {
 			if x.IsUnique() {

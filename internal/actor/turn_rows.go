@@ -16,7 +16,6 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/state"
 )
@@ -110,14 +109,6 @@ func (d *durable) beginRows() *collection.Turn {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	return d.journal.BeginRows(func() { d.activation.shard.node.workers.Yield(d.activation) })
-}
-
-// admitRows returns a failure if rows of the actor cannot be stored yet.
-func (a *activation) admitRows() *rpc.Failure {
-	if a.shard.node.View.Snapshot().Protocol() < protocol.V4 {
-		return retryTransaction("rows cannot be stored yet, because a node runs an older release of Cajun: update all nodes")
-	}
-	return nil
 }
 
 // rowsInterrupted returns the failure of an operation whose context has ended. If the turn's own context has ended, the turn fails
