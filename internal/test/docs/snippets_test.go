@@ -328,7 +328,7 @@ func TestSnippets(t *testing.T) {
 		name := strings.TrimSuffix(path.Base(page), ".md")
 		compiled := 0
 		for _, b := range blocks(t, read(t, page)) {
-			if b.language != "go" || strings.HasPrefix(b.mark, "release") { // TestMovingFields runs the releases
+			if b.language != "go" || strings.HasPrefix(b.mark, "release") || strings.HasPrefix(b.mark, "rows") { // other tests run the releases
 				continue
 			}
 			compiled++
