@@ -36,7 +36,7 @@ func testHistory(t *testing.T, b *browser) {
 			t.Fatal(err)
 		}
 	}
-	writeLifeOfAccount(t, cluster, program, func(ctx context.Context, r *auditv1.Request) { change(ctx, "acc-007", r) })
+	writeLifeOfAccount(t, cluster, program, auditv1cajun.NewAccountPid(node, "acc-007"))
 	for i := range 21 {
 		change(t.Context(), "busy", &auditv1.Request{Set: &auditv1.AccountState{Cents: int64(i + 1)}})
 	}
@@ -51,7 +51,7 @@ func testHistory(t *testing.T, b *browser) {
 	t.Cleanup(site.CloseClientConnections)
 
 	const section = `document.querySelector("[aria-labelledby=history]")`
-	p := b.open(t, view{width: 1280, height: 720, scheme: "light"}, site.URL+"/#/actors/audit.v1.Account/acc-007")
+	p := b.open(t, view{width: 1280, height: 560, scheme: "light"}, site.URL+"/#/actors/audit.v1.Account/acc-007")
 	shows := func(text string) { p.until(section + "?.innerText.includes(`" + text + "`)") }
 	shows("limit 50000 → 120000")
 	p.sees("approved by operator:olga", "pin (hidden) → (hidden)", "(activation)")
@@ -80,7 +80,12 @@ func testHistory(t *testing.T, b *browser) {
 }
 
 // writeLifeOfAccount makes the calls of some days.
-func writeLifeOfAccount(t *testing.T, cluster *cajuntest.Cluster, program *audit.Program, change func(context.Context, *auditv1.Request)) {
+func writeLifeOfAccount(t *testing.T, cluster *cajuntest.Cluster, program *audit.Program, account auditv1cajun.AccountPid) {
+	must := func(_ *auditv1.AccountState, err error) {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
 	by := func(principal string, after time.Duration) context.Context {
 		cluster.Advance(after * time.Second)
 		return cajun.WithPrincipal(t.Context(), principal)
@@ -93,10 +98,10 @@ func writeLifeOfAccount(t *testing.T, cluster *cajuntest.Cluster, program *audit
 			return errors.Join(err, a.Bookings.Append(ctx, &auditv1.Booking{Text: text, Cents: cents}))
 		})
 	}
-	change(by("ann@example.com", 0), set(&auditv1.AccountState{Owner: "Ann Berg", Pin: "4711", Address: &auditv1.Address{City: "Ulm", Street: "Auweg 3"}}))
-	change(by("payroll", 81_234), book("Salary", 310000))
-	change(by("ann@example.com", 15_321), book("Rent", -95000))
-	change(by("operator:olga", 64_007), set(&auditv1.AccountState{Limit: 120000, Tags: []string{"verified"}}))
-	change(by("ann@example.com", 97_455), set(&auditv1.AccountState{Pin: "4712", Address: &auditv1.Address{City: "Bonn", Street: "Markt 12"}}))
-	change(cajun.WithHeader(by("support-agent", 7_040), rpc.ApproverHeader, "operator:olga"), book("Refund of a fee", 1250))
+	must(account.Change(by("ann@example.com", 0), set(&auditv1.AccountState{Owner: "Ann Berg", Pin: "4711", Address: &auditv1.Address{City: "Ulm", Street: "Auweg 3"}})))
+	must(account.Book(by("payroll", 81_234), book("Salary", 310000)))
+	must(account.Book(by("ann@example.com", 15_321), book("Rent", -95000)))
+	must(account.SetLimit(by("operator:olga", 64_007), set(&auditv1.AccountState{Limit: 120000, Tags: []string{"verified"}})))
+	must(account.Change(by("ann@example.com", 97_455), set(&auditv1.AccountState{Pin: "4712", Address: &auditv1.Address{City: "Bonn", Street: "Markt 12"}})))
+	must(account.Book(cajun.WithHeader(by("support-agent", 7_040), rpc.ApproverHeader, "operator:olga"), book("Refund of a fee", 1250)))
 }

@@ -74,13 +74,14 @@ var he,ei,vu,mn,ms,cl,ti,il,ni,_s,hs,oi,Lo=Symbol.for("pv"),ul={},fl=[],ku=/^m(i
     <${yt} of=${l} ...${Ls(s)} rows=${a} empty="No dead letters." />
     ${o(l.data?.nextPageToken)}
   <//>`}var of=20,ji=8,Yi=300;function Ji({text:e}){let[t,n]=$e(!1);return t||e.length<=Yi?e:d`${e.slice(0,Yi)}… <button onClick=${()=>n(!0)}>Show all</button>`}function lf({of:e}){let[t,n]=[e.old!==void 0,e.new!==void 0];return d`<li><b>${e.field}</b>${" "}
-    ${t&&d`<del><${Ji} text=${e.old} /></del>`}${t&&n&&" → "}
+    ${t&&d`<del><${Ji} text=${e.old} /></del>`}${n&&(t?" → ":"+ ")}
     ${n&&d`<ins><${Ji} text=${e.new} /></ins>`}
     ${!t&&!n&&d`<${ae}>deleted<//>`}
     ${e.isCut&&d` <${ae} tone="warn">cut<//>`}</li>`}function sf({of:e}){let[t,n]=$e(!1),o=e.changes??[];return e.isDeletion?d`<${ae} tone="bad">deleted<//> The actor and the earlier entries were deleted.`:d`<ul class="changes">
     ${(t?o:o.slice(0,ji)).map(l=>d`<${lf} of=${l} />`)}
     ${!t&&o.length>ji&&d`<li><button onClick=${()=>n(!0)}>Show all ${ee(o.length)} changes</button></li>`}</ul>`}var rf=({of:e})=>d`<div class="who" title=${e.principal}>${e.principal?Ie(e.principal):d`<span class="quiet">nobody</span>`}</div>
-    ${e.approver&&d`<div class="who quiet" title=${e.approver}>approved by ${Ie(e.approver)}</div>`}`,qi=({name:e,id:t})=>t&&d`<div class="id quiet" title=${t}>${e} <code>${t}</code></div>`,af=[{title:"No.",num:!0,cell:e=>ee(e.number)},{title:"Time",style:"plain",cell:e=>d`<time datetime=${e.at}>${Ho(e.at)}</time>`},{title:"Who",cell:e=>d`<${rf} of=${e} />`},{title:"Method",cell:e=>d`<b>${e.method}</b>`},{title:"Changes",style:"breaks",cell:e=>d`<${sf} of=${e} />`},{title:"IDs",wide:!0,cell:e=>d`<${qi} name="call" id=${e.callId} /><${qi} name="transaction" id=${e.transaction} />`}];function Qi({kind:e,actorKey:t}){let[n,o]=$e(""),[l,s]=Zt(n),i=ye("ReadHistory",{kind:e,key:t,field:n,pageSize:of,pageToken:l},n||l?3e4:3e3),a=i.data?.nextPageToken,u=d`<label>Field <input type="search" placeholder="all fields" spellcheck="false"
+    ${e.approver&&d`<div class="who quiet" title=${e.approver}>approved by ${Ie(e.approver)}</div>`}`,qi=({name:e,id:t})=>t&&d`<div class="id quiet" title=${t}>${e}${" "}
+    <code>${t.length>14?`${t.slice(0,6)}…${t.slice(-7)}`:t}</code></div>`,af=[{title:"No.",num:!0,cell:e=>ee(e.number)},{title:"Time",style:"plain",cell:e=>d`<time datetime=${e.at}>${Ho(e.at)}</time>`},{title:"Who",cell:e=>d`<${rf} of=${e} />`},{title:"Method",cell:e=>d`<b>${e.method}</b>`},{title:"Changes",style:"breaks",cell:e=>d`<${sf} of=${e} />`},{title:"IDs",wide:!0,cell:e=>d`<${qi} name="call" id=${e.callId} /><${qi} name="transaction" id=${e.transaction} />`}];function Qi({kind:e,actorKey:t}){let[n,o]=$e(""),[l,s]=Zt(n),i=ye("ReadHistory",{kind:e,key:t,field:n,pageSize:of,pageToken:l},n||l?3e4:3e3),a=i.data?.nextPageToken,u=d`<label>Field <input type="search" placeholder="all fields" spellcheck="false"
     onChange=${$=>o($.target.value.trim())} /></label>`,m=a?"These entries do not change the field. The next page searches older ones.":"The history has no such entries.";return d`<${te} id="history" title="History" actions=${u}>
     <${yt} of=${i} label="History" columns=${af} rows=${i.data?.entries} id=${$=>$.number} empty=${m} />
     ${s(a)}

@@ -74,6 +74,16 @@ func (a *Actor) Change(ctx context.Context, r *auditv1.Request) (*auditv1.Accoun
 	return new(auditv1.AccountState), f(ctx, a)
 }
 
+// Book is Change.
+func (a *Actor) Book(ctx context.Context, r *auditv1.Request) (*auditv1.AccountState, error) {
+	return a.Change(ctx, r)
+}
+
+// SetLimit is Change.
+func (a *Actor) SetLimit(ctx context.Context, r *auditv1.Request) (*auditv1.AccountState, error) {
+	return a.Change(ctx, r)
+}
+
 // Get returns the state.
 func (a *Actor) Get(context.Context, *emptypb.Empty) (*auditv1.AccountState, error) {
 	return a.AccountState, nil

@@ -19,7 +19,7 @@ function Value({ text }) {
 function Change({ of: c }) {
   const [hasOld, hasNew] = [c.old !== undefined, c.new !== undefined]
   return html`<li><b>${c.field}</b>${" "}
-    ${hasOld && html`<del><${Value} text=${c.old} /></del>`}${hasOld && hasNew && " → "}
+    ${hasOld && html`<del><${Value} text=${c.old} /></del>`}${hasNew && (hasOld ? " → " : "+ ")}
     ${hasNew && html`<ins><${Value} text=${c.new} /></ins>`}
     ${!hasOld && !hasNew && html`<${Badge}>deleted<//>`}
     ${c.isCut && html` <${Badge} tone="warn">cut<//>`}</li>`
@@ -42,7 +42,11 @@ const Who = ({ of: e }) =>
   html`<div class="who" title=${e.principal}>${e.principal ? keyText(e.principal) : html`<span class="quiet">nobody</span>`}</div>
     ${e.approver && html`<div class="who quiet" title=${e.approver}>approved by ${keyText(e.approver)}</div>`}`
 
-const Id = ({ name, id }) => id && html`<div class="id quiet" title=${id}>${name} <code>${id}</code></div>`
+// Id shows both ends of a long ID, because the calls of one node differ only at the end.
+const Id = ({ name, id }) =>
+  id &&
+  html`<div class="id quiet" title=${id}>${name}${" "}
+    <code>${id.length > 14 ? `${id.slice(0, 6)}…${id.slice(-7)}` : id}</code></div>`
 
 const columns = [
   { title: "No.", num: true, cell: e => number(e.number) },

@@ -401,9 +401,11 @@ const file_audit_v1_audit_proto_rawDesc = "" +
 	"\x06number\x18\x01 \x01(\x03R\x06number\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12\x14\n" +
 	"\x05cents\x18\x03 \x01(\x03R\x05cents\x12\x19\n" +
-	"\x05token\x18\x04 \x01(\tB\x03\x80\x01\x01R\x05token2\xa9\x02\n" +
+	"\x05token\x18\x04 \x01(\tB\x03\x80\x01\x01R\x05token2\x93\x03\n" +
 	"\aAccount\x123\n" +
-	"\x06Change\x12\x11.audit.v1.Request\x1a\x16.audit.v1.AccountState\x12:\n" +
+	"\x06Change\x12\x11.audit.v1.Request\x1a\x16.audit.v1.AccountState\x121\n" +
+	"\x04Book\x12\x11.audit.v1.Request\x1a\x16.audit.v1.AccountState\x125\n" +
+	"\bSetLimit\x12\x11.audit.v1.Request\x1a\x16.audit.v1.AccountState\x12:\n" +
 	"\x03Get\x12\x16.google.protobuf.Empty\x1a\x16.audit.v1.AccountState\"\x03\x90\x02\x01\x129\n" +
 	"\x04Tell\x12\x11.audit.v1.Request\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x129\n" +
 	"\x04Work\x12\x11.audit.v1.Request\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x1a7\xaa\xfd\x1b3\n" +
@@ -446,19 +448,23 @@ var file_audit_v1_audit_proto_depIdxs = []int32{
 	4,  // 5: audit.v1.AccountRows.by_token:type_name -> audit.v1.Booking
 	4,  // 6: audit.v1.AccountRows.secrets:type_name -> audit.v1.Booking
 	0,  // 7: audit.v1.Account.Change:input_type -> audit.v1.Request
-	6,  // 8: audit.v1.Account.Get:input_type -> google.protobuf.Empty
-	0,  // 9: audit.v1.Account.Tell:input_type -> audit.v1.Request
-	0,  // 10: audit.v1.Account.Work:input_type -> audit.v1.Request
-	0,  // 11: audit.v1.Card.Change:input_type -> audit.v1.Request
-	0,  // 12: audit.v1.Plain.Change:input_type -> audit.v1.Request
-	1,  // 13: audit.v1.Account.Change:output_type -> audit.v1.AccountState
-	1,  // 14: audit.v1.Account.Get:output_type -> audit.v1.AccountState
-	6,  // 15: audit.v1.Account.Tell:output_type -> google.protobuf.Empty
-	6,  // 16: audit.v1.Account.Work:output_type -> google.protobuf.Empty
-	1,  // 17: audit.v1.Card.Change:output_type -> audit.v1.AccountState
-	1,  // 18: audit.v1.Plain.Change:output_type -> audit.v1.AccountState
-	13, // [13:19] is the sub-list for method output_type
-	7,  // [7:13] is the sub-list for method input_type
+	0,  // 8: audit.v1.Account.Book:input_type -> audit.v1.Request
+	0,  // 9: audit.v1.Account.SetLimit:input_type -> audit.v1.Request
+	6,  // 10: audit.v1.Account.Get:input_type -> google.protobuf.Empty
+	0,  // 11: audit.v1.Account.Tell:input_type -> audit.v1.Request
+	0,  // 12: audit.v1.Account.Work:input_type -> audit.v1.Request
+	0,  // 13: audit.v1.Card.Change:input_type -> audit.v1.Request
+	0,  // 14: audit.v1.Plain.Change:input_type -> audit.v1.Request
+	1,  // 15: audit.v1.Account.Change:output_type -> audit.v1.AccountState
+	1,  // 16: audit.v1.Account.Book:output_type -> audit.v1.AccountState
+	1,  // 17: audit.v1.Account.SetLimit:output_type -> audit.v1.AccountState
+	1,  // 18: audit.v1.Account.Get:output_type -> audit.v1.AccountState
+	6,  // 19: audit.v1.Account.Tell:output_type -> google.protobuf.Empty
+	6,  // 20: audit.v1.Account.Work:output_type -> google.protobuf.Empty
+	1,  // 21: audit.v1.Card.Change:output_type -> audit.v1.AccountState
+	1,  // 22: audit.v1.Plain.Change:output_type -> audit.v1.AccountState
+	15, // [15:23] is the sub-list for method output_type
+	7,  // [7:15] is the sub-list for method input_type
 	7,  // [7:7] is the sub-list for extension type_name
 	7,  // [7:7] is the sub-list for extension extendee
 	0,  // [0:7] is the sub-list for field type_name

@@ -38,6 +38,20 @@ type Account interface {
 	// is stored.
 	Change(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 
+	// Book and SetLimit are other names of Change, for the picture in the manual.
+	//
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// is stored.
+	Book(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
+
+	// SetLimit handles calls of the method audit.v1.Account.SetLimit.
+	//
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// is stored.
+	SetLimit(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
+
 	// Get handles calls of the method audit.v1.Account.Get.
 	//
 	// Delivery: at least once. The runtime retries the call until it gets an
@@ -64,6 +78,8 @@ type Account interface {
 // AccountHandlers has the methods of [Account] that run in the actor.
 type AccountHandlers interface {
 	Change(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
+	Book(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
+	SetLimit(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 	Get(context.Context, *emptypb.Empty) (*auditv1.AccountState, error)
 	Tell(context.Context, *auditv1.Request) error
 }
@@ -84,6 +100,8 @@ type AccountProcesses[A any] interface {
 func HostAccount[A AccountHandlers](spawn func(*cajun.Self, *auditv1.AccountState) (A, error), processes AccountProcesses[A]) cajun.Option {
 	return cajun.HostWithState(accountKind, spawn,
 		cajun.Handle(account_Change, A.Change),
+		cajun.Handle(account_Book, A.Book),
+		cajun.Handle(account_SetLimit, A.SetLimit),
 		cajun.Handle(account_Get, A.Get),
 		cajun.HandleOneWay(account_Tell, A.Tell),
 		cajun.HandleProcess(account_Work, processes.Work),
@@ -114,6 +132,16 @@ func NewAccountPid(from cajun.Caller, key string) AccountPid {
 // Change calls [Account.Change] with exactly-once delivery.
 func (p AccountPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.AccountState, error) {
 	return account_Change.Call(ctx, p.Pid, req)
+}
+
+// Book calls [Account.Book] with exactly-once delivery.
+func (p AccountPid) Book(ctx context.Context, req *auditv1.Request) (*auditv1.AccountState, error) {
+	return account_Book.Call(ctx, p.Pid, req)
+}
+
+// SetLimit calls [Account.SetLimit] with exactly-once delivery.
+func (p AccountPid) SetLimit(ctx context.Context, req *auditv1.Request) (*auditv1.AccountState, error) {
+	return account_SetLimit.Call(ctx, p.Pid, req)
 }
 
 // Get calls [Account.Get] with at-least-once delivery.
@@ -152,13 +180,18 @@ func AccountsByKey(from cajun.Caller) cajun.StateQuery[AccountPid, string, *audi
 // AccountCollections has the collections of one Account. Only its handlers can
 // use them.
 type AccountCollections struct {
+	// Bookings has rows in the order of number.
 	Bookings cajun.Log[*auditv1.Booking]
-	ByText   cajun.Groups[string, cajun.Rows[int64, *auditv1.Booking], *auditv1.Booking]
-	ByToken  cajun.Rows[string, *auditv1.Booking]
-	Secrets  cajun.Rows[string, *auditv1.Booking]
+	// ByText has rows in the order of text and number.
+	ByText cajun.Groups[string, cajun.Rows[int64, *auditv1.Booking], *auditv1.Booking]
+	// ByToken has rows in the order of token.
+	ByToken cajun.Rows[string, *auditv1.Booking]
+	// Secrets has rows in the order of text.
+	Secrets cajun.Rows[string, *auditv1.Booking]
 }
 
-// NewAccountCollections returns the collections of an actor. It reads nothing.
+// NewAccountCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
 func NewAccountCollections(self *cajun.Self) AccountCollections {
 	return AccountCollections{
 		Bookings: cajun.NewCollection[cajun.Log[*auditv1.Booking], *auditv1.AccountRows](self, 1),
@@ -175,6 +208,14 @@ type UnimplementedAccount struct{}
 
 func (UnimplementedAccount) Change(context.Context, *auditv1.Request) (*auditv1.AccountState, error) {
 	return nil, cajun.Unimplemented(AccountKind, "Change")
+}
+
+func (UnimplementedAccount) Book(context.Context, *auditv1.Request) (*auditv1.AccountState, error) {
+	return nil, cajun.Unimplemented(AccountKind, "Book")
+}
+
+func (UnimplementedAccount) SetLimit(context.Context, *auditv1.Request) (*auditv1.AccountState, error) {
+	return nil, cajun.Unimplemented(AccountKind, "SetLimit")
 }
 
 func (UnimplementedAccount) Get(context.Context, *emptypb.Empty) (*auditv1.AccountState, error) {
@@ -199,14 +240,17 @@ var (
 		Shards:   8,
 		Comments: map[string]string{
 			"audit.v1.Account":          "Account keeps its history as long as it exists. Package audit has its handlers.",
+			"audit.v1.Account.Book":     "Book and SetLimit are other names of Change, for the picture in the manual.",
 			"audit.v1.Request.function": "The number of a function of the test, or 0.",
 			"audit.v1.Request.set":      "It is merged into the state.",
 		},
 	}
-	account_Change = cajun.NewMethod[*auditv1.Request, *auditv1.AccountState](accountKind, "Change", cajun.MethodOptions{})
-	account_Get    = cajun.NewMethod[*emptypb.Empty, *auditv1.AccountState](accountKind, "Get", cajun.MethodOptions{NoSideEffects: true})
-	account_Tell   = cajun.NewOneWay[*auditv1.Request](accountKind, "Tell", cajun.MethodOptions{})
-	account_Work   = cajun.NewOneWay[*auditv1.Request](accountKind, "Work", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	account_Change   = cajun.NewMethod[*auditv1.Request, *auditv1.AccountState](accountKind, "Change", cajun.MethodOptions{})
+	account_Book     = cajun.NewMethod[*auditv1.Request, *auditv1.AccountState](accountKind, "Book", cajun.MethodOptions{})
+	account_SetLimit = cajun.NewMethod[*auditv1.Request, *auditv1.AccountState](accountKind, "SetLimit", cajun.MethodOptions{})
+	account_Get      = cajun.NewMethod[*emptypb.Empty, *auditv1.AccountState](accountKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+	account_Tell     = cajun.NewOneWay[*auditv1.Request](accountKind, "Tell", cajun.MethodOptions{})
+	account_Work     = cajun.NewOneWay[*auditv1.Request](accountKind, "Work", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
 
 // CardKind is the full name of the service Card.
