@@ -9,6 +9,7 @@ const RetryPeriod = 24 * time.Hour
 // DeadLetter is a stored one-way call, or a call of a timer, whose handler has failed several
 // times. The calls behind it go on. The node retries it for [RetryPeriod], and removes it when
 // its handler succeeds. After that it is kept until [Node.Resend] or [Node.Discard].
+// An actor can keep any number of those, because they are not loaded with it.
 type DeadLetter struct {
 	// Kind and Key name the actor that keeps the dead letter. That is the sender, or the receiver of
 	// a call from outside of handlers and of a timer.

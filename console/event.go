@@ -38,7 +38,7 @@ func addFields(e *adminv1.Event, m protoreflect.Message) (facts []string) {
 	key := m.Descriptor().Fields().ByName("key")
 	for _, f := range column.AllFields(m.Descriptor()) {
 		switch v := m.Get(f); {
-		case !m.Has(f) || f.IsList() || f.IsMap() || f.Name() == "effect_id":
+		case !m.Has(f) || f.IsList() || f.IsMap() || f.Name() == "effect_id" || f.Name() == "in_pages":
 		case f.Message() != nil:
 			facts = append(facts, addFields(e, v.Message())...)
 		case f == key:

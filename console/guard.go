@@ -82,6 +82,9 @@ func (g *guarded) Receive(msg any) error {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" may not see the data of "+
 			"actors, so requests cannot contain keys: ask for whole kinds")
 	}
+	if f := m.ProtoReflect().Descriptor().Fields().ByName("in_pages"); f != nil && !g.operator.Data {
+		m.ProtoReflect().Clear(f) // the token of the next page would contain a key
+	}
 	if g.begin != nil {
 		g.begin(m, public)
 	}

@@ -41,6 +41,8 @@ type durable struct {
 	accepted atomic.Uint64
 	// hasProcesses is true while the actor has processes.
 	hasProcesses atomic.Bool
+	// forgetsPast is true while the commit of forgetPast is on its way.
+	forgetsPast atomic.Bool
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
 	suspects *suspects
 	// undone is the stored task whose transaction was undone last, or nil. The next attempt has the same age, because

@@ -124,6 +124,9 @@ func (a *activation) keepUp() {
 	lifetime, old := d.journal.Lifetime(), d.journal.ForgetPast(a.shard.node.Clock.Now(), storedtask.MaxSends)
 	d.participant.Unlock()
 	switch {
+	case lifetime == journal.Outdated && len(old) == 0:
+		d.forgetPast()
+		return // further steps may follow
 	case lifetime == journal.Outdated:
 		a.stageUpdate(outbox.Update{Changes: old})
 	case lifetime == journal.Removable:

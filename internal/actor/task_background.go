@@ -131,6 +131,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	}
 	nextForRows := d.keepUpRows()
 	d.sweepKeys()
+	nextForPast := d.forgetPast()
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {
@@ -162,7 +163,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, d.startProcesses(now)))
+	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, nextForPast, d.startProcesses(now)))
 	d.planSweep()
 }
 

@@ -21,9 +21,7 @@ import (
 func (d *durable) changeTasks(c *call) rpc.Result {
 	a := d.activation
 	if c.task.Kind == link.TaskListDead {
-		d.participant.Lock()
-		defer d.participant.Unlock()
-		return rpc.Result{Message: d.tasks().DeadLetters()}
+		return d.listDead()
 	}
 	if c.stores != nil {
 		return c.storeTransaction()
@@ -33,15 +31,21 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	if c.task.Kind == link.TaskDelete {
 		return d.deleteFor(c, turn)
 	}
-	changes, after, fail := d.requestedChanges(c)
+	var after func(error)
+	var fail *rpc.Failure
+	if c.task.Kind.IsAboutDeadLetters() {
+		after, fail = d.changeDead(c, &turn)
+	} else {
+		turn.Changes, after, fail = d.requestedChanges(c)
+	}
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
-	turn.Changes = changes
-	if c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess() {
-		if turn.Reply.Payload = foundReply(len(changes) > 0); len(changes) > 0 {
-			fail = d.recordRequest(&turn, c)
-		}
+	if c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess() {
+		turn.Reply.Payload = foundReply(len(turn.Changes) > 0)
+	}
+	if len(turn.Changes) > 0 && (c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess()) {
+		fail = d.recordRequest(&turn, c)
 	}
 	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
 		if after != nil {
@@ -90,10 +94,13 @@ func (d *durable) hasStoredState() bool {
 
 // foundReply returns the encoded reply to a request that deletes something or sends it again. The field found is true
 // if there was anything.
-func foundReply(found bool) []byte {
-	reply, err := proto.Marshal(&statev1.DeadList{Found: &found})
+func foundReply(found bool) []byte { return encodeDeadList(&statev1.DeadList{Found: &found}) }
+
+// encodeDeadList encodes a reply without dead letters.
+func encodeDeadList(list *statev1.DeadList) []byte {
+	reply, err := proto.Marshal(list)
 	if err != nil {
-		panic(err) // the message has only one field, of type bool
+		panic(err) // the other fields are numbers
 	}
 	return reply
 }
@@ -112,10 +119,8 @@ func (d *durable) requestedChanges(c *call) (changes []journal.Change, after fun
 		}
 	case task.Kind.ChangesTimer():
 		changes, fail = d.tasks().ChangeTimer(task, c.idString())
-	case task.Kind.ChangesProcess():
-		return d.tasks().ChangeProcess(task)
 	default:
-		return d.tasks().ChangeDeadLetter(task)
+		return d.tasks().ChangeProcess(task)
 	}
 	return changes, nil, fail
 }

@@ -70,13 +70,6 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 	return c
 }
 
-// deadLetter returns the dead letter with this number, or nil.
-func (d *durable) deadLetter(sequence uint64) *statev1.StoredTask {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	return d.journal.Dead(sequence)
-}
-
 // taskCall returns the call of a stored task. Its field loadFailure is set if this node does not have the method or
 // cannot read the request.
 func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTask) *call {

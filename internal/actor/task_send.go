@@ -229,7 +229,17 @@ func (a *activation) stageUpdates() {
 
 // stageUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
 func (a *activation) stageUpdate(u outbox.Update) {
-	if len(u.Changes) > 0 && (u.DeadLetter == 0 || a.durable.deadLetter(u.DeadLetter) != nil) {
-		a.durable.stageDelta(journal.Delta{State: a.durable.base, Changes: u.Changes, UseReserve: true, Unused: true}, a.whenStored(u.Stored))
+	d := a.durable
+	if len(u.Changes) == 0 {
+		return
+	}
+	d.participant.Lock()
+	isGone := u.DeadLetter != 0 && d.journal.Dead(u.DeadLetter) == nil
+	if u.Replaces != 0 && d.journal.Sending(u.Replaces) == nil {
+		u.Changes = nil
+	}
+	d.participant.Unlock()
+	if !isGone {
+		d.stageDelta(journal.Delta{State: d.base, Changes: u.Changes, UseReserve: true, Unused: true}, a.whenStored(u.Stored))
 	}
 }

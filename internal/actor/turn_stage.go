@@ -208,15 +208,14 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 func (d *durable) clearActor(turn *journal.Delta, del *deletion) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	have := d.journal.Counts()
-	turn.State, turn.Rows, turn.Clear = nil, collection.DropAll(d.journal.Headers()), have.Timers+have.Dead+have.Processes > 0
+	turn.State, turn.Rows, turn.Clear = nil, collection.DropAll(d.journal.Headers()), !d.journal.IsClear()
 	turn.Changes = slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared)
 	del.numbers, del.processes = nil, nil
 	for number := range d.journal.Processes {
 		del.processes = append(del.processes, number)
 	}
 	for sequence, row := range d.journal.DeadLetters {
-		if to, ok := d.activation.shard.Receiver(row.GetMessage()); ok && outbox.KeepsNumber(row) {
+		if to, ok := d.activation.shard.Receiver(row.GetMessage()); ok && journal.KeepsNumber(row) {
 			del.numbers = append(del.numbers, outbox.Reservation{To: to, Sequence: sequence})
 		}
 	}

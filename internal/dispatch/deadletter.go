@@ -1,14 +1,18 @@
 package dispatch
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"iter"
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -34,41 +38,60 @@ type DeadLetter struct {
 func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLetter, error] {
 	d := from.Dispatcher()
 	return func(yield func(DeadLetter, error) bool) {
-		known, ok := d.Table.Kind(kind)
-		switch {
-		case !ok:
-			yield(DeadLetter{}, rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s",
-				d.Cluster, kind).Err())
-			return
-		case d.State == nil:
-			yield(DeadLetter{},
-				rpc.FailedPrecondition("node %s has no state store to look for dead letters in: ask a node that has one, or use "+
-					"WithState", d.Node).Err())
-			return
+		var failed error
+		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor, _ uint32) bool {
+			for row, err := range journal.ReadDeadLetters(ctx, d.State, a, 0) {
+				if failed = cmp.Or(err, ctx.Err()); failed != nil || !yield(decodeDeadLetter(kind, a.Key, row), nil) {
+					return false
+				}
+			}
+			return true
+		})
+		if failed != nil {
+			err = rpc.CallerError(ctx, time.Time{}, UnreadDeadLetters(kind, failed).Err())
 		}
-		read := func(a state.Actor, agenda state.Agenda) bool {
-			return agenda.Dead == 0 || yieldDeadLetters(ctx, from, kind, a.Key, yield)
-		}
-		if err := state.Agendas(ctx, d.State, known.Identity, state.Actor{}, read); err != nil {
-			yield(DeadLetter{}, rpc.CallerError(ctx, time.Time{},
-				rpc.Unavailable("the agendas of %s cannot be read: %v", kind, err).WithCause(err).Err()))
+		if err != nil {
+			yield(DeadLetter{}, err)
 		}
 	}
 }
 
-// yieldDeadLetters lists the dead letters of one actor. It returns false when the list has ended.
-func yieldDeadLetters(ctx context.Context, from Caller, kind, key string, yield func(DeadLetter, error) bool) bool {
-	list, err := deadLetterTask(ctx, from, kind, key, link.Task{Kind: link.TaskListDead})
+// CountDeadLetters returns the number of the dead letters that the actors of a kind store.
+func CountDeadLetters(ctx context.Context, from Caller, kind string) (int, error) {
+	total := 0
+	err := from.Dispatcher().eachWithDeadLetters(ctx, kind, func(_ state.Actor, n uint32) bool {
+		total += int(n)
+		return true
+	})
 	if err != nil {
-		yield(DeadLetter{}, err)
-		return false
+		return 0, err
 	}
-	for _, row := range list.GetLetters() {
-		if !yield(decodeDeadLetter(kind, key, row), nil) {
-			return false
-		}
+	return total, nil
+}
+
+// eachWithDeadLetters calls yield for each actor of a kind that has dead letters, with their number, until it returns false.
+func (d *Dispatcher) eachWithDeadLetters(ctx context.Context, kind string, yield func(state.Actor, uint32) bool) error {
+	known, ok := d.Table.Kind(kind)
+	switch {
+	case !ok:
+		return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind).Err()
+	case d.State == nil:
+		return rpc.FailedPrecondition("node %s has no state store to look for dead letters in: ask a node that has one, or use "+
+			"WithState", d.Node).Err()
 	}
-	return true
+	read := func(a state.Actor, agenda state.Agenda) bool { return agenda.Dead == 0 || yield(a, agenda.Dead) }
+	if err := state.Agendas(ctx, d.State, known.Identity, state.Actor{}, read); err != nil {
+		return rpc.CallerError(ctx, time.Time{}, rpc.Unavailable("the agendas of %s cannot be read: %v", kind, err).WithCause(err).Err())
+	}
+	return nil
+}
+
+// UnreadDeadLetters returns the failure for an error of journal.ReadDeadLetters.
+func UnreadDeadLetters(kind string, err error) *rpc.Failure {
+	if errors.Is(err, journal.ErrCorrupt) {
+		return rpc.Refuse(connect.CodeDataLoss, "the dead letters of %s cannot be read: %v", kind, err).WithCause(err)
+	}
+	return rpc.Unavailable("the dead letters of %s cannot be read now: %v", kind, err).WithCause(err)
 }
 
 func decodeDeadLetter(kind, key string, row *statev1.StoredTask) DeadLetter {
@@ -100,13 +123,32 @@ func Discard(ctx context.Context, from Caller, l DeadLetter) error {
 // Change deletes an actor as its own handler would, or changes one of its dead letters. It reports whether there was
 // anything to change.
 func Change(ctx context.Context, from Caller, kind, key string, task link.Task) (found bool, err error) {
-	reply, err := deadLetterTask(ctx, from, kind, key, task)
+	reply, err := deadLetterTask(ctx, from, kind, key, task, nil)
 	return reply.GetFound(), err
 }
 
-func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task) (*statev1.DeadList, error) {
+// ChangeDeadLetters resends or discards the first of some dead letters of an actor, as many as fit into a turn. The numbers ascend. It
+// returns how many of them it has dealt with, which is at least one, and how many of these the actor had.
+func ChangeDeadLetters(ctx context.Context, from Caller, kind, key string, change link.TaskKind, numbers []uint64) (done, found int, err error) {
+	further, err := proto.Marshal(&statev1.DeadNumbers{Numbers: numbers[1:]})
+	if err != nil {
+		return 0, 0, err
+	}
+	reply, err := deadLetterTask(ctx, from, kind, key, link.Task{Kind: change, Sequence: numbers[0]}, further)
+	switch {
+	case err != nil:
+		return 0, 0, err
+	case reply.GetDone() > 0:
+		return min(int(reply.GetDone()), len(numbers)), int(reply.GetChanged()), nil
+	case reply.GetFound(): // the actor's node runs release v0.3.0
+		return 1, 1, nil
+	}
+	return 1, 0, nil
+}
+
+func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task, payload []byte) (*statev1.DeadList, error) {
 	k := &rpc.Kind{Name: kind}
-	reply, err := NewPid(from, k, key).invokeTask(ctx, rpc.TaskMethod(k), new(statev1.Message), task)
+	reply, err := NewPid(from, k, key).invokeTask(ctx, rpc.TaskMethod(k), &statev1.Message{Payload: payload}, task)
 	if err != nil {
 		return nil, err
 	}

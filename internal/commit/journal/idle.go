@@ -27,7 +27,7 @@ type extras struct {
 func (a *Actor) own() *extras {
 	if a.extras == &a.shard.Journal.noExtras {
 		a.extras = new(extras)
-		a.keepsPast = a.shard.KeepsPast
+		a.keepsPast, a.hasArchive = a.shard.KeepsPast, a.shard.Journal.hasCollections
 	}
 	return a.extras
 }

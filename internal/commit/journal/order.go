@@ -95,12 +95,7 @@ func (it *items) reorder(c Change) {
 		it.lineUp(numberInName(rest), it.bySequence[numberInName(rest)], c.row)
 	case timerRow:
 	case deadRow:
-		if it.dead[numberInName(rest)].GetStartedNanos() != 0 {
-			it.stopped--
-		}
-		if c.row.GetStartedNanos() != 0 {
-			it.stopped++
-		}
+		it.deadLetters.replace(numberInName(rest), it.dead[numberInName(rest)], c.row)
 		return
 	default:
 		return
@@ -123,6 +118,3 @@ func (it *items) Failing(yield func(*statev1.StoredTask) bool) {
 		}
 	}
 }
-
-// StoppedProcesses returns the number of dead letters that are processes.
-func (it *items) StoppedProcesses() int { return it.stopped }

@@ -18,7 +18,7 @@ func TestOrder(t *testing.T) {
 			row = &statev1.StoredTask{Message: &statev1.Message{Method: fmt.Sprint(random.IntN(3)), Timer: fmt.Sprint(random.IntN(2))},
 				Retry: &statev1.RetryState{Attempts: random.Uint32N(2)}, StartedNanos: random.Int64N(2)}
 		}
-		it.apply(Change{numberedName([]string{inboxRow, processRow, timerRow, deadRow}[random.IntN(4)], random.Uint64N(10)), row})
+		it.apply(Change{name: numberedName([]string{inboxRow, processRow, timerRow, deadRow}[random.IntN(4)], random.Uint64N(10)), row: row})
 
 		var received, firsts []uint64
 		var failing []*statev1.StoredTask

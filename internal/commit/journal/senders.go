@@ -5,7 +5,6 @@ import (
 	"sync"
 	"time"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/state"
 )
@@ -20,12 +19,12 @@ type senders struct {
 	shards map[state.Shard]*receivers
 }
 
-// receivers has the keys of the actors for which a shard has messages that are not delivered, and dead letters.
+// receivers has the keys of the actors for which a shard has messages that are not delivered, and dead letters that keep their numbers.
 type receivers struct {
 	// at is the time before the shard was read, on Clock.Elapsed.
 	at   int64
 	keys map[string]struct{}
-	// tooMany is true if the shard has more such messages than this node reads.
+	// tooMany is true if the shard has more such messages than this node reads, or if it may have missed one.
 	tooMany bool
 }
 
@@ -100,9 +99,13 @@ func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, erro
 				r.tooMany = true
 				return r, nil
 			}
-			snapshot, err := state.Peek(WithFirstRows(ctx, s.store), s.store, state.Actor{Shard: shard, Key: e.Key}, &fence)
+			snapshot, isWhole, err := peekItems(ctx, s.store, state.Actor{Shard: shard, Key: e.Key}, &fence)
 			if err != nil {
 				return nil, err
+			}
+			if !isWhole {
+				r.tooMany = true
+				return r, nil
 			}
 			if err := r.add(snapshot.Rows); err != nil {
 				return nil, err
@@ -122,11 +125,12 @@ func (r *receivers) add(rows []state.Row) error {
 			return err
 		}
 	}
-	for _, list := range []map[uint64]*statev1.StoredTask{sent.outbox, sent.dead} {
-		for _, row := range list {
-			if !row.GetInbox() {
-				r.keys[row.GetMessage().GetKey()] = struct{}{}
-			}
+	for _, row := range sent.outbox {
+		r.keys[row.GetMessage().GetKey()] = struct{}{}
+	}
+	for _, row := range sent.dead {
+		if KeepsNumber(row) {
+			r.keys[row.GetMessage().GetKey()] = struct{}{}
 		}
 	}
 	return nil

@@ -52,7 +52,7 @@ type Copy struct {
 
 // ReadCopy reads the items of an actor. It checks no fence.
 func ReadCopy(ctx context.Context, store state.Store, a state.Actor) (*Copy, error) {
-	snapshot, err := state.Peek(WithFirstRows(ctx, store), store, a, new(state.Fence))
+	snapshot, _, err := peekItems(ctx, store, a, new(state.Fence)) // Follow notices a later commit
 	if err != nil {
 		return nil, err
 	}

@@ -75,6 +75,9 @@ type Update struct {
 	// DeadLetter is the number of the dead letter that the update is about, or 0. The update is dropped if this
 	// dead letter is not stored any more, because it was sent again or discarded.
 	DeadLetter uint64
+	// Replaces is the number of the message that the update makes a dead letter, or 0. The changes are dropped if this message is not
+	// stored any more, because an update can arrive twice.
+	Replaces uint64
 	// Stored is called after the update is stored. It may be nil.
 	Stored func()
 }
@@ -186,7 +189,7 @@ func (o *Outbox) Load(sender string, stored *journal.Actor) {
 		}
 	}
 	for sequence, row := range stored.DeadLetters {
-		if to, ok := o.Shard.Receiver(row.GetMessage()); ok && KeepsNumber(row) {
+		if to, ok := o.Shard.Receiver(row.GetMessage()); ok && journal.KeepsNumber(row) {
 			o.Sequencer.except(to, sequence)
 		}
 	}

@@ -231,7 +231,7 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 		Stored:  q.leaveLine(first, func() { q.forget(first, deadLetter) }),
 	}
 	if deadLetter != nil {
-		removal.Changes = append(removal.Changes, journal.PutDead(first.sequence, deadLetter))
+		removal.Changes, removal.Replaces = append(removal.Changes, journal.PutDead(first.sequence, deadLetter)), first.sequence
 	}
 	o.mu.Lock()
 	first.removal = removal
@@ -257,7 +257,7 @@ func (q *queue) forget(e *entry, deadLetter *statev1.StoredTask) {
 // nil for a message that was handled.
 func (q *queue) finishNumber(sequence uint64, deadLetter *statev1.StoredTask) {
 	s, to := &q.outbox.Sequencer, q.id.receiver
-	if KeepsNumber(deadLetter) {
+	if journal.KeepsNumber(deadLetter) {
 		s.except(to, sequence)
 	} else {
 		s.Finish(to, sequence)

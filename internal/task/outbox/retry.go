@@ -136,13 +136,3 @@ func AddTaskFailure(clock Clock, row *statev1.StoredTask, f *FailedAttempt) *sta
 	next.Retry = AddFailure(clock, row.GetMessage(), row.GetRetry(), f)
 	return next
 }
-
-// KeepsNumber reports whether a dead letter is sent again under its old number. Then the receiver
-// recognizes it, because it is retried or may have been handled.
-func KeepsNumber(row *statev1.StoredTask) bool {
-	if row == nil || row.GetInbox() {
-		return false
-	}
-	t := row.GetRetry()
-	return !IsGivenUp(t) || t.GetMaybe() && guarantee.Level(row.GetMessage().GetLevel()) == guarantee.ExactlyOnce
-}

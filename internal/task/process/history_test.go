@@ -96,33 +96,81 @@ func TestShown(t *testing.T) {
 		see("ENDED: voucher!, charge, approval; ENDED: ")
 		c.Advance(9 * day)
 		see("")
-		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
-		if err != nil {
-			t.Fatal(err)
-		}
-		until(t, "the records leave the store", func() bool {
-			stored, err := store.Scan(t.Context(), state.Shard{Kind: orders.Name, Number: r.GetActor().GetShard()}, "", 10)
-			if err != nil || len(stored) != 1 {
-				t.Fatalf("%d actors, %v", len(stored), err)
-			}
-			return !slices.ContainsFunc(stored[0].Rows, func(r state.Row) bool { return strings.HasPrefix(r.Name, "h/") })
-		})
+		until(t, "the records leave the store", func() bool { return !storesPast(t, c, store) })
 	})
 }
 
-// TestHistoryIsBounded runs many processes of one actor.
-func TestHistoryIsBounded(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
-			if r.GetValue() < 200 {
-				return nil
-			}
-			return setEnd(p, 1)
-		}, cajun.WithProcessReplay(false))
-		for i := range int64(201) {
-			begin(t, pid, i)
+// TestLongHistory runs many processes of one actor. Only a store that cannot read rows on demand limits the number of their records.
+// They leave the store in time, whatever else the actor has.
+func TestLongHistory(t *testing.T) {
+	const n = 250
+	for _, with := range []string{"nothing", "a waiting process", "a dead letter", "a deletion", "a store without rows"} {
+		t.Run(with, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				store, want := state.Store(memstate.New()), n
+				if with == "a store without rows" {
+					store, want = struct{ state.Store }{store}, 100
+				}
+				c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
+					switch {
+					case r.GetValue() == n-1:
+						return setEnd(p, 1)
+					case r.GetValue() == n && with == "a dead letter":
+						return cajun.Final(errors.New("never"))
+					case r.GetValue() == n:
+						cajun.Wait(p, "approval", 300*day, approved)
+					}
+					return nil
+				}, cajun.WithProcessReplay(false), cajun.WithState(store))
+				for i := range int64(n - 1) {
+					begin(t, pid, i+1)
+				}
+				await(t, pid, "end")
+				if with == "a waiting process" || with == "a dead letter" {
+					begin(t, pid, n)
+				}
+				until(t, "all records are listed", func() bool { return listedPast(t, c) == want })
+				c.Advance(6 * day)
+				c.Kill(c.Owner(pid))
+				if got := listedPast(t, c); got != want {
+					t.Errorf("%d records are left after 6 days, want %d", got, want)
+				}
+				if with != "a deletion" {
+					c.Advance(2 * day)
+				} else if _, err := remove.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
+					t.Fatal(err)
+				}
+				until(t, "the records leave the store", func() bool { return !storesPast(t, c, store) })
+			})
+		})
+	}
+}
+
+// listedPast counts the ended processes on all pages.
+func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
+	t.Helper()
+	for r := (&adminv1.GetActorRequest{Kind: orders.Name, Key: "17"}); ; {
+		page, err := c.Client().Runtime().Admin().GetActor(t.Context(), r)
+		if err != nil || len(page.GetProcesses()) > 101 {
+			t.Fatalf("%d processes, %v", len(page.GetProcesses()), err)
 		}
-		await(t, pid, "end")
-		until(t, "100 records", func() bool { return strings.Count(shown(t, c, pid), "ENDED") == 100 })
-	})
+		n += len(slices.DeleteFunc(page.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() == nil }))
+		if r.EarlierProcesses = page.GetEarlierProcesses(); r.EarlierProcesses == "" {
+			return n
+		}
+	}
+}
+
+// storesPast reports whether the store has a record of an ended process.
+func storesPast(t *testing.T, c *cajuntest.Cluster, store state.Store) bool {
+	t.Helper()
+	r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored, err := store.Scan(t.Context(), state.Shard{Kind: orders.Name, Number: r.GetActor().GetShard()}, "", 10)
+	if err != nil || len(stored) != 1 {
+		t.Fatalf("%d actors, %v", len(stored), err)
+	}
+	return slices.ContainsFunc(stored[0].Rows, func(r state.Row) bool { return strings.HasPrefix(r.Name, "h/") })
 }

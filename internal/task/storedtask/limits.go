@@ -47,20 +47,20 @@ func (r Rules) roomForTimer(pending int) *rpc.Failure {
 }
 
 func (r Rules) roomInInbox(pending int) *rpc.Failure {
-	if c := r.Journal.Counts(); c.Inbox+c.Dead+pending >= MaxInbox {
+	if c := r.Journal.Counts(); c.Inbox+c.DeadInInbox+pending >= MaxInbox {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
 			"%s has %d messages to handle or that have failed, and no more are taken: call less often, and see DeadLetters "+
-				"for what fails", r.Kind, c.Inbox+c.Dead+pending)
+				"for what fails", r.Kind, c.Inbox+c.DeadInInbox+pending)
 	}
 	return nil
 }
 
 // RoomInOutbox refuses one more message to other actors.
 func (r Rules) RoomInOutbox(pending int) *rpc.Failure {
-	if c := r.Journal.Counts(); c.Outbox+c.Dead+pending >= MaxOutbox {
+	if c := r.Journal.Counts(); c.Outbox+c.DeadInOutbox+pending >= MaxOutbox {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
 			"%s has %d messages that are not delivered yet, and no more are taken: see DeadLetters for what fails",
-			r.Kind, c.Outbox+c.Dead+pending)
+			r.Kind, c.Outbox+c.DeadInOutbox+pending)
 	}
 	return nil
 }

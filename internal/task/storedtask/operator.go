@@ -9,7 +9,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
@@ -85,64 +84,4 @@ func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then fun
 func (r Rules) cancelProcess(number uint64, row *statev1.StoredTask) (changes []journal.Change, then func(error)) {
 	changes, stored := r.Processes.Cancel(r.Key, number, row, r.Journal)
 	return changes, ifStored(stored)
-}
-
-// ChangeDeadLetter resends or discards a dead letter.
-func (r Rules) ChangeDeadLetter(task link.Task) (changes []journal.Change, then func(error), fail *rpc.Failure) {
-	j, out, number := r.Journal, r.Outbox, task.Sequence
-	row := j.Dead(number)
-	if row == nil {
-		return nil, nil, nil
-	}
-	m, keepsNumber := row.GetMessage(), outbox.KeepsNumber(row)
-	to, known := out.Shard.Receiver(m)
-	changes = append(changes, journal.RemoveDead(number))
-	sendAgain := ifStored(func() { out.Add(r.Key, j.Outbox(), false) })
-	switch {
-	case task.Kind == link.TaskDiscard && keepsNumber:
-		return changes, ifStored(func() { out.Sequencer.Finish(to, number) }), nil
-	case row.GetStartedNanos() != 0 && task.Kind == link.TaskDiscard:
-		more, then := r.cancelProcess(number, row)
-		return append(changes, more...), then, nil
-	case row.GetStartedNanos() != 0:
-		changes = append(changes, process.Continue(number, row, j)...)
-	case task.Kind == link.TaskDiscard:
-	case row.GetInbox():
-		changes = append(changes, journal.PutInbox(r.nextNumber(),
-			&statev1.StoredTask{Message: m, Sender: row.GetSender(), CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),
-				Ticks: row.GetTicks()}))
-	case !known:
-		return nil, nil, rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind())
-	case keepsNumber: // because the receiver may know it
-		changes = append(changes, journal.PutOutbox(number,
-			&statev1.StoredTask{Message: m, Retry: &statev1.RetryState{Maybe: row.GetRetry().GetMaybe()}}))
-		return changes, sendAgain, nil
-	default:
-		reserved := out.Sequencer.Reserve(to)
-		changes = append(changes, journal.PutOutbox(reserved.Sequence, &statev1.StoredTask{Message: m}))
-		return changes, func(err error) {
-			if errors.Is(err, ErrNotHandedOver) {
-				out.Sequencer.Finish(to, reserved.Sequence)
-			} else if err != nil {
-				out.Unconfirmed(r.Key, []outbox.Reservation{reserved})
-			}
-			sendAgain(err)
-		}, nil
-	}
-	return changes, nil, nil
-}
-
-// DeadLetters returns the actor's dead letters, as far as they fit into a reply.
-func (r Rules) DeadLetters() *statev1.DeadList {
-	list := new(statev1.DeadList)
-	size := 0
-	for number, row := range r.Journal.DeadLetters {
-		listed := proto.CloneOf(row)
-		listed.Sequence = number
-		if size += proto.Size(listed); size > journal.MaxTurn/2 && len(list.Letters) > 0 {
-			break // the others follow after these are resent or discarded
-		}
-		list.Letters = append(list.Letters, listed)
-	}
-	return list
 }

@@ -3,7 +3,7 @@
 //
 //   - add.go adds a message or a timer that is for the actor itself, within the limits of limits.go.
 //   - run.go removes a task after its run, plans a retry, or makes it a dead letter.
-//   - operator.go resends, discards, pauses and cancels.
+//   - operator.go pauses and cancels, and dead.go resends and discards.
 package storedtask
 
 import (

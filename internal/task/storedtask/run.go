@@ -70,7 +70,7 @@ func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Chang
 	if row == nil || row == tick && row.GetDueNanos() != run.Due {
 		return nil
 	}
-	m, hasRoom := row.GetMessage(), j.Counts().Dead < MaxInbox
+	m, hasRoom := row.GetMessage(), j.Counts().DeadInInbox < MaxInbox
 	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
 	next := outbox.AddTaskFailure(r.Outbox.Clock, row, fail)
 	t := next.GetRetry()
@@ -84,7 +84,8 @@ func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Chang
 		}
 		return []journal.Change{journal.PutInbox(run.Inbox, next)}
 	}
-	if outbox.IsGivenUp(t) && (run.Next == timer.Unknown || !hasRoom || r.RoomFor(proto.Size(tick)) != nil) {
+	hasRoom = j.HasArchive() || hasRoom && r.RoomFor(proto.Size(tick)) == nil
+	if outbox.IsGivenUp(t) && (run.Next == timer.Unknown || !hasRoom) {
 		t.RetryNanos = r.now() + int64(outbox.RetryPolicy(m).MaxBackoff) // until there is room for a dead letter
 		if fail.Crashed {
 			t.RetryNanos = max(t.RetryNanos, r.now()+int64(outbox.RetryPeriod))

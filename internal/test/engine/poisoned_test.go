@@ -12,6 +12,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestFailingMessagesBecomeDeadLetters checks messages whose handler always fails, panics or times out. Each becomes
@@ -114,12 +116,17 @@ func TestLargestMessage(t *testing.T) {
 	}
 }
 
-// TestDeadLettersAreBounded checks a timer whose calls always fail. The number of its dead letters has a limit, and
-// an actor at the limit refuses new messages.
-func TestDeadLettersAreBounded(t *testing.T) {
+// TestDeadLettersOfATimer checks a timer whose calls always fail. Only on a store without collections does the number of its dead
+// letters have a limit, and an actor at the limit refuses new messages.
+func TestDeadLettersOfATimer(t *testing.T) {
+	t.Run("with collections", func(t *testing.T) { testDeadLettersOfATimer(t, memstate.New()) })
+	t.Run("without collections", func(t *testing.T) { testDeadLettersOfATimer(t, struct{ state.Store }{memstate.New()}) })
+}
+
+func testDeadLettersOfATimer(t *testing.T, store state.Store) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+		w, isBounded := newWorld(t, 1, cajun.WithState(store)), !state.HasCollections(store)
 		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 0, "b")
 		w.on("poison", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -131,14 +138,14 @@ func TestDeadLettersAreBounded(t *testing.T) {
 			t.Fatal(err)
 		}
 		during((cajun.MaxInbox + 100) * 2 * time.Second)
-		if n := len(w.deadLetters(t)); n != cajun.MaxInbox {
-			t.Errorf("there are %d dead letters, want %d", n, cajun.MaxInbox)
+		if n := len(w.deadLetters(t)); n < cajun.MaxInbox || (n == cajun.MaxInbox) != isBounded {
+			t.Errorf("there are %d dead letters, and the inbox has %d places", n, cajun.MaxInbox)
 		}
 		if n := w.runsOf(key(b)); n < cajun.MaxInbox+99 {
 			t.Errorf("the timer has called %d times, want more", n)
 		}
-		if err := a.NoteSure(testContext(t), &probev1.AddRequest{}); err == nil {
-			t.Error("the actor accepts a message although it has no room for another dead letter")
+		if err := a.NoteSure(testContext(t), &probev1.AddRequest{}); (err != nil) != isBounded {
+			t.Errorf("a further message gets the error %v", err)
 		}
 	})
 }

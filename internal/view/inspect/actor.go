@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -30,7 +31,9 @@ func (l *Local) getActor(ctx context.Context, r *adminv1.GetActorRequest) (*admi
 	if found.Stored != nil {
 		addStored(reply, found.Stored)
 		reply.Collections = describeCollections(l.Actors.Kinds[id.Shard.Kind].Collections(), found.Stored.Headers())
-		reply.Processes = describeProcesses(found, l.Actors.Clock.Now())
+		if fail := cmp.Or(l.addDeadLetters(ctx, reply, id, found.Stored), l.addProcesses(ctx, reply, id, found, r.GetEarlierProcesses())); fail != nil {
+			return nil, fail
+		}
 	}
 	for _, c := range l.Actors.Calls(id) {
 		reply.RecentCalls = append(reply.RecentCalls, l.pastCall(c))
@@ -67,9 +70,6 @@ func addStored(reply *adminv1.GetActorResponse, j *journal.Actor) {
 	for _, out := range j.Outbox() {
 		reply.Sent = append(reply.Sent, describeMessage(out.Row))
 	}
-	for id, row := range j.DeadLetters {
-		reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(kind, key, id, row))
-	}
 }
 
 func describeTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Timer {
@@ -85,15 +85,6 @@ func describeMessage(row *statev1.StoredTask) *adminv1.StoredMessage {
 	m, retry := row.GetMessage(), row.GetRetry()
 	return &adminv1.StoredMessage{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Attempts: retry.GetAttempts(),
 		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos())}
-}
-
-func describeDeadLetter(kind, key string, id uint64, row *statev1.StoredTask) *adminv1.DeadLetter {
-	m, retry := row.GetMessage(), row.GetRetry()
-	return &adminv1.DeadLetter{
-		Kind: kind, Key: key, Id: id, ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
-		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
-		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: retry.GetMaybe(),
-	}
 }
 
 // timestampOf returns a time, or nil for the zero time.

@@ -3,7 +3,6 @@ package inspect
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file lists what the actors have stored for later: timers and dead letters. It also changes them, and processes. The agendas in the state store name
+// This file lists what the actors have stored for later, and changes their timers and processes. The agendas in the state store name
 // these actors. Their owners have the details.
 
 // changeTimeout bounds one change of an actor, which waits for the handler that runs.
@@ -42,7 +41,11 @@ func parsePageToken(token string) (state.Actor, *rpc.Failure) {
 			return state.Actor{Shard: state.Shard{Kind: part[0], Number: uint32(n)}, Key: part[2]}, nil
 		}
 	}
-	return state.Actor{}, rpc.Refuse(connect.CodeInvalidArgument, "the page token %q does not come from this API", token)
+	return state.Actor{}, foreignToken(token)
+}
+
+func foreignToken(token string) *rpc.Failure {
+	return rpc.Refuse(connect.CodeInvalidArgument, "the page token %q does not come from this API", token)
 }
 
 // kinds returns the kind with a name, or all kinds if the name is empty, in the order of their identities.
@@ -178,26 +181,6 @@ func (c *Cluster) changeActor(ctx context.Context, kind, key string, task link.T
 	return dispatch.Change(ctx, c, kind, key, task)
 }
 
-// ListDeadLetters implements the API.
-func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLettersRequest) (
-	*adminv1.ListDeadLettersResponse, error,
-) {
-	reply := new(adminv1.ListDeadLettersResponse)
-	next, err := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
-		func(a state.Agenda) bool { return a.Dead > 0 },
-		func(a *adminv1.GetActorResponse) (n int) {
-			for _, l := range a.GetDeadLetters() {
-				if r.GetMethod() == "" || r.GetMethod() == l.GetMethod() {
-					reply.DeadLetters = append(reply.DeadLetters, l)
-					n++
-				}
-			}
-			return n
-		})
-	reply.NextPageToken = next
-	return reply, err
-}
-
 // ListFailingMessages implements the API.
 func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailingMessagesRequest) (
 	*adminv1.ListFailingMessagesResponse, error,
@@ -210,74 +193,4 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 	}
 	shortenFailing(reply)
 	return reply, nil
-}
-
-// ResendDeadLetters implements the API.
-func (c *Cluster) ResendDeadLetters(ctx context.Context, r *adminv1.ResendDeadLettersRequest) (
-	*adminv1.ResendDeadLettersResponse, error,
-) {
-	n, err := c.changeDeadLetters(ctx, r.GetSelection(), link.TaskResend)
-	return &adminv1.ResendDeadLettersResponse{Resent: n}, err
-}
-
-// DiscardDeadLetters implements the API.
-func (c *Cluster) DiscardDeadLetters(ctx context.Context, r *adminv1.DiscardDeadLettersRequest) (
-	*adminv1.DiscardDeadLettersResponse, error,
-) {
-	n, err := c.changeDeadLetters(ctx, r.GetSelection(), link.TaskDiscard)
-	return &adminv1.DiscardDeadLettersResponse{Discarded: n}, err
-}
-
-// changeDeadLetters resends or discards each selected dead letter, and returns their number. A dead letter that is gone
-// meanwhile does not count, because the cluster has handled it.
-func (c *Cluster) changeDeadLetters(
-	ctx context.Context, sel *adminv1.DeadLetterSelection, change link.TaskKind,
-) (n uint32, err error) {
-	if sel.GetKey() != "" && sel.GetKind() == "" || sel.GetId() != 0 && sel.GetKey() == "" {
-		return 0, rpc.Refuse(connect.CodeInvalidArgument, "an ID needs a key, and a key needs a kind").Err()
-	}
-	var chosen []*adminv1.DeadLetter
-	if sel.GetKey() != "" {
-		reply, fail := c.actor(ctx, sel.GetKind(), sel.GetKey())
-		if fail != nil {
-			return 0, fail.Err()
-		}
-		chosen = reply.GetDeadLetters()
-	}
-	for token := ""; sel.GetKey() == ""; {
-		page, err := c.ListDeadLetters(ctx, &adminv1.ListDeadLettersRequest{Kind: sel.GetKind(), PageSize: maxPage,
-			PageToken: token})
-		if err != nil {
-			return 0, err
-		}
-		chosen = append(chosen, page.GetDeadLetters()...)
-		if token = page.GetNextPageToken(); token == "" {
-			break
-		}
-	}
-	for _, l := range chosen {
-		if sel.GetId() != 0 && sel.GetId() != l.GetId() || sel.GetMethod() != "" && sel.GetMethod() != l.GetMethod() {
-			continue
-		}
-		found, err := c.changeActor(ctx, l.GetKind(), l.GetKey(), link.Task{Kind: change, Sequence: l.GetId()})
-		if err != nil {
-			return n, partialError(n, err)
-		}
-		if found {
-			n++
-		}
-	}
-	return n, nil
-}
-
-// partialError returns the error of a request that has changed n dead letters before.
-func partialError(n uint32, err error) error {
-	if n == 0 {
-		return err
-	}
-	text := err.Error()
-	if e := new(connect.Error); errors.As(err, &e) {
-		text = e.Message()
-	}
-	return connect.Errorf(connect.CodeOf(err), "%d dead letters were changed before this error: %s", n, text)
 }

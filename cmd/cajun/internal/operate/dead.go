@@ -41,7 +41,11 @@ discard them.`,
 			if err != nil {
 				return err
 			}
-			return printPage(s, list, deadTable(list.GetDeadLetters()), most, "dead letters", "There are no dead letters.")
+			what := "dead letters"
+			if list.GetTotal() > 0 {
+				what += fmt.Sprintf(": %d in all", list.GetTotal())
+			}
+			return printPage(s, list, deadTable(list.GetDeadLetters()), most, what, "There are no dead letters.")
 		}),
 	}
 	most.add(cmd)
@@ -57,20 +61,30 @@ func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*admi
 		if err != nil {
 			return nil, err
 		}
-		all := slices.DeleteFunc(actor.GetDeadLetters(), func(l *adminv1.DeadLetter) bool {
-			return which.GetMethod() != "" && which.GetMethod() != l.GetMethod() ||
-				which.GetId() != 0 && which.GetId() != l.GetId()
-		})
-		first, next, err := firstOf(most, all)
-		return &adminv1.ListDeadLettersResponse{DeadLetters: first, NextPageToken: next}, err
+		if deadCount(actor) == uint64(len(actor.GetDeadLetters())) {
+			first, next, err := firstOf(most, slices.DeleteFunc(actor.GetDeadLetters(), func(l *adminv1.DeadLetter) bool {
+				return which.GetMethod() != "" && which.GetMethod() != l.GetMethod()
+			}))
+			return &adminv1.ListDeadLettersResponse{DeadLetters: first, NextPageToken: next}, err
+		}
 	}
-	r := &adminv1.ListDeadLettersRequest{Kind: which.GetKind(), Method: which.GetMethod()}
-	all, next, err := pages(most, func(size uint32, token string) ([]*adminv1.DeadLetter, string, error) {
+	r := &adminv1.ListDeadLettersRequest{Kind: which.GetKind(), Key: which.GetKey(), Method: which.GetMethod(), Count: which.GetMethod() == ""}
+	list := new(adminv1.ListDeadLettersResponse)
+	var err error
+	list.DeadLetters, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.DeadLetter, string, error) {
 		r.PageSize, r.PageToken = size, token
 		page, err := remote.Call(s.ctx, s.Client, s.ListDeadLetters, r)
+		if r.GetCount() && err == nil {
+			list.Total, r.Count = page.Total, false
+		}
 		return page.GetDeadLetters(), page.GetNextPageToken(), err
 	})
-	return &adminv1.ListDeadLettersResponse{DeadLetters: all, NextPageToken: next}, err
+	return list, err
+}
+
+// deadCount returns the number of the dead letters of an actor. A node of release v0.3.0 lists all, and does not count them.
+func deadCount(a *adminv1.GetActorResponse) uint64 {
+	return max(a.GetDeadLetterCount(), uint64(len(a.GetDeadLetters())))
 }
 
 func deadTable(all []*adminv1.DeadLetter) *human.Table {
@@ -129,18 +143,37 @@ func printChanged(s *session, reply proto.Message, which *adminv1.DeadLetterSele
 	return s.print(reply, "%s %s.\n", verb, plural(n, "dead letter", "dead letters"))
 }
 
+// changeDead asks the question, and then changes dead letters page by page, so that the timeout does not limit their number.
+func changeDead(s *session, question consent.Question, page func(token string) (n uint32, next string, err error)) (all uint32, err error) {
+	if err := consent.Ask(s.cmd, question); err != nil {
+		return 0, err
+	}
+	for token := ""; ; {
+		n, next, err := page(token)
+		if err != nil && all > 0 {
+			s.warn("Earlier requests have changed %s.", plural(all, "dead letter", "dead letters"))
+		}
+		if all, token = all+n, next; err != nil || next == "" {
+			return all, err
+		}
+	}
+}
+
 func newResend(g *globals) *cobra.Command {
 	sel := new(selection)
 	cmd := &cobra.Command{
 		Use:   "resend KIND[/KEY] | --all",
 		Short: "Try dead letters again at once",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			request := &adminv1.ResendDeadLettersRequest{Selection: which}
-			reply, err := change(s, aboutDead(s, which, "Resend %s? The handlers run at once."), s.ResendDeadLetters, request)
+			n, err := changeDead(s, aboutDead(s, which, "Resend %s? The handlers run at once."), func(token string) (uint32, string, error) {
+				request := &adminv1.ResendDeadLettersRequest{Selection: which, InPages: true, PageToken: token}
+				reply, err := remote.Change(s.ctx, s.Client, s.ResendDeadLetters, request)
+				return reply.GetResent(), reply.GetNextPageToken(), err
+			})
 			if err != nil {
 				return err
 			}
-			return printChanged(s, reply, which, reply.GetResent(), "Resent")
+			return printChanged(s, &adminv1.ResendDeadLettersResponse{Resent: n}, which, n, "Resent")
 		}),
 	}
 	sel.add(cmd, g)
@@ -154,12 +187,15 @@ func newDiscard(g *globals) *cobra.Command {
 		Short: "Delete dead letters",
 		Long:  "Delete dead letters. Their handlers never run again, and the messages cannot be restored.",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			request := &adminv1.DiscardDeadLettersRequest{Selection: which}
-			reply, err := change(s, aboutDead(s, which, "Discard %s? The messages cannot be restored."), s.DiscardDeadLetters, request)
+			n, err := changeDead(s, aboutDead(s, which, "Discard %s? The messages cannot be restored."), func(token string) (uint32, string, error) {
+				request := &adminv1.DiscardDeadLettersRequest{Selection: which, InPages: true, PageToken: token}
+				reply, err := remote.Change(s.ctx, s.Client, s.DiscardDeadLetters, request)
+				return reply.GetDiscarded(), reply.GetNextPageToken(), err
+			})
 			if err != nil {
 				return err
 			}
-			return printChanged(s, reply, which, reply.GetDiscarded(), "Discarded")
+			return printChanged(s, &adminv1.DiscardDeadLettersResponse{Discarded: n}, which, n, "Discarded")
 		}),
 	}
 	sel.add(cmd, g)
@@ -173,12 +209,19 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) co
 		if err != nil {
 			return "", err
 		}
-		all := list.GetDeadLetters()
+		all, isWhole := list.GetDeadLetters(), list.GetNextPageToken() == ""
+		if id := which.GetId(); id != 0 {
+			if all = slices.DeleteFunc(all, func(l *adminv1.DeadLetter) bool { return l.GetId() != id }); len(all) > 0 || !isWhole {
+				return fmt.Sprintf(format, "1 dead letter"), nil
+			}
+		}
 		if len(all) == 0 {
 			return "", errors.New("no dead letter matches: cajun dead lists them")
 		}
 		number := plural(len(all), "dead letter", "dead letters")
-		if list.GetNextPageToken() != "" {
+		if !isWhole && list.GetTotal() > 0 {
+			number = plural(list.GetTotal(), "dead letter", "dead letters")
+		} else if !isWhole {
 			number = "at least " + number
 		}
 		return fmt.Sprintf(format, number), nil

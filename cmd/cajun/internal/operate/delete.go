@@ -52,7 +52,7 @@ func whatToDelete(s *session, kind, key string) (string, error) {
 		return fmt.Sprintf("%s has never stored anything. Delete it anyway?", actorName(kind, key)), err
 	}
 	return fmt.Sprintf("Delete %s with %d bytes of state (JSON), %s and %s?", actorName(kind, key), len(a.GetStateJson()),
-		plural(len(a.GetTimers()), "timer", "timers"), plural(len(a.GetDeadLetters()), "dead letter", "dead letters")), nil
+		plural(len(a.GetTimers()), "timer", "timers"), plural(deadCount(a), "dead letter", "dead letters")), nil
 }
 
 // warnLookalikes names the actors whose keys differ only in invisible characters at the end, such as a line break. People

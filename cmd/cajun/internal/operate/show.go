@@ -86,6 +86,12 @@ func printActor(out io.Writer, r *adminv1.GetActorResponse, key string) error {
 			return err
 		}
 	}
+	if more := deadCount(r) - uint64(len(r.GetDeadLetters())); more > 0 {
+		fmt.Fprintf(out, "  and %d more: cajun dead lists them.\n", more)
+	}
+	if r.GetEarlierProcesses() != "" {
+		fmt.Fprintf(out, "\nThe actor has earlier processes: cajun processes lists them.\n")
+	}
 	return nil
 }
 

@@ -134,7 +134,7 @@ export function Confirm({ ask, close }) {
     event.preventDefault()
     setState({ busy: true })
     try {
-      say(ask.done(await call(ask.method, ask.request)))
+      say(ask.done(await (ask.call ?? call)(ask.method, ask.request)))
       close(true)
     } catch (error) {
       setState({ error })

@@ -22,9 +22,11 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -115,13 +117,41 @@ func Describe(ctx context.Context, store state.Store) (string, error) {
 				agenda := agendas[i].Agenda
 				fmt.Fprintf(&b, "  agenda: due %s, %d dead letters\n", moment(agenda.Due*1e6), agenda.Dead)
 			}
-			describeActor(&b, f.Shard.Kind, a, stored)
+			whole, err := withArchive(ctx, store, state.Actor{Shard: f.Shard, Key: stored.Key}, a)
+			if err != nil {
+				return "", fmt.Errorf("actor %s: %w", stored.Key, err)
+			}
+			describeActor(&b, f.Shard.Kind, whole, stored)
 		}
 	}
 	return b.String(), nil
 }
 
-func describeActor(b *strings.Builder, kind string, a *journal.Actor, stored state.Stored) {
+// wholeActor is an actor with the rows that a load leaves in the store, in ascending order.
+type wholeActor struct {
+	*journal.Actor
+	dead, past []*statev1.StoredTask
+}
+
+func withArchive(ctx context.Context, store state.Store, id state.Actor, a *journal.Actor) (w wholeActor, err error) {
+	w.Actor = a
+	for t, err := range journal.ReadDeadLetters(ctx, store, id, 0) {
+		if w.dead = append(w.dead, t); err != nil {
+			return w, err
+		}
+	}
+	for t, err := range journal.ReadPast(ctx, store, id, math.MaxUint64) {
+		if w.past = slices.Insert(w.past, 0, t); err != nil {
+			return w, err
+		}
+	}
+	if len(w.dead) != a.Counts().Dead || len(w.past) > 0 != a.HasPast() {
+		err = errors.New("its load has missed dead letters or ended processes")
+	}
+	return w, err
+}
+
+func describeActor(b *strings.Builder, kind string, a wholeActor, stored state.Stored) {
 	var s proto.Message = new(keepv1.KeeperState)
 	switch kind {
 	case keepv1cajun.GuestKind:
@@ -157,14 +187,14 @@ func describeActor(b *strings.Builder, kind string, a *journal.Actor, stored sta
 	for _, m := range a.Outbox() {
 		fmt.Fprintf(b, "  message %x: %s\n", m.Sequence, task(m.Row))
 	}
-	for n, t := range a.DeadLetters {
-		fmt.Fprintf(b, "  dead letter %x: since %s, own %t, from %q, call %q, %s\n", n, moment(t.GetSince()*1e6), t.GetInbox(),
+	for _, t := range a.dead {
+		fmt.Fprintf(b, "  dead letter %x: since %s, own %t, from %q, call %q, %s\n", t.GetSequence(), moment(t.GetSince()*1e6), t.GetInbox(),
 			t.GetSender(), t.GetCallId(), task(t))
 	}
 }
 
 // describeWork describes what only clerks have: calendars, and processes with their steps and their history.
-func describeWork(b *strings.Builder, a *journal.Actor) {
+func describeWork(b *strings.Builder, a wholeActor) {
 	for name, t := range a.Timers {
 		fmt.Fprintf(b, "  calendar of %s: %q\n", name, t.GetMessage().GetCalendar())
 	}
@@ -179,10 +209,12 @@ func describeWork(b *strings.Builder, a *journal.Actor) {
 	for n, t := range a.Processes {
 		process("process", n, t)
 	}
-	for n, t := range a.DeadLetters {
-		process("failed process", n, t)
+	for _, t := range a.dead {
+		process("failed process", t.GetSequence(), t)
 	}
-	for n, t := range a.Past(0) {
+	for _, t := range a.past {
+		n := t.GetSequence()
+		t.Sequence = 0
 		fmt.Fprintf(b, "  ended process %x: %s\n", n, compact(t))
 	}
 }

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks"
 import { useCall } from "../data.js"
 import { keyText, number, seconds, span, time } from "../format.js"
 import { link } from "../route.js"
-import { ActorName, Ago, Badge, Problem, Section, Table, Until, since, useConfirm } from "../parts.js"
+import { ActorName, Ago, Badge, Problem, Section, Table, Until, since, useConfirm, usePages } from "../parts.js"
 import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
 import { History } from "./history.js"
@@ -179,19 +179,39 @@ const passivate = (kind, key) => ({
   done: reply => `${keyText(key)} ${reply.wasInMemory ? "leaves the memory of its node" : "was not in memory"}.`,
 })
 
+const shownLetters = 100
+
+function Letters({ reply, kind, actorKey, ask }) {
+  const total = Math.max(Number(reply.deadLetterCount ?? 0), reply.deadLetters.length)
+  return html`<${Section} id="dead" title="Dead letters">
+    <${Table} ...${tableOf(ask)} rows=${reply.deadLetters.slice(0, shownLetters)} />
+    ${
+      total > shownLetters &&
+      html`<p><a href=${link(["dead-letters"], { kind, key: actorKey })}>Show all ${number(total)}</a></p>`
+    }<//>`
+}
+
+const ProcessTable = ({ reply, kind, actorKey, ask, pages }) => html`
+  <${Table} label="Processes" columns=${processColumns(kind, actorKey, ask)} rows=${processRows(reply?.processes ?? [])}
+    id=${r => r.id} empty=${reply ? "No processes." : "Loading …"} />
+  ${pages(reply?.earlierProcesses)}`
+
+function EarlierProcesses({ token, ...rest }) {
+  const got = useCall("GetActor", { kind: rest.kind, key: rest.actorKey, earlierProcesses: token }, 30_000)
+  return html`<${Problem} of=${got} what="The processes cannot be shown" /><${ProcessTable} ...${rest} reply=${got.data} />`
+}
+
+function Processes(props) {
+  const [token, pages] = usePages(`${props.kind}/${props.actorKey}`)
+  return html`<${Section} id="processes" title="Processes">
+    <${token ? EarlierProcesses : ProcessTable} ...${props} token=${token} pages=${pages} /><//>`
+}
+
 function Details({ reply, kind, actorKey, ask }) {
   const messages = [...(reply.received ?? []), ...(reply.sent ?? []).map(m => ({ ...m, sent: true }))]
   return html`
-    ${
-      reply.deadLetters?.length > 0 &&
-      html`<${Section} id="dead" title="Dead letters">
-      <${Table} ...${tableOf(ask)} rows=${reply.deadLetters} /><//>`
-    }
-    ${
-      reply.processes?.length > 0 &&
-      html`<${Section} id="processes" title="Processes">
-      <${Table} label="Processes" columns=${processColumns(kind, actorKey, ask)} rows=${processRows(reply.processes)} id=${r => r.id} /><//>`
-    }
+    ${reply.deadLetters?.length > 0 && html`<${Letters} reply=${reply} kind=${kind} actorKey=${actorKey} ask=${ask} />`}
+    ${reply.processes?.length > 0 && html`<${Processes} reply=${reply} kind=${kind} actorKey=${actorKey} ask=${ask} />`}
     <div class="columns uneven">
       <${Section} id="calls" title="Latest calls">
         <${Table} label="Latest calls" columns=${callColumns} rows=${reply.recentCalls ?? []}

@@ -1,4 +1,5 @@
 import { html } from "htm/preact"
+import { call } from "../api.js"
 import { useCall } from "../data.js"
 import { keyText, number, plural } from "../format.js"
 import { go, link } from "../route.js"
@@ -18,11 +19,24 @@ import {
 
 const twice = "A handler may have run although the sender got no answer. Then the call has its effect twice."
 
+// inPages makes requests until all selected dead letters are changed. The reply has the sum of one field.
+const inPages = field => async (method, request) => {
+  let sum = 0
+  let pageToken
+  do {
+    const reply = await call(method, { ...request, inPages: true, pageToken })
+    sum += reply[field] ?? 0
+    pageToken = reply.nextPageToken
+  } while (pageToken)
+  return { [field]: sum }
+}
+
 const resend = (selection, which, maybe) => ({
   title: `Resend ${which}?`,
   text: ["The cluster makes the calls again at once.", maybe && twice],
   action: "Resend",
   method: "ResendDeadLetters",
+  call: inPages("resent"),
   request: { selection },
   done: reply => `${plural(reply.resent ?? 0, "dead letter")} resent.`,
 })
@@ -33,6 +47,7 @@ const discard = (selection, which) => ({
   action: "Discard",
   danger: true,
   method: "DiscardDeadLetters",
+  call: inPages("discarded"),
   request: { selection },
   done: reply => `${plural(reply.discarded ?? 0, "dead letter")} discarded.`,
 })
@@ -84,16 +99,17 @@ const Method = ({ query, set }) => {
 }
 
 export function DeadLetters({ query }) {
-  const filter = { kind: query.kind, method: query.method }
+  const filter = { kind: query.kind, key: query.key, method: query.method }
   const [pageToken, pages] = usePages(JSON.stringify(filter))
-  const list = useCall("ListDeadLetters", { ...filter, pageSize: 100, pageToken }, 10_000)
+  const list = useCall("ListDeadLetters", { ...filter, pageSize: 100, pageToken, count: !query.method }, 10_000)
   const [ask, dialog] = useConfirm(list.refresh)
   const letters = list.data?.deadLetters ?? []
+  const total = Number(list.data?.total ?? 0)
   const set = change => go(link(["dead-letters"], { ...query, ...change }))
   const which = [
     "all dead letters",
     query.method && `of calls of ${query.method}`,
-    query.kind && `that actors of ${query.kind} sent`,
+    query.kind && (query.key ? `that ${query.kind} ${keyText(query.key)} stores` : `that actors of ${query.kind} sent`),
   ]
     .filter(Boolean)
     .join(" ")
@@ -112,13 +128,18 @@ export function DeadLetters({ query }) {
   return html`${dialog}<${Section} id="dead" title="Dead letters" actions=${actions}
     note="The handlers of these stored messages have failed again and again.">
     <div class="filter">
-      <${KindSelect} value=${query.kind} change=${kind => set({ kind })} /><${Method} query=${query} set=${set} />
+      <${KindSelect} value=${query.kind} change=${kind => set({ kind, key: undefined })} /><${Method} query=${query} set=${set} />
     </div>
+    ${query.key && html`<p>Stored by <${ActorName} kind=${query.kind} actorKey=${query.key} /></p>`}
     ${
       letters.some(l => !l.key) &&
       html`<${Notice}>You do not have the permission to see keys, so you can change only whole lists.<//>`
     }
     <${List} of=${list} ...${tableOf(ask)} rows=${letters} empty="No dead letters." />
     ${pages(list.data?.nextPageToken)}
+    ${
+      total > letters.length &&
+      html`<p class="detail">${plural(total, "dead letter")} in all.</p>`
+    }
   <//>`
 }

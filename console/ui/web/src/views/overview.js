@@ -16,7 +16,7 @@ const Figure = ({ name, value, tone = "", href }) => html`<a class=${`figure ${t
   <span>${name}</span><strong>${value}</strong></a>`
 
 function Figures({ members, latest, dead }) {
-  const letters = dead?.deadLetters?.length ?? 0
+  const letters = Number(dead?.total ?? dead?.deadLetters?.length ?? 0)
   return html`<div class="figures">
     <${Figure} name="Calls per second" value=${latest ? rate(latest.rate) : "–"} href="#/methods" />
     <${Figure} name="Errors per second" value=${latest ? rate(latest.errors) : "–"} href="#/methods" />
@@ -24,7 +24,7 @@ function Figures({ members, latest, dead }) {
     <${Figure} name="Actors in memory" value=${sum(members, "actors")} href="#/actors" />
     <${Figure} name="Handlers running" value=${sum(members, "running")} href="#/actors?busy=1" />
     <${Figure} name="Calls waiting" value=${sum(members, "queued")} href="#/actors?busy=1" />
-    <${Figure} name="Dead letters" value=${dead ? `${letters}${dead.nextPageToken ? "+" : ""}` : "–"}
+    <${Figure} name="Dead letters" value=${dead ? `${letters}${dead.nextPageToken && !dead.total ? "+" : ""}` : "–"}
       tone=${letters ? "warn" : ""} href="#/dead-letters" />
   </div>`
 }
@@ -52,7 +52,7 @@ const mostProblems = 5
 export function Overview() {
   const { cluster, history, statistics, events } = useCluster()
   const busy = useCall("ListActors", { busy: true, pageSize: 8 }, 5000)
-  const dead = useCall("ListDeadLetters", { pageSize: 100 }, 15_000)
+  const dead = useCall("ListDeadLetters", { pageSize: 100, count: true }, 15_000)
   const found = problems(cluster.data ?? {})
   return html`
     ${

@@ -1,0 +1,135 @@
+package actor
+
+import (
+	"errors"
+	"slices"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file has the turns that read the archive of an actor: its dead letters that are given up, and its ended processes.
+
+// changeDead adds the changes and the reply to the turn of a request that resends or discards dead letters. after must get the result of
+// the commit.
+func (d *durable) changeDead(c *call, turn *journal.Delta) (after func(error), fail *rpc.Failure) {
+	further := new(statev1.DeadNumbers)
+	request, _ := c.req.(*statev1.Message)
+	if err := proto.Unmarshal(request.GetPayload(), further); err != nil {
+		return nil, rpc.Unreadable(err)
+	}
+	numbers := append([]uint64{c.task.Sequence}, further.GetNumbers()...)
+	if d.activation.shard.kind.history != nil { // an entry of the history names one dead letter
+		numbers = numbers[:1]
+	}
+	if numbers = numbers[:min(len(numbers), storedtask.MaxDeadChanges)]; !isAscending(numbers) {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the numbers of the dead letters do not ascend")
+	}
+	archived, fail := d.readArchived(numbers)
+	if fail != nil {
+		return nil, fail
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	result, fail := d.tasks().ChangeDeadLetters(c.task.Kind, numbers, archived)
+	if fail != nil {
+		return nil, fail
+	}
+	turn.Changes = result.Changes
+	turn.Reply.Payload = encodeDeadList(&statev1.DeadList{Found: new(result.Found > 0), Done: uint32(result.Done), Changed: uint32(result.Found)})
+	return result.After, nil
+}
+
+func isAscending(numbers []uint64) bool {
+	return slices.IsSorted(numbers) && len(slices.Compact(slices.Clone(numbers))) == len(numbers)
+}
+
+// readArchived returns those of the dead letters with these numbers that are in the archive.
+func (d *durable) readArchived(numbers []uint64) (map[uint64]*statev1.StoredTask, *rpc.Failure) {
+	d.participant.Lock()
+	others := slices.DeleteFunc(slices.Clone(numbers), func(n uint64) bool { return d.journal.Dead(n) != nil })
+	isEmpty := d.journal.Counts().Archived == 0
+	d.participant.Unlock()
+	if isEmpty || len(others) == 0 {
+		return nil, nil
+	}
+	if fail := d.settleForRead(); fail != nil {
+		return nil, fail
+	}
+	found, err := d.journal.ReadArchived(d.activation.shard.ctx, others)
+	return found, d.activation.unreadArchive(err)
+}
+
+// settleForRead stores all turns, so that a read of the store sees them.
+func (d *durable) settleForRead() *rpc.Failure {
+	d.activation.shard.node.workers.Yield(d.activation)
+	if err := d.participant.Settle(); err != nil {
+		return undoneBy(err)
+	}
+	return nil
+}
+
+// unreadArchive returns the failure of a request after a read of the archive, or nil. The failure is not stored.
+func (a *activation) unreadArchive(err error) *rpc.Failure {
+	if err == nil {
+		return nil
+	}
+	if _, isFenced := errors.AsType[*state.FencedError](err); isFenced {
+		a.shard.node.Fenced(a.shard.id, a.shard.epoch)
+	}
+	if errors.Is(err, journal.ErrCorrupt) {
+		return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
+	}
+	return rpc.Unavailable("the dead letters cannot be read now: %v", err).WithCause(err)
+}
+
+// listDead answers a node of release v0.3.0 that lists dead letters. Later releases read them from the store.
+func (d *durable) listDead() rpc.Result {
+	if fail := d.settleForRead(); fail != nil {
+		return rpc.Failed(fail)
+	}
+	s := d.activation.shard
+	list, err := storedtask.FirstDeadLetters(journal.ReadDeadLetters(s.ctx, s.node.State, state.Actor{Shard: s.id, Key: d.activation.self.key}, 0))
+	if err != nil {
+		return rpc.Failed(d.activation.unreadArchive(err))
+	}
+	return rpc.Result{Message: list}
+}
+
+// forgetPast makes one step of the search for old records of ended processes, if that is due. It returns when the actor has to look
+// again, or 0.
+func (d *durable) forgetPast() (next int64) {
+	a := d.activation
+	now := a.shard.node.Clock.Now()
+	d.participant.Lock()
+	q, isDue := d.journal.PastSearch(now)
+	next = d.journal.PastWake()
+	d.participant.Unlock()
+	if !isDue {
+		return next
+	}
+	if d.forgetsPast.Load() { // the end of the commit wakes the actor
+		return 0
+	}
+	a.shard.node.workers.Yield(a)
+	page, err := d.journal.ReadRows(a.shard.ctx, q)
+	if a.unreadArchive(err) != nil {
+		a.shard.node.Logger.Debug("the records of ended processes cannot be read; trying again later", a.logFields("error", err)...)
+		return now + int64(recoveryBackoff.Longest)
+	}
+	d.participant.Lock()
+	changes := d.journal.ForgetArchived(page, now)
+	d.participant.Unlock()
+	d.forgetsPast.Store(true)
+	d.stageDelta(journal.Delta{State: d.base, Changes: changes, UseReserve: true, Unused: true}, func(err error) {
+		d.forgetsPast.Store(false)
+		a.whenStored(a.wakeBackground)(err)
+	})
+	return 0
+}

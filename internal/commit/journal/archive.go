@@ -1,0 +1,250 @@
+package journal
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"math"
+	"slices"
+	"sort"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/format1"
+)
+
+// This file keeps the rows out of memory that only operators need: dead letters that are given up, and ended processes. These rows are
+// the archive of an actor. They have the same names and values as in release v0.3.0, which loads all of them.
+//
+// The record has a summary of the archive. An older release drops it with each commit, and so does findStored. So a summary is never
+// outdated, but it can be missing. A store that cannot read rows on demand has no archive: all its rows are in memory.
+
+// archivePage is the number of rows in one read of a long list.
+const archivePage = 500
+
+// archive is what an actor knows about its rows that are not in memory.
+type archive struct {
+	// hasArchive is true if the store can read rows on demand.
+	hasArchive bool
+	// archived is the number of the dead letters in the archive.
+	archived int
+	// ends has the ends of the processes in the archive, and search tells how far the search for old ones is.
+	ends   ends
+	search pastSearch
+}
+
+// HasArchive reports whether the actor can keep any number of dead letters and ended processes.
+func (a *Actor) HasArchive() bool { return a.shard.Journal.hasCollections }
+
+// isInArchive reports whether the row with this name may belong to the archive.
+func isInArchive(name string) bool {
+	return strings.HasPrefix(name, deadRow) || strings.HasPrefix(name, pastRow)
+}
+
+// file notes a change of the archive, and returns the change that is left for the items in memory.
+func (r *archive) file(c Change) Change {
+	switch prefix := c.name[:2]; {
+	case c.wasArchived:
+		r.archived--
+	case c.row == nil:
+	case prefix == deadRow && !isHeld(c.row):
+		r.archived, c.row = r.archived+1, nil
+	case prefix == pastRow:
+		r.ends.add(endOf(c.row))
+		r.search.kept.add(endOf(c.row))
+		c.row = nil
+	}
+	return c
+}
+
+// summary returns the fields of the record that describe the archive, or nil if a load needs none.
+func (it *items) summary() *statev1.ActorRecord {
+	if it.archived == 0 && it.ends.last == 0 {
+		return nil
+	}
+	r := &statev1.ActorRecord{Dead: it.deadSummary()}
+	if it.ends.last != 0 {
+		r.Past = &statev1.PastSummary{FirstNanos: it.ends.first, LastNanos: it.ends.last}
+	}
+	return r
+}
+
+// summaryBytes returns more than the summary takes in the record after a turn.
+func (it *items) summaryBytes(t Delta) int {
+	const fixed, perNumber = 64, 10
+	if it.archived == 0 && it.ends.last == 0 && len(t.Changes) == 0 {
+		return 0
+	}
+	return fixed + perNumber*(len(it.dead)+len(t.Changes))
+}
+
+// loadArchive reads what the actor has to know of its dead letters and ended processes. rows has the result of the load.
+func (a *Actor) loadArchive(ctx context.Context, record *statev1.ActorRecord, rows []state.Row) error {
+	if !a.HasArchive() {
+		return nil
+	}
+	if dead := rowsWith(rows, deadRow); len(dead) > 0 {
+		if err := a.loadDead(ctx, record.GetDead(), dead); err != nil {
+			return err
+		}
+	}
+	return a.loadPast(record.GetPast(), rowsWith(rows, pastRow))
+}
+
+// loadItems adds stored rows to the items.
+func (a *Actor) loadItems(rows []state.Row) error {
+	for _, row := range rows {
+		if _, err := a.own().items.load(row); err != nil {
+			return a.corrupt(fmt.Sprintf("row %q", row.Name), err)
+		}
+	}
+	return nil
+}
+
+// rowsWith returns the rows whose names have a prefix. The rows are ordered by name.
+func rowsWith(rows []state.Row, prefix string) []state.Row {
+	rows = rows[sort.Search(len(rows), func(i int) bool { return rows[i].Name >= prefix }):]
+	return rows[:sort.Search(len(rows), func(i int) bool { return !strings.HasPrefix(rows[i].Name, prefix) })]
+}
+
+// decodeTask returns the value of an item's row.
+func decodeTask(row state.Row) (*statev1.StoredTask, error) {
+	value, _, err := format1.Convert(row)
+	if err != nil {
+		return nil, err
+	}
+	task := new(statev1.StoredTask)
+	return task, proto.Unmarshal(value, task)
+}
+
+// decodeNumbered returns the value of a row whose name is a prefix and a number. The field Sequence has that number.
+func decodeNumbered(row state.Row) (task *statev1.StoredTask, err error) {
+	if err = checkNumbered(row, false); err == nil {
+		task, err = decodeTask(row)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: the row %q cannot be read: %w", ErrCorrupt, row.Name, err)
+	}
+	task.Sequence = numberInName(row.Name[2:])
+	return task, nil
+}
+
+// numbersAfter returns the span of the rows with a prefix and a higher number.
+func numbersAfter(prefix string, number uint64) state.Span {
+	return state.Span{From: state.KeySpan(numberedName(prefix, number)).To, To: state.PrefixSpan(prefix).To}
+}
+
+// A source reads rows beside the record of one actor.
+type source func(context.Context, state.RowQuery) (state.RowPage, error)
+
+// sourceOf returns the rows of an actor for a reader that need not own it.
+func sourceOf(store state.Store, a state.Actor) source {
+	return func(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+		ctx, cancel := context.WithTimeout(ctx, loadTimeout)
+		defer cancel()
+		if q.Actor = a; state.HasCollections(store) {
+			return state.RowsOf(ctx, store, q)
+		}
+		all, err := state.Peek(ctx, store, a, new(state.Fence))
+		rows := slices.DeleteFunc(all.Rows, func(r state.Row) bool { return !q.Spans[0].Contains(r.Name) })
+		if q.Descending {
+			slices.Reverse(rows)
+		}
+		return state.RowPage{Rows: rows}, err
+	}
+}
+
+// pages returns the rows of a query with one span, page by page. An error ends the list.
+func (read source) pages(ctx context.Context, q state.RowQuery) iter.Seq2[state.RowPage, error] {
+	return func(yield func(state.RowPage, error) bool) {
+		for span := q.Spans[0]; !span.IsEmpty(); {
+			q.Spans = []state.Span{span}
+			page, err := read(ctx, q)
+			if !yield(page, err) || err != nil || !page.More {
+				return
+			}
+			if last := page.Rows[len(page.Rows)-1].Name; q.Descending {
+				span.To = last
+			} else {
+				span.From = state.KeySpan(last).To
+			}
+		}
+	}
+}
+
+// numbered returns the rows that exist with a prefix and one of the numbers, which ascend.
+func (read source) numbered(ctx context.Context, prefix string, numbers []uint64) (rows []state.Row, err error) {
+	spans := make([]state.Span, len(numbers))
+	for i, n := range numbers {
+		spans[i] = state.KeySpan(numberedName(prefix, n))
+	}
+	for len(spans) > 0 {
+		done := min(len(spans), state.MaxSpans)
+		page, err := read(ctx, state.RowQuery{Spans: spans[:done], Limit: done + 1})
+		if err != nil {
+			return nil, err
+		}
+		if rows = append(rows, page.Rows...); page.More {
+			done = sort.Search(done, func(i int) bool { return spans[i].From > rows[len(rows)-1].Name })
+		}
+		spans = spans[done:]
+	}
+	return rows, nil
+}
+
+// ReadDeadLetters returns the stored dead letters of an actor whose numbers are higher than after, in ascending order. The field
+// Sequence has the number. Any node can call it. An error ends the list.
+//
+// The list leaves out dead letters that arrive after its first page was read. Otherwise it would never end for a reader that sends
+// them again while their handler still fails.
+func ReadDeadLetters(ctx context.Context, store state.Store, a state.Actor, after uint64) iter.Seq2[*statev1.StoredTask, error] {
+	return func(yield func(*statev1.StoredTask, error) bool) {
+		read, last := sourceOf(store, a), uint64(math.MaxUint64)
+		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{numbersAfter(deadRow, after)}, Limit: archivePage}) {
+			if err == nil && page.More && last == math.MaxUint64 {
+				last, err = LastDeadLetter(ctx, store, a)
+			}
+			if err != nil {
+				yield(nil, err)
+				return
+			}
+			for _, row := range page.Rows {
+				if task, err := decodeNumbered(row); task.GetSequence() > last || !yield(task, err) || err != nil {
+					return
+				}
+			}
+		}
+	}
+}
+
+// LastDeadLetter returns the highest number of the stored dead letters of an actor, or 0. Any node can call it.
+func LastDeadLetter(ctx context.Context, store state.Store, a state.Actor) (uint64, error) {
+	page, err := sourceOf(store, a)(ctx, state.RowQuery{Spans: []state.Span{state.PrefixSpan(deadRow)}, Limit: 1, Descending: true})
+	if err != nil || len(page.Rows) == 0 {
+		return 0, err
+	}
+	task, err := decodeNumbered(page.Rows[0])
+	return task.GetSequence(), err
+}
+
+// ReadPast returns the stored records of the ended processes of an actor whose numbers are lower than before, the latest start first.
+// The field Sequence has the number. Some may be older than their time to keep. Any node can call it. An error ends the list.
+func ReadPast(ctx context.Context, store state.Store, a state.Actor, before uint64) iter.Seq2[*statev1.StoredTask, error] {
+	return func(yield func(*statev1.StoredTask, error) bool) {
+		q := state.RowQuery{Spans: []state.Span{{From: pastRow, To: numberedName(pastRow, before)}}, Limit: MaxPast + 1, Descending: true}
+		for page, err := range sourceOf(store, a).pages(ctx, q) {
+			if err != nil {
+				yield(nil, err)
+				return
+			}
+			for _, row := range page.Rows {
+				if task, err := decodeNumbered(row); !yield(task, err) || err != nil {
+					return
+				}
+			}
+		}
+	}
+}
