@@ -18,6 +18,9 @@ import (
 func (v *views) noteHidden(ctx context.Context, tables []state.Table) error {
 	var names []string
 	for _, t := range tables {
+		if t.Collection != nil {
+			continue // rows have no indexes
+		}
 		for _, path := range hiddenPaths(t.State) {
 			names = append(names, "hidden "+hex.EncodeToString([]byte(t.Kind))+" "+path)
 		}

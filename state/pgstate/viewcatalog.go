@@ -30,7 +30,8 @@ type catalog struct {
 // relation is a table or a view.
 type relation struct {
 	Schema, Name, Comment, Query string
-	// ReadsStore is true for a view of the store's table actors. IsBesideFunctions is true if its schema has functions of views.
+	// ReadsStore is true for a view of the store's table actors or collections. IsBesideFunctions is true if its schema has functions
+	// of views.
 	ReadsStore, IsBesideFunctions bool
 	// IsOwned is true if the node has the rights of the owner. IsNeeded is true if other objects depend on the relation.
 	IsOwned, IsNeeded bool
@@ -68,7 +69,8 @@ order by s.oid is null, s.rank limit 1`
 
 const findRelations = `
 with readers as (select r.ev_class as oid from pg_depend d join pg_rewrite r on r.oid = d.objid
-    where d.classid = 'pg_rewrite'::regclass and d.refclassid = 'pg_class'::regclass and d.refobjid = format('%I.actors', $2::text)::regclass),
+    where d.classid = 'pg_rewrite'::regclass and d.refclassid = 'pg_class'::regclass
+      and d.refobjid in (format('%I.actors', $2::text)::regclass, to_regclass(format('%I.collections', $2::text)))),
   neighbours as (select d.objid as oid from pg_depend d join pg_namespace n on n.oid = d.refobjid
     where d.classid = 'pg_class'::regclass and d.refclassid = 'pg_namespace'::regclass and n.nspname = $1::text)
 select n.nspname::text, c.relname::text, coalesce(obj_description(c.oid, 'pg_class'), ''),
@@ -130,7 +132,7 @@ func collect[T any](ctx context.Context, tx pgx.Tx, scan pgx.RowToFunc[T], sql s
 	return pgx.CollectRows(rows, scan)
 }
 
-// viewsOf returns the views of a kind.
+// viewsOf returns the views with a view.Identity.
 func (c *catalog) viewsOf(kind string) []relation {
 	return slices.DeleteFunc(slices.Clone(c.relations), func(r relation) bool { return r.origin.Kind != kind })
 }
@@ -149,12 +151,16 @@ func (c *catalog) find(name string) (relation, bool) {
 	return c.relations[at], true
 }
 
-// missing returns the identity and the name of a kind, as far as no view is named after them.
+// missing returns the identity and the name of a kind, as far as no view of the table is named after them. A hidden collection
+// needs no view.
 func (c *catalog) missing(t state.Table) []string {
+	if t.Collection != nil && t.Collection.IsHidden {
+		return nil
+	}
 	return slices.DeleteFunc(slices.Compact([]string{t.Kind, t.Name}), func(kind string) bool {
-		return slices.ContainsFunc(view.Names(kind), func(name string) bool {
+		return slices.ContainsFunc(view.Names(kind, t.Collection), func(name string) bool {
 			r, _ := c.find(name)
-			return r.origin.Kind == t.Kind
+			return r.origin.Kind == view.Identity(t)
 		})
 	})
 }

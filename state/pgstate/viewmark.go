@@ -9,10 +9,10 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
 
-// mark is what the nodes remember about the views of a kind. It is in the table meta, as JSON. Nodes of release v0.3.0 read and
+// mark is what the nodes remember about the views of a kind or of a collection. It is in the table meta, as JSON. Nodes of release v0.3.0 read and
 // write its first fields in the comment of a view.
 type mark struct {
-	// Kind is the identity of the kind.
+	// Kind is the result of view.Identity.
 	Kind string `json:"kind"`
 	// Definitions has the IDs of the definitions of all programs so far, the newest one last. So a node of an older program does
 	// not bring old columns back.
@@ -33,7 +33,7 @@ type mark struct {
 // maxDefinitions bounds mark.Definitions.
 const maxDefinitions = 200
 
-// markPrefix and the hexadecimal identity of a kind are the name of its mark in the table meta.
+// markPrefix and the hexadecimal mark.Kind are the name of its mark in the table meta.
 const markPrefix = "view "
 
 // parseMark returns the mark in a text, or an empty one.
@@ -79,6 +79,8 @@ type viewChange struct {
 	// mark replaces the stored one, and all views get the definition.
 	mark       mark
 	definition view.Definition
+	// isNew is true for the first node of a new program.
+	isNew bool
 }
 
 // plan returns what a node must change for a kind, or nil. isStart is true until the node has once found the views right.
@@ -88,25 +90,25 @@ type viewChange struct {
 //   - If such a node starts and hides a field that is shown, that field stays hidden until the next new program. Running nodes
 //     do not insist, so no two programs replace each other's views again and again.
 func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
-	m, isOld := c.markOf(t.Kind)
-	own := c.Define(t.Kind, t.State, t.HasCopy, nil)
+	m, isOld := c.markOf(view.Identity(t))
+	own := c.Define(t, nil)
 	hides := len(without(own.Hidden, m.Shown)) < len(own.Hidden)
 	showsSame := len(without(own.Shown, m.Shown))+len(without(m.Shown, own.Shown)) == 0
-	isStale := c.isBroken(t)
-	if !slices.Contains(m.Definitions, own.ID) || isOld && (hides || showsSame) {
+	isStale, isNew := c.isBroken(t), !slices.Contains(m.Definitions, own.ID)
+	if isNew || isOld && (hides || showsSame) {
 		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, own.ID), own.Hidden, true
 	} else if added := without(own.Hidden, m.Hidden); isStart && len(without(added, m.Shown)) < len(added) {
 		m.Hidden, isStale = append(slices.Clone(m.Hidden), added...), true
 	}
 	d := own
 	if others := without(m.Hidden, own.Hidden); len(others) > 0 {
-		d = c.Define(t.Kind, t.State, t.HasCopy, others)
+		d = c.Define(t, others)
 	}
 	if !isStale && (m.newest() != own.ID || m.Used == d.ID) {
 		return nil
 	}
-	m.Kind, m.Shown, m.HasCopy, m.Used, m.Names, m.Schema = t.Kind, d.Shown, t.HasCopy, d.ID, d.Names, c.Schema
-	return &viewChange{mark: m, definition: d}
+	m.Kind, m.Shown, m.HasCopy, m.Used, m.Names, m.Schema = view.Identity(t), d.Shown, t.HasCopy, d.ID, d.Names, c.Schema
+	return &viewChange{mark: m, definition: d, isNew: isNew}
 }
 
 // markOf returns the mark of a kind. isOld is true if a node of release v0.3.0 has written one of its views. The mark then has
@@ -124,9 +126,9 @@ func (c *catalog) markOf(kind string) (m mark, isOld bool) {
 
 // isBroken reports whether a view of a kind or something that it needs is missing, or is not what the mark says.
 func (c *catalog) isBroken(t state.Table) bool {
-	m := c.marks[t.Kind]
+	m := c.marks[view.Identity(t)]
 	isComplete := m.Schema == c.Schema && !slices.ContainsFunc(m.Names, func(name string) bool { return !c.has(name) })
-	return len(c.missing(t)) > 0 || slices.ContainsFunc(c.viewsOf(t.Kind), func(r relation) bool {
+	return len(c.missing(t)) > 0 || slices.ContainsFunc(c.viewsOf(view.Identity(t)), func(r relation) bool {
 		if r.isOld() {
 			return !r.ReadsStore || parseMark(r.Comment).Kind == ""
 		}

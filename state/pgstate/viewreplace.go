@@ -32,18 +32,19 @@ func (r *replacement) apply(ctx context.Context) error {
 	if err := r.createObjects(ctx); err != nil {
 		return err
 	}
-	for _, old := range r.viewsOf(r.table.Kind) {
+	r.takeNames()
+	for _, old := range r.viewsOf(r.mark.Kind) {
 		if err := r.replace(ctx, old); err != nil {
 			return fmt.Errorf("the view %s.%s stays as it is: %w", old.Schema, old.Name, err)
 		}
 	}
 	for len(r.missing(r.table)) > 0 {
-		names := view.Names(r.missing(r.table)[0])
+		names := view.Names(r.missing(r.table)[0], r.table.Collection)
 		free := slices.IndexFunc(names, func(name string) bool { _, exists := r.find(name); return !exists })
 		if free < 0 {
 			return fmt.Errorf("the names %s are in use: rename one of these tables", strings.Join(names, ", "))
 		}
-		added := relation{Schema: r.Schema, Name: names[free], origin: view.Origin{Kind: r.table.Kind}}
+		added := relation{Schema: r.Schema, Name: names[free], origin: view.Origin{Kind: r.mark.Kind}}
 		if _, err := r.tx.Exec(ctx, r.create(added, "security_barrier")); err != nil {
 			return err
 		}
@@ -52,8 +53,24 @@ func (r *replacement) apply(ctx context.Context) error {
 		}
 		r.relations, r.changed = append(r.relations, added), append(r.changed, added)
 	}
-	_, err := r.tx.Exec(ctx, inSchema(r.Store, storeMark), markPrefix+hex.EncodeToString([]byte(r.table.Kind)), []byte(r.mark.String()))
+	_, err := r.tx.Exec(ctx, inSchema(r.Store, storeMark), markPrefix+hex.EncodeToString([]byte(r.mark.Kind)), []byte(r.mark.String()))
 	return err
+}
+
+// takeNames gives a collection of a new program the views that have its name, and show another collection of its kind. Queries
+// would otherwise go on to read the collection that had this name before.
+func (r *replacement) takeNames() {
+	if !r.isNew || r.table.Collection == nil {
+		return
+	}
+	names := slices.Concat(view.Names(r.table.Kind, r.table.Collection), view.Names(r.table.Name, r.table.Collection))
+	for i, v := range r.relations {
+		isSibling := strings.HasPrefix(v.origin.Kind, r.table.Kind+"/") && v.origin.Kind != r.mark.Kind
+		if isSibling && v.Schema == r.Schema && slices.Contains(names, v.Name) {
+			// Its columns have the numbers of another message, so only their names count.
+			r.relations[i].origin = view.Origin{Kind: r.mark.Kind, Numbers: []int{}}
+		}
+	}
 }
 
 // allow returns the statements that give rights on new objects. Everybody may call the functions, because they read no table
@@ -82,7 +99,7 @@ func (r *replacement) createObjects(ctx context.Context) error {
 		}
 	}
 	d := r.definition
-	if r.marks[r.table.Kind].Schema == r.Schema && !slices.ContainsFunc(d.Names, func(name string) bool { return !r.has(name) }) {
+	if r.marks[r.mark.Kind].Schema == r.Schema && !slices.ContainsFunc(d.Names, func(name string) bool { return !r.has(name) }) {
 		return nil
 	}
 	if _, err := r.tx.Exec(ctx, d.Objects); err != nil {

@@ -25,7 +25,7 @@ type views struct {
 	store *Store
 	log   *slog.Logger
 	pause time.Duration
-	// found has the kinds whose views the node has once found right or made right.
+	// found has the identities of the tables whose views the node has once found right or made right.
 	found map[string]bool
 	// warned has the latest warning about each subject, which is not repeated.
 	warned map[string]string
@@ -71,12 +71,12 @@ func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool
 	}
 	var failures []error
 	for _, t := range tables {
-		var err error
-		if c.plan(t, !v.found[t.Kind]) != nil {
+		id, err := view.Identity(t), error(nil)
+		if c.plan(t, !v.found[id]) != nil {
 			err = v.update(ctx, t)
 			failures = append(failures, err)
 		}
-		v.found[t.Kind] = v.warn(ctx, t.Kind, outdated, err) == nil || v.found[t.Kind]
+		v.found[id] = v.warn(ctx, id, outdated, err) == nil || v.found[id]
 	}
 	if len(failures) > 0 || len(c.leftovers()) > 0 {
 		failures = append(failures, v.warn(ctx, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
@@ -85,7 +85,7 @@ func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool
 		}
 	}
 	for _, t := range tables {
-		if id := c.copyOf(t.Kind); id != "" {
+		if id := c.copyOf(view.Identity(t)); id != "" {
 			hasCopies = true
 			failures = append(failures, v.warn(ctx, t.Kind+" (copy)", "the copy of a kind's states is not updated; SQL decodes them instead", v.fill(ctx, c.Place, id)))
 		}
@@ -144,12 +144,12 @@ func (v *views) inTurn(ctx context.Context, do func(context.Context, pgx.Tx, *ca
 	})
 }
 
-// update creates or replaces the views of a kind, unless another node has just done that.
+// update creates or replaces the views of a table, unless another node has just done that.
 func (v *views) update(ctx context.Context, t state.Table) error {
 	var r *replacement
 	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
 		r = &replacement{catalog: c, tx: tx, table: t}
-		planned := c.plan(t, !v.found[t.Kind])
+		planned := c.plan(t, !v.found[view.Identity(t)])
 		if planned == nil {
 			return nil
 		}
@@ -162,8 +162,12 @@ func (v *views) update(ctx context.Context, t state.Table) error {
 	if best := view.Schemas(r.Store)[0]; r.Schema != best && len(r.changed) > 0 {
 		v.log.Warn("the SQL tables of the actors are in another schema, because the node cannot use "+best, "schema", r.Schema)
 	}
+	what := "the actors of a kind"
+	if t.Collection != nil {
+		what = "the rows of a collection"
+	}
 	for _, changed := range r.changed {
-		v.log.Info("SQL reads the actors of a kind from a view", "kind", t.Name, "view", changed.Schema+"."+changed.Name)
+		v.log.Info("SQL reads "+what+" from a view", "kind", t.Name, "view", changed.Schema+"."+changed.Name)
 	}
 	for _, kept := range r.kept {
 		v.log.Warn("the columns of a view have changed, so the objects that depend on it now use another view, in which removed and hidden "+

@@ -21,9 +21,9 @@ const (
 	maxBytes = 100 << 20
 )
 
-// generator writes the functions that decode the states of one kind.
+// generator writes the functions that decode the states of one kind, or with ofRows the rows of one collection.
 type generator struct {
-	isUTF8 bool
+	isUTF8, ofRows bool
 	// alsoHidden has fields that another program hides.
 	alsoHidden []string
 	out        strings.Builder
@@ -52,7 +52,7 @@ func (g *generator) fields(m protoreflect.MessageDescriptor) (shown []protorefle
 	return shown
 }
 
-// stateFunction writes a function that returns some fields of an actor's state, and returns its name.
+// stateFunction writes a function that returns some fields of an actor's state or of a row, and returns its name.
 //
 // The function runs with the rights and settings of the reader. It fixes the search path, because a reader could otherwise
 // replace get_byte, and see the hidden fields.
@@ -65,14 +65,18 @@ func (g *generator) stateFunction(m protoreflect.MessageDescriptor, fields ...pr
 	if column.IsJSON(fields[0]) {
 		settings += " set extra_float_digits = 3" // otherwise the reader's setting rounds numbers in JSON
 	}
-	fmt.Fprintf(&g.out, `create or replace function %s(stored bytea, apart bytea, %s) language plpgsql stable strict parallel safe cost 300
-%s as $f$
-declare depth int := 0; raw bytea := case when apart <> '' then apart when get_byte(stored, 19) < 128 then substr(stored, 21, get_byte(stored, 19))
-  else substr(stored, 20 + %s(substr(stored, 20, 5), 0), %s(substr(stored, 20, 5), 0)::int) end;
-%send $f$;
-`, name, strings.Join(results, ", "), settings, function("size"), function("varint"), body)
+	parameters, raw := "raw bytea", ""
+	if !g.ofRows {
+		parameters, raw = "stored bytea, apart bytea", fmt.Sprintf(stateBytes, function("size"), function("varint"))
+	}
+	fmt.Fprintf(&g.out, "create or replace function %s(%s, %s) language plpgsql stable strict parallel safe cost 300\n"+
+		"%s as $f$\ndeclare depth int := 0;%s\n%send $f$;\n", name, parameters, strings.Join(results, ", "), settings, raw, body)
 	return name
 }
+
+// stateBytes declares the variable with the bytes of a state, which are in the actor's record or apart from it.
+const stateBytes = ` raw bytea := case when apart <> '' then apart when get_byte(stored, 19) < 128 then substr(stored, 21, get_byte(stored, 19))
+  else substr(stored, 20 + %s(substr(stored, 20, 5), 0), %s(substr(stored, 20, 5), 0)::int) end;`
 
 // messageFunction returns the name of a function that decodes the message in a field, which it writes if necessary. The result
 // is JSON, or the value in a wrapper. It is null if the bytes are no such message, or the message is too deep or too large.

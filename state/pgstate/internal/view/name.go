@@ -3,25 +3,32 @@ package view
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/cajun-go/cajun/state"
 )
 
 // maxName is the length at which PostgreSQL cuts names.
 const maxName = 63
 
 // Names returns the possible names of a kind's view, the best one first: cart_item, shop_cart_item and shop_v1_cart_item for
-// shop.v1.CartItem. The last one has a hash.
-func Names(kind string) []string {
+// shop.v1.CartItem. The last one has a hash. The name of a collection follows in each of them, unless c is nil.
+func Names(kind string, c *state.CollectionTable) []string {
 	var all, plain []string
 	for part := range strings.SplitSeq(kind, ".") {
 		if all = append(all, snake(part)); !isVersion(part) {
 			plain = append(plain, snake(part))
 		}
 	}
-	full := strings.Join(all, "_")
-	return slices.Compact([]string{fit(all[len(all)-1]), fit(strings.Join(plain, "_")), fit(full), fit(full + "_" + hash(kind))})
+	full, rows, unique := strings.Join(all, "_"), "", kind
+	if c != nil {
+		rows, unique = "_"+snake(c.Name), fmt.Sprintf("%s/%d", kind, c.Number)
+	}
+	return slices.Compact([]string{fit(all[len(all)-1] + rows), fit(strings.Join(plain, "_") + rows), fit(full + rows),
+		fit(full + rows + "_" + hash(unique))})
 }
 
 func isVersion(part string) bool {

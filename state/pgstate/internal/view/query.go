@@ -63,7 +63,7 @@ func (d Definition) query(sort string, columns []Column) string {
 
 // Origin is what the query of a view tells about it.
 type Origin struct {
-	// Kind is the identity of the kind, and ID that of the Definition.
+	// Kind is the result of Identity, and ID that of the Definition.
 	Kind, ID string
 	// Numbers has Column.Number for each column. It is nil for a view of release v0.3.0.
 	Numbers []int
@@ -79,6 +79,9 @@ func Recognize(query string) (o Origin) {
 	}
 	kind, _ := hex.DecodeString(end[1])
 	o.Kind = string(kind)
+	if found := regexp.MustCompile(`'([0-9]+) \w+'::text AS _cajun_collection`).FindStringSubmatch(query); found != nil {
+		o.Kind += "/" + found[1]
+	}
 	if found := regexp.MustCompile(`'([0-9 ]+)'::text AS _cajun_([0-9a-f]{12})_(fields|kept)`).FindStringSubmatch(query); found != nil {
 		o.ID, o.IsKept = found[2], found[3] == "kept"
 		for text := range strings.FieldsSeq(found[1]) {

@@ -25,7 +25,11 @@ declare
 begin
   while one is null loop
     insert into {schema}.collections (id, kind, shard, key, collection, key_text)
-      values (extract(epoch from clock_timestamp()) * 1000000, in_kind, in_shard, in_key, in_collection, {schema}.readable_v1(in_key))
+      values (extract(epoch from clock_timestamp()) * 1000000, in_kind, in_shard, in_key, in_collection,
+        -- The same text as in the view of the kind, so that the views can be joined.
+        case when getdatabaseencoding() not in ('UTF8', 'SQL_ASCII') then encode(in_key, 'escape')
+          else convert_from(decode(replace(replace(encode(in_key, 'escape'), repeat(chr(92), 2), chr(92) || '134'),
+            chr(92) || '000', chr(92) || '134000'), 'escape'), 'UTF8') end)
       on conflict (id) do nothing returning id into one;
   end loop;
   return one;
@@ -356,7 +360,7 @@ begin
     where p.pronamespace = '{schema}'::regnamespace and p.proname = 'commit_v4'
   loop
     execute format('grant execute on function {schema}.new_collection_v5, {schema}.put_v5, {schema}.commit_v5, {schema}.span_v5,
-      {schema}.rows_v5, {schema}.later_rows_v5, {schema}.load_v5, {schema}.scan_v5, {schema}.readable_v1 to %s', r.whom);
+      {schema}.rows_v5, {schema}.later_rows_v5, {schema}.load_v5, {schema}.scan_v5 to %s', r.whom);
   end loop;
 end
 $rights$;
