@@ -104,7 +104,7 @@ var $e,ei,xu,mn,ms,cl,ti,il,ni,_s,hs,oi,Lo=Symbol.for("pv"),ul={},fl=[],Tu=/^m(i
     <${On} name="Calls waiting">${X(t.queued)}${t.queued>0&&u` <${ta} time=${t.waitingSince} />`}<//>
     <${On} name="Streams">${X(t.streams)}<//>
     <${On} name="Commits">${X(e.version)}<//>
-    <${On} name="Stored replies">${X(e.rememberedCalls)}<//>
+    <${On} name="Stored replies">${e.mayRememberMore&&"at least "}${X(e.rememberedCalls)}<//>
   </dl>`}var Rs=1e5;function $f(e){try{return JSON.stringify(JSON.parse(e),null,2)}catch{return e}}function _f({json:e}){let[t,n]=_e("");if(!e)return u`<p class="empty">No state. The kind has none, or you do not have the permission to see it.</p>`;let o=$f(e);return u`<div class="state"><button onClick=${async()=>{let s=navigator.clipboard?.writeText(o).then(()=>"Copied",()=>"The browser refuses to copy");n(await s??"The browser copies only from HTTPS or localhost")}}>${t||"Copy"}</button>
     <pre tabindex="0">${o.slice(0,Rs)}${o.length>Rs&&`
 …`}</pre>

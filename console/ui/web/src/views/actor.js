@@ -22,7 +22,7 @@ function Facts({ reply, actor: a }) {
     <${Fact} name="Calls waiting">${number(a.queued)}${a.queued > 0 && html` <${For} time=${a.waitingSince} />`}<//>
     <${Fact} name="Streams">${number(a.streams)}<//>
     <${Fact} name="Commits">${number(reply.version)}<//>
-    <${Fact} name="Stored replies">${number(reply.rememberedCalls)}<//>
+    <${Fact} name="Stored replies">${reply.mayRememberMore && "at least "}${number(reply.rememberedCalls)}<//>
   </dl>`
 }
 
