@@ -17,8 +17,8 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// withoutRows is a store without collections, although it wraps one that has them.
-type withoutRows struct{ state.Store }
+// plainStore is a store without collections, although it wraps one that has them.
+type plainStore struct{ state.Store }
 
 // use gives the fixture a journal with another store.
 func (b *fixture) use(store state.Store) {

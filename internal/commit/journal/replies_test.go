@@ -50,7 +50,7 @@ func TestKeysAreBounded(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
-		b.use(withoutRows{b.real})
+		b.use(plainStore{b.real})
 		a := b.load("a", mine)
 		byKey := func(key string, reply []byte) journal.Delta {
 			return journal.Delta{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: reply}}
