@@ -67,8 +67,8 @@ func newArchive(t testing.TB, wrap func(state.Store) state.Store) *archiveFixtur
 
 func withRows(s state.Store) state.Store { return s }
 
-// withoutRows is the adapter of a program that was written for release v0.3.0.
-func withoutRows(s state.Store) state.Store { return struct{ state.Store }{s} }
+// hidingRows is the adapter of a program that was written for release v0.3.0.
+func hidingRows(s state.Store) state.Store { return struct{ state.Store }{s} }
 
 func (f *archiveFixture) must(err error) {
 	f.Helper()
@@ -223,13 +223,13 @@ func TestLoadLeavesTheArchive(t *testing.T) {
 // TestStoreWithoutArchive wraps a store with collections, and does not pass them on. Its actors need all their rows.
 func TestStoreWithoutArchive(t *testing.T) {
 	t.Parallel()
-	f := newArchive(t, withoutRows)
+	f := newArchive(t, hidingRows)
 	f.fill(f.load("a"), 500, everyHundredthHeld)
 	if c := f.load("a").Counts(); c.Dead != 500 || c.Archived != 0 || c.DeadInInbox != 500 || c.DeadInOutbox != 500 {
 		t.Errorf("the actor has %+v", c)
 	}
 	listed := 0
-	for _, err := range journal.ReadDeadLetters(t.Context(), withoutRows(f.store), state.Actor{Shard: shard, Key: "a"}, 100) {
+	for _, err := range journal.ReadDeadLetters(t.Context(), hidingRows(f.store), state.Actor{Shard: shard, Key: "a"}, 100) {
 		f.must(err)
 		listed++
 	}
