@@ -214,10 +214,11 @@ func TestInterceptorsAndForwardedHeaders(t *testing.T) {
 			name, _ := ctx.Value(who{}).(string)
 			return name, nil
 		}),
-		gateway.WithForwardHeaders("X-Color", gateway.PrincipalHeader),
+		gateway.WithForwardHeaders("X-Color", gateway.PrincipalHeader, "Cajun-Approver"),
 		gateway.WithLogger(discard()))
 	o.eachGateway(t, func(t *testing.T, base string) {
-		a := o.curl(base, "/actors/i/desk.v1.Desk/Try", `{}`, "X-Color", "red", "X-Color", "blue", "X-Other", "x", "Cookie", "c", gateway.PrincipalHeader, "eve")
+		a := o.curl(base, "/actors/i/desk.v1.Desk/Try", `{}`, "X-Color", "red", "X-Color", "blue", "X-Other", "x", "Cookie", "c", gateway.PrincipalHeader, "eve",
+			"Cajun-Approver", "eve")
 		if got := a.field("headers"); got != "map[cajun-principal:ann own:of the interceptor x-color:red, blue]" {
 			t.Errorf("the handler saw %s", got)
 		}

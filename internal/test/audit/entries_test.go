@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -149,6 +150,25 @@ func TestStoredTasks(t *testing.T) {
 		b.want(account, "a")
 		b.want(account, "b", "1 ann Tell; cents: 0 → 1", "2 ann Work; cents: 1 → 2", `3 operator:bob (pause timer "later")`,
 			`4 operator:bob (resume timer "later")`, "5 ann Tell; cents: 2 → 3")
+	})
+}
+
+func TestDeadLetter(t *testing.T) {
+	inBank(t, 1, func(b *bank) {
+		var failure atomic.Pointer[error]
+		failure.Store(new(errors.New("no")))
+		b.must(b.account("a").Tell(b.ann, b.Do(func(_ context.Context, a *audit.Actor) error { a.Cents++; return *failure.Load() })))
+		b.Advance(3 * day)
+		failure.Store(new(error))
+		for letter, err := range b.client.DeadLetters(b.Context(), account) {
+			b.must(err)
+			b.must(errorOf(b.client.Runtime().Admin().ResendDeadLetters(cajun.WithPrincipal(b.Context(), "operator:bob"),
+				&adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: account}})))
+			b.Advance(time.Minute)
+			b.want(account, "a", fmt.Sprintf("1 operator:bob (resend dead letter %d)", letter.ID), "2 ann Tell; cents: 0 → 1")
+			return
+		}
+		b.Error("there is no dead letter")
 	})
 }
 

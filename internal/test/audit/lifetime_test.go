@@ -126,6 +126,8 @@ func TestReadOfDeletedActor(t *testing.T) {
 			return a.Self.Delete(ctx)
 		}))
 		b.Advance(time.Minute)
-		b.want(account, "a", "3 ann Change deletes")
+		if b.want(account, "a", "3 ann Change deletes"); len(b.listed()) > 0 {
+			b.Error("the actor exists again")
+		}
 	})
 }

@@ -1,0 +1,29 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/state"
+)
+
+// historySource joins each entry of a history with its changes. The inner subquery decodes an entry once for all of them.
+const historySource = `t.*, x.change from (select c.kind, %s) t
+  left join lateral jsonb_array_elements(%s) x(change) on true where t.kind = %s order by t.kind`
+
+// byChange turns the view of the entries of a history into one with a row for each change. An entry without changes keeps one row.
+func byChange(entries Definition, t state.Table) Definition {
+	changes := t.State.Fields().ByName("changes")
+	at := slices.IndexFunc(entries.columns, func(c Column) bool { return c.Number == int(changes.Number()) })
+	d := Definition{from: fmt.Sprintf(historySource, entries.from, entries.columns[at].value, bytea(t.Kind)),
+		columns: slices.Delete(entries.columns, at, at+1)}
+	for _, f := range column.Fields(changes.Message()) {
+		value := fmt.Sprintf("(t.change ->> %s)::%s", Literal(string(f.Name())), sqlType(f))
+		if sqlType(f) == "bool" {
+			value = "coalesce(" + value + ", false)"
+		}
+		d.columns = append(d.columns, Column{string(f.Name()), sqlType(f), 1000 + int(f.Number()), value}) // apart from the numbers of the entry
+	}
+	return d
+}
