@@ -3,7 +3,9 @@ package options
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -17,6 +19,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -73,6 +76,30 @@ func TestHistory(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestTablesOfCollections checks that the options rows, history and debug_redact reach the store. The tests of package pgstate check
+// the views.
+func TestTablesOfCollections(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		rows := new(auditv1.AccountRows).ProtoReflect().Descriptor().FullName()
+		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: string(rows), History: true})
+		store := &viewer{Store: memstate.New()}
+		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		var got []string
+		for _, table := range store.tables[1:] {
+			c := table.Collection
+			got = append(got, fmt.Sprintf("%s: %s by %s, %v", c.Name, table.State.Name(), c.Key[0].Name(), c.IsHidden))
+		}
+		want := []string{"bookings: Booking by number, false", "by_text: Booking by text, false", "by_token: Booking by token, false",
+			"secrets: Booking by text, true", "history: Entry by number, false"}
+		if !slices.Equal(got, want) {
+			t.Errorf("the store gets the collections %q, want %q", got, want)
+		}
+	})
 }
 
 // TestRetry checks the option retry of a one-way method whose handler always fails. Each pause is random, up to an hour.

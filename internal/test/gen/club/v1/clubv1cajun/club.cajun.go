@@ -115,14 +115,20 @@ func RoomsByKey(from cajun.Caller) cajun.StateQuery[RoomPid, string, *clubv1.Roo
 // RoomCollections has the collections of one Room. Only its handlers can use
 // them.
 type RoomCollections struct {
-	Messages    cajun.Log[*clubv1.Message]
-	Written     cajun.Groups[string, cajun.Rows[int64, *clubv1.Written], *clubv1.Written]
+	// Messages has rows in the order of number.
+	Messages cajun.Log[*clubv1.Message]
+	// Written has rows in the order of author and at_number.
+	Written cajun.Groups[string, cajun.Rows[int64, *clubv1.Written], *clubv1.Written]
+	// Invitations has rows in the order of team and mail.
 	Invitations cajun.Groups[string, cajun.Rows[string, *clubv1.Invitation], *clubv1.Invitation]
-	Reports     cajun.Log[*clubv1.Message]
-	Visits      cajun.Groups[time.Time, cajun.Groups[uint32, cajun.Groups[uint64, cajun.Groups[bool, cajun.Groups[clubv1.Role, cajun.Rows[[]byte, *clubv1.Visit], *clubv1.Visit], *clubv1.Visit], *clubv1.Visit], *clubv1.Visit], *clubv1.Visit]
+	// Reports has rows in the order of number.
+	Reports cajun.Log[*clubv1.Message]
+	// Visits has rows in the order of at, seat, ticket, is_guest, role and badge.
+	Visits cajun.Groups[time.Time, cajun.Groups[uint32, cajun.Groups[uint64, cajun.Groups[bool, cajun.Groups[clubv1.Role, cajun.Rows[[]byte, *clubv1.Visit], *clubv1.Visit], *clubv1.Visit], *clubv1.Visit], *clubv1.Visit], *clubv1.Visit]
 }
 
-// NewRoomCollections returns the collections of an actor. It reads nothing.
+// NewRoomCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
 func NewRoomCollections(self *cajun.Self) RoomCollections {
 	return RoomCollections{
 		Messages:    cajun.NewCollection[cajun.Log[*clubv1.Message], *clubv1.RoomRows](self, 1),

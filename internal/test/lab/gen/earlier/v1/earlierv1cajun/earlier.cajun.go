@@ -94,11 +94,14 @@ func ShelfsByKey(from cajun.Caller) cajun.StateQuery[ShelfPid, string, *earlierv
 // ShelfCollections has the collections of one Shelf. Only its handlers can use
 // them.
 type ShelfCollections struct {
-	Lines  cajun.Rows[int32, *earlierv1.ShelfRow]
+	// Lines has rows in the order of number.
+	Lines cajun.Rows[int32, *earlierv1.ShelfRow]
+	// Recent has rows in the order of name.
 	Recent cajun.Rows[string, *earlierv1.ShelfRow]
 }
 
-// NewShelfCollections returns the collections of an actor. It reads nothing.
+// NewShelfCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
 func NewShelfCollections(self *cajun.Self) ShelfCollections {
 	return ShelfCollections{
 		Lines:  cajun.NewCollection[cajun.Rows[int32, *earlierv1.ShelfRow], *earlierv1.ShelfRows](self, 1),
