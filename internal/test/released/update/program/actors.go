@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
@@ -25,6 +26,18 @@ func host() cajun.Option {
 		}),
 		bankv1cajun.HostMailbox(func(_ *cajun.Self, s *bankv1.MailboxState) (*mailbox, error) { return &mailbox{state: s}, nil }),
 	)
+}
+
+// hostShelves hosts the kind probe.v1.Shelf as it was before it had collections. Its messages have the same encoding.
+func hostShelves() cajun.Option {
+	type text = wrapperspb.StringValue
+	kind := &cajun.Kind{Name: "probe.v1.Shelf", Shards: 8, Delivery: guarantee.ExactlyOnce}
+	write := cajun.NewMethod[*number, *text](kind, "Write", cajun.MethodOptions{})
+	return cajun.HostWithState(kind, func(_ *cajun.Self, note *text) (*text, error) { return note, nil },
+		cajun.Handle(write, func(note *text, _ context.Context, _ *number) (*text, error) {
+			note.Value += "o"
+			return wrapperspb.String("old"), nil
+		}))
 }
 
 // greeter counts its calls by level, and streams each one.

@@ -29,7 +29,7 @@ func main() {
 	etcd := flag.String("etcd", "", "URL of etcd")
 	postgres := flag.String("postgres", "", "connection string of PostgreSQL, in place of etcd")
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
-	withoutClerks := flag.Bool("without-clerks", false, "host only the other kinds")
+	shelves := flag.Bool("shelves", false, "also host shelves")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -42,8 +42,8 @@ func main() {
 	run := serve
 	if *client {
 		run = call
-	} else if !*withoutClerks {
-		opts = cajun.Options(opts, newClerks().host())
+	} else if *shelves {
+		opts = cajun.Options(opts, hostShelves())
 	}
 	if err := run(ctx, opts); err != nil {
 		fmt.Fprintln(os.Stderr, *name, err)
@@ -63,7 +63,7 @@ func (unexpected) Write(line []byte) (int, error) {
 
 // serve runs a node that hosts actors, until SIGTERM. It prints the address of its gateway.
 func serve(ctx context.Context, opts cajun.Option) error {
-	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host())
+	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host(), newClerks().host())
 	if err != nil {
 		return err
 	}
