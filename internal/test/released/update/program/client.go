@@ -67,22 +67,24 @@ func call(ctx context.Context, opts cajun.Option) error {
 		}
 	}
 	r, team := &report{}, make([]*worker, workers)
+	var all sync.WaitGroup
 	for i := range team {
 		key := fmt.Sprintf("%s-%d", node.ID(), i)
-		team[i] = &worker{node: node, key: key, report: r, customer: &customer{clerks: newClerks(), node: node, key: key}}
-		for range firstKeys {
-			if err := team[i].customer.askNew(ctx); err != nil {
-				return err
+		w := &worker{node: node, key: key, report: r, customer: &customer{clerks: newClerks(), node: node, key: key}}
+		team[i] = w
+		all.Go(func() {
+			for range firstKeys {
+				w.measure("first keys", func() error { return w.customer.askNew(ctx) })
 			}
-		}
+		})
 	}
+	all.Wait()
 	fmt.Println("ready", node.ID())
 	working, stop := context.WithCancel(ctx)
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 		stop()
 	}()
-	var all sync.WaitGroup
 	for _, w := range team {
 		all.Go(func() { w.work(ctx, working) })
 		all.Go(func() { w.watch(working) })
