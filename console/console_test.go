@@ -214,7 +214,7 @@ func TestRights(t *testing.T) {
 	list := &adminv1.ListActorsRequest{Kind: greeterv1cajun.GreeterKind}
 	show := &adminv1.GetActorRequest{Kind: greeterv1cajun.GreeterKind, Key: "secret-key"}
 	drop := &adminv1.PassivateActorRequest{Kind: greeterv1cajun.GreeterKind, Key: "secret-key"}
-	resend := &adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: greeterv1cajun.GreeterKind}}
+	resend := &adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: greeterv1cajun.GreeterKind}, InPages: true}
 	const ok, denied = connect.Code(0), connect.CodePermissionDenied
 	for _, test := range []struct {
 		name                     string
@@ -244,6 +244,9 @@ func TestRights(t *testing.T) {
 	if !strings.Contains(log, "operator=data-change method=PassivateActor") || strings.Contains(log, "operator=viewer") ||
 		strings.Contains(log, "secret-key") {
 		t.Errorf("the log has the wrong changes:\n%s", log)
+	}
+	if n := strings.Count(log, "inPages"); n != 1 {
+		t.Errorf("%d requests are answered in pages, but only one operator may see the token of the next page", n)
 	}
 	for path, want := range map[string]int{"/": 401, "/metrics": 401, "/livez": 200, "/readyz": 200} {
 		if status, _ := s.get(t, path, nil); status != want {

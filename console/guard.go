@@ -77,13 +77,13 @@ func (g *guarded) Receive(msg any) error {
 	if !ok {
 		return connect.NewError(connect.CodeInternal, "the request is not a protobuf message")
 	}
+	if f := m.ProtoReflect().Descriptor().Fields().ByName("in_pages"); f != nil && !g.operator.Data {
+		m.ProtoReflect().Clear(f) // the token of the next page would contain a key
+	}
 	public := proto.Clone(m)
 	if redact(public.ProtoReflect()) && !g.operator.Data {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" may not see the data of "+
 			"actors, so requests cannot contain keys: ask for whole kinds")
-	}
-	if f := m.ProtoReflect().Descriptor().Fields().ByName("in_pages"); f != nil && !g.operator.Data {
-		m.ProtoReflect().Clear(f) // the token of the next page would contain a key
 	}
 	if g.begin != nil {
 		g.begin(m, public)

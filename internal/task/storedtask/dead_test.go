@@ -55,6 +55,9 @@ func (o *office) Send(ctx context.Context, r *number) (*number, error) {
 }
 
 func (o *office) Receive(_ context.Context, r *number) error {
+	if o.isSlow.Load() {
+		<-time.After(time.Second)
+	}
 	if o.refuses.Load() {
 		return errors.New("the office is closed")
 	}
@@ -69,10 +72,11 @@ func (o *office) Shut(ctx context.Context, r *number) (*number, error) { return 
 // post is a cluster in which the office "a" sends letters.
 type post struct {
 	*cajuntest.Cluster
-	t       *testing.T
-	store   *losingStore
-	to      string
-	refuses atomic.Bool
+	t     *testing.T
+	store *losingStore
+	to    string
+	// refuses makes the handler of letters fail, and isSlow makes it take a second.
+	refuses, isSlow atomic.Bool
 }
 
 // losingStore counts the rows of loads, and can lose every third read of an owner.
@@ -184,9 +188,11 @@ func TestManyDeadLetters(t *testing.T) {
 				_, err := send.Call(t.Context(), p.pid("a"), wrapperspb.Int64(int64(n)))
 				p.must(err)
 				p.wantSum(perSend*n + perSend*(perSend+1)/2)
+				p.store.mu.Lock()
 				if got := p.store.largestGot; got > journal.FirstRows+10 {
 					t.Errorf("a load has returned %d rows", got)
 				}
+				p.store.mu.Unlock()
 				p.store.loses.Store(true)
 				listed := 0
 				for l, err := range p.Client().DeadLetters(t.Context(), offices.Name) {
@@ -272,6 +278,24 @@ func TestOperatorsWithManyDeadLetters(t *testing.T) {
 		if page, err := admin.ListDeadLetters(t.Context(), &adminv1.ListDeadLettersRequest{Kind: offices.Name, Key: "a"}); err != nil || len(page.GetDeadLetters()) > 0 {
 			t.Errorf("the deleted actor has %d dead letters: %v", len(page.GetDeadLetters()), err)
 		}
+	})
+}
+
+// TestDeadLetterOfAnActorOutsideOfMemory lets the sender leave memory while its message fails. Its load then repeats the update that
+// stores the dead letter, which must count once.
+func TestDeadLetterOfAnActorOutsideOfMemory(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		p := startPost(t, "b", withRows)
+		p.isSlow.Store(true)
+		_, err := send.Call(t.Context(), p.pid("a"), new(number))
+		p.must(err)
+		for range 2 * perSend {
+			_, err := p.Client().Runtime().Admin().PassivateActor(t.Context(), &adminv1.PassivateActorRequest{Kind: offices.Name, Key: "a"})
+			p.must(err)
+			<-time.After(700 * time.Millisecond)
+		}
+		p.wantDead(perSend)
 	})
 }
 

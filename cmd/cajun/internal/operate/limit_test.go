@@ -2,8 +2,11 @@ package operate_test
 
 import (
 	"context"
+	"strconv"
 	"strings"
 	"testing"
+
+	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/adminfake"
@@ -41,6 +44,53 @@ func TestLimitOfOneActor(t *testing.T) {
 		code, stdout, stderr := cajun(t, tt.line)
 		if rows := strings.Count(stdout, "Pay"); code != tt.code || rows != tt.rows || !strings.Contains(stderr, tt.stderr) ||
 			(stderr == "") != (tt.stderr == "") {
+			t.Errorf("%s: exit code %d, %d rows\n%s", tt.line, code, rows, stderr)
+		}
+	}
+}
+
+// paged is a cluster whose actors have three pages of dead letters and of ended processes, with 100 on each.
+type paged struct{ *adminfake.Service }
+
+// nextOfThree returns the token of the page after the one with a token.
+func nextOfThree(token string) string { return map[string]string{"": "2", "2": "3"}[token] }
+
+func (paged) GetActor(_ context.Context, r *adminv1.GetActorRequest) (*adminv1.GetActorResponse, error) {
+	reply := &adminv1.GetActorResponse{DeadLetterCount: 300, EarlierProcesses: nextOfThree(r.GetEarlierProcesses())}
+	for range 100 {
+		reply.Processes = append(reply.Processes, &adminv1.Process{Method: "Pay", Ended: timestamppb.Now()})
+	}
+	return reply, nil
+}
+
+func (paged) ListDeadLetters(_ context.Context, r *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
+	reply := &adminv1.ListDeadLettersResponse{NextPageToken: nextOfThree(r.GetPageToken()), Total: new(uint64(300))}
+	for n := range 100 {
+		reply.DeadLetters = append(reply.DeadLetters, &adminv1.DeadLetter{Key: r.GetKey(), Method: "Pay" + strconv.Itoa(n)})
+	}
+	return reply, nil
+}
+
+func (paged) DiscardDeadLetters(_ context.Context, r *adminv1.DiscardDeadLettersRequest) (*adminv1.DiscardDeadLettersResponse, error) {
+	return &adminv1.DiscardDeadLettersResponse{Discarded: 100, NextPageToken: nextOfThree(r.GetPageToken())}, nil
+}
+
+func TestPagesOfOneActor(t *testing.T) {
+	start(t, paged{adminfake.New()})
+	for _, tt := range []struct {
+		line string
+		rows int
+		text string
+	}{
+		{"dead Account/a", 100, "There are more than 100 dead letters: 300 in all."},
+		{"dead Account/a --limit 1000", 300, "Pay99"},
+		{"dead discard Account/a --yes", 0, "Discarded 300 dead letters."},
+		{"processes Account/a --limit 150", 150, "More than 150 processes have ended."},
+		{"processes Account/a --limit 1000", 300, "Pay"},
+		{"show Account/a", 100, "and 300 more: cajun dead lists them."},
+	} {
+		code, stdout, stderr := cajun(t, tt.line)
+		if rows := strings.Count(stdout, "Pay"); code != 0 || rows != tt.rows || !strings.Contains(stdout+stderr, tt.text) {
 			t.Errorf("%s: exit code %d, %d rows\n%s", tt.line, code, rows, stderr)
 		}
 	}
