@@ -32,6 +32,8 @@ const maxBytes = 200 << 10
 type description struct {
 	actors []changedActor
 	clock  *clock
+	// numbers wraps the clock.
+	numbers *numbers
 	// request may be nil.
 	request proto.Message
 }
@@ -44,6 +46,9 @@ type changedActor struct {
 	before, after protoreflect.Message
 	// receivers has an element for each task.
 	receivers []receiver
+	// collections may lack one that this node does not know. Then isComplete is false.
+	collections []*changedCollection
+	isComplete  bool
 }
 
 // receiver is the target of a message, a timer or a process. method and request are nil if the node does not know them.
@@ -71,6 +76,7 @@ func newDescription(ctx context.Context, kinds *schema.Registry, parts []transac
 	slices.SortFunc(d.actors, func(a, b changedActor) int {
 		return cmp.Or(cmp.Compare(nameOf(a.kind), nameOf(b.kind)), cmp.Compare(a.key, b.key))
 	})
+	d.numbers = newNumbers(d.clock, d.actors)
 	return d, nil
 }
 
@@ -90,6 +96,9 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 		if err := errors.Join(difference.Decode(a.GetBefore(), a.before), difference.Decode(a.GetAfter(), a.after)); err != nil {
 			return a, err
 		}
+	}
+	if a.collections, a.isComplete, err = a.decodeCollections(); err != nil {
+		return a, err
 	}
 	a.receivers = make([]receiver, len(a.GetTasks()))
 	for i, task := range a.GetTasks() {
@@ -115,17 +124,24 @@ func (d *description) learn() {
 	d.clock.isLearning = true
 	defer func() { d.clock.isLearning = false }()
 	for _, a := range d.actors {
-		w := &difference.Writer{Types: a.kind.Types(), Clock: d.clock}
+		w := &difference.Writer{Types: a.kind.Types(), Clock: d.numbers}
 		if d.request != nil {
 			w.Message(d.request.ProtoReflect())
 		}
 		if a.before != nil {
 			w.Message(a.before)
 		}
+		for _, c := range a.collections {
+			for _, row := range c.rows {
+				if row.before != nil {
+					w.Message(row.before)
+				}
+			}
+		}
 	}
 }
 
-// secrets returns the hidden values of the request, the states and the messages.
+// secrets returns the hidden values of the request, the states, the rows and the messages.
 func (d *description) secrets() secrets {
 	s := secrets{}
 	for _, a := range d.actors {
@@ -134,6 +150,9 @@ func (d *description) secrets() secrets {
 		}
 		s.addMessage(a.before, a.kind.Types(), false)
 		s.addMessage(a.after, a.kind.Types(), false)
+		for _, c := range a.collections {
+			c.addSecrets(s, a.kind.Types())
+		}
 		for _, to := range a.receivers {
 			s.addMessage(to.request, a.kind.Types(), false)
 		}
@@ -144,20 +163,44 @@ func (d *description) secrets() secrets {
 // effects returns the effect with all values, and the one without hidden values.
 func (d *description) effects() (whole, shown *effectv1.Effect) {
 	d.learn()
-	whole, shown = d.effect(false, nil), d.effect(true, d.secrets())
+	whole, _ = d.effect(false, nil)
+	shown, ofStates := d.effect(true, d.secrets())
 	if proto.Size(shown) > maxBytes {
 		whole.Refusal = fmt.Sprintf("they have more than %d KiB: change less in one call", maxBytes>>10)
+		omitRows(shown, ofStates)
 	}
 	Refuse(shown, whole.GetRefusal())
 	return whole, shown
 }
 
-func (d *description) effect(hides bool, secrets secrets) *effectv1.Effect {
-	e := new(effectv1.Effect)
+// omitRows keeps only the first changes of rows in an effect that nobody can approve.
+func omitRows(e *effectv1.Effect, ofStates []int) {
+	left, bytes := MaxChanges, maxBytes
+	for i, a := range e.GetActors() {
+		kept := ofStates[i]
+		for ; kept < len(a.Changes) && left > 0 && proto.Size(a.Changes[kept]) <= bytes; kept++ {
+			left, bytes = left-1, bytes-proto.Size(a.Changes[kept])
+		}
+		a.Changes, a.OmittedChanges = slices.Clone(a.Changes[:kept]), uint32(len(a.Changes)-kept)
+	}
+}
+
+// effect also returns for each of its actors how many changes are those of the state. Those of rows follow them.
+func (d *description) effect(hides bool, secrets secrets) (e *effectv1.Effect, ofStates []int) {
+	e = new(effectv1.Effect)
 	for _, a := range d.actors {
-		c := &difference.Comparison{Writer: &difference.Writer{Types: a.kind.Types(), Clock: d.clock, Hides: hides}, IsDeleted: a.GetIsDeleted()}
+		numbers := d.numbers.of(&a)
+		w := &difference.Writer{Types: a.kind.Types(), Clock: numbers, Hides: hides, IsIncomplete: !a.isComplete}
+		c := &difference.Comparison{Writer: w, IsDeleted: a.GetIsDeleted()}
 		if a.before != nil {
 			c.Messages("", a.before, a.after)
+		}
+		ofState := len(c.Changes)
+		for _, rows := range a.collections {
+			c.Changes = append(c.Changes, rows.changes(w, numbers)...)
+		}
+		if !hides {
+			d.numbers.forgetReplaced(c.Changes)
 		}
 		out := &effectv1.Actor{Kind: nameOf(a.kind), Key: a.key, IsDeleted: a.GetIsDeleted(), Publishes: a.GetPublishes(), Changes: c.Changes}
 		for i, task := range a.GetTasks() {
@@ -167,10 +210,10 @@ func (d *description) effect(hides bool, secrets secrets) *effectv1.Effect {
 			e.Refusal = "those of " + out.Kind + " have fields that this node does not know: try again when all nodes run one version"
 		}
 		if c.IsIncomplete || out.IsDeleted || out.Publishes || len(out.Changes)+len(out.Tasks) > 0 {
-			e.Actors = append(e.Actors, out)
+			e.Actors, ofStates = append(e.Actors, out), append(ofStates, ofState)
 		}
 	}
-	return e
+	return e, ofStates
 }
 
 func describeTask(w *difference.Writer, shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {

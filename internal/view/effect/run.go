@@ -1,8 +1,8 @@
 // Package effect shows what a call would change, and stores the call only with the changes that somebody has approved:
 //
 //  1. Runner.Try makes the call in a transaction that is shown (package actor). Its actors stay locked.
-//  2. describe compares their states, and lists their messages, timers and statements. A time that derives from the present
-//     is written relative to it (clock.go), so that equal changes have an equal text in each run.
+//  2. describe compares their states and rows, and lists their messages, timers and statements. A time that derives from the present
+//     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each run.
 //  3. The transaction is stored if the ID of an approval is a signature of this text (id.go). Otherwise it is undone.
 //  4. A second run tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
 package effect

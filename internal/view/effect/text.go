@@ -65,6 +65,9 @@ func actorLines(a *effectv1.Actor) (all []string) {
 			all = append(all, c.GetField()+": "+c.GetBefore()+" → "+c.GetAfter())
 		}
 	}
+	if n := a.GetOmittedChanges(); n > 0 {
+		all = append(all, fmt.Sprintf("and %d more changes of rows", n))
+	}
 	for _, t := range a.GetTasks() {
 		all = append(all, taskLine(t))
 	}

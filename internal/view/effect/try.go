@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -12,6 +13,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -57,7 +59,7 @@ type TryResult struct {
 	Reply proto.Message
 	// IsStored is true if this or an earlier run is stored. IsReplayed is true for an earlier one.
 	IsStored, IsReplayed bool
-	// Existed and Exists have the changed actors that have a state before and after the transaction.
+	// Existed and Exists have the changed actors that have a state or rows before and after the transaction.
 	Existed, Exists []state.Actor
 	// ForOperators is the ID of the effect that lasts for OperatorTime. Clients must not get it.
 	ForOperators string
@@ -188,10 +190,12 @@ func (t *trial) note() {
 		if p.Writes() { // at least the reply of a new call
 			t.result.IsReplayed = false
 		}
-		if len(p.Shown.GetBefore()) > 0 {
+		hadRows := len(p.Shown.GetUsedCollections()) > 0
+		if len(p.Shown.GetBefore()) > 0 || hadRows {
 			t.result.Existed = append(t.result.Existed, p.Commit.Actor)
 		}
-		if len(p.Shown.GetAfter()) > 0 {
+		if len(p.Shown.GetAfter()) > 0 || hadRows && !p.Shown.GetIsDeleted() ||
+			slices.ContainsFunc(p.Shown.GetRows(), func(r *linkv1.ShownRow) bool { return r.After != nil }) {
 			t.result.Exists = append(t.result.Exists, p.Commit.Actor)
 		}
 	}

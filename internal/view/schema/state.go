@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/index"
+	"github.com/cajun-go/cajun/internal/rowspec"
 )
 
 // State returns the type of the kind's state. It refuses a kind without one.
@@ -24,6 +25,19 @@ func (k *Kind) State() (protoreflect.MessageType, error) {
 		return nil, rpc.Unavailable("the type of the state of %s is unknown: %v", k.name, err).Err()
 	}
 	return t, nil
+}
+
+// Collections returns the collections that the kind declares.
+func (k *Kind) Collections() ([]*rowspec.Spec, error) {
+	name := rpc.OptionsOf(k.service).GetRows()
+	if name == "" {
+		return nil, nil
+	}
+	t, err := k.types.FindMessageByName(protoreflect.FullName(name))
+	if err != nil {
+		return nil, rpc.Unavailable("the types of the rows of %s are unknown: %v", k.name, err).Err()
+	}
+	return rowspec.All(t.Descriptor())
 }
 
 // Index returns the index over some fields of the state, such as "phase, ends", and the last element of each field's path.
