@@ -30,6 +30,7 @@ func TestPage(t *testing.T) {
 		"Calls":       testCalls,
 		"Table":       testTable,
 		"History":     testHistory,
+		"Rows":        testRows,
 		"Pause":       testPause,
 		"Overload":    testOverload,
 		"HostileKey":  testHostileKey,

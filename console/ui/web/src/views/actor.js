@@ -8,6 +8,7 @@ import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
 import { History } from "./history.js"
 import { isStuck } from "./busy.js"
+import { Collections } from "./rows.js"
 import { timerColumns } from "./timers.js"
 
 const Fact = ({ name, children }) => html`<div><dt>${name}</dt><dd>${children}</dd></div>`
@@ -219,6 +220,7 @@ function Details({ reply, kind, actorKey, ask }) {
       <//>
       <${Section} id="state" title="State"><${State} json=${reply.stateJson} /><//>
     </div>
+    <${Collections} kind=${kind} actorKey=${actorKey} all=${reply.collections} />
     ${
       messages.length > 0 &&
       html`<${Section} id="messages" title="Stored messages">
