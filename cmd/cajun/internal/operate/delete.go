@@ -15,8 +15,8 @@ func newDelete(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete KIND/KEY",
 		Short: "Delete the state of an actor",
-		Long: `Delete the state, the timers and the dead letters of an actor, after the call that runs. This
-cannot be undone. Messages that the actor has sent are still delivered. The next call finds
+		Long: `Delete the state, the rows, the timers and the dead letters of an actor, after the call that runs.
+This cannot be undone. Messages that the actor has sent are still delivered. The next call finds
 an actor with an empty state. The store keeps the key for about a day, because calls may be
 repeated. docs/data.md describes what else may contain the key.
 
@@ -51,7 +51,13 @@ func whatToDelete(s *session, kind, key string) (string, error) {
 	if a == nil {
 		return fmt.Sprintf("%s has never stored anything. Delete it anyway?", actorName(kind, key)), err
 	}
-	return fmt.Sprintf("Delete %s with %d bytes of state (JSON), %s and %s?", actorName(kind, key), len(a.GetStateJson()),
+	rows := ""
+	for _, c := range a.GetCollections() {
+		if c.GetIsUsed() {
+			rows += ", all rows of " + c.GetName()
+		}
+	}
+	return fmt.Sprintf("Delete %s with %d bytes of state (JSON)%s, %s and %s?", actorName(kind, key), len(a.GetStateJson()), rows,
 		plural(len(a.GetTimers()), "timer", "timers"), plural(deadCount(a), "dead letter", "dead letters")), nil
 }
 

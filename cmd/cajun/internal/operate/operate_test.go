@@ -58,7 +58,7 @@ func TestTables(t *testing.T) {
 		{"actors --where cents>100", 1, "", "needs a kind"},
 		{"actors Account --columns * --node shop-1", 1, "", "remove --node"},
 		{"actors Account --exact -o csv", 1, "", "too old for --exact"},
-		{"status -o csv", 1, "", "only cajun actors writes csv"},
+		{"status -o csv", 1, "", "only cajun actors and cajun show write csv"},
 		{"actors -L 0", 1, "", "--limit must be at least 1"},
 		{"actors Auction", 0, "", "No actor matches."},
 		{"actors Person", 1, "", "its kinds are bank.v1.Account, shop.v1.Auction"},

@@ -36,7 +36,7 @@ func (f *format) Type() string   { return "format" }
 
 func (f *format) Set(text string) error {
 	if format(text) != asTable && format(text) != asJSON && format(text) != asCSV {
-		return fmt.Errorf("use table or json, or csv with cajun actors")
+		return fmt.Errorf("use table or json, or csv with cajun actors and cajun show")
 	}
 	*f = format(text)
 	return nil
@@ -52,7 +52,7 @@ type globals struct {
 func (g *globals) add(cmd *cobra.Command) {
 	flags := cmd.PersistentFlags()
 	g.output = asTable
-	flags.VarP(&g.output, "output", "o", "the `format` of the output: table, json, or csv for actors")
+	flags.VarP(&g.output, "output", "o", "the `format` of the output: table, json, or csv for states and rows")
 	flags.StringVarP(&g.Address, "addr", "a", remote.DefaultAddress, "the `address` of a node's console (CAJUN_ADDR)")
 	flags.DurationVar(&g.Timeout, "timeout", 10*time.Second, "the time limit of each request")
 	flags.BoolVar(&g.TLS, "tls", false, "use TLS; the other flags for TLS imply it")
@@ -65,8 +65,8 @@ func (g *globals) add(cmd *cobra.Command) {
 
 // connect returns a client with the settings of the flags, and of the environment for flags that are not set.
 func (g *globals) connect(cmd *cobra.Command) (*remote.Client, error) {
-	if g.output == asCSV && cmd.Name() != "actors" {
-		return nil, errors.New("only cajun actors writes csv: use table or json")
+	if g.output == asCSV && cmd.Name() != "actors" && cmd.Name() != "show" {
+		return nil, errors.New("only cajun actors and cajun show write csv: use table or json")
 	}
 	config := g.Config
 	for _, setting := range []struct {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -15,16 +16,33 @@ import (
 )
 
 func newShow(g *globals) *cobra.Command {
-	return &cobra.Command{
-		Use:   "show KIND/KEY",
-		Short: "Show an actor: its state, calls, messages and timers",
+	var rows rowFlags
+	cmd := &cobra.Command{
+		Use:   "show KIND/KEY [COLLECTION]",
+		Short: "Show an actor: its state, rows, calls, messages and timers",
 		Long: `Show everything about one actor: its state, what it does now, its latest calls, its
-processes, and its stored messages and timers. The actor need not be in memory, and the command does not
-load it.`,
-		Example:           "  cajun show Account/acc-003\n  cajun show Account/acc-003 -o json | jq '.stateJson | fromjson'",
-		Args:              oneActor,
+processes, its stored messages and timers, and the first rows of its collections. The actor
+need not be in memory, and the command does not load it.
+
+With the name of a collection, the command shows only rows, in the order of their keys. They
+have no fields with debug_redact. CSV has all rows, unless you set --limit. It is read page by
+page, so it is not as of one moment.`,
+		Example: "  cajun show Account/acc-003\n  cajun show Account/acc-003 -o json | jq '.stateJson | fromjson'\n" +
+			"  cajun show Room/go messages --descending --from 5000\n  cajun show Room/go messages -o csv > messages.csv",
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 2 {
+				args = args[:1]
+			}
+			return oneActor(cmd, args)
+		},
 		ValidArgsFunction: g.complete(suggestActors),
-		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
+		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
+			if len(args) == 2 {
+				return rows.print(s, kind, key, args[1])
+			}
+			if rows.isWanted(s) {
+				return errors.New("these flags are for rows: name a collection, as in: cajun show Room/go messages")
+			}
 			actor, err := s.actor(kind, key)
 			if actor == nil {
 				return cmp.Or(err, fmt.Errorf("%s is not in memory, and has never stored anything", actorName(kind, key)))
@@ -32,9 +50,14 @@ load it.`,
 			if s.output == asJSON {
 				return printJSON(s.out, actor)
 			}
-			return printActor(s.out, actor, key)
+			if err := printActor(s.out, actor, key); err != nil {
+				return err
+			}
+			return printCollections(s, kind, key, actor.GetCollections())
 		}),
 	}
+	rows.add(cmd)
+	return cmd
 }
 
 func printActor(out io.Writer, r *adminv1.GetActorResponse, key string) error {

@@ -16,6 +16,8 @@ import (
 // allRows is the number of rows that a node returns at most.
 const allRows = 100_000
 
+const exactUsage = "write CSV for programs, with all texts as they are; do not open it in a spreadsheet"
+
 // tableFlags are the flags with which "cajun actors" shows states.
 type tableFlags struct {
 	where, sort string
@@ -27,7 +29,7 @@ func (f *tableFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.where, "where", "", "only actors whose states fit this `condition`")
 	cmd.Flags().StringSliceVar(&f.columns, "columns", nil, "show these `fields` of the states, or all for '*'")
 	cmd.Flags().StringVar(&f.sort, "sort", "", "sort by this `column`; with a minus before it, the greatest value is first")
-	cmd.Flags().BoolVar(&f.isExact, "exact", false, "write CSV for programs, with all texts as they are; do not open it in a spreadsheet")
+	cmd.Flags().BoolVar(&f.isExact, "exact", false, exactUsage)
 }
 
 func (f *tableFlags) isWanted(s *session) bool {
