@@ -123,16 +123,24 @@ var (
 		Help: "Smallest memory limit of the process, or 0."}
 	memoryUsed = telemetry.Metric{Name: "cajun.memory.used", Unit: "By", Type: telemetry.Gauge,
 		Help: "Memory of the process without its garbage."}
+	rowCache = telemetry.Metric{Name: "cajun.rows.cache", Unit: "By", Type: telemetry.Gauge,
+		Help: "Size of the cached rows of collections."}
+	rowReads = telemetry.Metric{Name: "cajun.rows.reads", Unit: "{read}", Type: telemetry.Counter,
+		Help: "Requests for rows that the actors have sent to the state store."}
 )
 
 // observeGauges registers the values that are read from the actors.
 func (n *node) observeGauges() {
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
-		&scheduled, &overdue, &streamsSent, &memoryLimit, &memoryUsed}, func(yield func(telemetry.Sample)) {
+		&scheduled, &overdue, &streamsSent, &memoryLimit, &memoryUsed, &rowCache, &rowReads}, func(yield func(telemetry.Sample)) {
 		for _, h := range n.Kinds {
 			h.count().collect(h.spec.Name, yield)
 		}
 		yield(telemetry.Sample{Metric: &streamsSent, Value: float64(n.Streams())})
+		if n.journal != nil {
+			yield(telemetry.Sample{Metric: &rowCache, Value: float64(n.journal.Cache.Bytes())})
+			yield(telemetry.Sample{Metric: &rowReads, Value: float64(n.journal.RowReads())})
+		}
 		if n.Gauge != nil {
 			usage := n.room.Usage()
 			yield(telemetry.Sample{Metric: &memoryLimit, Value: float64(usage.Limit)})

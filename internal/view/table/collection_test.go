@@ -37,6 +37,7 @@ type site struct {
 	*testing.T
 	club.Club
 	node  *cajun.Node
+	hosts []*cajun.Node
 	admin adminv1connect.AdminServiceHandler
 	store *memstate.Store
 }
@@ -45,7 +46,7 @@ func inClub(t *testing.T, test func(*site)) {
 	bubble.Test(t, func(t *testing.T) {
 		s, c := &site{T: t, store: memstate.New()}, cajuntest.Start(t, 0, cajun.WithState(nil))
 		for range 2 {
-			c.Add(s.Host(), cajun.WithState(s.store))
+			s.hosts = append(s.hosts, c.Node(c.Add(s.Host(), cajun.WithState(s.store))))
 		}
 		s.node, s.admin = c.Node(0), c.Node(c.Add()).Runtime().Admin()
 		test(s)
