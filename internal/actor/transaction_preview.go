@@ -109,12 +109,7 @@ func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	} else {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		w.shown = &linkv1.ShownPart{Before: d.journal.State(), BeganNanos: c.began.UnixNano()}
-		for _, h := range d.journal.Headers() {
-			if !h.IsDropped {
-				w.shown.UsedCollections = append(w.shown.UsedCollections, h.Number())
-			}
-		}
+		w.shown = &linkv1.ShownPart{Before: d.journal.State(), UsedCollections: d.journal.UsedCollections(), BeganNanos: c.began.UnixNano()}
 	}
 	p := w.shown
 	p.After, p.EndedNanos, p.Publishes = w.state, time.Now().UnixNano(), p.Publishes || publishes

@@ -100,6 +100,19 @@ func (a *Actor) Headers() collection.Headers {
 	return a.collections.headers
 }
 
+// UsedCollections returns the numbers of the collections that may have rows before the prepared turns.
+func (a *Actor) UsedCollections() (numbers []uint32) {
+	if a.collections == nil {
+		return nil
+	}
+	for _, h := range a.collections.headers {
+		if !h.IsDropped {
+			numbers = append(numbers, h.Number())
+		}
+	}
+	return numbers
+}
+
 func (a *Actor) preparedRows() []*collection.Changes {
 	if a.draft == nil {
 		return nil
