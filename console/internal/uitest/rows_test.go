@@ -65,7 +65,7 @@ func testRows(t *testing.T, b *browser) {
 	t.Cleanup(site.CloseClientConnections)
 	address := site.URL + "/#/actors/club.v1.Room/releases"
 
-	p := b.open(t, view{1280, 1060, "light", 1}, address)
+	p := b.open(t, view{1280, 1028, "light", 1}, address)
 	begins := func(number int) {
 		t.Helper()
 		p.until(fmt.Sprintf(`document.querySelector("table[aria-label=messages] td").innerText === "%d"`, number))

@@ -1,6 +1,6 @@
 // The collections of an actor.
 import { html } from "htm/preact"
-import { useState } from "preact/hooks"
+import { useRef, useState } from "preact/hooks"
 import { call } from "../api.js"
 import { useCall } from "../data.js"
 import { keyText } from "../format.js"
@@ -111,18 +111,21 @@ function Collection({ kind, actorKey, collection }) {
   const [place, setPlace] = useState({ descending: !!isLog, from: [] })
   const request = { kind, key: actorKey, collection: name }
   const got = useCall("ReadRows", { ...request, ...place, pageSize }, 5000)
-  const { rows, previousPageToken, nextPageToken } = got.data ?? {}
+  const latest = useRef() // stays while the next page is read, so that the buttons do not move
+  if (got.data || got.error) latest.current = got.data
+  const page = latest.current
+  const { rows, previousPageToken, nextPageToken } = page ?? {}
   const jump = from => setPlace({ descending: place.descending, from })
   const button = (text, pageToken) =>
     html`<button disabled=${!pageToken} onClick=${() => setPlace({ ...place, pageToken })}>${text}</button>`
   const actions = html`<${Jump} collection=${collection} from=${place.from} jump=${jump} /><${Download} request=${request} />`
   return html`<${Section} id=${`rows-${name}`} title=${name} note=${`rows by ${keyFields.join(", ")}`} actions=${actions}>
     ${got.error && html`<${Notice} tone="bad">${got.error.message}<//>`}
-    ${!got.data && !got.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
-    ${got.data && !rows && html`<p class="empty">${previousPageToken ? "No rows follow." : "No rows."}</p>`}
+    ${!page && !got.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
+    ${page && !rows && html`<p class="empty">${previousPageToken ? "No rows follow." : "No rows."}</p>`}
     ${
       rows &&
-      html`<${Rows} name=${name} page=${got.data} descending=${place.descending}
+      html`<${Rows} name=${name} page=${page} descending=${place.descending}
       turn=${() => setPlace({ descending: !place.descending, from: [] })} />`
     }
     ${
