@@ -25,7 +25,7 @@ type workload struct {
 	// plans has all calls by their IDs, and roots has the outermost ones. Neither changes during the load.
 	plans    map[int64]*step
 	roots    map[int64]bool
-	sabotage bool
+	settings settings
 	// returning gets the roots that are about to return, while a fault waits for one.
 	returning chan returning
 	// abandoned waits for the calls for which their handlers do not wait.
@@ -33,12 +33,16 @@ type workload struct {
 	// givenUp counts the inner calls that have ended with their own timeout or cancellation, in all runs.
 	givenUp  atomic.Int64
 	lastCall atomic.Int64
+	// compared counts the reads of rows that were compared with a map.
+	compared atomic.Int64
 
 	mu sync.Mutex
 	// runs has the view of each run that has reached its end. A reply or an error contains the position, counted from 1.
 	runs []view
 	// panics has the views of the runs that have panicked, by the number of their call. The error of a panic cannot name its run.
 	panics map[int64][]view
+	// mismatches describes reads of rows with wrong results.
+	mismatches []string
 }
 
 // returning is a root that has made its calls, and the number of its node.
@@ -47,8 +51,8 @@ type returning struct {
 	node int
 }
 
-func newWorkload(operations []operation, sabotage bool) *workload {
-	w := &workload{plans: map[int64]*step{}, roots: map[int64]bool{}, sabotage: sabotage, returning: make(chan returning),
+func newWorkload(operations []operation, s settings) *workload {
+	w := &workload{plans: map[int64]*step{}, roots: map[int64]bool{}, settings: s, returning: make(chan returning),
 		panics: map[int64][]view{}}
 	for _, op := range operations {
 		w.roots[op.Root.ID] = true
@@ -62,13 +66,21 @@ func newWorkload(operations []operation, sabotage bool) *workload {
 // hosts returns the options of the node with this number.
 func (w *workload) hosts(node int) []cajun.Option {
 	withState := func(self *cajun.Self, state *historiesv1.State) (*actor, error) {
-		return &actor{w, node, self, state}, nil
+		return &actor{w, node, self, state, historiesv1cajun.NewChainCollections(self)}, nil
 	}
 	return []cajun.Option{
 		historiesv1cajun.HostChain(withState),
 		historiesv1cajun.HostMirror(withState),
 		historiesv1cajun.HostBoss(func(self *cajun.Self) (*actor, error) { return withState(self, nil) }),
 	}
+}
+
+// hint returns the number that the handler of a call may look for in its log.
+func (w *workload) hint(call *step) int64 {
+	if w.settings.Rows == nil {
+		return 0
+	}
+	return call.ID % (2 * w.settings.Rows.Width)
 }
 
 // end records the view of a run, and ends the run as its plan says.
@@ -115,13 +127,17 @@ func (w *workload) viewsOf(r *historiesv1.Request, reply *historiesv1.Reply, err
 // An actor runs plans. It implements all three kinds, and the function of Atomically.
 type actor struct {
 	*workload
-	node  int
-	self  cajun.Caller
-	state *historiesv1.State
+	node        int
+	self        cajun.Caller
+	state       *historiesv1.State
+	collections historiesv1cajun.ChainCollections
 }
 
 func (a *actor) Run(ctx context.Context, r *historiesv1.Request) (*historiesv1.Reply, error) {
 	plan := a.plans[r.GetPlan()]
+	if a.state.GetIsCareless() {
+		a.mismatch("a turn of %s has counted although it had ignored a failed read", plan.Key)
+	}
 	v, err := a.runSteps(ctx, plan)
 	if err != nil {
 		return nil, err
@@ -168,7 +184,7 @@ func (a *actor) runSteps(handler context.Context, plan *step) (view, error) {
 		case plan.Parallel && s.isCall():
 			calls.Go(func() { views[i], errs[i] = a.runCall(ctx, s) })
 		default:
-			views[i], errs[i] = a.runStep(ctx, s)
+			views[i], errs[i] = a.runStep(ctx, s, plan)
 		}
 		if !plan.Parallel && errs[i] != nil {
 			break
@@ -182,12 +198,24 @@ func (a *actor) runSteps(handler context.Context, plan *step) (view, error) {
 	return all, cmp.Or(errs...)
 }
 
-func (a *actor) runStep(ctx context.Context, s *step) (view, error) {
+func (a *actor) runStep(ctx context.Context, s, plan *step) (view, error) {
 	switch s.Do {
 	case doRead:
+		if isInRows(s.Key) {
+			list, err := a.list(ctx, s)
+			return view{s.ID: {List: list}}, err
+		}
 		return view{s.ID: {List: slices.Clone(a.state.GetValues())}}, nil
+	case doCompare, doAudit, doChange, doFill:
+		return nil, a.useRows(ctx, s, a.hint(plan))
+	case doDelete:
+		return nil, a.self.(*cajun.Self).Delete(ctx)
 	case doAppend:
-		a.state.Values = append(a.state.Values, s.ID)
+		if !isInRows(s.Key) {
+			a.state.Values = append(a.state.Values, s.ID)
+		} else if err := a.collections.List.Append(ctx, numbered(0, s.ID)); err != nil {
+			return nil, err
+		}
 		if isMirrored(s.Key) {
 			return nil, historiesv1cajun.NewMirrorPid(a.self, s.Key).Note(ctx, &historiesv1.State{Values: []int64{s.ID}})
 		}
@@ -202,11 +230,11 @@ func (a *actor) runStep(ctx context.Context, s *step) (view, error) {
 func (a *actor) runCall(handler context.Context, s *step) (view, error) {
 	ctx, cancel := limit(handler, s)
 	defer cancel()
-	if a.sabotage && s.Do == doLook {
+	if a.settings.Sabotage && s.Do == doLook {
 		ctx, cancel = context.WithTimeout(context.Background(), 50*time.Millisecond)
 		defer cancel()
 	}
-	r := &historiesv1.Request{Plan: s.ID, Call: a.lastCall.Add(1)}
+	r := &historiesv1.Request{Plan: s.ID, Call: a.lastCall.Add(1), Hint: a.hint(s)}
 	reply, err := send(ctx, a.self, s, r)
 	if err != nil && !s.Swallow {
 		return nil, err

@@ -23,6 +23,8 @@ const (
 	flawAnswers   flaw = "wrong answer"
 	flawError     flaw = "error without a fault"
 	flawLocked    flaw = "locked after the load"
+	flawRows      flaw = "wrong rows"
+	flawStored    flaw = "wrong stored rows"
 	flawHang      flaw = "hang"
 	flawLivelock  flaw = "livelock"
 )
@@ -45,6 +47,12 @@ type checker struct {
 // check returns everything that is wrong with a history.
 func check(h *history) []finding {
 	c := &checker{history: h, stored: map[int64]bool{}}
+	for _, text := range h.Mismatches {
+		c.report(flawRows, "%s", text)
+	}
+	for _, text := range h.WronglyStored {
+		c.report(flawStored, "%s", text)
+	}
 	c.checkLists()
 	var transactions []*transaction
 	for _, e := range h.Entries {
@@ -85,6 +93,7 @@ func (c *checker) checkAttempts(e *entry) {
 	decisive := e.decisive()
 	for i, a := range e.Attempts {
 		isPlanned := a.Status == statusOK || len(a.Views) > 0 || e.Root.Time > 0 && (i == 0 || a.Status == statusAnswered)
+		isPlanned = isPlanned || c.Settings.Rows != nil && a.IsAboveLimit
 		switch calm := longestCalm(c.Faults, a.Began, a.Ended); {
 		case e.Way == wayProbe && (a.Status != statusOK || calm > hangBound):
 			c.report(flawLocked, "%v", e)

@@ -50,7 +50,7 @@ func (w *world) attempt(e *entry, node int, first bool) *attempt {
 
 func (w *world) execute(ctx context.Context, node int, op operation) result {
 	// All attempts with one idempotency key must have the same request. Inner calls have positive numbers.
-	from, r := w.cluster.Node(node), &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID}
+	from, r := w.cluster.Node(node), &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID, Hint: w.workload.hint(op.Root)}
 	var reply *historiesv1.Reply
 	var err error
 	switch {
@@ -61,7 +61,7 @@ func (w *world) execute(ctx context.Context, node int, op operation) result {
 		}
 		return resultOf([]view{v}, nil, false)
 	case op.Root.Key == "":
-		return w.atomically(ctx, &actor{workload: w.workload, node: node, self: from}, r)
+		return w.atomically(ctx, &actor{workload: w.workload, node: node, self: from}, r, op.Way == wayPreview)
 	case op.Way == wayLoose:
 		reply, err = historiesv1cajun.NewChainPid(from, op.Root.Key).RunLoose(ctx, r)
 	case op.Way == wayMessage:
@@ -75,8 +75,8 @@ func (w *world) execute(ctx context.Context, node int, op operation) result {
 	return resultOf(w.workload.viewsOf(r, reply, err), err, false)
 }
 
-// atomically runs a plan as the function of Atomically. A panic of the function counts like its error.
-func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request) (res result) {
+// atomically runs a plan as the function of Atomically, or of Preview. A panic of the function counts like its error.
+func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request, isPreview bool) (res result) {
 	defer func() {
 		if p := recover(); p != nil {
 			planned, ok := p.(plannedPanic)
@@ -89,14 +89,25 @@ func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request
 	}()
 	var reply *historiesv1.Reply
 	var own error
-	err := cajun.Atomically(ctx, a.self, func(ctx context.Context) error {
+	run := func(ctx context.Context) error {
 		reply, own = a.Run(ctx, r)
 		return own
-	})
+	}
+	var err error
+	if isPreview {
+		_, err = cajun.Preview(ctx, a.self.(*cajun.Node), fmt.Sprint(r.GetPlan()), run)
+	} else {
+		err = cajun.Atomically(ctx, a.self, run)
+	}
 	if err != nil {
 		reply = nil
 	}
-	return resultOf(a.viewsOf(r, reply, err), err, err == own)
+	if res = resultOf(a.viewsOf(r, reply, err), err, err == own); isPreview && res.Status == statusOK {
+		res.Status = statusAnswered
+	} else if isPreview && res.Status == statusUnknown {
+		res.Status = statusFailed
+	}
+	return res
 }
 
 // resultOf classifies the end of a call. isOwn says that the error comes from the function of Atomically.
@@ -106,6 +117,7 @@ func resultOf(views []view, err error, isOwn bool) result {
 	}
 	outcome := cajun.OutcomeOf(err)
 	r := result{Status: statusFailed, Error: fmt.Sprint(outcome, ": ", err), Views: views}
+	r.IsAboveLimit = connect.CodeOf(err) == connect.CodeResourceExhausted
 	switch {
 	case isOwn || outcome == guarantee.Answered:
 		r.Status = statusAnswered
@@ -121,24 +133,37 @@ func snapshot(ctx context.Context, from *cajun.Node, root *step) (view, error) {
 	for _, s := range root.Steps {
 		keys = append(keys, s.Key)
 	}
-	lists, err := collect(historiesv1cajun.ChainsByKey(from).From(slices.Min(keys)).UpTo(slices.Max(keys)).States(ctx))
+	states, err := collect(historiesv1cajun.ChainsByKey(from).From(slices.Min(keys)).UpTo(slices.Max(keys)).States(ctx))
 	v := view{}
 	for s := range root.all() {
-		if v[s.ID] = (sight{}); s.Do == doRead {
-			v[s.ID] = sight{List: lists[s.Key]}
+		if s.Do != doRead {
+			v[s.ID] = sight{}
+		} else if !isInRows(s.Key) { // A query returns no rows.
+			v[s.ID] = sight{List: states[s.Key].GetValues()}
 		}
 	}
 	return v, err
 }
 
-// collect returns the lists that a query finds, by their keys.
-func collect[P interface{ Key() string }](states iter.Seq2[cajun.Stored[P, *historiesv1.State], error]) (map[string][]int64, error) {
+// states has the states of actors by their keys.
+type states map[string]*historiesv1.State
+
+func (all states) lists() map[string][]int64 {
 	lists := map[string][]int64{}
-	for a, err := range states {
+	for key, s := range all {
+		lists[key] = s.GetValues()
+	}
+	return lists
+}
+
+// collect returns the states that a query finds.
+func collect[P interface{ Key() string }](query iter.Seq2[cajun.Stored[P, *historiesv1.State], error]) (states, error) {
+	all := states{}
+	for a, err := range query {
 		if err != nil {
 			return nil, err
 		}
-		lists[a.Pid.Key()] = a.State.GetValues()
+		all[a.Pid.Key()] = a.State
 	}
-	return lists, nil
+	return all, nil
 }

@@ -19,7 +19,7 @@ func saveText(folder string, s settings, text string) (path string, err error) {
 	if err != nil {
 		return "", err
 	}
-	_, err = fmt.Fprintf(f, "Settings: %+v\n\n%s", s, text)
+	_, err = fmt.Fprintf(f, "Settings: %+v\nRows: %+v\n\n%s", s, s.Rows, text)
 	return f.Name(), errors.Join(err, f.Close())
 }
 

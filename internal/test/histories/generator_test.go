@@ -44,8 +44,14 @@ func generate(s settings) (load, probes []operation) {
 	for range s.Hot + s.Cold {
 		g.lists = append(g.lists, g.newList())
 	}
+	if s.Rows != nil {
+		load = g.fillBoxes()
+	}
 	for len(load) < s.Operations {
-		load = append(load, g.operation())
+		op := g.operation()
+		if load = append(load, op); s.Rows != nil {
+			g.addRows(op)
+		}
 	}
 	probed := map[string]bool{"": true}
 	for _, op := range load {
@@ -64,15 +70,23 @@ func (g *generator) probe(key string) operation {
 	root := g.step(doRun, key)
 	if !isBoss(key) {
 		root.Steps = []*step{g.step(doRead, key), g.step(doAppend, key)}
+		if g.Rows != nil {
+			root.Steps = append(root.Steps, g.step(doAudit, key))
+		}
 	}
 	return operation{Way: wayProbe, Root: root}
 }
 
 func (g *generator) newList() string {
-	if g.created++; g.created%3 == 0 {
-		return fmt.Sprintf("k%03dm", g.created)
+	g.created++
+	key := fmt.Sprintf("k%03d", g.created)
+	if g.Rows != nil && g.created%4 != 0 {
+		key = "r" + key[1:]
 	}
-	return fmt.Sprintf("k%03d", g.created)
+	if g.created%3 == 0 {
+		key += "m"
+	}
+	return key
 }
 
 func (g *generator) oneIn(n int) bool { return g.r.IntN(n) == 0 }
@@ -131,6 +145,9 @@ func (g *generator) operation() operation {
 	if w == wayOld {
 		return g.old()
 	}
+	if w == wayBox {
+		return g.withTrouble(operation{Way: w, Root: g.boxCall(doRun, g.anyBox())})
+	}
 	accesses := g.accesses(w)
 	root := g.step(doRun, g.rootKey(w, accesses))
 	if w == wayLook || w == waySingle && onlyReads(accesses) {
@@ -155,10 +172,16 @@ func (g *generator) operation() operation {
 	} else {
 		root.End = g.ending()
 	}
+	return g.withTrouble(op)
+}
+
+// withTrouble sometimes gives an operation a short deadline or an idempotency key.
+func (g *generator) withTrouble(op operation) operation {
+	root := op.Root
 	if g.Errors && g.oneIn(8) {
 		root.Time, root.Cancel = g.upTo(8), g.oneIn(2)
 	}
-	takesKey := root.Key != "" && root.Do == doRun && root.End != endPanic && w != wayTimer
+	takesKey := root.Key != "" && root.Do == doRun && root.End != endPanic && op.Way != wayTimer
 	if g.Errors && takesKey && (g.oneIn(10) || root.Time > 0 && g.oneIn(2)) {
 		op.IdempotencyKey, op.Repeat = fmt.Sprint("key", root.ID), g.oneIn(2)
 	}
@@ -209,7 +232,7 @@ func (g *generator) old() operation {
 
 func (g *generator) rootKey(w way, accesses []access) string {
 	switch {
-	case w == wayAtomically || w == wayView || w == wayStates || w == wayParallel && g.oneIn(3):
+	case w == wayAtomically || w == wayPreview || w == wayView || w == wayStates || w == wayParallel && g.oneIn(3):
 		return ""
 	case w == wayBoss || (w == wayLook || w == wayParallel) && g.oneIn(2):
 		return fmt.Sprint("boss", g.r.IntN(4))

@@ -19,6 +19,13 @@ type history struct {
 	GivenUp int
 	// FailedCommits counts the commits that a fault of the store has hit.
 	FailedCommits int
+	// Compared counts the reads of rows that were compared with a map, and Mismatches describes the first wrong ones.
+	Compared   int
+	Mismatches []string `json:",omitempty"`
+	// WronglyStored describes the collections whose stored rows differ from their maps at the end.
+	WronglyStored []string `json:",omitempty"`
+	// RowReads counts the reads of rows that have reached the store, and Gaps the commits that have left a gap.
+	RowReads, Gaps int
 }
 
 // An entry is an operation with its results.
@@ -50,6 +57,8 @@ const (
 type result struct {
 	Status status
 	Error  string `json:",omitempty"`
+	// IsAboveLimit says that the transaction was too large.
+	IsAboveLimit bool `json:",omitempty"`
 	// Views has the view of the run that has produced the result. After a panic, it has one view for each run that has panicked.
 	Views []view `json:",omitempty"`
 }

@@ -16,6 +16,12 @@ const (
 	doSleep  action = "sleep"  // The handler sleeps, and ignores its context.
 	doRun    action = "run"    // The handler calls a method at EXACTLY_ONCE.
 	doLook   action = "look"   // The handler calls a method with NO_SIDE_EFFECTS.
+
+	doCompare action = "compare" // The handler reads some of its rows, and compares them with its maps.
+	doAudit   action = "audit"   // The handler compares all its rows.
+	doChange  action = "change"  // The handler changes a few rows or a range, and its maps.
+	doFill    action = "fill"    // The handler adds many rows.
+	doDelete  action = "delete"  // The handler deletes its actor.
 )
 
 // An ending is what a handler does after its last step. Without an ending, it succeeds.
@@ -42,6 +48,8 @@ type step struct {
 	Abandon bool `json:",omitempty"`
 	// Detach makes the handler use context.WithoutCancel.
 	Detach bool `json:",omitempty"`
+	// Careless makes the handler ignore the error of a read of rows.
+	Careless bool `json:",omitempty"`
 	// Parallel makes the handler run each call in a goroutine. These calls have no actor in common.
 	Parallel bool    `json:",omitempty"`
 	End      ending  `json:",omitempty"`
@@ -86,8 +94,8 @@ func (s *step) text(v view) string {
 			return fmt.Sprint("read=", seen.List)
 		}
 		return "read"
-	case doAppend:
-		return fmt.Sprint("append ", s.ID)
+	case doAppend, doCompare, doAudit, doChange, doFill, doDelete:
+		return fmt.Sprint(s.Do, " ", s.ID)
 	case doSleep:
 		return fmt.Sprint("sleep ", s.Time)
 	}
@@ -132,8 +140,10 @@ const (
 	wayOld        way = "old"    // Atomically sleeps first, so it is older than the transactions that it meets.
 	wayMessage    way = "message"
 	wayTimer      way = "timer"
-	wayStates     way = "states" // A query reads the store.
-	wayProbe      way = "probe"  // A single call after the load shows that its actor is not locked.
+	wayStates     way = "states"  // A query reads the store.
+	wayPreview    way = "preview" // Preview takes the place of Atomically.
+	wayBox        way = "box"     // The root only uses its collections.
+	wayProbe      way = "probe"   // A single call after the load shows that its actor is not locked.
 )
 
 // allWays returns the ways of the load. The more important ones occur twice.
@@ -168,6 +178,12 @@ type sight struct {
 
 // isBoss reports whether the actor with this key has no state.
 func isBoss(key string) bool { return strings.HasPrefix(key, "boss") }
+
+// isBox reports whether the actor with this key has no list during the load.
+func isBox(key string) bool { return strings.HasPrefix(key, "bystander") }
+
+// isInRows reports whether the list with this key is a collection.
+func isInRows(key string) bool { return strings.HasPrefix(key, "r") }
 
 // isMirrored reports whether the list with this key sends a message for each append.
 func isMirrored(key string) bool { return strings.HasSuffix(key, "m") }

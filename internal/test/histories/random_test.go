@@ -26,17 +26,27 @@ func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
 // TestRandomHistories records and checks one history for each seed. A seed fixes the settings and the operations, but not the order
 // of goroutines. To repeat a failure, use -seed, -seeds 1 and -count.
 func TestRandomHistories(t *testing.T) {
-	count, began := cmp.Or(*seeds, thorough.Rounds(24, 160)), time.Now()
+	runSeeds(t, thorough.Rounds(24, 160), func(seed uint64, sum *summary) { runSeed(t, drawSettings(seed), nil, sum) })
+}
+
+// TestRandomRows is TestRandomHistories with collections.
+func TestRandomRows(t *testing.T) {
+	runSeeds(t, thorough.Rounds(8, 48), func(seed uint64, sum *summary) { runSeed(t, drawRowSettings(seed), nil, sum) })
+}
+
+// runSeeds calls run for count seeds, or for those of the flags.
+func runSeeds(t *testing.T, count int, run func(seed uint64, sum *summary)) {
+	count, began := cmp.Or(*seeds, count), time.Now()
 	sum := &summary{first: *firstSeed, flaws: map[flaw]int{}}
 	defer func() { t.Log(sum) }()
 	for seed := *firstSeed; *duration == 0 && sum.seeds < count || time.Since(began) < *duration; seed++ {
 		sum.seeds++
-		runSeed(t, drawSettings(seed), sum) // The lines of subtests would follow the summary.
+		run(seed, sum) // The lines of subtests would follow the summary.
 	}
 }
 
-func runSeed(t *testing.T, s settings, sum *summary) {
-	h, hang, findings := recordWatched(t, s, sum)
+func runSeed(t *testing.T, s settings, on *server, sum *summary) {
+	h, hang, findings := recordWatched(t, s, on, sum)
 	findings = append(findings, check(h)...)
 	if sum.add(h, findings); len(findings) == 0 {
 		return
@@ -57,7 +67,7 @@ func runSeed(t *testing.T, s settings, sum *summary) {
 
 // recordWatched records a history, and reports if the fake time stands still. If it stays so, the process ends with a panic, because
 // nothing can stop the goroutines of a bubble.
-func recordWatched(t *testing.T, s settings, sum *summary) (h *history, hang string, findings []finding) {
+func recordWatched(t *testing.T, s settings, on *server, sum *summary) (h *history, hang string, findings []finding) {
 	ticker, dog := time.NewTicker(time.Second), new(watchdog)
 	defer ticker.Stop()
 	stop := dog.start(ticker.C, func(stacks string, isStuck bool) {
@@ -73,7 +83,7 @@ func recordWatched(t *testing.T, s settings, sum *summary) (h *history, hang str
 	})
 	defer stop()
 	load, probes := generate(s)
-	h, hang = record(t, s, load, probes, dog)
+	h, hang = record(t, s, on, load, probes, dog)
 	stop()
 	return h, hang, findings
 }
@@ -97,6 +107,7 @@ type summary struct {
 	first                                 uint64
 	seeds, operations, succeeded, unknown int
 	faults, failedCommits, givenUp        int
+	kills, compared, rowReads, gaps       int
 	// slowest is the longest time for which a call was open without a fault.
 	slowest time.Duration
 	// refused counts the histories with findings, and flaws counts those with each flaw.
@@ -109,6 +120,12 @@ func (s *summary) add(h *history, findings []finding) {
 	s.faults += len(h.Faults)
 	s.failedCommits += h.FailedCommits
 	s.givenUp += h.GivenUp
+	s.compared, s.rowReads, s.gaps = s.compared+h.Compared, s.rowReads+h.RowReads, s.gaps+h.Gaps
+	for _, f := range h.Faults {
+		if f.Kind == faultKill || f.Kind == faultKillAtReturn {
+			s.kills++
+		}
+	}
 	for _, e := range h.Entries {
 		switch e.decisive().Status {
 		case statusOK:
@@ -139,6 +156,10 @@ func (s *summary) String() string {
 		s.flaws[flawUndecided], s.refused)
 	if s.refused > 0 {
 		text += fmt.Sprint(": ", s.flaws)
+	}
+	if s.compared > 0 {
+		text += fmt.Sprintf("; %d compared reads of rows, %d reads of the store, %d commits with gaps, %d kills", s.compared, s.rowReads,
+			s.gaps, s.kills)
 	}
 	return text
 }

@@ -237,7 +237,7 @@ func TestCheckerRefusesSabotage(t *testing.T) {
 	s := settings{Seed: 1, Nodes: 2, Clients: 8, Operations: 150, Hot: 3, Cold: 3, Ways: []way{wayAtomically, wayView, waySingle},
 		Commit: time.Millisecond, Load: time.Millisecond, Delay: time.Millisecond}
 	for _, s.Sabotage = range []bool{false, true} {
-		h, _, findings := recordWatched(t, s, new(summary))
+		h, _, findings := recordWatched(t, s, nil, new(summary))
 		if findings = append(findings, check(h)...); s.Sabotage && !has(findings, flawOrder) || !s.Sabotage && len(findings) > 0 {
 			t.Errorf("with sabotage %v, the findings are %v", s.Sabotage, findings)
 		}
@@ -248,7 +248,7 @@ func TestCheckerRefusesSabotage(t *testing.T) {
 func TestHangIsReportedWithStacks(t *testing.T) {
 	s := settings{Nodes: 1, Clients: 1, Commit: time.Millisecond}
 	root := &step{ID: 1, Do: doRun, Key: "x", Steps: []*step{{ID: 2, Do: doSleep, Time: hangBound + time.Second}}}
-	h, hang := record(t, s, []operation{{Way: waySingle, Root: root}}, nil, new(watchdog))
+	h, hang := record(t, s, nil, []operation{{Way: waySingle, Root: root}}, nil, new(watchdog))
 	if findings := check(h); !has(findings, flawHang) {
 		t.Errorf("the findings are %v, want a hang", findings)
 	}

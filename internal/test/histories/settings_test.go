@@ -31,11 +31,25 @@ type settings struct {
 	// Errors turns on handlers that fail or abandon a call, short deadlines of clients, and idempotency keys.
 	Errors, Panics bool
 	Faults         []faultKind
+	// Rows is nil if the handlers use no collections.
+	Rows *rowSettings `json:",omitempty"`
 	// Sabotage makes reads leave their transaction.
 	Sabotage bool `json:",omitempty"`
 }
 
 func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+func networkFaults() []faultKind {
+	return []faultKind{faultPartition, faultLose, faultPause, faultCutAtReturn}
+}
+
+func nodeFaults() []faultKind {
+	return []faultKind{faultKill, faultDrain, faultClock, faultKillAtReturn}
+}
+
+func allFaults() []faultKind {
+	return append(append(networkFaults(), nodeFaults()...), faultLink, faultStore)
+}
 
 // drawSettings returns the settings of a seed. Consecutive seeds have different sorts of faults.
 func drawSettings(seed uint64) settings {
@@ -57,8 +71,6 @@ func drawSettings(seed uint64) settings {
 			s.Ways = append(s.Ways, pick(r, allWays()...))
 		}
 	}
-	network := []faultKind{faultPartition, faultLose, faultPause, faultCutAtReturn}
-	nodes := []faultKind{faultKill, faultDrain, faultClock, faultKillAtReturn}
 	switch seed % 8 {
 	case 0, 4:
 		s.Nodes = pick(r, 1, 2, 2, 3, 3)
@@ -72,11 +84,11 @@ func drawSettings(seed uint64) settings {
 	case 3:
 		s.Nodes, s.Faults = pick(r, 1, 2, 3, 3), []faultKind{faultStore}
 	case 5:
-		s.Faults = network
+		s.Faults = networkFaults()
 	case 6:
-		s.Faults = nodes
+		s.Faults = nodeFaults()
 	case 7:
-		s.Faults = append(append(network, nodes...), faultLink, faultStore)
+		s.Faults = allFaults()
 	}
 	return s
 }

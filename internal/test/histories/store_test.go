@@ -11,12 +11,21 @@ import (
 
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// A database is a store in memory whose commits take time, so that actors are busy.
+var errLost = errors.New("the connection to the store is lost")
+
+// A backend is a store with collections and queries.
+type backend interface {
+	state.Store
+	state.RowStore
+	state.Reader
+}
+
+// A database is a store whose commits take time, so that actors are busy.
 type database struct {
-	*memstate.Store
+	backend
+	rows         *rowSettings
 	commit, load time.Duration
 	// stalled is set by the watchdog. Loads then take time, which ends most loops that have stopped the fake time.
 	stalled *atomic.Bool
@@ -25,6 +34,33 @@ type database struct {
 	failed atomic.Int64
 	// late waits for the commits that are stored after their error.
 	late sync.WaitGroup
+	// rowReads counts the reads of rows, and gaps the commits that leave a gap.
+	rowReads, gaps atomic.Int64
+
+	mu sync.Mutex
+	// written has the collections that any commit has named.
+	written map[collection]bool
+}
+
+// Limits allows few rows, so that small ranges become gaps.
+func (d *database) Limits() state.Limits {
+	limits := d.backend.Limits()
+	if d.rows != nil {
+		limits.CollectionRows = d.rows.Limit
+	}
+	return limits
+}
+
+// note records the collections of commits.
+func (d *database) note(commits []state.Commit) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, c := range commits {
+		for _, change := range c.Collections {
+			d.written[collection{c.Actor, change.Collection}] = true
+			d.gaps.Add(int64(min(1, len(change.Gaps))))
+		}
+	}
 }
 
 // A connection leads from one machine to the database. It replaces the store of cajuntest, so it must obey kills and pauses itself.
@@ -57,7 +93,25 @@ func (c *connection) Load(ctx context.Context, a state.Actor, fence state.Fence)
 	if err := c.pass(ctx); err != nil {
 		return state.Snapshot{}, err
 	}
-	return c.Store.Load(ctx, a, fence)
+	return c.backend.Load(ctx, a, fence)
+}
+
+// Rows takes time before and after the read, so that commits end meanwhile. Some pages end early, as those of large rows do.
+func (c *connection) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	c.rowReads.Add(1)
+	time.Sleep(rand.N(c.commit / 2))
+	if err := c.pass(ctx); err != nil {
+		return state.RowPage{}, err
+	}
+	defer time.Sleep(rand.N(c.commit / 2))
+	if c.faulty.Load() && rand.IntN(15) == 0 {
+		return state.RowPage{}, errLost
+	}
+	page, err := c.backend.Rows(ctx, q)
+	if n := len(page.Rows); n > 0 && rand.IntN(4) == 0 {
+		page.Rows, page.More = page.Rows[:1+rand.IntN(n)], true
+	}
+	return page, err
 }
 
 // Commit takes time before and after the change. A few commits take much longer than the others.
@@ -69,19 +123,20 @@ func (c *connection) Commit(ctx context.Context, commits []state.Commit) error {
 		return err
 	}
 	defer time.Sleep(rand.N(c.commit))
+	c.note(commits)
 	if !c.faulty.Load() || rand.IntN(15) > 0 {
-		return c.Store.Commit(ctx, commits)
+		return c.backend.Commit(ctx, commits)
 	}
 	c.failed.Add(1)
 	switch rand.IntN(3) {
 	case 0: // The answer is lost.
-		_ = c.Store.Commit(ctx, commits)
+		_ = c.backend.Commit(ctx, commits)
 	case 1: // The commit arrives after the error.
 		commits = slices.Clone(commits)
 		c.late.Go(func() {
 			time.Sleep(rand.N(10 * c.commit))
-			_ = c.Store.Commit(context.Background(), commits)
+			_ = c.backend.Commit(context.Background(), commits)
 		})
 	}
-	return errors.New("the connection to the store is lost")
+	return errLost
 }

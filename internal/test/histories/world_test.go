@@ -34,12 +34,12 @@ type world struct {
 	recorder    *recorder
 }
 
-// record runs the load and then the probes in fake time. It returns the history. If a call hangs, it also returns the open operations and
-// the stacks of that moment.
-func record(t *testing.T, s settings, load, probes []operation, dog *watchdog) (h *history, hang string) {
+// record runs the load and then the probes in fake time, on a server or in memory if that is nil. It returns the history. If a call
+// hangs, it also returns the open operations and the stacks of that moment.
+func record(t *testing.T, s settings, on *server, load, probes []operation, dog *watchdog) (h *history, hang string) {
 	h = &history{Settings: s}
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, h, newWorkload(slices.Concat(load, probes), s.Sabotage), &dog.stalled)
+		w := newWorld(t, h, on, newWorkload(slices.Concat(load, probes), s), &dog.stalled)
 		ctx, stop := context.WithCancel(t.Context())
 		var observer sync.WaitGroup
 		defer observer.Wait()
@@ -48,6 +48,7 @@ func record(t *testing.T, s settings, load, probes []operation, dog *watchdog) (
 
 		w.runLoad(ctx, load)
 		w.settle(t, h)
+		unswept := h.WronglyStored // The probes would wake the actors that have forgotten their deleted rows.
 		var probing sync.WaitGroup
 		for i, op := range probes {
 			probing.Go(func() { w.perform(op, rand.New(rand.NewPCG(s.Seed, uint64(i)))) })
@@ -55,23 +56,33 @@ func record(t *testing.T, s settings, load, probes []operation, dog *watchdog) (
 		probing.Wait()
 		w.settle(t, h)
 		h.GivenUp, h.FailedCommits = int(w.workload.givenUp.Load()), int(w.database.failed.Load())
+		h.Compared, h.RowReads, h.Gaps = int(w.workload.compared.Load()), int(w.database.rowReads.Load()), int(w.database.gaps.Load())
+		h.Mismatches, h.WronglyStored = w.workload.mismatches, append(unswept, h.WronglyStored...)
 	})
 	return h, hang
 }
 
-func newWorld(t *testing.T, h *history, load *workload, stalled *atomic.Bool) *world {
+func newWorld(t *testing.T, h *history, on *server, load *workload, stalled *atomic.Bool) *world {
 	s := h.Settings
-	w := &world{settings: s, workload: load, database: &database{Store: memstate.New(), commit: s.Commit, load: s.Load, stalled: stalled}}
+	w := &world{settings: s, workload: load, database: &database{backend: on, rows: s.Rows, commit: s.Commit, load: s.Load, stalled: stalled,
+		written: map[collection]bool{}}}
+	if on == nil {
+		w.database.backend = memstate.New()
+	}
 	t.Cleanup(func() { // This runs after the nodes have stopped.
 		time.Sleep(time.Second) // A closed node does not wait for handlers that ignore their context.
 		load.abandoned.Wait()
 		w.database.late.Wait()
-		w.database.Store.Close()
+		w.database.Close()
 	})
 	w.cluster = cajuntest.Start(t, 0, cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	for i := range s.Nodes {
 		w.connections = append(w.connections, &connection{database: w.database})
-		w.cluster.Add(append(load.hosts(i), cajun.WithState(w.connections[i]))...)
+		options := append(load.hosts(i), cajun.WithState(w.connections[i]))
+		if s.Rows != nil {
+			options = append(options, cajun.WithRowCache(s.Rows.Cache))
+		}
+		w.cluster.Add(options...)
 	}
 	w.cluster.Faults(link.Faults{Seed: s.Seed, Delay: s.Delay})
 	w.recorder = &recorder{start: time.Now(), history: h, open: map[*attempt]*entry{}}
@@ -128,9 +139,11 @@ func (w *world) settle(t *testing.T, h *history) {
 	for began := time.Now(); ; {
 		time.Sleep(100*time.Millisecond + time.Since(began)/2)
 		w.revive()
-		var mirrorsErr, listsErr error
-		h.Mirrors, mirrorsErr = collect(historiesv1cajun.MirrorsByKey(w.cluster.Node(0)).States(t.Context()))
-		h.Lists, listsErr = collect(historiesv1cajun.ChainsByKey(w.cluster.Node(0)).States(t.Context()))
+		mirrors, mirrorsErr := collect(historiesv1cajun.MirrorsByKey(w.cluster.Node(0)).States(t.Context()))
+		chains, listsErr := collect(historiesv1cajun.ChainsByKey(w.cluster.Node(0)).States(t.Context()))
+		if h.Mirrors, h.Lists = mirrors.lists(), chains.lists(); listsErr == nil && w.Rows != nil {
+			listsErr = w.compareStored(t.Context(), h, chains)
+		}
 		isRead, isLate := mirrorsErr == nil && listsErr == nil, time.Since(began) > settleTime
 		if isRead && (isLate || isSettled(h)) {
 			return
@@ -141,14 +154,14 @@ func (w *world) settle(t *testing.T, h *history) {
 	}
 }
 
-// isSettled reports whether the mirrors have caught up, and all messages and timers of clients are handled.
+// isSettled reports whether the mirrors have caught up, all messages and timers of clients are handled, and deleted rows are gone.
 func isSettled(h *history) bool {
 	for key, list := range h.Lists {
 		if isMirrored(key) && len(h.Mirrors[key]) < len(list) {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(h.Entries, func(e *entry) bool {
+	return len(h.WronglyStored) == 0 && !slices.ContainsFunc(h.Entries, func(e *entry) bool {
 		return e.Way.isOneWay() && e.decisive().Status == statusOK && !slices.Contains(h.Lists[e.Root.Key], e.Root.Steps[0].ID)
 	})
 }

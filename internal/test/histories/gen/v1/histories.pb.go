@@ -13,6 +13,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -27,8 +28,17 @@ const (
 
 // State is a list.
 type State struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Values        []int64                `protobuf:"varint,1,rep,packed,name=values,proto3" json:"values,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Values []int64                `protobuf:"varint,1,rep,packed,name=values,proto3" json:"values,omitempty"`
+	// The maps have what the collections with the same names must have. Each key stands for the key of a row.
+	Log   map[int64]int64 `protobuf:"bytes,2,rep,name=log,proto3" json:"log,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	Names map[int64]int64 `protobuf:"bytes,3,rep,name=names,proto3" json:"names,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	Pairs map[int64]int64 `protobuf:"bytes,4,rep,name=pairs,proto3" json:"pairs,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	Notes map[int64]int64 `protobuf:"bytes,5,rep,name=notes,proto3" json:"notes,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	// last is the highest number that log has had.
+	Last int64 `protobuf:"varint,6,opt,name=last,proto3" json:"last,omitempty"`
+	// is_careless says that a handler has ignored a failed read. Its turn must not count.
+	IsCareless    bool `protobuf:"varint,7,opt,name=is_careless,json=isCareless,proto3" json:"is_careless,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -70,19 +80,365 @@ func (x *State) GetValues() []int64 {
 	return nil
 }
 
+func (x *State) GetLog() map[int64]int64 {
+	if x != nil {
+		return x.Log
+	}
+	return nil
+}
+
+func (x *State) GetNames() map[int64]int64 {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
+func (x *State) GetPairs() map[int64]int64 {
+	if x != nil {
+		return x.Pairs
+	}
+	return nil
+}
+
+func (x *State) GetNotes() map[int64]int64 {
+	if x != nil {
+		return x.Notes
+	}
+	return nil
+}
+
+func (x *State) GetLast() int64 {
+	if x != nil {
+		return x.Last
+	}
+	return 0
+}
+
+func (x *State) GetIsCareless() bool {
+	if x != nil {
+		return x.IsCareless
+	}
+	return false
+}
+
+// ChainRows has one collection of each sort.
+type ChainRows struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// list takes the place of State.values in some actors.
+	List          []*Numbered `protobuf:"bytes,1,rep,name=list,proto3" json:"list,omitempty"`
+	Log           []*Numbered `protobuf:"bytes,2,rep,name=log,proto3" json:"log,omitempty"`
+	Names         []*Named    `protobuf:"bytes,3,rep,name=names,proto3" json:"names,omitempty"`
+	Pairs         []*Pair     `protobuf:"bytes,4,rep,name=pairs,proto3" json:"pairs,omitempty"`
+	Notes         []*Dated    `protobuf:"bytes,5,rep,name=notes,proto3" json:"notes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChainRows) Reset() {
+	*x = ChainRows{}
+	mi := &file_histories_v1_histories_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChainRows) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChainRows) ProtoMessage() {}
+
+func (x *ChainRows) ProtoReflect() protoreflect.Message {
+	mi := &file_histories_v1_histories_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChainRows.ProtoReflect.Descriptor instead.
+func (*ChainRows) Descriptor() ([]byte, []int) {
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *ChainRows) GetList() []*Numbered {
+	if x != nil {
+		return x.List
+	}
+	return nil
+}
+
+func (x *ChainRows) GetLog() []*Numbered {
+	if x != nil {
+		return x.Log
+	}
+	return nil
+}
+
+func (x *ChainRows) GetNames() []*Named {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
+func (x *ChainRows) GetPairs() []*Pair {
+	if x != nil {
+		return x.Pairs
+	}
+	return nil
+}
+
+func (x *ChainRows) GetNotes() []*Dated {
+	if x != nil {
+		return x.Notes
+	}
+	return nil
+}
+
+type Numbered struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        int64                  `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Value         int64                  `protobuf:"varint,2,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Numbered) Reset() {
+	*x = Numbered{}
+	mi := &file_histories_v1_histories_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Numbered) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Numbered) ProtoMessage() {}
+
+func (x *Numbered) ProtoReflect() protoreflect.Message {
+	mi := &file_histories_v1_histories_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Numbered.ProtoReflect.Descriptor instead.
+func (*Numbered) Descriptor() ([]byte, []int) {
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Numbered) GetNumber() int64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Numbered) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
+type Named struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          []byte                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Value         int64                  `protobuf:"varint,2,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Named) Reset() {
+	*x = Named{}
+	mi := &file_histories_v1_histories_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Named) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Named) ProtoMessage() {}
+
+func (x *Named) ProtoReflect() protoreflect.Message {
+	mi := &file_histories_v1_histories_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Named.ProtoReflect.Descriptor instead.
+func (*Named) Descriptor() ([]byte, []int) {
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Named) GetName() []byte {
+	if x != nil {
+		return x.Name
+	}
+	return nil
+}
+
+func (x *Named) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
+type Pair struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Group         string                 `protobuf:"bytes,1,opt,name=group,proto3" json:"group,omitempty"`
+	Member        int32                  `protobuf:"zigzag32,2,opt,name=member,proto3" json:"member,omitempty"`
+	Value         int64                  `protobuf:"varint,3,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Pair) Reset() {
+	*x = Pair{}
+	mi := &file_histories_v1_histories_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Pair) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Pair) ProtoMessage() {}
+
+func (x *Pair) ProtoReflect() protoreflect.Message {
+	mi := &file_histories_v1_histories_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Pair.ProtoReflect.Descriptor instead.
+func (*Pair) Descriptor() ([]byte, []int) {
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Pair) GetGroup() string {
+	if x != nil {
+		return x.Group
+	}
+	return ""
+}
+
+func (x *Pair) GetMember() int32 {
+	if x != nil {
+		return x.Member
+	}
+	return 0
+}
+
+func (x *Pair) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
+type Dated struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint32                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
+	Value         int64                  `protobuf:"varint,2,opt,name=value,proto3" json:"value,omitempty"`
+	At            *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=at,proto3" json:"at,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Dated) Reset() {
+	*x = Dated{}
+	mi := &file_histories_v1_histories_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Dated) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Dated) ProtoMessage() {}
+
+func (x *Dated) ProtoReflect() protoreflect.Message {
+	mi := &file_histories_v1_histories_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Dated.ProtoReflect.Descriptor instead.
+func (*Dated) Descriptor() ([]byte, []int) {
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Dated) GetId() uint32 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *Dated) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
+func (x *Dated) GetAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.At
+	}
+	return nil
+}
+
 // Request names a plan. The test and its actors share their memory, so the plan itself is not sent.
 type Request struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Plan  int64                  `protobuf:"varint,1,opt,name=plan,proto3" json:"plan,omitempty"`
 	// call is different for each call that the test makes with this plan.
-	Call          int64 `protobuf:"varint,2,opt,name=call,proto3" json:"call,omitempty"`
+	Call int64 `protobuf:"varint,2,opt,name=call,proto3" json:"call,omitempty"`
+	// hint is a number that the handler may look for in its log. So the node reads such rows ahead for the calls in a mailbox.
+	Hint          int64 `protobuf:"varint,3,opt,name=hint,proto3" json:"hint,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Request) Reset() {
 	*x = Request{}
-	mi := &file_histories_v1_histories_proto_msgTypes[1]
+	mi := &file_histories_v1_histories_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -94,7 +450,7 @@ func (x *Request) String() string {
 func (*Request) ProtoMessage() {}
 
 func (x *Request) ProtoReflect() protoreflect.Message {
-	mi := &file_histories_v1_histories_proto_msgTypes[1]
+	mi := &file_histories_v1_histories_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -107,7 +463,7 @@ func (x *Request) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Request.ProtoReflect.Descriptor instead.
 func (*Request) Descriptor() ([]byte, []int) {
-	return file_histories_v1_histories_proto_rawDescGZIP(), []int{1}
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Request) GetPlan() int64 {
@@ -124,6 +480,13 @@ func (x *Request) GetCall() int64 {
 	return 0
 }
 
+func (x *Request) GetHint() int64 {
+	if x != nil {
+		return x.Hint
+	}
+	return 0
+}
+
 // Reply names the record of what one run of a handler has seen.
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -134,7 +497,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_histories_v1_histories_proto_msgTypes[2]
+	mi := &file_histories_v1_histories_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -146,7 +509,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_histories_v1_histories_proto_msgTypes[2]
+	mi := &file_histories_v1_histories_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -159,7 +522,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_histories_v1_histories_proto_rawDescGZIP(), []int{2}
+	return file_histories_v1_histories_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Reply) GetRun() int64 {
@@ -173,20 +536,69 @@ var File_histories_v1_histories_proto protoreflect.FileDescriptor
 
 const file_histories_v1_histories_proto_rawDesc = "" +
 	"\n" +
-	"\x1chistories/v1/histories.proto\x12\fhistories.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"\x1f\n" +
+	"\x1chistories/v1/histories.proto\x12\fhistories.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"\x8c\x04\n" +
 	"\x05State\x12\x16\n" +
-	"\x06values\x18\x01 \x03(\x03R\x06values\"1\n" +
+	"\x06values\x18\x01 \x03(\x03R\x06values\x12.\n" +
+	"\x03log\x18\x02 \x03(\v2\x1c.histories.v1.State.LogEntryR\x03log\x124\n" +
+	"\x05names\x18\x03 \x03(\v2\x1e.histories.v1.State.NamesEntryR\x05names\x124\n" +
+	"\x05pairs\x18\x04 \x03(\v2\x1e.histories.v1.State.PairsEntryR\x05pairs\x124\n" +
+	"\x05notes\x18\x05 \x03(\v2\x1e.histories.v1.State.NotesEntryR\x05notes\x12\x12\n" +
+	"\x04last\x18\x06 \x01(\x03R\x04last\x12\x1f\n" +
+	"\vis_careless\x18\a \x01(\bR\n" +
+	"isCareless\x1a6\n" +
+	"\bLogEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\x03R\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\x1a8\n" +
+	"\n" +
+	"NamesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\x03R\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\x1a8\n" +
+	"\n" +
+	"PairsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\x03R\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\x1a8\n" +
+	"\n" +
+	"NotesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\x03R\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\"\xb0\x02\n" +
+	"\tChainRows\x128\n" +
+	"\x04list\x18\x01 \x03(\v2\x16.histories.v1.NumberedB\f\xd2\xfd\x1b\b\n" +
+	"\x06numberR\x04list\x126\n" +
+	"\x03log\x18\x02 \x03(\v2\x16.histories.v1.NumberedB\f\xd2\xfd\x1b\b\n" +
+	"\x06numberR\x03log\x125\n" +
+	"\x05names\x18\x03 \x03(\v2\x13.histories.v1.NamedB\n" +
+	"\xd2\xfd\x1b\x06\n" +
+	"\x04nameR\x05names\x12=\n" +
+	"\x05pairs\x18\x04 \x03(\v2\x12.histories.v1.PairB\x13\xd2\xfd\x1b\x0f\n" +
+	"\rgroup, memberR\x05pairs\x12;\n" +
+	"\x05notes\x18\x05 \x03(\v2\x13.histories.v1.DatedB\x10\xd2\xfd\x1b\f\n" +
+	"\x02id\x12\x02\b<\x1a\x02atR\x05notes\"8\n" +
+	"\bNumbered\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x03R\x06number\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value\"1\n" +
+	"\x05Named\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\fR\x04name\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value\"J\n" +
+	"\x04Pair\x12\x14\n" +
+	"\x05group\x18\x01 \x01(\tR\x05group\x12\x16\n" +
+	"\x06member\x18\x02 \x01(\x11R\x06member\x12\x14\n" +
+	"\x05value\x18\x03 \x01(\x03R\x05value\"Y\n" +
+	"\x05Dated\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\rR\x02id\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value\x12*\n" +
+	"\x02at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x02at\"E\n" +
 	"\aRequest\x12\x12\n" +
 	"\x04plan\x18\x01 \x01(\x03R\x04plan\x12\x12\n" +
-	"\x04call\x18\x02 \x01(\x03R\x04call\"\x19\n" +
+	"\x04call\x18\x02 \x01(\x03R\x04call\x12\x12\n" +
+	"\x04hint\x18\x03 \x01(\x03R\x04hint\"\x19\n" +
 	"\x05Reply\x12\x10\n" +
-	"\x03run\x18\x01 \x01(\x03R\x03run2\x94\x02\n" +
+	"\x03run\x18\x01 \x01(\x03R\x03run2\xac\x02\n" +
 	"\x05Chain\x121\n" +
 	"\x03Run\x12\x15.histories.v1.Request\x1a\x13.histories.v1.Reply\x12>\n" +
 	"\bRunLoose\x12\x15.histories.v1.Request\x1a\x13.histories.v1.Reply\"\x06\xb2\xfd\x1b\x02\b\x01\x127\n" +
 	"\x04Look\x12\x15.histories.v1.Request\x1a\x13.histories.v1.Reply\"\x03\x90\x02\x01\x12=\n" +
-	"\x04Tell\x12\x15.histories.v1.Request\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x1a \xaa\xfd\x1b\x1c\n" +
-	"\x12histories.v1.State\x10\x03\x1a\x02\b\x02(\b2g\n" +
+	"\x04Tell\x12\x15.histories.v1.Request\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x1a8\xaa\xfd\x1b4\n" +
+	"\x12histories.v1.State\x10\x03\x1a\x02\b\x02(\bZ\x16histories.v1.ChainRows2g\n" +
 	"\x06Mirror\x12;\n" +
 	"\x04Note\x12\x13.histories.v1.State\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x1a \xaa\xfd\x1b\x1c\n" +
 	"\x12histories.v1.State\x10\x03\x1a\x02\b\x02(\x042\x80\x01\n" +
@@ -206,33 +618,53 @@ func file_histories_v1_histories_proto_rawDescGZIP() []byte {
 	return file_histories_v1_histories_proto_rawDescData
 }
 
-var file_histories_v1_histories_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
+var file_histories_v1_histories_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_histories_v1_histories_proto_goTypes = []any{
-	(*State)(nil),         // 0: histories.v1.State
-	(*Request)(nil),       // 1: histories.v1.Request
-	(*Reply)(nil),         // 2: histories.v1.Reply
-	(*emptypb.Empty)(nil), // 3: google.protobuf.Empty
+	(*State)(nil),                 // 0: histories.v1.State
+	(*ChainRows)(nil),             // 1: histories.v1.ChainRows
+	(*Numbered)(nil),              // 2: histories.v1.Numbered
+	(*Named)(nil),                 // 3: histories.v1.Named
+	(*Pair)(nil),                  // 4: histories.v1.Pair
+	(*Dated)(nil),                 // 5: histories.v1.Dated
+	(*Request)(nil),               // 6: histories.v1.Request
+	(*Reply)(nil),                 // 7: histories.v1.Reply
+	nil,                           // 8: histories.v1.State.LogEntry
+	nil,                           // 9: histories.v1.State.NamesEntry
+	nil,                           // 10: histories.v1.State.PairsEntry
+	nil,                           // 11: histories.v1.State.NotesEntry
+	(*timestamppb.Timestamp)(nil), // 12: google.protobuf.Timestamp
+	(*emptypb.Empty)(nil),         // 13: google.protobuf.Empty
 }
 var file_histories_v1_histories_proto_depIdxs = []int32{
-	1, // 0: histories.v1.Chain.Run:input_type -> histories.v1.Request
-	1, // 1: histories.v1.Chain.RunLoose:input_type -> histories.v1.Request
-	1, // 2: histories.v1.Chain.Look:input_type -> histories.v1.Request
-	1, // 3: histories.v1.Chain.Tell:input_type -> histories.v1.Request
-	0, // 4: histories.v1.Mirror.Note:input_type -> histories.v1.State
-	1, // 5: histories.v1.Boss.Run:input_type -> histories.v1.Request
-	1, // 6: histories.v1.Boss.Look:input_type -> histories.v1.Request
-	2, // 7: histories.v1.Chain.Run:output_type -> histories.v1.Reply
-	2, // 8: histories.v1.Chain.RunLoose:output_type -> histories.v1.Reply
-	2, // 9: histories.v1.Chain.Look:output_type -> histories.v1.Reply
-	3, // 10: histories.v1.Chain.Tell:output_type -> google.protobuf.Empty
-	3, // 11: histories.v1.Mirror.Note:output_type -> google.protobuf.Empty
-	2, // 12: histories.v1.Boss.Run:output_type -> histories.v1.Reply
-	2, // 13: histories.v1.Boss.Look:output_type -> histories.v1.Reply
-	7, // [7:14] is the sub-list for method output_type
-	0, // [0:7] is the sub-list for method input_type
-	0, // [0:0] is the sub-list for extension type_name
-	0, // [0:0] is the sub-list for extension extendee
-	0, // [0:0] is the sub-list for field type_name
+	8,  // 0: histories.v1.State.log:type_name -> histories.v1.State.LogEntry
+	9,  // 1: histories.v1.State.names:type_name -> histories.v1.State.NamesEntry
+	10, // 2: histories.v1.State.pairs:type_name -> histories.v1.State.PairsEntry
+	11, // 3: histories.v1.State.notes:type_name -> histories.v1.State.NotesEntry
+	2,  // 4: histories.v1.ChainRows.list:type_name -> histories.v1.Numbered
+	2,  // 5: histories.v1.ChainRows.log:type_name -> histories.v1.Numbered
+	3,  // 6: histories.v1.ChainRows.names:type_name -> histories.v1.Named
+	4,  // 7: histories.v1.ChainRows.pairs:type_name -> histories.v1.Pair
+	5,  // 8: histories.v1.ChainRows.notes:type_name -> histories.v1.Dated
+	12, // 9: histories.v1.Dated.at:type_name -> google.protobuf.Timestamp
+	6,  // 10: histories.v1.Chain.Run:input_type -> histories.v1.Request
+	6,  // 11: histories.v1.Chain.RunLoose:input_type -> histories.v1.Request
+	6,  // 12: histories.v1.Chain.Look:input_type -> histories.v1.Request
+	6,  // 13: histories.v1.Chain.Tell:input_type -> histories.v1.Request
+	0,  // 14: histories.v1.Mirror.Note:input_type -> histories.v1.State
+	6,  // 15: histories.v1.Boss.Run:input_type -> histories.v1.Request
+	6,  // 16: histories.v1.Boss.Look:input_type -> histories.v1.Request
+	7,  // 17: histories.v1.Chain.Run:output_type -> histories.v1.Reply
+	7,  // 18: histories.v1.Chain.RunLoose:output_type -> histories.v1.Reply
+	7,  // 19: histories.v1.Chain.Look:output_type -> histories.v1.Reply
+	13, // 20: histories.v1.Chain.Tell:output_type -> google.protobuf.Empty
+	13, // 21: histories.v1.Mirror.Note:output_type -> google.protobuf.Empty
+	7,  // 22: histories.v1.Boss.Run:output_type -> histories.v1.Reply
+	7,  // 23: histories.v1.Boss.Look:output_type -> histories.v1.Reply
+	17, // [17:24] is the sub-list for method output_type
+	10, // [10:17] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_histories_v1_histories_proto_init() }
@@ -246,7 +678,7 @@ func file_histories_v1_histories_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_histories_v1_histories_proto_rawDesc), len(file_histories_v1_histories_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   3,
+			NumMessages:   12,
 			NumExtensions: 0,
 			NumServices:   3,
 		},

@@ -23,7 +23,7 @@ const _ = cajun.GeneratedV1
 // ChainKind is the full name of the service Chain.
 const ChainKind = "histories.v1.Chain"
 
-// Chain has one list of numbers. All its methods run a plan.
+// Chain has one list of numbers, and collections. All its methods run a plan.
 //
 // Implement this interface and register the type with [HostChain]. Call actors
 // with [ChainPid]. The runtime runs one call of an actor at a time. If a
@@ -135,6 +135,33 @@ func ChainsByKey(from cajun.Caller) cajun.StateQuery[ChainPid, string, *historie
 	return cajun.NewKeyQuery[*historiesv1.State](from, chainKind, NewChainPid)
 }
 
+// ChainCollections has the collections of one Chain. Only its handlers can use
+// them.
+type ChainCollections struct {
+	// list takes the place of State.values in some actors.
+	List cajun.Log[*historiesv1.Numbered]
+	// Log has rows in the order of number.
+	Log cajun.Log[*historiesv1.Numbered]
+	// Names has rows in the order of name.
+	Names cajun.Rows[[]byte, *historiesv1.Named]
+	// Pairs has rows in the order of group and member.
+	Pairs cajun.Groups[string, cajun.Rows[int32, *historiesv1.Pair], *historiesv1.Pair]
+	// Notes has rows in the order of id.
+	Notes cajun.Rows[uint32, *historiesv1.Dated]
+}
+
+// NewChainCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
+func NewChainCollections(self *cajun.Self) ChainCollections {
+	return ChainCollections{
+		List:  cajun.NewCollection[cajun.Log[*historiesv1.Numbered], *historiesv1.ChainRows](self, 1),
+		Log:   cajun.NewCollection[cajun.Log[*historiesv1.Numbered], *historiesv1.ChainRows](self, 2),
+		Names: cajun.NewCollection[cajun.Rows[[]byte, *historiesv1.Named], *historiesv1.ChainRows](self, 3),
+		Pairs: cajun.NewCollection[cajun.Groups[string, cajun.Rows[int32, *historiesv1.Pair], *historiesv1.Pair], *historiesv1.ChainRows](self, 4),
+		Notes: cajun.NewCollection[cajun.Rows[uint32, *historiesv1.Dated], *historiesv1.ChainRows](self, 5),
+	}
+}
+
 // UnimplementedChain returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Chain] before all methods are written, and when
 // the service gets new methods.
@@ -166,12 +193,13 @@ var (
 		IdleTimeout: 2 * time.Second,
 		Shards:      8,
 		Comments: map[string]string{
-			"histories.v1.Chain":          "Chain has one list of numbers. All its methods run a plan.",
+			"histories.v1.Chain":          "Chain has one list of numbers, and collections. All its methods run a plan.",
 			"histories.v1.Chain.Look":     "Look only reads.",
 			"histories.v1.Chain.Run":      "Run is EXACTLY_ONCE.",
 			"histories.v1.Chain.RunLoose": "RunLoose is AT_MOST_ONCE.",
 			"histories.v1.Chain.Tell":     "Tell handles messages and timers.",
 			"histories.v1.Request.call":   "call is different for each call that the test makes with this plan.",
+			"histories.v1.Request.hint":   "hint is a number that the handler may look for in its log. So the node reads such rows ahead for the calls in a mailbox.",
 		},
 	}
 	chain_Run      = cajun.NewMethod[*historiesv1.Request, *historiesv1.Reply](chainKind, "Run", cajun.MethodOptions{})
@@ -275,8 +303,11 @@ var (
 		IdleTimeout: 2 * time.Second,
 		Shards:      4,
 		Comments: map[string]string{
-			"histories.v1.Mirror":      "Mirror gets a message for each append to the Chain with its key.",
-			"histories.v1.Mirror.Note": "Note appends the values.",
+			"histories.v1.Mirror":            "Mirror gets a message for each append to the Chain with its key.",
+			"histories.v1.Mirror.Note":       "Note appends the values.",
+			"histories.v1.State.is_careless": "is_careless says that a handler has ignored a failed read. Its turn must not count.",
+			"histories.v1.State.last":        "last is the highest number that log has had.",
+			"histories.v1.State.log":         "The maps have what the collections with the same names must have. Each key stands for the key of a row.",
 		},
 	}
 	mirror_Note = cajun.NewOneWay[*historiesv1.State](mirrorKind, "Note", cajun.MethodOptions{})
@@ -376,6 +407,7 @@ var (
 			"histories.v1.Boss.Look":    "Look only reads.",
 			"histories.v1.Boss.Run":     "Run is EXACTLY_ONCE.",
 			"histories.v1.Request.call": "call is different for each call that the test makes with this plan.",
+			"histories.v1.Request.hint": "hint is a number that the handler may look for in its log. So the node reads such rows ahead for the calls in a mailbox.",
 		},
 	}
 	boss_Run  = cajun.NewMethod[*historiesv1.Request, *historiesv1.Reply](bossKind, "Run", cajun.MethodOptions{})
