@@ -20,6 +20,8 @@ import (
 func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
+	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
+	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")
 	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -59,6 +61,7 @@ func conclude(f figures, publish bool) error {
 		{"hot accounts", hotTable(f), "hot.svg", hotPlot},
 		{"overload", overloadTable(f), "overload.svg", overloadPlot},
 		{"processes", processTable(f), "", nil},
+		{"collections", collectionTable(f), "", nil},
 	} {
 		if part.text == "" { // the run contained no benchmark of the table
 			continue
