@@ -251,7 +251,7 @@ func ExampleActivator() {
 	// OnPassivate: 200
 }
 
-// summing is an account that stores its deposits, and keeps their sum in a field beside its state.
+// summing is an account that keeps a sum in a field beside its state.
 type summing struct {
 	bankv1cajun.UnimplementedAccount
 	state *bankv1.AccountState
@@ -265,10 +265,7 @@ func newSumming(_ *cajun.Self, state *bankv1.AccountState) (*summing, error) {
 }
 
 func (a *summing) computeSum() {
-	a.sum = 0
-	for _, cents := range a.state.GetDeposited() {
-		a.sum += int64(cents)
-	}
+	a.sum = a.state.GetCents() + a.state.GetInterestDue()
 }
 
 func (a *summing) OnUndo(context.Context) error {
@@ -277,7 +274,7 @@ func (a *summing) OnUndo(context.Context) error {
 }
 
 func (a *summing) Deposit(_ context.Context, r *bankv1.DepositRequest) (*bankv1.DepositResponse, error) {
-	a.state.Deposited = append(a.state.Deposited, uint64(r.GetCents()))
+	a.state.Cents += r.GetCents()
 	a.sum += r.GetCents()
 	return &bankv1.DepositResponse{}, nil
 }
@@ -286,8 +283,8 @@ func (a *summing) Statement(context.Context, *bankv1.StatementRequest) (*bankv1.
 	return &bankv1.StatementResponse{Account: &bankv1.AccountState{Cents: a.sum}}, nil
 }
 
-// This actor keeps the sum of its deposits in a field beside its state. Without this method, the sum would include a deposit
-// that was undone:
+// This actor keeps the sum of its money and its interest in a field beside its state. Without this method, the sum would include a
+// deposit that was undone:
 //
 //	func (a *summing) OnUndo(context.Context) error {
 //		a.computeSum()

@@ -30,7 +30,9 @@ const (
 // runtime does. The audit checks that.
 type account struct {
 	self  *cajun.Self
+	key   string
 	state *bankv1.AccountState
+	rows  bankv1cajun.AccountCollections
 	// account returns another account. Tests return a fake.
 	account func(key string) bankv1cajun.Account
 }
@@ -39,7 +41,14 @@ var _ bankv1cajun.Account = (*account)(nil)
 
 func newAccount(self *cajun.Self, state *bankv1.AccountState) (*account, error) {
 	find := func(key string) bankv1cajun.Account { return bankv1cajun.NewAccountPid(self, key) }
-	return &account{self: self, state: state, account: find}, nil
+	return &account{self: self, key: self.Key(), state: state, rows: bankv1cajun.NewAccountCollections(self), account: find}, nil
+}
+
+// book changes the money, and appends an entry. Both are stored in one commit. The
+// cost is the same for the first entry and for the millionth.
+func (a *account) book(ctx context.Context, order uint64, cents int64) error {
+	a.state.Cents += cents
+	return a.rows.Entries.Append(ctx, &bankv1.Entry{Order: order, Cents: cents})
 }
 
 // Open stores the money and the timer together.
@@ -47,16 +56,15 @@ func (a *account) Open(ctx context.Context, req *bankv1.OpenRequest) (*bankv1.Op
 	if a.state.Open {
 		return nil, connect.NewError(connect.CodeAlreadyExists, "the account is open already")
 	}
-	a.state.Open = true
-	a.state.Cents, a.state.OpenedWith = req.GetCents(), req.GetCents()
+	a.state.Open, a.state.OpenedWith = true, req.GetCents()
 	if every := time.Duration(req.GetInterestEveryMs()) * time.Millisecond; every > 0 {
 		timer := cajun.Timer{Name: interestTimer, After: every, Every: every}
-		if err := cajun.Schedule(ctx, bankv1cajun.NewAccountPid(a.self, a.self.Key()).AccrueInterest,
+		if err := cajun.Schedule(ctx, bankv1cajun.NewAccountPid(a.self, a.key).AccrueInterest,
 			&bankv1.AccrueInterestRequest{}, timer); err != nil {
 			return nil, err
 		}
 	}
-	return &bankv1.OpenResponse{}, nil
+	return &bankv1.OpenResponse{}, a.book(ctx, 0, req.GetCents())
 }
 
 // Withdraw also sets a timer, which sends the receipt.
@@ -64,13 +72,11 @@ func (a *account) Withdraw(ctx context.Context, req *bankv1.WithdrawRequest) (*b
 	if a.state.Cents < req.GetCents() {
 		return nil, connect.NewError(connect.CodeFailedPrecondition, "there is not enough money in the account")
 	}
-	a.state.Cents -= req.GetCents()
-	a.state.Withdrawn = append(a.state.Withdrawn, req.GetOrder())
 	receipt := cajun.Timer{Name: fmt.Sprintf("receipt-%d", req.GetOrder()), After: receiptAfter}
 	if err := cajun.Schedule(ctx, a.mailbox().Notify, &bankv1.NotifyRequest{Order: req.GetOrder()}, receipt); err != nil {
 		return nil, err
 	}
-	return &bankv1.WithdrawResponse{}, nil
+	return &bankv1.WithdrawResponse{}, a.book(ctx, req.GetOrder(), -req.GetCents())
 }
 
 // Deposit also sends a message to the mailbox. The message is stored with the
@@ -79,16 +85,14 @@ func (a *account) Deposit(ctx context.Context, req *bankv1.DepositRequest) (*ban
 	if !a.state.Open {
 		return nil, connect.NewError(connect.CodeFailedPrecondition, "the account is not open")
 	}
-	a.state.Cents += req.GetCents()
-	a.state.Deposited = append(a.state.Deposited, req.GetOrder())
 	if err := a.mailbox().Notify(ctx, &bankv1.NotifyRequest{Order: req.GetOrder()}); err != nil {
 		return nil, err
 	}
-	return &bankv1.DepositResponse{}, nil
+	return &bankv1.DepositResponse{}, a.book(ctx, req.GetOrder(), req.GetCents())
 }
 
 func (a *account) mailbox() bankv1cajun.MailboxPid {
-	return bankv1cajun.NewMailboxPid(a.self, a.self.Key())
+	return bankv1cajun.NewMailboxPid(a.self, a.key)
 }
 
 // AccrueInterest stores a hash of each tick, so that the audit finds repeated
@@ -102,7 +106,7 @@ func (a *account) AccrueInterest(ctx context.Context, _ *bankv1.AccrueInterestRe
 		return nil
 	}
 	a.state.InterestDue += cents
-	return a.account(treasury).PayInterest(ctx, &bankv1.PayInterestRequest{Account: a.self.Key(), Cents: cents})
+	return a.account(treasury).PayInterest(ctx, &bankv1.PayInterestRequest{Account: a.key, Cents: cents})
 }
 
 // fingerprint returns a hash of a call ID.
@@ -117,29 +121,31 @@ func (a *account) PayInterest(ctx context.Context, req *bankv1.PayInterestReques
 	if a.state.InterestPaid == nil {
 		a.state.InterestPaid = make(map[string]int64)
 	}
-	a.state.Cents -= req.GetCents()
 	a.state.InterestPaid[req.GetAccount()] += req.GetCents()
+	if err := a.book(ctx, 0, -req.GetCents()); err != nil {
+		return err
+	}
 	return a.account(req.GetAccount()).ReceiveInterest(ctx, &bankv1.ReceiveInterestRequest{Cents: req.GetCents()})
 }
 
 // ReceiveInterest adds the interest to the money.
-func (a *account) ReceiveInterest(_ context.Context, req *bankv1.ReceiveInterestRequest) error {
-	a.state.Cents += req.GetCents()
+func (a *account) ReceiveInterest(ctx context.Context, req *bankv1.ReceiveInterestRequest) error {
 	a.state.InterestReceived += req.GetCents()
-	return nil
+	return a.book(ctx, 0, req.GetCents())
 }
 
 // StopInterest removes the timer.
 func (a *account) StopInterest(ctx context.Context, _ *bankv1.StopInterestRequest) (*bankv1.StopInterestResponse,
 	error) {
-	if err := cajun.Unschedule(ctx, bankv1cajun.NewAccountPid(a.self, a.self.Key()), interestTimer); err != nil {
+	if err := cajun.Unschedule(ctx, bankv1cajun.NewAccountPid(a.self, a.key), interestTimer); err != nil {
 		return nil, err
 	}
 	return &bankv1.StopInterestResponse{}, nil
 }
 
 // Statement copies the state, because later calls may change it before the reply
-// is sent.
-func (a *account) Statement(context.Context, *bankv1.StatementRequest) (*bankv1.StatementResponse, error) {
-	return &bankv1.StatementResponse{Account: proto.CloneOf(a.state)}, nil
+// is sent. Rows are copies already.
+func (a *account) Statement(ctx context.Context, req *bankv1.StatementRequest) (*bankv1.StatementResponse, error) {
+	entries, next, err := a.rows.Entries.Descending().Page(ctx, req.GetPage())
+	return &bankv1.StatementResponse{Account: proto.CloneOf(a.state), Entries: entries, NextPage: next}, err
 }

@@ -125,27 +125,28 @@ func TestAccountsOpenOnce(t *testing.T) {
 	})
 }
 
-// fakeAccount counts the interest that it receives. Its other methods are
+// fakeAccount counts the interest that it is asked for. Its other methods are
 // Unimplemented.
 type fakeAccount struct {
 	bankv1cajun.UnimplementedAccount
 	interest int64
 }
 
-func (f *fakeAccount) ReceiveInterest(_ context.Context, req *bankv1.ReceiveInterestRequest) error {
+func (f *fakeAccount) PayInterest(_ context.Context, req *bankv1.PayInterestRequest) error {
 	f.interest += req.GetCents()
 	return nil
 }
 
-// TestTreasuryWithFake calls a handler without a node.
-func TestTreasuryWithFake(t *testing.T) {
-	alice := new(fakeAccount)
-	a := &account{state: new(bankv1.AccountState), account: func(string) bankv1cajun.Account { return alice }}
-	if err := a.PayInterest(t.Context(), &bankv1.PayInterestRequest{Account: "alice", Cents: 5}); err != nil {
+// TestInterestWithFake calls a handler without a node. A handler that uses rows needs one.
+func TestInterestWithFake(t *testing.T) {
+	payer := new(fakeAccount)
+	a := &account{key: "alice", state: &bankv1.AccountState{Cents: 5 * interestPart},
+		account: func(string) bankv1cajun.Account { return payer }}
+	if err := a.AccrueInterest(t.Context(), &bankv1.AccrueInterestRequest{}); err != nil {
 		t.Fatal(err)
 	}
-	if alice.interest != 5 || a.state.GetCents() != -5 {
-		t.Errorf("alice got %d cents, and the treasury has %d", alice.interest, a.state.GetCents())
+	if payer.interest != 5 || a.state.GetInterestDue() != 5 {
+		t.Errorf("the treasury was asked for %d cents, and %d are due", payer.interest, a.state.GetInterestDue())
 	}
 }
 
@@ -186,6 +187,9 @@ func runWhileNodesDie(t *testing.T, c *cajuntest.Cluster, p demo.Plan, dir strin
 		sleep.For(t.Context(), time.Second)
 		c.Kill(i % 3)
 		c.Restart(i % 3)
+		if wrong, err := (demo.Teller{Plan: p, Node: all[0].Node}).CompareEntries(t.Context()); len(wrong) > 0 || err != nil {
+			t.Errorf("the entries after kill %d: %q, %v", i, wrong, err)
+		}
 	}
 	cancel()
 	if err := <-served; err != nil {

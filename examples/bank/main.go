@@ -3,12 +3,13 @@
 //
 // The file transfer.go shows the two ways to change several actors in one transaction: a handler
 // that calls another actor, and cajun.Atomically in a client. Accounts also have timers and send
-// stored messages, for interest and notifications.
+// stored messages, for interest and notifications. Each account keeps its entries in a collection.
 //
 // The example starts an etcd, three nodes and eight clients in child processes. It kills a node
 // with SIGKILL every second, a client process from time to time, and etcd once, and restarts them.
-// Clients retry orders without an answer with the same keys. An audit at the end compares the
-// accounts, the notifications, the ticks of the timers and the answers.
+// Clients retry orders without an answer with the same keys. Meanwhile, the entries of each account
+// are compared with its money. An audit at the end compares the accounts, the entries, the
+// notifications, the ticks of the timers and the answers.
 //
 //	go run ./examples/bank
 //

@@ -14,7 +14,9 @@ type evidence struct {
 	plan     Plan
 	entries  []entry
 	accounts map[string]*bankv1.AccountState
-	inboxes  map[string][]uint64
+	// booked has the entries of each account. The newest one comes first.
+	booked  map[string][]*bankv1.Entry
+	inboxes map[string][]uint64
 	// maxTicks is the maximum number of due times of a timer.
 	maxTicks int
 }
@@ -41,7 +43,9 @@ func (e *evidence) auditMoney() (found []string) {
 			found = append(found, fmt.Sprintf("%s is open: %t, was opened with %s, and has %s", key, a.GetOpen(),
 				money(a.GetOpenedWith()), money(a.GetCents())))
 		}
-		want := a.GetOpenedWith() - e.sum(a.GetWithdrawn()) + e.sum(a.GetDeposited()) + a.GetInterestReceived()
+		found = append(found, auditEntries(key, a, e.booked[key])...)
+		out, in := e.orders(key)
+		want := a.GetOpenedWith() - e.sum(out) + e.sum(in) + a.GetInterestReceived()
 		for _, paid := range a.GetInterestPaid() {
 			want -= paid
 		}
@@ -51,6 +55,35 @@ func (e *evidence) auditMoney() (found []string) {
 		}
 	}
 	return found
+}
+
+// auditEntries checks that no entry of an account is missing, and that they add up to its money.
+func auditEntries(key string, a *bankv1.AccountState, entries []*bankv1.Entry) []string {
+	var sum int64
+	for i, n := range entries {
+		if want := int64(len(entries) - i); n.GetNumber() != want {
+			return []string{fmt.Sprintf("%s has the entry %d in place of %d", key, n.GetNumber(), want)}
+		}
+		sum += n.GetCents()
+	}
+	if sum != a.GetCents() {
+		return []string{fmt.Sprintf("%s has %s, but its %d entries result in %s", key, money(a.GetCents()), len(entries), money(sum))}
+	}
+	return nil
+}
+
+// orders returns the orders that have withdrawn money from an account, and those that have deposited money.
+func (e *evidence) orders(key string) (out, in []uint64) {
+	for _, n := range e.booked[key] {
+		switch {
+		case n.GetOrder() == 0:
+		case n.GetCents() < 0:
+			out = append(out, n.GetOrder())
+		default:
+			in = append(in, n.GetOrder())
+		}
+	}
+	return out, in
 }
 
 // opened returns the money with which the accounts were opened.
@@ -75,8 +108,9 @@ func (e *evidence) sum(orders []uint64) (cents int64) {
 func (e *evidence) auditOrders() (found []string) {
 	withdrawn, deposited, notified := make(places), make(places), make(places)
 	for _, key := range slices.Sorted(maps.Keys(e.accounts)) {
-		withdrawn.add(key, e.accounts[key].GetWithdrawn())
-		deposited.add(key, e.accounts[key].GetDeposited())
+		out, in := e.orders(key)
+		withdrawn.add(key, out)
+		deposited.add(key, in)
 		notified.add(key, e.inboxes[key])
 	}
 	known := make(map[uint64]bool, len(e.entries))

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,11 +20,13 @@ func newLedger(t *testing.T) ledger {
 	l := ledger{&evidence{
 		plan:     p,
 		accounts: make(map[string]*bankv1.AccountState),
+		booked:   make(map[string][]*bankv1.Entry),
 		inboxes:  make(map[string][]uint64),
 		maxTicks: 3,
 	}, t}
 	for _, key := range append(p.customers(), treasury) {
-		l.accounts[key] = &bankv1.AccountState{Open: true, Cents: OpeningCents, OpenedWith: OpeningCents}
+		l.accounts[key] = &bankv1.AccountState{Open: true, OpenedWith: OpeningCents}
+		l.book(key, 0, OpeningCents)
 	}
 	l.accounts[Nobody] = &bankv1.AccountState{}
 	l.accounts[treasury].InterestPaid = make(map[string]int64)
@@ -42,8 +45,9 @@ func newLedger(t *testing.T) ledger {
 func (l ledger) tick(key string, id uint64, cents int64) {
 	a, t := l.accounts[key], l.accounts[treasury]
 	a.Ticks = append(a.Ticks, id)
-	a.InterestDue, a.InterestReceived, a.Cents = a.InterestDue+cents, a.InterestReceived+cents, a.Cents+cents
-	t.InterestPaid[key], t.Cents = t.InterestPaid[key]+cents, t.Cents-cents
+	a.InterestDue, a.InterestReceived, t.InterestPaid[key] = a.InterestDue+cents, a.InterestReceived+cents, t.InterestPaid[key]+cents
+	l.book(key, 0, cents)
+	l.book(treasury, 0, -cents)
 }
 
 // make executes an order, or refuses it.
@@ -61,21 +65,30 @@ func (l ledger) make(o Order, refuse, answer bool) {
 	l.entries = append(l.entries, n)
 }
 
-func (l ledger) withdraw(o Order) {
-	a := l.accounts[o.From]
-	a.Cents, a.Withdrawn = a.Cents-o.Cents, append(a.Withdrawn, o.Number)
+func (l ledger) withdraw(o Order) { l.book(o.From, o.Number, -o.Cents) }
+
+func (l ledger) deposit(o Order) { l.book(o.To, o.Number, o.Cents) }
+
+func (l ledger) book(key string, order uint64, cents int64) {
+	l.accounts[key].Cents += cents
+	l.booked[key] = slices.Insert(l.booked[key], 0, &bankv1.Entry{Number: int64(len(l.booked[key]) + 1), Order: order, Cents: cents})
 }
 
-func (l ledger) deposit(o Order) {
-	a := l.accounts[o.To]
-	a.Cents, a.Deposited = a.Cents+o.Cents, append(a.Deposited, o.Number)
+// unbook makes an account look as if an order had not changed it.
+func (l ledger) unbook(key string, order uint64) {
+	before := l.booked[key]
+	l.accounts[key].Cents, l.booked[key] = 0, nil
+	for _, n := range slices.Backward(before) {
+		if n.Order != order {
+			l.book(key, n.Order, n.Cents)
+		}
+	}
 }
 
 // undo removes all effects of an order.
 func (l ledger) undo(o Order) {
-	from, to := l.accounts[o.From], l.accounts[o.To]
-	from.Cents, from.Withdrawn = from.Cents+o.Cents, without(from.Withdrawn, o.Number)
-	to.Cents, to.Deposited = to.Cents-o.Cents, without(to.Deposited, o.Number)
+	l.unbook(o.From, o.Number)
+	l.unbook(o.To, o.Number)
 	l.inboxes[o.From], l.inboxes[o.To] = without(l.inboxes[o.From], o.Number), without(l.inboxes[o.To], o.Number)
 }
 
@@ -112,6 +125,8 @@ func TestAuditFinds(t *testing.T) {
 		"a cent made":              {func(l ledger) { l.accounts[treasury].Cents++ }, "all accounts together"},
 		"money of another account": {func(l ledger) { l.accounts[first].Cents--; l.accounts[treasury].Cents++ }, "but its orders and its interest"},
 		"an account lost":          {func(l ledger) { l.accounts[first].Reset() }, "is open: false"},
+		"the newest entry lost":    {func(l ledger) { l.booked[treasury] = l.booked[treasury][1:] }, "entries result in"},
+		"an older entry lost":      {func(l ledger) { l.booked[first] = slices.Delete(l.booked[first], 1, 2) }, "in place of"},
 		"a withdrawal twice":       {func(l ledger) { o, _ := l.some(AnswerDone); l.withdraw(o) }, "was withdrawn from"},
 		"a deposit twice":          {func(l ledger) { o, _ := l.some(AnswerDone); l.deposit(o) }, "was deposited to"},
 		"an order twice": {func(l ledger) {
@@ -121,14 +136,12 @@ func TestAuditFinds(t *testing.T) {
 		}, "was withdrawn from"},
 		"a deposit missing": {func(l ledger) {
 			o, _ := l.some(AnswerDone)
-			a := l.accounts[o.To]
-			a.Cents, a.Deposited = a.Cents-o.Cents, without(a.Deposited, o.Number)
+			l.unbook(o.To, o.Number)
 		}, "all accounts together"},
 		"half of an unanswered order": {func(l ledger) {
 			o, n := l.some(AnswerDone)
 			n.answer = ""
-			a := l.accounts[o.From]
-			a.Cents, a.Withdrawn = a.Cents+o.Cents, without(a.Withdrawn, o.Number)
+			l.unbook(o.From, o.Number)
 		}, `was answered "", but was deposited to`},
 		"an acknowledged order missing": {func(l ledger) {
 			o, _ := l.some(AnswerDone)

@@ -125,6 +125,7 @@ func (c *processes) runClientsAndKill(ctx context.Context, bank Bank, reports *n
 	defer stop()
 	s := c.settings
 	reporting.Go(func() { reports.repeat(ctx, s, bank) })
+	reporting.Go(func() { reports.Entries, reports.wrongEntries = repeatEntries(ctx, s) })
 	defer harness.ShowProgress(c.progress)()
 	if err := c.startClients(ctx); err != nil {
 		return err

@@ -27,8 +27,12 @@ func runNightlySQL(ctx context.Context, s settings, query string) (cents int64, 
 type nightly struct {
 	Go  int `json:"go"`
 	SQL int `json:"sql"`
+	// Entries counts how often the entries of all accounts have agreed with their money.
+	Entries int `json:"entries"`
 	// wrong describes the first wrong sum.
 	wrong string
+	// wrongEntries describes the first entries that have differed.
+	wrongEntries []string
 }
 
 // nightlyPause is the time between two reports.
@@ -57,10 +61,28 @@ func (n *nightly) repeat(ctx context.Context, s settings, bank Bank) {
 	}
 }
 
+// repeatEntries compares the entries of all accounts with their money, until ctx ends or they differ. It returns how often they have
+// agreed. A comparison that fails does not count.
+func repeatEntries(ctx context.Context, s settings) (agreed int, wrong []string) {
+	for ; ctx.Err() == nil && wrong == nil; sleep.For(ctx, nightlyPause) {
+		node, err := s.StartClient(ctx, "auditor")
+		if err != nil {
+			continue
+		}
+		for ; err == nil && wrong == nil; sleep.For(ctx, nightlyPause) {
+			if wrong, err = (Teller{Plan: s.plan(), Node: node}).CompareEntries(ctx); err == nil && wrong == nil {
+				agreed++
+			}
+		}
+		node.Close()
+	}
+	return agreed, wrong
+}
+
 // violations returns what is wrong with the reports.
 func (n *nightly) violations(s settings) []string {
 	if n.wrong == "" && n.Go > 0 && (n.SQL > 0 || s.Store.Postgres == "") {
-		return nil
+		return n.wrongEntries
 	}
-	return []string{cmp.Or(n.wrong, "no nightly report has succeeded")}
+	return append(n.wrongEntries, cmp.Or(n.wrong, "no nightly report has succeeded"))
 }

@@ -34,6 +34,7 @@ type Report struct {
 		Atomically int `json:"done_atomically"`
 		Refused    int `json:"refused"`
 	} `json:"orders"`
+	Entries       int `json:"entries"`
 	Notifications int `json:"notifications"`
 	Ticks         struct {
 		All int `json:"all"`
@@ -97,6 +98,9 @@ func (r *Report) describe(e *evidence) {
 		}
 		lastAnswer = n.answered
 	}
+	for _, booked := range e.booked {
+		r.Entries += len(booked)
+	}
 	for _, inbox := range e.inboxes {
 		r.Notifications += len(inbox)
 	}
@@ -136,6 +140,7 @@ func (r *Report) print(w io.Writer, asJSON bool) error {
 		row("Orders", "%d made, %d answered", r.Orders.Asked, r.Orders.Answered),
 		row("  money moved", "%d by a handler, %d by Atomically", r.Orders.Transfers, r.Orders.Atomically),
 		row("  refused", "%d", r.Orders.Refused),
+		row("Entries", "%d; compared with the balances %d times during the kills", r.Entries, r.Nightly.Entries),
 		row("Notifications", "%d", r.Notifications),
 		row("Ticks", "%d of %d timers: %d to %d each, for at most %d due times",
 			r.Ticks.All, r.Accounts, r.Ticks.Least, r.Ticks.Most, r.Ticks.Possible),

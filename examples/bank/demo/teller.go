@@ -20,8 +20,8 @@ const (
 	InterestEvery = time.Second
 	// maxTellerCalls is the number of concurrent calls of the teller.
 	maxTellerCalls = 16
-	// tellerTimeout is the timeout of one call of the teller. The teller makes calls only while no
-	// processes are killed.
+	// tellerTimeout is the timeout of one call of the teller. It is longer than a node needs to take
+	// over the actors of a killed one.
 	tellerTimeout = 20 * time.Second
 )
 
@@ -63,6 +63,33 @@ func (t Teller) Accounts(ctx context.Context) (map[string]*bankv1.AccountState, 
 	})
 }
 
+// statements returns the state of each account, with all entries of that moment. Later pages fit the first one, because they have
+// older entries.
+func (t Teller) statements(ctx context.Context) (map[string]*bankv1.StatementResponse, error) {
+	return queryAll(ctx, t.everyAccount(), func(ctx context.Context, key string) (*bankv1.StatementResponse, error) {
+		account := bankv1cajun.NewAccountPid(t.Node, key)
+		all, err := account.Statement(ctx, &bankv1.StatementRequest{})
+		for page := all; err == nil && page.GetNextPage() != ""; {
+			page, err = account.Statement(ctx, &bankv1.StatementRequest{Page: page.GetNextPage()})
+			all.Entries = append(all.Entries, page.GetEntries()...)
+		}
+		return all, err
+	})
+}
+
+// CompareEntries compares the entries of each account with its money, also while clients run. It returns a description of each
+// error.
+func (t Teller) CompareEntries(ctx context.Context) (wrong []string, err error) {
+	statements, err := t.statements(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for key, s := range statements {
+		wrong = append(wrong, auditEntries(key, s.GetAccount(), s.GetEntries())...)
+	}
+	return wrong, nil
+}
+
 // Inboxes returns the notifications of all mailboxes.
 func (t Teller) Inboxes(ctx context.Context) (map[string][]uint64, error) {
 	return queryAll(ctx, t.everyAccount(), func(ctx context.Context, key string) ([]uint64, error) {
@@ -73,7 +100,7 @@ func (t Teller) Inboxes(ctx context.Context) (map[string][]uint64, error) {
 
 // collect returns the state of all actors as evidence.
 func (t Teller) collect(ctx context.Context, entries []entry, maxTicks int) (*evidence, error) {
-	accounts, err := t.Accounts(ctx)
+	statements, err := t.statements(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +108,12 @@ func (t Teller) collect(ctx context.Context, entries []entry, maxTicks int) (*ev
 	if err != nil {
 		return nil, err
 	}
-	return &evidence{plan: t.Plan, entries: entries, accounts: accounts, inboxes: inboxes, maxTicks: maxTicks}, nil
+	e := &evidence{plan: t.Plan, entries: entries, accounts: make(map[string]*bankv1.AccountState),
+		booked: make(map[string][]*bankv1.Entry), inboxes: inboxes, maxTicks: maxTicks}
+	for key, s := range statements {
+		e.accounts[key], e.booked[key] = s.GetAccount(), s.GetEntries()
+	}
+	return e, nil
 }
 
 // queryAll calls a function for all keys, some at the same time, and returns the results.

@@ -23,7 +23,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// AccountState contains the money, and the numbers of the orders that moved it for the audit.
+// AccountState contains the money, and what the audit needs to know about the interest.
 type AccountState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Open  bool                   `protobuf:"varint,1,opt,name=open,proto3" json:"open,omitempty"`
@@ -31,9 +31,6 @@ type AccountState struct {
 	Cents int64 `protobuf:"varint,2,opt,name=cents,proto3" json:"cents,omitempty"`
 	// The money that Open put in.
 	OpenedWith int64 `protobuf:"varint,3,opt,name=opened_with,json=openedWith,proto3" json:"opened_with,omitempty"`
-	// The orders that have withdrawn and deposited money.
-	Withdrawn []uint64 `protobuf:"varint,4,rep,packed,name=withdrawn,proto3" json:"withdrawn,omitempty"`
-	Deposited []uint64 `protobuf:"varint,5,rep,packed,name=deposited,proto3" json:"deposited,omitempty"`
 	// A hash of the call ID for each tick of the account's timer.
 	Ticks []uint64 `protobuf:"fixed64,6,rep,packed,name=ticks,proto3" json:"ticks,omitempty"`
 	// The interest that the ticks have requested, and the interest that has arrived.
@@ -96,20 +93,6 @@ func (x *AccountState) GetOpenedWith() int64 {
 	return 0
 }
 
-func (x *AccountState) GetWithdrawn() []uint64 {
-	if x != nil {
-		return x.Withdrawn
-	}
-	return nil
-}
-
-func (x *AccountState) GetDeposited() []uint64 {
-	if x != nil {
-		return x.Deposited
-	}
-	return nil
-}
-
 func (x *AccountState) GetTicks() []uint64 {
 	if x != nil {
 		return x.Ticks
@@ -138,6 +121,115 @@ func (x *AccountState) GetInterestPaid() map[string]int64 {
 	return nil
 }
 
+// AccountRows lists the collections of an account. They can have any size, because
+// a call reads only the rows that it needs.
+type AccountRows struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Entries       []*Entry               `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AccountRows) Reset() {
+	*x = AccountRows{}
+	mi := &file_bank_v1_bank_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AccountRows) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AccountRows) ProtoMessage() {}
+
+func (x *AccountRows) ProtoReflect() protoreflect.Message {
+	mi := &file_bank_v1_bank_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AccountRows.ProtoReflect.Descriptor instead.
+func (*AccountRows) Descriptor() ([]byte, []int) {
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *AccountRows) GetEntries() []*Entry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+// Entry is one change of the money in an account.
+type Entry struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Number int64                  `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	// The order that has moved the money. It is 0 for the first money and for interest.
+	Order uint64 `protobuf:"varint,2,opt,name=order,proto3" json:"order,omitempty"`
+	// A withdrawal is negative.
+	Cents         int64 `protobuf:"varint,3,opt,name=cents,proto3" json:"cents,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Entry) Reset() {
+	*x = Entry{}
+	mi := &file_bank_v1_bank_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Entry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Entry) ProtoMessage() {}
+
+func (x *Entry) ProtoReflect() protoreflect.Message {
+	mi := &file_bank_v1_bank_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Entry.ProtoReflect.Descriptor instead.
+func (*Entry) Descriptor() ([]byte, []int) {
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Entry) GetNumber() int64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Entry) GetOrder() uint64 {
+	if x != nil {
+		return x.Order
+	}
+	return 0
+}
+
+func (x *Entry) GetCents() int64 {
+	if x != nil {
+		return x.Cents
+	}
+	return 0
+}
+
 type OpenRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Cents int64                  `protobuf:"varint,1,opt,name=cents,proto3" json:"cents,omitempty"`
@@ -149,7 +241,7 @@ type OpenRequest struct {
 
 func (x *OpenRequest) Reset() {
 	*x = OpenRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[1]
+	mi := &file_bank_v1_bank_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -161,7 +253,7 @@ func (x *OpenRequest) String() string {
 func (*OpenRequest) ProtoMessage() {}
 
 func (x *OpenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[1]
+	mi := &file_bank_v1_bank_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -174,7 +266,7 @@ func (x *OpenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenRequest.ProtoReflect.Descriptor instead.
 func (*OpenRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{1}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *OpenRequest) GetCents() int64 {
@@ -199,7 +291,7 @@ type OpenResponse struct {
 
 func (x *OpenResponse) Reset() {
 	*x = OpenResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[2]
+	mi := &file_bank_v1_bank_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -211,7 +303,7 @@ func (x *OpenResponse) String() string {
 func (*OpenResponse) ProtoMessage() {}
 
 func (x *OpenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[2]
+	mi := &file_bank_v1_bank_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -224,7 +316,7 @@ func (x *OpenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenResponse.ProtoReflect.Descriptor instead.
 func (*OpenResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{2}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{4}
 }
 
 type TransferRequest struct {
@@ -238,7 +330,7 @@ type TransferRequest struct {
 
 func (x *TransferRequest) Reset() {
 	*x = TransferRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[3]
+	mi := &file_bank_v1_bank_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -250,7 +342,7 @@ func (x *TransferRequest) String() string {
 func (*TransferRequest) ProtoMessage() {}
 
 func (x *TransferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[3]
+	mi := &file_bank_v1_bank_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -263,7 +355,7 @@ func (x *TransferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferRequest.ProtoReflect.Descriptor instead.
 func (*TransferRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{3}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *TransferRequest) GetOrder() uint64 {
@@ -295,7 +387,7 @@ type TransferResponse struct {
 
 func (x *TransferResponse) Reset() {
 	*x = TransferResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[4]
+	mi := &file_bank_v1_bank_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -307,7 +399,7 @@ func (x *TransferResponse) String() string {
 func (*TransferResponse) ProtoMessage() {}
 
 func (x *TransferResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[4]
+	mi := &file_bank_v1_bank_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -320,7 +412,7 @@ func (x *TransferResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferResponse.ProtoReflect.Descriptor instead.
 func (*TransferResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{4}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{6}
 }
 
 type WithdrawRequest struct {
@@ -333,7 +425,7 @@ type WithdrawRequest struct {
 
 func (x *WithdrawRequest) Reset() {
 	*x = WithdrawRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[5]
+	mi := &file_bank_v1_bank_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -345,7 +437,7 @@ func (x *WithdrawRequest) String() string {
 func (*WithdrawRequest) ProtoMessage() {}
 
 func (x *WithdrawRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[5]
+	mi := &file_bank_v1_bank_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -358,7 +450,7 @@ func (x *WithdrawRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WithdrawRequest.ProtoReflect.Descriptor instead.
 func (*WithdrawRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{5}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *WithdrawRequest) GetOrder() uint64 {
@@ -383,7 +475,7 @@ type WithdrawResponse struct {
 
 func (x *WithdrawResponse) Reset() {
 	*x = WithdrawResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[6]
+	mi := &file_bank_v1_bank_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -395,7 +487,7 @@ func (x *WithdrawResponse) String() string {
 func (*WithdrawResponse) ProtoMessage() {}
 
 func (x *WithdrawResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[6]
+	mi := &file_bank_v1_bank_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -408,7 +500,7 @@ func (x *WithdrawResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WithdrawResponse.ProtoReflect.Descriptor instead.
 func (*WithdrawResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{6}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{8}
 }
 
 type DepositRequest struct {
@@ -421,7 +513,7 @@ type DepositRequest struct {
 
 func (x *DepositRequest) Reset() {
 	*x = DepositRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[7]
+	mi := &file_bank_v1_bank_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -433,7 +525,7 @@ func (x *DepositRequest) String() string {
 func (*DepositRequest) ProtoMessage() {}
 
 func (x *DepositRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[7]
+	mi := &file_bank_v1_bank_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -446,7 +538,7 @@ func (x *DepositRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DepositRequest.ProtoReflect.Descriptor instead.
 func (*DepositRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{7}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *DepositRequest) GetOrder() uint64 {
@@ -471,7 +563,7 @@ type DepositResponse struct {
 
 func (x *DepositResponse) Reset() {
 	*x = DepositResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[8]
+	mi := &file_bank_v1_bank_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -483,7 +575,7 @@ func (x *DepositResponse) String() string {
 func (*DepositResponse) ProtoMessage() {}
 
 func (x *DepositResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[8]
+	mi := &file_bank_v1_bank_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -496,7 +588,7 @@ func (x *DepositResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DepositResponse.ProtoReflect.Descriptor instead.
 func (*DepositResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{8}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{10}
 }
 
 type AccrueInterestRequest struct {
@@ -507,7 +599,7 @@ type AccrueInterestRequest struct {
 
 func (x *AccrueInterestRequest) Reset() {
 	*x = AccrueInterestRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[9]
+	mi := &file_bank_v1_bank_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -519,7 +611,7 @@ func (x *AccrueInterestRequest) String() string {
 func (*AccrueInterestRequest) ProtoMessage() {}
 
 func (x *AccrueInterestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[9]
+	mi := &file_bank_v1_bank_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -532,7 +624,7 @@ func (x *AccrueInterestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccrueInterestRequest.ProtoReflect.Descriptor instead.
 func (*AccrueInterestRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{9}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{11}
 }
 
 type PayInterestRequest struct {
@@ -545,7 +637,7 @@ type PayInterestRequest struct {
 
 func (x *PayInterestRequest) Reset() {
 	*x = PayInterestRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[10]
+	mi := &file_bank_v1_bank_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -557,7 +649,7 @@ func (x *PayInterestRequest) String() string {
 func (*PayInterestRequest) ProtoMessage() {}
 
 func (x *PayInterestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[10]
+	mi := &file_bank_v1_bank_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -570,7 +662,7 @@ func (x *PayInterestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PayInterestRequest.ProtoReflect.Descriptor instead.
 func (*PayInterestRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{10}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *PayInterestRequest) GetAccount() string {
@@ -596,7 +688,7 @@ type ReceiveInterestRequest struct {
 
 func (x *ReceiveInterestRequest) Reset() {
 	*x = ReceiveInterestRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[11]
+	mi := &file_bank_v1_bank_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -608,7 +700,7 @@ func (x *ReceiveInterestRequest) String() string {
 func (*ReceiveInterestRequest) ProtoMessage() {}
 
 func (x *ReceiveInterestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[11]
+	mi := &file_bank_v1_bank_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -621,7 +713,7 @@ func (x *ReceiveInterestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReceiveInterestRequest.ProtoReflect.Descriptor instead.
 func (*ReceiveInterestRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{11}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ReceiveInterestRequest) GetCents() int64 {
@@ -639,7 +731,7 @@ type StopInterestRequest struct {
 
 func (x *StopInterestRequest) Reset() {
 	*x = StopInterestRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[12]
+	mi := &file_bank_v1_bank_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -651,7 +743,7 @@ func (x *StopInterestRequest) String() string {
 func (*StopInterestRequest) ProtoMessage() {}
 
 func (x *StopInterestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[12]
+	mi := &file_bank_v1_bank_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -664,7 +756,7 @@ func (x *StopInterestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopInterestRequest.ProtoReflect.Descriptor instead.
 func (*StopInterestRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{12}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{14}
 }
 
 type StopInterestResponse struct {
@@ -675,7 +767,7 @@ type StopInterestResponse struct {
 
 func (x *StopInterestResponse) Reset() {
 	*x = StopInterestResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[13]
+	mi := &file_bank_v1_bank_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -687,7 +779,7 @@ func (x *StopInterestResponse) String() string {
 func (*StopInterestResponse) ProtoMessage() {}
 
 func (x *StopInterestResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[13]
+	mi := &file_bank_v1_bank_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -700,18 +792,20 @@ func (x *StopInterestResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopInterestResponse.ProtoReflect.Descriptor instead.
 func (*StopInterestResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{13}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{15}
 }
 
 type StatementRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The next_page of the response before. Default: the newest entries.
+	Page          string `protobuf:"bytes,1,opt,name=page,proto3" json:"page,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StatementRequest) Reset() {
 	*x = StatementRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[14]
+	mi := &file_bank_v1_bank_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -723,7 +817,7 @@ func (x *StatementRequest) String() string {
 func (*StatementRequest) ProtoMessage() {}
 
 func (x *StatementRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[14]
+	mi := &file_bank_v1_bank_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -736,19 +830,30 @@ func (x *StatementRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatementRequest.ProtoReflect.Descriptor instead.
 func (*StatementRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{14}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *StatementRequest) GetPage() string {
+	if x != nil {
+		return x.Page
+	}
+	return ""
 }
 
 type StatementResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Account       *AccountState          `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Account *AccountState          `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"`
+	// The newest entry comes first.
+	Entries []*Entry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
+	// It is empty if there are no older entries.
+	NextPage      string `protobuf:"bytes,3,opt,name=next_page,json=nextPage,proto3" json:"next_page,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StatementResponse) Reset() {
 	*x = StatementResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[15]
+	mi := &file_bank_v1_bank_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -760,7 +865,7 @@ func (x *StatementResponse) String() string {
 func (*StatementResponse) ProtoMessage() {}
 
 func (x *StatementResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[15]
+	mi := &file_bank_v1_bank_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -773,7 +878,7 @@ func (x *StatementResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatementResponse.ProtoReflect.Descriptor instead.
 func (*StatementResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{15}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *StatementResponse) GetAccount() *AccountState {
@@ -781,6 +886,20 @@ func (x *StatementResponse) GetAccount() *AccountState {
 		return x.Account
 	}
 	return nil
+}
+
+func (x *StatementResponse) GetEntries() []*Entry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *StatementResponse) GetNextPage() string {
+	if x != nil {
+		return x.NextPage
+	}
+	return ""
 }
 
 type MailboxState struct {
@@ -792,7 +911,7 @@ type MailboxState struct {
 
 func (x *MailboxState) Reset() {
 	*x = MailboxState{}
-	mi := &file_bank_v1_bank_proto_msgTypes[16]
+	mi := &file_bank_v1_bank_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -804,7 +923,7 @@ func (x *MailboxState) String() string {
 func (*MailboxState) ProtoMessage() {}
 
 func (x *MailboxState) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[16]
+	mi := &file_bank_v1_bank_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -817,7 +936,7 @@ func (x *MailboxState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxState.ProtoReflect.Descriptor instead.
 func (*MailboxState) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{16}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *MailboxState) GetOrders() []uint64 {
@@ -836,7 +955,7 @@ type NotifyRequest struct {
 
 func (x *NotifyRequest) Reset() {
 	*x = NotifyRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[17]
+	mi := &file_bank_v1_bank_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -848,7 +967,7 @@ func (x *NotifyRequest) String() string {
 func (*NotifyRequest) ProtoMessage() {}
 
 func (x *NotifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[17]
+	mi := &file_bank_v1_bank_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -861,7 +980,7 @@ func (x *NotifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotifyRequest.ProtoReflect.Descriptor instead.
 func (*NotifyRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{17}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *NotifyRequest) GetOrder() uint64 {
@@ -879,7 +998,7 @@ type InboxRequest struct {
 
 func (x *InboxRequest) Reset() {
 	*x = InboxRequest{}
-	mi := &file_bank_v1_bank_proto_msgTypes[18]
+	mi := &file_bank_v1_bank_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -891,7 +1010,7 @@ func (x *InboxRequest) String() string {
 func (*InboxRequest) ProtoMessage() {}
 
 func (x *InboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[18]
+	mi := &file_bank_v1_bank_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -904,7 +1023,7 @@ func (x *InboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InboxRequest.ProtoReflect.Descriptor instead.
 func (*InboxRequest) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{18}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{20}
 }
 
 type InboxResponse struct {
@@ -916,7 +1035,7 @@ type InboxResponse struct {
 
 func (x *InboxResponse) Reset() {
 	*x = InboxResponse{}
-	mi := &file_bank_v1_bank_proto_msgTypes[19]
+	mi := &file_bank_v1_bank_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -928,7 +1047,7 @@ func (x *InboxResponse) String() string {
 func (*InboxResponse) ProtoMessage() {}
 
 func (x *InboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_bank_v1_bank_proto_msgTypes[19]
+	mi := &file_bank_v1_bank_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -941,7 +1060,7 @@ func (x *InboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InboxResponse.ProtoReflect.Descriptor instead.
 func (*InboxResponse) Descriptor() ([]byte, []int) {
-	return file_bank_v1_bank_proto_rawDescGZIP(), []int{19}
+	return file_bank_v1_bank_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *InboxResponse) GetOrders() []uint64 {
@@ -955,21 +1074,26 @@ var File_bank_v1_bank_proto protoreflect.FileDescriptor
 
 const file_bank_v1_bank_proto_rawDesc = "" +
 	"\n" +
-	"\x12bank/v1/bank.proto\x12\abank.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"\x90\x03\n" +
+	"\x12bank/v1/bank.proto\x12\abank.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"\xe0\x02\n" +
 	"\fAccountState\x12\x12\n" +
 	"\x04open\x18\x01 \x01(\bR\x04open\x12\x1a\n" +
 	"\x05cents\x18\x02 \x01(\x03B\x04\xc0\xfd\x1b\x01R\x05cents\x12\x1f\n" +
 	"\vopened_with\x18\x03 \x01(\x03R\n" +
-	"openedWith\x12\x1c\n" +
-	"\twithdrawn\x18\x04 \x03(\x04R\twithdrawn\x12\x1c\n" +
-	"\tdeposited\x18\x05 \x03(\x04R\tdeposited\x12\x14\n" +
+	"openedWith\x12\x14\n" +
 	"\x05ticks\x18\x06 \x03(\x06R\x05ticks\x12!\n" +
 	"\finterest_due\x18\a \x01(\x03R\vinterestDue\x12+\n" +
 	"\x11interest_received\x18\b \x01(\x03R\x10interestReceived\x12L\n" +
 	"\rinterest_paid\x18\t \x03(\v2'.bank.v1.AccountState.InterestPaidEntryR\finterestPaid\x1a?\n" +
 	"\x11InterestPaidEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\"O\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01J\x04\b\x04\x10\x05J\x04\b\x05\x10\x06\"E\n" +
+	"\vAccountRows\x126\n" +
+	"\aentries\x18\x01 \x03(\v2\x0e.bank.v1.EntryB\f\xd2\xfd\x1b\b\n" +
+	"\x06numberR\aentries\"K\n" +
+	"\x05Entry\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x03R\x06number\x12\x14\n" +
+	"\x05order\x18\x02 \x01(\x04R\x05order\x12\x14\n" +
+	"\x05cents\x18\x03 \x01(\x03R\x05cents\"O\n" +
 	"\vOpenRequest\x12\x14\n" +
 	"\x05cents\x18\x01 \x01(\x03R\x05cents\x12*\n" +
 	"\x11interest_every_ms\x18\x02 \x01(\x03R\x0finterestEveryMs\"\x0e\n" +
@@ -994,17 +1118,20 @@ const file_bank_v1_bank_proto_rawDesc = "" +
 	"\x16ReceiveInterestRequest\x12\x14\n" +
 	"\x05cents\x18\x01 \x01(\x03R\x05cents\"\x15\n" +
 	"\x13StopInterestRequest\"\x16\n" +
-	"\x14StopInterestResponse\"\x12\n" +
-	"\x10StatementRequest\"D\n" +
+	"\x14StopInterestResponse\"&\n" +
+	"\x10StatementRequest\x12\x12\n" +
+	"\x04page\x18\x01 \x01(\tR\x04page\"\x8b\x01\n" +
 	"\x11StatementResponse\x12/\n" +
-	"\aaccount\x18\x01 \x01(\v2\x15.bank.v1.AccountStateR\aaccount\"&\n" +
+	"\aaccount\x18\x01 \x01(\v2\x15.bank.v1.AccountStateR\aaccount\x12(\n" +
+	"\aentries\x18\x02 \x03(\v2\x0e.bank.v1.EntryR\aentries\x12\x1b\n" +
+	"\tnext_page\x18\x03 \x01(\tR\bnextPage\"&\n" +
 	"\fMailboxState\x12\x16\n" +
 	"\x06orders\x18\x01 \x03(\x04R\x06orders\"%\n" +
 	"\rNotifyRequest\x12\x14\n" +
 	"\x05order\x18\x01 \x01(\x04R\x05order\"\x0e\n" +
 	"\fInboxRequest\"'\n" +
 	"\rInboxResponse\x12\x16\n" +
-	"\x06orders\x18\x01 \x03(\x04R\x06orders2\xa6\x05\n" +
+	"\x06orders\x18\x01 \x03(\x04R\x06orders2\xbb\x05\n" +
 	"\aAccount\x123\n" +
 	"\x04Open\x12\x14.bank.v1.OpenRequest\x1a\x15.bank.v1.OpenResponse\x12?\n" +
 	"\bTransfer\x12\x18.bank.v1.TransferRequest\x1a\x19.bank.v1.TransferResponse\x12?\n" +
@@ -1014,8 +1141,8 @@ const file_bank_v1_bank_proto_rawDesc = "" +
 	"\vPayInterest\x12\x1b.bank.v1.PayInterestRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12R\n" +
 	"\x0fReceiveInterest\x12\x1f.bank.v1.ReceiveInterestRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12K\n" +
 	"\fStopInterest\x12\x1c.bank.v1.StopInterestRequest\x1a\x1d.bank.v1.StopInterestResponse\x12G\n" +
-	"\tStatement\x12\x19.bank.v1.StatementRequest\x1a\x1a.bank.v1.StatementResponse\"\x03\x90\x02\x01\x1a\x1e\xaa\xfd\x1b\x1a\n" +
-	"\x14bank.v1.AccountState\x10\x03(@2\xa8\x01\n" +
+	"\tStatement\x12\x19.bank.v1.StatementRequest\x1a\x1a.bank.v1.StatementResponse\"\x03\x90\x02\x01\x1a3\xaa\xfd\x1b/\n" +
+	"\x14bank.v1.AccountState\x10\x03(@Z\x13bank.v1.AccountRows2\xa8\x01\n" +
 	"\aMailbox\x12@\n" +
 	"\x06Notify\x12\x16.bank.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12;\n" +
 	"\x05Inbox\x12\x15.bank.v1.InboxRequest\x1a\x16.bank.v1.InboxResponse\"\x03\x90\x02\x01\x1a\x1e\xaa\xfd\x1b\x1a\n" +
@@ -1033,61 +1160,65 @@ func file_bank_v1_bank_proto_rawDescGZIP() []byte {
 	return file_bank_v1_bank_proto_rawDescData
 }
 
-var file_bank_v1_bank_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_bank_v1_bank_proto_msgTypes = make([]protoimpl.MessageInfo, 23)
 var file_bank_v1_bank_proto_goTypes = []any{
 	(*AccountState)(nil),           // 0: bank.v1.AccountState
-	(*OpenRequest)(nil),            // 1: bank.v1.OpenRequest
-	(*OpenResponse)(nil),           // 2: bank.v1.OpenResponse
-	(*TransferRequest)(nil),        // 3: bank.v1.TransferRequest
-	(*TransferResponse)(nil),       // 4: bank.v1.TransferResponse
-	(*WithdrawRequest)(nil),        // 5: bank.v1.WithdrawRequest
-	(*WithdrawResponse)(nil),       // 6: bank.v1.WithdrawResponse
-	(*DepositRequest)(nil),         // 7: bank.v1.DepositRequest
-	(*DepositResponse)(nil),        // 8: bank.v1.DepositResponse
-	(*AccrueInterestRequest)(nil),  // 9: bank.v1.AccrueInterestRequest
-	(*PayInterestRequest)(nil),     // 10: bank.v1.PayInterestRequest
-	(*ReceiveInterestRequest)(nil), // 11: bank.v1.ReceiveInterestRequest
-	(*StopInterestRequest)(nil),    // 12: bank.v1.StopInterestRequest
-	(*StopInterestResponse)(nil),   // 13: bank.v1.StopInterestResponse
-	(*StatementRequest)(nil),       // 14: bank.v1.StatementRequest
-	(*StatementResponse)(nil),      // 15: bank.v1.StatementResponse
-	(*MailboxState)(nil),           // 16: bank.v1.MailboxState
-	(*NotifyRequest)(nil),          // 17: bank.v1.NotifyRequest
-	(*InboxRequest)(nil),           // 18: bank.v1.InboxRequest
-	(*InboxResponse)(nil),          // 19: bank.v1.InboxResponse
-	nil,                            // 20: bank.v1.AccountState.InterestPaidEntry
-	(*emptypb.Empty)(nil),          // 21: google.protobuf.Empty
+	(*AccountRows)(nil),            // 1: bank.v1.AccountRows
+	(*Entry)(nil),                  // 2: bank.v1.Entry
+	(*OpenRequest)(nil),            // 3: bank.v1.OpenRequest
+	(*OpenResponse)(nil),           // 4: bank.v1.OpenResponse
+	(*TransferRequest)(nil),        // 5: bank.v1.TransferRequest
+	(*TransferResponse)(nil),       // 6: bank.v1.TransferResponse
+	(*WithdrawRequest)(nil),        // 7: bank.v1.WithdrawRequest
+	(*WithdrawResponse)(nil),       // 8: bank.v1.WithdrawResponse
+	(*DepositRequest)(nil),         // 9: bank.v1.DepositRequest
+	(*DepositResponse)(nil),        // 10: bank.v1.DepositResponse
+	(*AccrueInterestRequest)(nil),  // 11: bank.v1.AccrueInterestRequest
+	(*PayInterestRequest)(nil),     // 12: bank.v1.PayInterestRequest
+	(*ReceiveInterestRequest)(nil), // 13: bank.v1.ReceiveInterestRequest
+	(*StopInterestRequest)(nil),    // 14: bank.v1.StopInterestRequest
+	(*StopInterestResponse)(nil),   // 15: bank.v1.StopInterestResponse
+	(*StatementRequest)(nil),       // 16: bank.v1.StatementRequest
+	(*StatementResponse)(nil),      // 17: bank.v1.StatementResponse
+	(*MailboxState)(nil),           // 18: bank.v1.MailboxState
+	(*NotifyRequest)(nil),          // 19: bank.v1.NotifyRequest
+	(*InboxRequest)(nil),           // 20: bank.v1.InboxRequest
+	(*InboxResponse)(nil),          // 21: bank.v1.InboxResponse
+	nil,                            // 22: bank.v1.AccountState.InterestPaidEntry
+	(*emptypb.Empty)(nil),          // 23: google.protobuf.Empty
 }
 var file_bank_v1_bank_proto_depIdxs = []int32{
-	20, // 0: bank.v1.AccountState.interest_paid:type_name -> bank.v1.AccountState.InterestPaidEntry
-	0,  // 1: bank.v1.StatementResponse.account:type_name -> bank.v1.AccountState
-	1,  // 2: bank.v1.Account.Open:input_type -> bank.v1.OpenRequest
-	3,  // 3: bank.v1.Account.Transfer:input_type -> bank.v1.TransferRequest
-	5,  // 4: bank.v1.Account.Withdraw:input_type -> bank.v1.WithdrawRequest
-	7,  // 5: bank.v1.Account.Deposit:input_type -> bank.v1.DepositRequest
-	9,  // 6: bank.v1.Account.AccrueInterest:input_type -> bank.v1.AccrueInterestRequest
-	10, // 7: bank.v1.Account.PayInterest:input_type -> bank.v1.PayInterestRequest
-	11, // 8: bank.v1.Account.ReceiveInterest:input_type -> bank.v1.ReceiveInterestRequest
-	12, // 9: bank.v1.Account.StopInterest:input_type -> bank.v1.StopInterestRequest
-	14, // 10: bank.v1.Account.Statement:input_type -> bank.v1.StatementRequest
-	17, // 11: bank.v1.Mailbox.Notify:input_type -> bank.v1.NotifyRequest
-	18, // 12: bank.v1.Mailbox.Inbox:input_type -> bank.v1.InboxRequest
-	2,  // 13: bank.v1.Account.Open:output_type -> bank.v1.OpenResponse
-	4,  // 14: bank.v1.Account.Transfer:output_type -> bank.v1.TransferResponse
-	6,  // 15: bank.v1.Account.Withdraw:output_type -> bank.v1.WithdrawResponse
-	8,  // 16: bank.v1.Account.Deposit:output_type -> bank.v1.DepositResponse
-	21, // 17: bank.v1.Account.AccrueInterest:output_type -> google.protobuf.Empty
-	21, // 18: bank.v1.Account.PayInterest:output_type -> google.protobuf.Empty
-	21, // 19: bank.v1.Account.ReceiveInterest:output_type -> google.protobuf.Empty
-	13, // 20: bank.v1.Account.StopInterest:output_type -> bank.v1.StopInterestResponse
-	15, // 21: bank.v1.Account.Statement:output_type -> bank.v1.StatementResponse
-	21, // 22: bank.v1.Mailbox.Notify:output_type -> google.protobuf.Empty
-	19, // 23: bank.v1.Mailbox.Inbox:output_type -> bank.v1.InboxResponse
-	13, // [13:24] is the sub-list for method output_type
-	2,  // [2:13] is the sub-list for method input_type
-	2,  // [2:2] is the sub-list for extension type_name
-	2,  // [2:2] is the sub-list for extension extendee
-	0,  // [0:2] is the sub-list for field type_name
+	22, // 0: bank.v1.AccountState.interest_paid:type_name -> bank.v1.AccountState.InterestPaidEntry
+	2,  // 1: bank.v1.AccountRows.entries:type_name -> bank.v1.Entry
+	0,  // 2: bank.v1.StatementResponse.account:type_name -> bank.v1.AccountState
+	2,  // 3: bank.v1.StatementResponse.entries:type_name -> bank.v1.Entry
+	3,  // 4: bank.v1.Account.Open:input_type -> bank.v1.OpenRequest
+	5,  // 5: bank.v1.Account.Transfer:input_type -> bank.v1.TransferRequest
+	7,  // 6: bank.v1.Account.Withdraw:input_type -> bank.v1.WithdrawRequest
+	9,  // 7: bank.v1.Account.Deposit:input_type -> bank.v1.DepositRequest
+	11, // 8: bank.v1.Account.AccrueInterest:input_type -> bank.v1.AccrueInterestRequest
+	12, // 9: bank.v1.Account.PayInterest:input_type -> bank.v1.PayInterestRequest
+	13, // 10: bank.v1.Account.ReceiveInterest:input_type -> bank.v1.ReceiveInterestRequest
+	14, // 11: bank.v1.Account.StopInterest:input_type -> bank.v1.StopInterestRequest
+	16, // 12: bank.v1.Account.Statement:input_type -> bank.v1.StatementRequest
+	19, // 13: bank.v1.Mailbox.Notify:input_type -> bank.v1.NotifyRequest
+	20, // 14: bank.v1.Mailbox.Inbox:input_type -> bank.v1.InboxRequest
+	4,  // 15: bank.v1.Account.Open:output_type -> bank.v1.OpenResponse
+	6,  // 16: bank.v1.Account.Transfer:output_type -> bank.v1.TransferResponse
+	8,  // 17: bank.v1.Account.Withdraw:output_type -> bank.v1.WithdrawResponse
+	10, // 18: bank.v1.Account.Deposit:output_type -> bank.v1.DepositResponse
+	23, // 19: bank.v1.Account.AccrueInterest:output_type -> google.protobuf.Empty
+	23, // 20: bank.v1.Account.PayInterest:output_type -> google.protobuf.Empty
+	23, // 21: bank.v1.Account.ReceiveInterest:output_type -> google.protobuf.Empty
+	15, // 22: bank.v1.Account.StopInterest:output_type -> bank.v1.StopInterestResponse
+	17, // 23: bank.v1.Account.Statement:output_type -> bank.v1.StatementResponse
+	23, // 24: bank.v1.Mailbox.Notify:output_type -> google.protobuf.Empty
+	21, // 25: bank.v1.Mailbox.Inbox:output_type -> bank.v1.InboxResponse
+	15, // [15:26] is the sub-list for method output_type
+	4,  // [4:15] is the sub-list for method input_type
+	4,  // [4:4] is the sub-list for extension type_name
+	4,  // [4:4] is the sub-list for extension extendee
+	0,  // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_bank_v1_bank_proto_init() }
@@ -1101,7 +1232,7 @@ func file_bank_v1_bank_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_bank_v1_bank_proto_rawDesc), len(file_bank_v1_bank_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   21,
+			NumMessages:   23,
 			NumExtensions: 0,
 			NumServices:   2,
 		},

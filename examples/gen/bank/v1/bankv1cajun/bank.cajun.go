@@ -92,7 +92,7 @@ type Account interface {
 	// is stored.
 	StopInterest(context.Context, *bankv1.StopInterestRequest) (*bankv1.StopInterestResponse, error)
 
-	// Statement returns the account's state.
+	// Statement returns the account's state, and a page of its entries.
 	//
 	// Delivery: at least once. The runtime retries the call until it gets an
 	// answer or the deadline passes. The handler may run several times. The method
@@ -214,6 +214,19 @@ func AccountsByKey(from cajun.Caller) cajun.StateQuery[AccountPid, string, *bank
 	return cajun.NewKeyQuery[*bankv1.AccountState](from, accountKind, NewAccountPid)
 }
 
+// AccountCollections has the collections of one Account. Only its handlers can
+// use them.
+type AccountCollections struct {
+	// Entries has rows in the order of number.
+	Entries cajun.Log[*bankv1.Entry]
+}
+
+// NewAccountCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
+func NewAccountCollections(self *cajun.Self) AccountCollections {
+	return AccountCollections{Entries: cajun.NewCollection[cajun.Log[*bankv1.Entry], *bankv1.AccountRows](self, 1)}
+}
+
 // UnimplementedAccount returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Account] before all methods are written, and
 // when the service gets new methods.
@@ -273,11 +286,12 @@ var (
 			"bank.v1.Account.Open":                  "Open puts the first money into the account and starts its interest timer.",
 			"bank.v1.Account.PayInterest":           "PayInterest takes interest out of the treasury and sends it to an account.",
 			"bank.v1.Account.ReceiveInterest":       "ReceiveInterest puts in the interest that the treasury has sent.",
-			"bank.v1.Account.Statement":             "Statement returns the account's state.",
+			"bank.v1.Account.Statement":             "Statement returns the account's state, and a page of its entries.",
 			"bank.v1.Account.StopInterest":          "StopInterest removes the account's timer.",
 			"bank.v1.Account.Transfer":              "Transfer moves money from this account to another one.",
 			"bank.v1.Account.Withdraw":              "Withdraw takes money out. It fails if there is not enough.",
 			"bank.v1.OpenRequest.interest_every_ms": "Default: the account gets no interest.",
+			"bank.v1.StatementRequest.page":         "The next_page of the response before. Default: the newest entries.",
 		},
 	}
 	account_Open            = cajun.NewMethod[*bankv1.OpenRequest, *bankv1.OpenResponse](accountKind, "Open", cajun.MethodOptions{})

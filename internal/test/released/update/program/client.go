@@ -15,11 +15,11 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
-	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
+	"github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1/bankv1cajun"
 )
 
 const (
