@@ -46,6 +46,6 @@ func TestCopyWithoutRows(t *testing.T) {
 	}
 	node.Close()
 	_, to = start()
-	wantRefusal(t, "a newer version than "+version+" has written it", command, "state", "copy", "--from", from, "--to", to)
+	wantRefusal(t, "shard cajun.collections/0: the record of an actor is damaged, or a newer version", command, "state", "copy", "--from", from, "--to", to)
 	launch(t, compile(t, version), "old", "-etcd", etcd.Config().Endpoints[0], "-name", "old").terminate()
 }
