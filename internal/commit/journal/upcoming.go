@@ -1,17 +1,17 @@
 package journal
 
 import (
-	"strings"
 	"context"
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/internal/commit/collection"
 )
 
 // Work is the next stored work of an actor: a timer, a message, a retry, or the end of the actor's lifetime.

@@ -10,8 +10,8 @@ import (
 	"iter"
 
 	"github.com/cajun-go/cajun"
-	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
 )
 
 // This constant does not compile if the generated code does not match the
