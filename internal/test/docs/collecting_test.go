@@ -192,7 +192,8 @@ func (m *model) compare(t *testing.T, payees int) {
 	}
 }
 
-func TestMove(t *testing.T) { synctest.Test(t, move) }
+// A module of a user cannot import package bubble.
+func TestMove(user *testing.T) { synctest.Test(user, move) }
 
 func move(t *testing.T) {
 	c := cajuntest.Start(t, 0)

@@ -93,7 +93,7 @@ func (c *checker) checkAttempts(e *entry) {
 	decisive := e.decisive()
 	for i, a := range e.Attempts {
 		isPlanned := a.Status == statusOK || len(a.Views) > 0 || e.Root.Time > 0 && (i == 0 || a.Status == statusAnswered)
-		isPlanned = isPlanned || c.Settings.Rows != nil && a.IsAboveLimit
+		isPlanned = isPlanned || c.Settings.Rows != nil && a.IsAboveLimit || e.Way == wayPreview && a.Status == statusAnswered
 		switch calm := longestCalm(c.Faults, a.Began, a.Ended); {
 		case e.Way == wayProbe && (a.Status != statusOK || calm > hangBound):
 			c.report(flawLocked, "%v", e)

@@ -107,6 +107,9 @@ func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request
 	} else if isPreview && res.Status == statusUnknown {
 		res.Status = statusFailed
 	}
+	if isPreview { // no commit compares what a preview has read, so its reads need not fit into the serial order
+		res.Views = nil
+	}
 	return res
 }
 
