@@ -24,7 +24,7 @@ func TestOutputEqualsBuf(t *testing.T) {
 		t.Fatal(err)
 	}
 	golden := testdata + "/proto/golden"
-	awkward.Gen.Inputs = []Input{{Directory: testdata, Paths: []string{golden}, ExcludePaths: []string{golden + "/edition2024"}}}
+	awkward.Gen.Inputs = []Input{{Directory: testdata, Paths: []string{golden}, ExcludePaths: []string{golden + "/edition2024", golden + "/rows/v1"}}}
 	awkward.Gen.Plugins[0].Strategy = "all"
 	if err := awkward.findProtos(); err != nil {
 		t.Fatal(err)

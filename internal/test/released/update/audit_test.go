@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
-	"github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1/bankv1cajun"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
+	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
 )
 
 const (

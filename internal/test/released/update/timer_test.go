@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
-	"github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1/bankv1cajun"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
+	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )

@@ -18,8 +18,8 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
-	"github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1/bankv1cajun"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
+	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/gen/bank/v1"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
 )
 
 // This constant does not compile if the generated code does not match the
