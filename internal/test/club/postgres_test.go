@@ -1,4 +1,4 @@
-package table_test
+package club_test
 
 import (
 	"context"
@@ -28,28 +28,29 @@ func TestPersonInRows(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { store.Close() })
-	s := &site{T: t}
-	s.node = cajuntest.Start(t, 1, s.Host(), cajun.WithState(store)).Node(0)
-	s.admin = s.node.Runtime().Admin()
+	c := new(club.Club)
+	node := cajuntest.Start(t, 1, c.Host(), cajun.WithState(store)).Node(0)
+	admin := node.Runtime().Admin()
 	write := func(ctx context.Context, r *club.Room) (err error) {
 		for i := range int64(300) {
 			err = errors.Join(err, r.Written.Put(ctx, &clubv1.Written{Author: person, AtNumber: i}))
 		}
 		return errors.Join(err, r.Written.Put(ctx, &clubv1.Written{Author: "ann"}))
 	}
-	s.Club.Run(t, s.node, "go", write)
-	s.Club.Run(t, s.node, "own", write)
+	c.Run(t, node, "go", write)
+	c.Run(t, node, "own", write)
 	query := strings.NewReplacer(":'key'", "'"+person+"'", "'cajun'", "'"+schema+"'", ";", "").Replace(pgtest.SQL(t, "../../../docs/data.md")[0])
 	places := func() int { return db.Number("select coalesce(sum(found), 0)::bigint from (" + query + ") as places") }
 	if n := places(); n != 1200 {
 		t.Errorf("the query finds the person %d times, want it in the key and the value of 600 rows", n)
 	}
-	s.run(func(ctx context.Context, r *club.Room) error { return r.Written.Of(person).DeleteAll(ctx) })
-	if _, err := s.admin.DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "own"}); err != nil {
+	c.Run(t, node, "go", func(ctx context.Context, r *club.Room) error { return r.Written.Of(person).DeleteAll(ctx) })
+	if _, err := admin.DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "own"}); err != nil {
 		t.Fatal(err)
 	}
-	if got := summary(s.read(&request{Collection: "written", Descending: true}), 0); got != "ann" {
-		t.Errorf("the operator sees %.100q", got)
+	page, err := admin.ReadRows(t.Context(), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
+	if len(page.GetRows()) != 1 {
+		t.Errorf("the operator sees %d rows, error %v", len(page.GetRows()), err)
 	}
 	pgtest.Until(t, "the store has no trace of the person", func() bool { return places() == 0 })
 }
