@@ -58,6 +58,14 @@ func (*counting) DecideApproval(context.Context, *adminv1.DecideApprovalRequest)
 	return new(adminv1.DecideApprovalResponse), nil
 }
 
+func (*counting) ReadRows(context.Context, *adminv1.ReadRowsRequest) (*adminv1.ReadRowsResponse, error) {
+	return new(adminv1.ReadRowsResponse), nil
+}
+
+func (*counting) ReadHistory(context.Context, *adminv1.ReadHistoryRequest) (*adminv1.ReadHistoryResponse, error) {
+	return new(adminv1.ReadHistoryResponse), nil
+}
+
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
 	values := strings.NewReplacer("KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
