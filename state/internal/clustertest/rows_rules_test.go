@@ -52,9 +52,10 @@ func TestRulesOfRows(t *testing.T) {
 }
 
 // partner returns the key of a shelf that can be in a transaction with another one, and is on the same node or on another.
-func (w *shelves) partner(of string, sameNode bool) string {
+func (w *shelves) partner(t *testing.T, of string, sameNode bool) string {
 	place := func(key string) (partition, node int) {
 		pid := probev1cajun.NewShelfPid(w.Client(), key)
+		w.do(t, key, appending()) // a shard gets its owner with the first call
 		node = w.Owner(pid)
 		shard, _ := w.Node(node).Cluster().Owner(pid)
 		return w.store.Limits().Partition(state.Shard{Number: shard.Number}), node
@@ -81,7 +82,7 @@ func failing(f act) act {
 func rowsBelongToTheTransaction(t *testing.T, w *shelves) {
 	for _, sameNode := range []bool{true, false} {
 		root := fmt.Sprint("root", sameNode)
-		called := w.partner(root, sameNode)
+		called := w.partner(t, root, sameNode)
 		both := func(text string) act {
 			return func(ctx context.Context, s *shelf) error {
 				if err := w.write(ctx, s.self, called, failing(appending("failed"))); connect.CodeOf(err) != connect.CodeFailedPrecondition {
@@ -363,7 +364,7 @@ func failedReadRepeatsTheTurn(t *testing.T, w *shelves) {
 		func() error { return pid.Tell(t.Context(), w.request(careless)) },
 		func() error { return pid.Work(t.Context(), w.request(careless)) },
 		func() error {
-			return w.write(t.Context(), w.Client(), w.partner("failed", false), func(ctx context.Context, s *shelf) error {
+			return w.write(t.Context(), w.Client(), w.partner(t, "failed", false), func(ctx context.Context, s *shelf) error {
 				_ = w.write(ctx, s.self, "failed", careless)
 				return nil
 			})
