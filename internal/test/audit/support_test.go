@@ -123,7 +123,7 @@ func (b *bank) want(kind, key string, lines ...string) {
 
 // listed returns the keys of the accounts that exist.
 func (b *bank) listed() (keys []string) {
-	for pid, err := range auditv1cajun.ListAccounts(b.Context(), b.Node(0)) {
+	for pid, err := range auditv1cajun.AccountsByKey(b.Node(0)).All(b.Context()) {
 		b.must(err)
 		keys = append(keys, pid.Key())
 	}

@@ -26,7 +26,7 @@ func (s *site) readers() map[string]string {
 		}
 		seen[reader] += fmt.Sprint(values...)
 	}
-	for pid, err := range clubv1cajun.ListRooms(ctx, s.node) {
+	for pid, err := range clubv1cajun.RoomsByKey(s.node).All(ctx) {
 		add("list", err, pid.Key())
 	}
 	for a, err := range clubv1cajun.RoomsByKey(s.node).States(ctx) {
