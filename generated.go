@@ -30,6 +30,7 @@ const GeneratedV1 = true
 //	TTL             time.Duration                // the time without a call after which an actor is deleted; 0 is never
 //	MailboxCapacity int                          // how many calls can wait for one actor
 //	Shards          int                          // the number of shards
+//	Home            string                       // what the homes of the actors are, such as "tenant"; empty without homes
 //	Schema          *protoreflect.FileDescriptor // the file of the service; without it, only generated code can call the kind
 //	Indexes         []Index                      // the indexes over fields of the state
 //	Comments        map[string]string            // the comments of the service, its methods and their requests' fields, by full name

@@ -17,7 +17,7 @@ func TestOlderHostsAreExcluded(t *testing.T) {
 	store, space := newStore(t)
 	start := func(store metadata.Store, records state.Store, want protocol.Version) {
 		t.Helper()
-		registerAs(t, store, space, records, KindSpec{[]string{"Account"}, 64})
+		registerAs(t, store, space, records, KindSpec{Names: []string{"Account"}, Shards: 64})
 		known, _, err := listKinds(ctx, store, space)
 		copied, _, err2 := loadKinds(ctx, records)
 		if err != nil || err2 != nil || oldestHost(known["Account"]) != want || oldestHost(copied["Account"]) != want {
@@ -53,7 +53,7 @@ func TestPauseOfRelease(t *testing.T) {
 	if err := records.Commit(t.Context(), []state.Commit{{Actor: kindsActor, Fence: kindsFence, Put: []state.Row{{Name: name}}}}); err != nil {
 		t.Fatal(err)
 	}
-	if got := registerAs(t, store, space, records, KindSpec{[]string{"Account"}, 64}); got[0] != "Account" {
+	if got := registerAs(t, store, space, records, KindSpec{Names: []string{"Account"}, Shards: 64}); got[0] != "Account" {
 		t.Errorf("the identity is %q", got)
 	}
 }

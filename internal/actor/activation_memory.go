@@ -229,13 +229,21 @@ const postponement = 5 * time.Second
 
 // WakeDue implements agenda.Loader. While the memory is full, the work of an actor that is not in memory stays in the agenda,
 // because an activation that waits takes memory, too.
-func (s *Shard) WakeDue(key string) {
+func (s *Shard) WakeDue(key string, done func()) {
 	if n := s.node; n.room.Pressure() == memory.Refusing && s.find(key) == nil {
 		n.loads.Release()
 		s.agenda.Advance(key, n.Clock.Now()+int64(postponement))
+		if done != nil {
+			done()
+		}
 		return
 	}
-	s.WakeInSlot(key, func() {})
+	s.inSlot(key, func() {}, func(a *activation, finish func()) {
+		if a.whenLoaded(finish); done != nil {
+			w := a.background.work()
+			w.due = append(w.due, done)
+		}
+	})
 }
 
 // residents calls yield for each activation of the node.

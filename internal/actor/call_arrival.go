@@ -13,6 +13,8 @@ import (
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file takes the calls of this node and of other nodes.
@@ -137,6 +139,10 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 	to := sys.callee(r)
 	if to.host == nil || int(r.Shard) >= len(to.host.shards) {
 		return rpc.Refuse(connect.CodeFailedPrecondition, "node %s does not host shard %d of %s", sys.Node, r.Shard, r.Kind)
+	}
+	if k := to.host; k.spec.Home != "" && r.Shard != placement.ShardOf(state.HomeOf(r.Key), len(k.shards)) {
+		// There would be two actors with one key.
+		return rpc.FailedPrecondition("the caller's node does not know that %s has homes now: restart that node", r.Kind)
 	}
 	s := to.host.Shard(r.Shard)
 	if s == nil || s.epoch != r.Epoch {

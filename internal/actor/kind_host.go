@@ -63,6 +63,9 @@ func (h *Host) Check(hasState bool) error {
 	if err := checkHook(h.Kind.Name, h.Actor, "OnUndo", reflect.TypeFor[undoer]()); err != nil {
 		return err
 	}
+	if service, ok := h.Kind.Service(); ok && h.Kind.Home == "" && rpc.OptionsOf(service).GetHome() != "" {
+		return fmt.Errorf("cajun: %s has the option home, and its generated code lacks it: run protoc-gen-cajun again", h.Kind.Name)
+	}
 	if _, err := fieldEntries(h.Kind.Indexes); err != nil {
 		return fmt.Errorf("cajun: an index of %s is invalid: %w", h.Kind.Name, err)
 	}

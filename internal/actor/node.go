@@ -70,6 +70,8 @@ type Config struct {
 	MemoryLimit int64
 	// RowCache is the memory for rows of collections in bytes, or 0 for the default.
 	RowCache int64
+	// SeparatesHomes makes the node refuse each transaction that could fail with several databases. It is for tests.
+	SeparatesHomes bool
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
 	// Tracer is nil without traces.
@@ -196,6 +198,22 @@ func (n *node) transactionLimits() state.Limits {
 		return state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: n.MaxMessage, CollectionRows: math.MaxInt}
 	}
 	return n.State.Limits()
+}
+
+// together returns a *state.PartitionError if one transaction cannot contain both actors.
+func (n *node) together(limits state.Limits, a, b state.Actor) error {
+	if n.SeparatesHomes && !n.areAlwaysTogether(a, b) {
+		return &state.PartitionError{Actors: [2]state.Actor{a, b}}
+	}
+	return limits.Together(a, b)
+}
+
+// areAlwaysTogether reports whether two actors are in one database, whatever their homes are called, and however many databases
+// there are.
+func (n *node) areAlwaysTogether(a, b state.Actor) bool {
+	x, _ := n.Table.Kind(a.Shard.Kind)
+	y, _ := n.Table.Kind(b.Shard.Kind)
+	return x.Shards == y.Shards && (x.Shards == 1 || x.Hashed(a.Key) == y.Hashed(b.Key))
 }
 
 // sessions tells the journal which callers have ended.

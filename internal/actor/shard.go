@@ -250,14 +250,7 @@ func (s *Shard) TryLoadSlot() bool {
 
 // WakeInSlot loads an actor, and starts its background work. It calls done when the actor is loaded or the shard is gone.
 func (s *Shard) WakeInSlot(key string, done func()) {
-	s.inSlot(key, done, func(a *activation, finish func()) {
-		if a.background.loaded {
-			finish()
-			return
-		}
-		w := a.background.work()
-		w.onLoad = append(w.onLoad, finish)
-	})
+	s.inSlot(key, done, (*activation).whenLoaded)
 }
 
 // inSlot is addWork for a caller that has taken a slot. The work calls finish, which releases the slot and calls done. That also

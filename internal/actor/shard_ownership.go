@@ -28,7 +28,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(m *statev1.Message, reason string) {
 			s.notify(NoticeDeadLetter, "", "a message to "+m.GetKind()+"."+m.GetMethod()+" failed again and again", reason)
 		}})
-	s.agenda = agenda.New(n.Clock, s)
+	s.agenda = agenda.New(n.Clock, s, s.kind.spec.Home != "")
 	s.processes = newProcesses(s)
 	return s
 }

@@ -61,19 +61,6 @@ func (a *activation) takeTaskEntry() *admission.Entry {
 	return w.entry
 }
 
-// leaveWhenStored leaves the entry of a task when the actor's turns are stored. The entry may be nil.
-func (a *activation) leaveWhenStored(e *admission.Entry) {
-	if d := a.durable; d != nil && e != nil {
-		d.participant.Lock()
-		waits := d.participant.After(func(error) { e.Leave() })
-		d.participant.Unlock()
-		if waits {
-			return
-		}
-	}
-	e.Leave()
-}
-
 // admitStep waits until the lane admits a step of a process, or ctx ends. Call the result after the step.
 func admitStep(ctx context.Context, lane *admission.Lane) (end func()) {
 	e := lane.Wait(ctx, admission.Work{Arrived: time.Now()})

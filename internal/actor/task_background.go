@@ -42,6 +42,8 @@ type pendingWork struct {
 	task *waitingTask
 	// slots releases the slots that the actor has for its load. Each function may be called several times.
 	slots []func()
+	// due tells the agenda that the work is stored for which it has woken the actor. See agenda.MaxWorking.
+	due []func()
 }
 
 // chore is something that an actor does once between its turns, such as to be stored as the present program stores it. fail is
@@ -71,7 +73,12 @@ func (b *background) hasWork() bool {
 // runBackground loads the actor if necessary, does its chores, stores the pending updates, and runs one stored task.
 func (a *activation) runBackground() {
 	entry := a.takeTaskEntry()
-	defer func() { a.leaveWhenStored(entry) }()
+	defer func() {
+		if entry != nil {
+			a.afterCommit(entry.Leave)
+		}
+		a.endDueWork()
+	}()
 	if !a.shard.node.Session.UntilActive(a.shard.ctx) {
 		return
 	}
@@ -167,6 +174,32 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.planSweep()
 }
 
+// endDueWork tells the agenda when the actor's turns are stored, unless the actor has further background work.
+func (a *activation) endDueWork() {
+	a.mu.Lock()
+	var due []func()
+	if w := a.background.pending; w != nil && w.task == nil && !a.background.wanted && !a.background.awaitsRoom {
+		due, w.due = w.due, nil
+	}
+	a.mu.Unlock()
+	for _, done := range due {
+		a.afterCommit(done)
+	}
+}
+
+// afterCommit calls f when the actor's turns are stored or have failed.
+func (a *activation) afterCommit(f func()) {
+	if d := a.durable; d != nil {
+		d.participant.Lock()
+		waits := d.participant.After(func(error) { f() })
+		d.participant.Unlock()
+		if waits {
+			return
+		}
+	}
+	f()
+}
+
 // takeChore removes the next chore and returns it, or nil.
 func (a *activation) takeChore() (next chore) {
 	a.mu.Lock()
@@ -232,6 +265,16 @@ func (a *activation) isRetryPlanned() bool {
 // owner leaves the work to this owner. a.mu is held.
 func (a *activation) wantsBackground() bool {
 	return a.background.wanted && a.shard.phase.Load() == shardServing
+}
+
+// whenLoaded calls f when the actor is loaded, or can never be loaded. a.mu is held.
+func (a *activation) whenLoaded(f func()) {
+	if a.background.loaded {
+		f()
+		return
+	}
+	w := a.background.work()
+	w.onLoad = append(w.onLoad, f)
 }
 
 // notifyLoaded calls the functions that wait for the actor to be loaded. The argument loaded is false if the

@@ -17,7 +17,6 @@ import (
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/placement"
 )
 
 // This file adds the messages and timers of a handler to its commit, and delivers the messages after it.
@@ -99,10 +98,13 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 	if !ok {
 		return storedFailure(rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind()), 0)
 	}
+	if fail := rpc.CheckHome(m.GetKind(), kind.Home, m.GetKey()); fail != nil { // the message is older than the homes
+		return storedFailure(fail, 0)
+	}
 	o := &rpc.Call{
 		Envelope: storedtask.Envelope(m), ActorID: rpc.ActorID{Kind: kind.Identity, Key: m.GetKey()},
 		Method: &rpc.Method{Kind: &rpc.Kind{Name: m.GetKind()}, Name: m.GetMethod(), OneWay: true},
-		Shard:  placement.ShardOf(m.GetKey(), kind.Shards),
+		Shard:  kind.ShardOf(m.GetKey()),
 		Task: link.Task{
 			Kind: link.TaskKind(m.GetTask()), Name: m.GetTimer(), Every: time.Duration(m.GetEveryNanos()), Due: m.GetDueNanos(),
 			Calendar: m.GetCalendar(), Apart: d.Retry.GetCrashes() >= outbox.AloneCrashes,

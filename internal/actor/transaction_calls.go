@@ -221,6 +221,11 @@ func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
 	if fail != nil {
 		return fail
 	}
+	if first, ok := s.view.First(); ok {
+		if err := s.node.together(limits, first, parts[0].Commit.Actor); err != nil {
+			return notTogether(err)
+		}
+	}
 	if err := s.view.Add(parts, limits); err != nil {
 		return notTogether(err)
 	}
@@ -250,7 +255,7 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 			"start it with WithState", s.node.Node)
 	}
 	if stored := s.root != nil || a.durable != nil && a.durable.state != nil; stored {
-		if err := limits.Together(a.stateActor(), called); err != nil {
+		if err := s.node.together(limits, a.stateActor(), called); err != nil {
 			return limits, notTogether(err)
 		}
 	}

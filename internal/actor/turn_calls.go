@@ -213,5 +213,5 @@ func (t *Turn) BeforeQuery() *rpc.Failure {
 func (c *call) canBeStoredWith(called []transaction.Part) bool {
 	n := c.activation.shard.node
 	return n.journal != nil && slices.ContainsFunc(called, func(p transaction.Part) bool { return p.Writes() }) &&
-		n.transactionLimits().Together(c.activation.stateActor(), called[0].Commit.Actor) == nil
+		n.together(n.transactionLimits(), c.activation.stateActor(), called[0].Commit.Actor) == nil
 }

@@ -95,12 +95,11 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	if fail == nil && (spec.Options.KeyField != 0 || spec.RawKey != nil) {
 		fail = o.BindKey()
 	}
+	if fail == nil {
+		fail = d.resolve(o)
+	}
 	if fail != nil {
 		return fail
-	}
-	if !d.resolve(o) {
-		return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s: start one with its Host option",
-			d.Cluster, spec.Kind.Name)
 	}
 	o.outcome, o.sequencer, o.Began = guarantee.NotExecuted, &d.sequencer, time.Now()
 	var bounded bool

@@ -168,8 +168,7 @@ type routeCache struct {
 
 // target is what all calls of a method have in common.
 type target struct {
-	identity  string
-	shards    int
+	kind      placement.KindInfo
 	level     guarantee.Level // as declared
 	local     *actor.Hosted   // nil unless this node hosts the kind
 	metrics   *telemetry.Caller
@@ -185,22 +184,28 @@ type cachedRoute struct {
 	records, members <-chan struct{}
 }
 
-// resolve sets the identity of the called kind, the shard of the actor, and the level that the method declares. It returns
-// false if the cluster does not know the kind. Requests that name no method are rare, so the cache does not have them.
-func (rt *router) resolve(o *outgoing) bool {
+// resolve sets the identity of the called kind, the shard of the actor, and the level that the method declares. Requests that name no
+// method are rare, so the cache does not have them.
+func (rt *router) resolve(o *outgoing) *rpc.Failure {
 	if !o.Task.Kind.NamesMethod() {
-		kind, ok := rt.kindInfo(o.Method.Kind)
-		if ok {
-			o.Kind, o.Shard, o.Level = kind.Identity, placement.ShardOf(o.Key, kind.Shards), o.Method.Declared(rt.Delivery)
+		if kind, ok := rt.kindInfo(o.Method.Kind); ok {
+			return o.address(&kind, o.Method.Declared(rt.Delivery))
 		}
-		return ok
+	} else if t := rt.target(o.Method); t != nil {
+		o.target = t
+		return o.address(&t.kind, t.level)
 	}
-	t := rt.target(o.Method)
-	if t == nil {
-		return false
+	return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s: start one with its Host option",
+		rt.Cluster, o.Method.Kind.Name)
+}
+
+// address sets what resolve has found.
+func (o *outgoing) address(kind *placement.KindInfo, level guarantee.Level) *rpc.Failure {
+	o.Kind, o.Shard, o.Level = kind.Identity, kind.ShardOf(o.Key), level
+	if kind.Home == "" {
+		return nil
 	}
-	o.target, o.Kind, o.Shard, o.Level = t, t.identity, placement.ShardOf(o.Key, t.shards), t.level
-	return true
+	return rpc.CheckHome(o.Method.Kind.Name, kind.Home, o.Key)
 }
 
 // target returns the target of a method, or nil if the cluster does not know the kind.
@@ -215,7 +220,7 @@ func (rt *router) target(spec *rpc.Method) *target {
 	if !ok {
 		return nil
 	}
-	t := &target{identity: kind.Identity, shards: kind.Shards, local: rt.Actors.Hosted(kind.Identity),
+	t := &target{kind: kind, local: rt.Actors.Hosted(kind.Identity),
 		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
 		routes: make([]atomic.Pointer[cachedRoute], kind.Shards)}
 	cache.mu.Lock()

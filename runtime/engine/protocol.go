@@ -3,6 +3,8 @@ package engine
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"slices"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -23,17 +25,10 @@ func (n *Node) followMembers(ctx context.Context) (err error) {
 		return err
 	}
 	older := protocol.V1 // the protocol of members whose records do not tell it
-	var mismatch error
-	fits := func(s *member.Snapshot) bool {
-		for m := range s.All() {
-			mismatch = protocol.Check(m.Name, cmp.Or(m.Protocol, older), "this one", protocol.Own)
-			if mismatch != nil {
-				return false
-			}
-		}
-		return true
+	check := func(m *member.Member) error {
+		return protocol.Check(m.Name, cmp.Or(m.Protocol, older), "this one", protocol.Own)
 	}
-	if fits(n.view.Snapshot()) {
+	if firstMismatch(n.view.Snapshot(), check) == nil {
 		return nil
 	}
 	// Clusters of V1 have no time.
@@ -42,14 +37,48 @@ func (n *Node) followMembers(ctx context.Context) (err error) {
 	} else if found {
 		older = protocol.V2
 	}
-	if fits(n.view.Snapshot()) {
+	return n.awaitMembers(ctx, check)
+}
+
+// checkMembersForHomes returns an error if this node hosts a kind with homes, and a member does not know homes. That member could not
+// call the actors, and as the leader it would not move their shards. It must run before the kinds are registered, because older
+// nodes cannot start afterwards.
+func (n *Node) checkMembersForHomes(ctx context.Context) error {
+	i := slices.IndexFunc(n.config.Hosts, func(h Host) bool { return h.Kind.Home != "" })
+	if i < 0 {
+		return nil
+	}
+	return n.awaitMembers(ctx, func(m *member.Member) error {
+		if m.Protocol >= protocol.V4 {
+			return nil
+		}
+		return fmt.Errorf("%s cannot have the option home while node %s runs %s: update all nodes, clients and gateways first, "+
+			"and then add the option", n.config.Hosts[i].Kind.Name, m.Name, m.Protocol)
+	})
+}
+
+// awaitMembers returns the error of check for a member, unless that member ends as soon as a killed node would.
+func (n *Node) awaitMembers(ctx context.Context, check func(*member.Member) error) error {
+	mismatch := firstMismatch(n.view.Snapshot(), check)
+	if mismatch == nil {
 		return nil
 	}
 	n.logger.Warn("the start waits for the end of another node, which may have been killed", "error", mismatch)
-	waiting, cancel := context.WithTimeout(ctx, c.LeaseTTL+leaveMargin)
+	waiting, cancel := context.WithTimeout(ctx, n.config.LeaseTTL+leaveMargin)
 	defer cancel()
-	if _, err := n.view.Wait(waiting, fits); err != nil {
-		return mismatch
+	_, _ = n.view.Wait(waiting, func(s *member.Snapshot) bool { // mismatch has the result
+		mismatch = firstMismatch(s, check)
+		return mismatch == nil
+	})
+	return mismatch
+}
+
+// firstMismatch returns the first error of check for a member, or nil.
+func firstMismatch(s *member.Snapshot, check func(*member.Member) error) error {
+	for m := range s.All() {
+		if err := check(m); err != nil {
+			return err
+		}
 	}
 	return nil
 }

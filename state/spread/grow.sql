@@ -9,7 +9,7 @@
 -- 4. Start the nodes with the new list.
 --
 -- From two to four, copy the first database to the third place and the second to the fourth. Set spread.total to 4.
--- Transactions between actors that are then in different databases fail from now on.
+-- Transactions between actors that are then in different databases fail from now on. The actors of a home stay together.
 set spread.position = 1;
 set spread.total = 2;
 do $$

@@ -18,7 +18,7 @@ func DescribeKind(service protoreflect.ServiceDescriptor, name string) (*Kind, b
 		return nil, false
 	}
 	return &Kind{Name: name, Aliases: actor.GetAliases(), Delivery: levelOf(actor.GetDelivery()),
-		Shards: int(actor.GetShards())}, true
+		Shards: int(actor.GetShards()), Home: actor.GetHome()}, true
 }
 
 // DescribeMethod returns the options that callers of a method need, from its descriptor. The caller

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/state"
 )
 
 // MaxKey is the maximum length of an actor's key in bytes.
@@ -30,6 +31,15 @@ func CheckKey(kind, key string) *Failure {
 			kind).Exceeds(cajunv1.Limit_LIMIT_KEY)
 	}
 	return nil
+}
+
+// CheckHome refuses a key whose home is empty. option is the option home of the kind, which is empty if its actors have no homes.
+func CheckHome(kind, option, key string) *Failure {
+	if option == "" || state.HomeOf(key) != "" {
+		return nil
+	}
+	return Refuse(connect.CodeInvalidArgument, "the key of the %s has no %s before its first slash: write a key such as \"acme/17\"",
+		kind, option).Exceeds(cajunv1.Limit_LIMIT_KEY)
 }
 
 // CheckKeyField refuses a request whose key field contains another key than the Pid.

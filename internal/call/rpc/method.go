@@ -38,6 +38,9 @@ type Kind struct {
 	MailboxCapacity int
 	// Shards is the number of shards into which the keys are divided.
 	Shards int
+	// Home is the option home, such as "tenant". It is empty if the actors have no homes. Only hosts use it. Callers take it from
+	// the cluster's record of the kind, because their code may be older.
+	Home string
 	// Schema points to the descriptor of the file that declares the service. The descriptor may be set
 	// later than the Kind, during the initialisation of packages. Nodes that host the kind publish the
 	// schema for gateways. Without a schema, only generated code can call the kind.

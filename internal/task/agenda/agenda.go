@@ -22,17 +22,31 @@ type Agenda struct {
 	stopped bool
 	// refused counts how often in a row the node had no slot to load an actor.
 	refused int
+	// isLimited is true if MaxWorking applies. working then counts the woken actors whose work is not stored.
+	isLimited bool
+	working   int
 }
 
-// New returns an empty agenda.
-func New(clock outbox.Clock, loader Loader) *Agenda { return &Agenda{clock: clock, loader: loader} }
+const (
+	// MaxWorking is how many actors of a limited agenda work at the same time. One shard has all actors of a home, and their timers
+	// must not fill the queue of the state store.
+	MaxWorking = 16
+	// MaxWorkTime is how long an actor counts for MaxWorking at most, so that slow handlers do not stop the other timers.
+	MaxWorkTime = time.Second
+)
+
+// New returns an empty agenda. If isLimited is true, at most MaxWorking of its actors work at the same time.
+func New(clock outbox.Clock, loader Loader, isLimited bool) *Agenda {
+	return &Agenda{clock: clock, loader: loader, isLimited: isLimited}
+}
 
 // A Loader loads the actors whose time has come.
 type Loader interface {
 	// TryLoadSlot takes one of the node's slots to load actors without a call. It returns false if all are in use.
 	TryLoadSlot() bool
-	// WakeDue loads an actor, and starts its background work. It releases the slot.
-	WakeDue(key string)
+	// WakeDue loads an actor, and starts its background work. It releases the slot. Unless done is nil, the actor calls it when
+	// the work is stored.
+	WakeDue(key string, done func())
 	// IsPaused reports whether the work waits until System.Resume.
 	IsPaused() bool
 }
@@ -92,7 +106,7 @@ func (g *Agenda) Advance(key string, at int64) {
 // arm sets the timer to the first entry, but not to a time before the end of the pause. The caller
 // holds g.mu.
 func (g *Agenda) arm(pause time.Duration) {
-	if len(g.queue) == 0 || g.stopped || g.loader.IsPaused() {
+	if len(g.queue) == 0 || g.stopped || g.working == MaxWorking || g.loader.IsPaused() {
 		return
 	}
 	d := max(g.clock.Until(g.queue[0].at), pause)
@@ -116,13 +130,15 @@ func (g *Agenda) fire() {
 	g.mu.Lock()
 	var due []string
 	pause := time.Duration(0)
-	for len(g.queue) > 0 && g.queue[0].at <= now && !g.stopped {
+	for len(g.queue) > 0 && g.queue[0].at <= now && !g.stopped && g.working < MaxWorking {
 		if !g.loader.TryLoadSlot() {
 			g.refused++
 			pause = slotBackoff.Pause(g.refused)
 			break
 		}
-		g.refused = 0
+		if g.refused = 0; g.isLimited {
+			g.working++
+		}
 		e := heap.Pop(&g.queue).(*entry)
 		delete(g.byKey, e.key)
 		due = append(due, e.key)
@@ -130,7 +146,26 @@ func (g *Agenda) fire() {
 	g.arm(pause)
 	g.mu.Unlock()
 	for _, key := range due {
-		g.loader.WakeDue(key)
+		g.loader.WakeDue(key, g.whenDone())
+	}
+}
+
+// whenDone returns the function that ends the work of a woken actor, or nil if the agenda does not count it.
+func (g *Agenda) whenDone() func() {
+	if !g.isLimited {
+		return nil
+	}
+	end := sync.OnceFunc(func() {
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		if g.working--; g.working == MaxWorking-1 {
+			g.arm(0)
+		}
+	})
+	late := time.AfterFunc(MaxWorkTime, end)
+	return func() {
+		late.Stop()
+		end()
 	}
 }
 

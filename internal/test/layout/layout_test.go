@@ -72,7 +72,7 @@ var groups = []group{
 	{"console", []string{"console"}, []string{"approval", "cajun", "call"}},
 
 	// Programs.
-	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit"}},
+	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit", "state"}},
 	{"command", []string{"cmd/cajun"}, []string{"cluster", "commit", "clients", "metadata", "state"}},
 	{"examples", []string{"examples"}, []string{"console", "mcp", "gateway", "stores", "cajun", "link", "metadata", "state"}},
 	{"tests", []string{"internal/test", "runtime/internal"}, []string{"examples", "gateway", "stores", "cajun", "commit", "link", "metadata", "state", "test basics"}},

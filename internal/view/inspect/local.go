@@ -174,7 +174,7 @@ func (l *Local) actorID(kind, key string) (state.Actor, *rpc.Failure) {
 	if fail != nil {
 		return state.Actor{}, fail
 	}
-	return state.Actor{Shard: state.Shard{Kind: info.Identity, Number: placement.ShardOf(key, info.Shards)}, Key: key}, nil
+	return state.Actor{Shard: state.Shard{Kind: info.Identity, Number: info.ShardOf(key)}, Key: key}, nil
 }
 
 // kind returns the kind with a name or an alias.

@@ -49,7 +49,7 @@ func (c *Cluster) storedActors(ctx context.Context, kinds []placement.KindInfo, 
 
 // storedActor describes an actor that is not in memory. Its node is the owner of its shard, if there is one.
 func (c *Cluster) storedActor(info placement.KindInfo, key string) *adminv1.Actor {
-	a := &adminv1.Actor{Kind: info.Identity, Key: key, Shard: placement.ShardOf(key, info.Shards)}
+	a := &adminv1.Actor{Kind: info.Identity, Key: key, Shard: info.ShardOf(key)}
 	if rec, ok := c.Table.Lookup(info.Identity, a.GetShard()); ok {
 		if owner := c.View.Find(rec.Owner); owner != nil {
 			a.Node, a.Session = owner.Name, owner.Session

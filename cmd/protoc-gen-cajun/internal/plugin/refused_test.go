@@ -98,9 +98,9 @@ func TestRefusesUnknownOptions(t *testing.T) {
 		{"field of the actor", func(a *cajunv1.Actor, _ *cajunv1.Method) { a.ProtoReflect().SetUnknown(later) },
 			"golden/bank/v1/bank.proto:31:10: Account: (cajun.v1.actor) sets a field that this protoc-gen-cajun does not know"},
 		{"field of the retry", func(_ *cajunv1.Actor, m *cajunv1.Method) { m.Retry.ProtoReflect().SetUnknown(later) },
-			"golden/bank/v1/bank.proto:44:12: Account.Deposit: (cajun.v1.method) sets a field that this protoc-gen-cajun does not know"},
+			"golden/bank/v1/bank.proto:45:12: Account.Deposit: (cajun.v1.method) sets a field that this protoc-gen-cajun does not know"},
 		{"level", func(_ *cajunv1.Actor, m *cajunv1.Method) { m.Delivery = 9 },
-			"golden/bank/v1/bank.proto:45:7: Account.Deposit: delivery 9 is unknown to this protoc-gen-cajun"},
+			"golden/bank/v1/bank.proto:46:7: Account.Deposit: delivery 9 is unknown to this protoc-gen-cajun"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -34,6 +34,7 @@ func Read(gen *protogen.Plugin, settings Settings) ([]*File, error) {
 	refuseUnusedIndexes(protos, &found)
 	refuseUnusedCollections(protos, &found)
 	checkAliases(protos, &found)
+	checkHomes(protos, &found)
 	if !refuseUnnamed(protos, &found) {
 		checkGoNames(protos, &found)
 		checkPackages(protos, &found)

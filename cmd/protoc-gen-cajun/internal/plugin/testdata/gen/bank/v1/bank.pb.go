@@ -420,7 +420,7 @@ const file_golden_bank_v1_bank_proto_rawDesc = "" +
 	"\fCloseRequest\"\x0f\n" +
 	"\rCloseResponse\"#\n" +
 	"\rNotifyRequest\x12\x12\n" +
-	"\x04text\x18\x01 \x01(\tR\x04text2\x95\x06\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text2\x9d\x06\n" +
 	"\aAccount\x12l\n" +
 	"\aDeposit\x12\x1e.golden.bank.v1.DepositRequest\x1a\x1f.golden.bank.v1.DepositResponse\" \xb2\xfd\x1b\x15\b\x03\x12\x02\b\x05\"\r\n" +
 	"\x05\x10\x80\xda\xc4\t\x12\x02\b<\x18\a\x8a\xa6\x1d\x03all\x12U\n" +
@@ -431,8 +431,8 @@ const file_golden_bank_v1_bank_proto_rawDesc = "" +
 	"\x06Accrue\x12\x1d.golden.bank.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x03\x18\x01\x12O\n" +
 	"\x05Watch\x12\x1e.golden.bank.v1.BalanceRequest\x1a\x1f.golden.bank.v1.BalanceResponse\"\x03\x90\x02\x010\x01\x12V\n" +
 	"\bWithdraw\x12\x1e.golden.bank.v1.DepositRequest\x1a\x1f.golden.bank.v1.DepositResponse\"\t\xb2\xfd\x1b\x02\b\x01\x88\x02\x01\x12M\n" +
-	"\x05Debit\x12\x1e.golden.bank.v1.DepositRequest\x1a\x1f.golden.bank.v1.DepositResponse\"\x03\x88\x02\x01\x1aa\xaa\xfd\x1b]\n" +
-	"\x1bgolden.bank.v1.AccountState\x10\x02\x1a\x02\bZ @(\x80\x022\x16golden.bank.v0.Account2\x14golden.bank.v0.KontoJ\x05\b\x80\xe7\x84\x0f2T\n" +
+	"\x05Debit\x12\x1e.golden.bank.v1.DepositRequest\x1a\x1f.golden.bank.v1.DepositResponse\"\x03\x88\x02\x01\x1ai\xaa\xfd\x1be\n" +
+	"\x1bgolden.bank.v1.AccountState\x10\x02\x1a\x02\bZ @(\x80\x022\x16golden.bank.v0.Account2\x14golden.bank.v0.KontoJ\x05\b\x80\xe7\x84\x0fr\x06branch2T\n" +
 	"\x06Teller\x12J\n" +
 	"\x05Greet\x12\x1e.golden.bank.v1.BalanceRequest\x1a\x1f.golden.bank.v1.BalanceResponse0\x012\xbc\x02\n" +
 	"\x05Vault\x12G\n" +
