@@ -111,14 +111,7 @@ func (sys *System) wait(shards []*Shard) {
 	for _, s := range shards {
 		s.waitIdle(ctx)
 	}
-	over := make(chan struct{})
-	go func() {
-		sys.workers.Wait()
-		close(over)
-	}()
-	select {
-	case <-over:
-	case <-ctx.Done():
+	if !sys.workers.Wait(ctx) {
 		sys.Logger.Error("handlers still run after the end of their contexts; the node stops without them",
 			"waited", closeTimeout)
 	}

@@ -2,6 +2,7 @@
 package workers
 
 import (
+	"context"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -31,7 +32,10 @@ type Pool struct {
 	mu     sync.Mutex
 	closed bool
 	idle   []*worker
-	all    sync.WaitGroup
+	// running counts the goroutines. It is no WaitGroup, because the end of a commit may start a worker while Wait waits. ended is
+	// closed when the last one ends, and is nil unless somebody waits for that.
+	running int
+	ended   chan struct{}
 
 	// first and last are the ends of the list of shared activations.
 	first, last Job
@@ -83,7 +87,7 @@ func (p *Pool) start(a Job) {
 		p.idle = p.idle[:last]
 	} else {
 		w = &worker{work: make(chan Job, 1)}
-		p.all.Go(func() { p.loop(w) })
+		p.spawn(func() { p.loop(w) })
 	}
 	w.period = p.period
 	w.work <- a // the channel has a free slot
@@ -224,12 +228,29 @@ func (p *Pool) Go(f func()) bool {
 	if p.closed {
 		return false
 	}
-	p.all.Go(f)
+	p.spawn(f)
 	return true
 }
 
-// Close ends the idle workers. The others end after their present work. After Close, only
-// activations that are running already can start others.
+// spawn starts a goroutine that Wait waits for. The caller holds p.mu.
+func (p *Pool) spawn(f func()) {
+	p.running++
+	go func() {
+		defer p.leave()
+		f()
+	}()
+}
+
+func (p *Pool) leave() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.running--; p.running == 0 && p.ended != nil {
+		close(p.ended)
+		p.ended = nil
+	}
+}
+
+// Close ends the idle workers. The others end after their present work.
 func (p *Pool) Close() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -241,5 +262,22 @@ func (p *Pool) Close() {
 	p.idle = nil
 }
 
-// Wait waits until all goroutines of a closed pool have ended.
-func (p *Pool) Wait() { p.all.Wait() }
+// Wait waits until all goroutines of a closed pool have ended. It returns false if ctx ends first.
+func (p *Pool) Wait(ctx context.Context) bool {
+	p.mu.Lock()
+	if p.running == 0 {
+		p.mu.Unlock()
+		return true
+	}
+	if p.ended == nil {
+		p.ended = make(chan struct{})
+	}
+	ended := p.ended
+	p.mu.Unlock()
+	select {
+	case <-ended:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
