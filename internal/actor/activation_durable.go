@@ -57,7 +57,7 @@ type undoneTask struct {
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a
-// value to another field. The change is stored with the next commit.
+// value to another field. The change is stored with the next commit of a handler.
 type activatedState struct{ before, after []byte }
 
 // storedState returns the stored state as the present instance of the actor would have it after its activation.
@@ -67,6 +67,13 @@ func (d *durable) storedState() []byte {
 		return d.activated.after
 	}
 	return stored
+}
+
+// latestState returns the state after the latest turn that the journal knows.
+func (d *durable) latestState() []byte {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return d.journal.Latest()
 }
 
 // rebase makes the state after the activation the one that a failed turn goes back to. It returns a

@@ -182,14 +182,18 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	}
 	d := a.durable
 	d.participant.Lock()
-	current := bytes.Equal(d.base, d.journal.State()) && d.journal.IsIndexed()
+	refreshed := d.base
+	if len(d.journal.Latest()) == 0 && !d.journal.Headers().AreLive() { // a read has activated it
+		refreshed = nil
+	}
+	current := bytes.Equal(refreshed, d.journal.State()) && d.journal.IsIndexed()
 	plan := a.shard.kind.collections.Plan(d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
 	if current && plan == nil && !(p.renews && d.hasState()) {
 		end(false, nil)
 		return
 	}
-	turn := journal.Delta{State: d.base, Rows: plan, UseReserve: true, Unused: !p.renews}
+	turn := journal.Delta{State: refreshed, Rows: plan, UseReserve: true, Unused: !p.renews}
 	if a.shard.kind.unique > 0 {
 		err := d.claimAll(turn)
 		end(err == nil, err)

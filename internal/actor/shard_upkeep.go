@@ -141,7 +141,7 @@ func (a *activation) keepUp() {
 		d.participant.Lock()
 		d.journal.ReplaceAgenda()
 		d.participant.Unlock()
-		d.stageDelta(journal.Delta{State: d.base, Unused: true}, a.whenStored(nil))
+		d.stageUpkeep(journal.Delta{}, a.whenStored(nil))
 	}
 	if a.actor == nil {
 		a.leaveUnlessUsed()

@@ -127,7 +127,7 @@ func (d *durable) forgetPast() (next int64) {
 	changes := d.journal.ForgetArchived(page, now)
 	d.participant.Unlock()
 	d.forgetsPast.Store(true)
-	d.stageDelta(journal.Delta{State: d.base, Changes: changes, UseReserve: true, Unused: true}, func(err error) {
+	d.stageUpkeep(journal.Delta{Changes: changes}, func(err error) {
 		d.forgetsPast.Store(false)
 		a.whenStored(a.wakeBackground)(err)
 	})

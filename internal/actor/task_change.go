@@ -26,7 +26,7 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	if c.stores != nil {
 		return c.storeTransaction()
 	}
-	turn := journal.Delta{State: d.base, UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess()}
+	turn := journal.Delta{State: d.latestState(), UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess()}
 	c.addReply(&turn, rpc.Result{})
 	if c.task.Kind == link.TaskDelete {
 		return d.deleteFor(c, turn)
@@ -83,14 +83,7 @@ func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 }
 
 // hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
-func (d *durable) hasStoredState() bool {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	if d.journal.Waiting() > 0 {
-		return len(d.base) > 0
-	}
-	return len(d.journal.State()) > 0
-}
+func (d *durable) hasStoredState() bool { return len(d.latestState()) > 0 }
 
 // foundReply returns the encoded reply to a request that deletes something or sends it again. The field found is true
 // if there was anything.

@@ -37,7 +37,7 @@ func (d *durable) sweepKeys() (wasDue bool) {
 	d.participant.Lock()
 	step := d.journal.NextSweep(page)
 	d.participant.Unlock()
-	d.stageDelta(journal.Delta{State: d.base, Sweep: step, UseReserve: true, Unused: true}, a.whenStored(func() {
+	d.stageUpkeep(journal.Delta{Sweep: step}, a.whenStored(func() {
 		d.restSweep(time.Since(began))
 		a.wakeBackground()
 	}))

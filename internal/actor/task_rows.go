@@ -32,8 +32,7 @@ func (d *durable) keepUpRows() (next int64) {
 		return rest.Load()
 	}
 	rest.Store(math.MaxInt64)
-	// Not d.base, because a read may have activated a deleted actor. The state from its constructor would create it again.
-	d.stageDelta(journal.Delta{State: d.latestState(), Rows: changes, UseReserve: true, Unused: true}, func(err error) {
+	d.stageUpkeep(journal.Delta{Rows: changes}, func(err error) {
 		rest.Store(n.Clock.Now() + int64(time.Since(began)))
 		a.whenStored(a.wakeBackground)(err)
 	})

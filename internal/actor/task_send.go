@@ -240,6 +240,6 @@ func (a *activation) stageUpdate(u outbox.Update) {
 	}
 	d.participant.Unlock()
 	if !isGone {
-		d.stageDelta(journal.Delta{State: d.base, Changes: u.Changes, UseReserve: true, Unused: true}, a.whenStored(u.Stored))
+		d.stageUpkeep(journal.Delta{Changes: u.Changes}, a.whenStored(u.Stored))
 	}
 }

@@ -21,6 +21,13 @@ func (d *durable) stageDelta(t journal.Delta, after func(error)) *rpc.Failure {
 	return d.handOver(t, after, nil, nil, nil)
 }
 
+// stageUpkeep is stageDelta for a turn that no handler and no use of the actor has caused. It keeps the latest state, and not d.base: a
+// read may have activated a deleted actor, and the state from its constructor would create it again.
+func (d *durable) stageUpkeep(t journal.Delta, after func(error)) {
+	t.State, t.UseReserve, t.Unused = d.latestState(), true, true
+	d.stageDelta(t, after)
+}
+
 // stageResult is stageDelta for the turn of a call with result r, which waits for the commit. If s is not nil, it is the
 // transaction of the turn, and parts come from the calls of the handler. The called actors of this node are free then.
 //

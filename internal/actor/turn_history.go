@@ -40,7 +40,10 @@ func (d *durable) recordTurn(turn *journal.Delta, c *call, e *effects, deletes b
 	if entry.Changes = historyentry.Changes(k.stateType, d.base, turn.State, k.collections, turn.Rows); len(entry.Changes) == 0 {
 		return nil
 	}
-	return d.record(turn, entry)
+	if fail := d.recordActivation(turn, d.base); fail != nil {
+		return fail
+	}
+	return d.appendEntry(turn, entry, collection.WithValues)
 }
 
 // recordRequest adds the entry of an operator who has changed a timer, a process or a dead letter.
@@ -48,7 +51,7 @@ func (d *durable) recordRequest(turn *journal.Delta, c *call) *rpc.Failure {
 	if d.activation.shard.kind.history == nil {
 		return nil
 	}
-	return d.record(turn, c.entryBy(requestName(c.task)))
+	return d.appendEntry(turn, c.entryBy(requestName(c.task)), collection.WithoutValues)
 }
 
 // recordExpiry is recordDeletion for the ttl of the kind.
@@ -95,17 +98,6 @@ func (d *durable) recordOther(turn *journal.Delta, after func(error)) (func(erro
 	}, nil
 }
 
-// record adds an entry, behind that of the activation.
-func (d *durable) record(turn *journal.Delta, entry *historyv1.Entry) *rpc.Failure {
-	if fail := d.recordActivation(turn, d.base); fail != nil {
-		return fail
-	}
-	if len(entry.GetChanges()) == 0 {
-		return d.appendEntry(turn, entry, collection.WithoutValues)
-	}
-	return d.appendEntry(turn, entry, collection.WithValues)
-}
-
 // recordActivation adds an entry if the activation has left this state, and the history has not reached it.
 func (d *durable) recordActivation(turn *journal.Delta, activated []byte) *rpc.Failure {
 	k, latest := d.activation.shard.kind, d.latestState()
@@ -144,13 +136,6 @@ func (d *durable) entriesOfTurn() int {
 		return 1
 	}
 	return 2
-}
-
-// latestState returns the state after the latest turn that the journal knows.
-func (d *durable) latestState() []byte {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	return d.journal.Latest()
 }
 
 // keepsValues reports whether the history has old values, also if the actor has no state now.

@@ -2,6 +2,7 @@ package audit_test
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -130,4 +131,48 @@ func TestReadOfDeletedActor(t *testing.T) {
 			b.Error("the actor exists again")
 		}
 	})
+}
+
+// TestUpkeepCreatesNoActor reads a deleted actor, whose constructor sets a field, while the node still has work for it.
+func TestUpkeepCreatesNoActor(t *testing.T) {
+	keyed := func(b *bank) {
+		b.must(errorOf(b.account("a").Change(cajun.WithIdempotencyKey(b.ann, "k"), cents(1))))
+		b.change("a", b.Do(deleteSelf))
+	}
+	for name, prepare := range map[string]func(*bank){
+		"idempotency keys": keyed,
+		"rows": func(b *bank) {
+			b.change("a", b.Do(func(ctx context.Context, a *audit.Actor) error { return a.Bookings.Append(ctx, new(auditv1.Booking)) }))
+			b.change("a", b.Do(deleteSelf))
+		},
+		"message": func(b *bank) {
+			failing := b.Do(func(context.Context, *audit.Actor) error { return errors.New("no") })
+			b.change("a", b.Do(func(ctx context.Context, a *audit.Actor) error {
+				return errors.Join(a.Self.Delete(ctx), auditv1cajun.NewAccountPid(a.Self, "other").Tell(ctx, failing))
+			}))
+		},
+		"refresh": func(b *bank) {
+			keyed(b)
+			b.must(errorOf(b.account("a").Get(b.ann, new(emptypb.Empty))))
+			b.must(errorOf(b.Node(0).Runtime().Admin().RefreshActors(b.Context(), &adminv1.RefreshActorsRequest{Kind: account})))
+		},
+		"request": func(b *bank) {
+			b.must(errorOf(b.account("a").Get(b.ann, new(emptypb.Empty))))
+			b.must(cajun.Unschedule(b.ann, b.account("a"), "none"))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBank(t, 1, func(b *bank) {
+				b.Construct = func(a *audit.Actor) { a.Limit = 100 }
+				prepare(b)
+				for _, step := range slices.Concat([]time.Duration{time.Second, time.Minute, 26*time.Hour - 10*time.Minute}, slices.Repeat([]time.Duration{time.Minute}, 80)) {
+					b.must(errorOf(b.account("a").Get(b.ann, new(emptypb.Empty))))
+					b.Advance(step)
+				}
+				if slices.Contains(b.listed(), "a") {
+					b.Error("the deleted actor exists again")
+				}
+			})
+		})
+	}
 }
