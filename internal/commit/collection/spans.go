@@ -29,8 +29,8 @@ func minus(spans []state.Span, cut state.Span) []state.Span {
 	return slices.Concat(spans[:from], slices.DeleteFunc(ends, state.Span.IsEmpty), spans[to:])
 }
 
-// plus returns the union of spans and one more.
-func plus(spans []state.Span, more state.Span) []state.Span {
+// Plus returns the union of spans and one more.
+func Plus(spans []state.Span, more state.Span) []state.Span {
 	from := sort.Search(len(spans), func(i int) bool { return spans[i].To >= more.From })
 	to := sort.Search(len(spans), func(i int) bool { return spans[i].From > more.To })
 	if from < to {

@@ -58,7 +58,7 @@ func decode(w *difference.Writer, encoded []byte, t protoreflect.MessageType) pr
 }
 
 func changeOfRows(w *difference.Writer, s *rowspec.Spec, e collection.Edit) *historyv1.Change {
-	change := &historyv1.Change{Field: w.Rows(s, e.Span.From, e.Span.To)}
+	change := &historyv1.Change{Field: w.Rows(s, e.Span)}
 	switch {
 	case e.Value == nil:
 	case column.IsHidden(s.Field):

@@ -80,7 +80,7 @@ func TestRows(t *testing.T) {
 				deleted = append(deleted, c.GetField())
 			}
 		}
-		if want := []string{"bookings[1]", "bookings[from 2 up to 5]", "bookings[before 200]", "bookings[all]", `by_text[from "tea", 250 up to "tea"]`,
+		if want := []string{"bookings[1]", "bookings[from 2 up to 5]", "bookings[up to 199]", "bookings[all]", `by_text[from "tea", 250 up to "tea"]`,
 			`by_text[after "coffee"]`}; !slices.Equal(deleted, want) {
 			b.Errorf("deleted are\n%q, want\n%q", deleted, want)
 		}

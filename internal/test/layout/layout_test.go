@@ -40,7 +40,7 @@ const basics = "basics"
 
 // groups lists all folders. A group imports only groups above it, so that data flows one way.
 var groups = []group{
-	{basics, []string{"proto", "gen", "guarantee", "member", "internal/backlog", "internal/column", "internal/deadline", "internal/difference",
+	{basics, []string{"proto", "gen", "guarantee", "member", "internal/backlog", "internal/column", "internal/deadline",
 		"internal/ended", "internal/errorsort", "internal/goroutines", "internal/hosts", "internal/inflight", "internal/nanos", "internal/protocol",
 		"internal/protofile", "internal/rowspec", "internal/servertls", "internal/sleep", "internal/sorted"}, nil},
 	{"test basics", []string{"internal/test/bubble", "internal/test/thorough", "internal/test/pgserver", "internal/testserver"}, nil},
@@ -52,7 +52,7 @@ var groups = []group{
 	{"link", []string{"link"}, nil},
 
 	// The engine.
-	{"commit", []string{"internal/commit"}, []string{"state"}},
+	{"commit", []string{"internal/commit", "internal/difference"}, []string{"state"}},
 	{"cluster", []string{"internal/cluster", "placement", "leader"}, []string{"commit", "metadata", "state"}},
 	{"call", []string{"internal/call"}, []string{"cluster", "commit", "link", "state"}},
 	{"task", []string{"internal/task"}, []string{"call", "commit", "link", "state"}},

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/internal/difference"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -127,7 +128,7 @@ func (n *numbers) trimmed(c *changedCollection, span state.Span) string {
 	if len(c.appended) == 0 || span.From != "" || span.To == state.EndOfKeys {
 		return ""
 	}
-	values, _ := c.end(span)
+	values, _ := difference.End(c.Spec, span)
 	if last := values[0].(int64); last > 0 && last <= c.appended[len(c.appended)-1] && !n.any[last] && !n.any[last+1] {
 		return c.fromNext(last)
 	}
