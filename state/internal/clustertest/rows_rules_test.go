@@ -14,14 +14,17 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // TestRulesOfRows checks the rules of docs/rows.md on each store. The rules share a cluster, and use actors of their own.
@@ -42,7 +45,9 @@ func TestRulesOfRows(t *testing.T) {
 			{"old rows are deleted", oldRowsAreDeleted},
 			{"count costs what it counts", countCostsWhatItCounts},
 			{"a failed read repeats the turn", failedReadRepeatsTheTurn},
+			{"another key is refused", anotherKeyIsRefused},
 			{"collections count as a state", collectionsCountAsState},
+			{"previews list rows", previewsListRows},
 		} {
 			t.Run(rule.name, func(t *testing.T) { rule.test(t, w) })
 		}
@@ -390,6 +395,22 @@ func failedReadRepeatsTheTurn(t *testing.T, w *shelves) {
 	}
 }
 
+// anotherKeyIsRefused makes the check that a node makes at its start, for a program that has renamed the lines.
+func anotherKeyIsRefused(t *testing.T, w *shelves) {
+	start := func(key string) error {
+		later := protosource.Compile(t, `syntax = "proto3"; import "cajun/v1/options.proto";
+			message Rows { repeated Row renamed = 1 [(cajun.v1.rows).key = "`+key+`"]; } message Row { int64 number = 1; string name = 2; }`)
+		rows := map[string]protoreflect.MessageDescriptor{stateschema.RowsOf(probev1cajun.ShelfKind): later.Messages().Get(0)}
+		return stateschema.Remember(t.Context(), w.store, rows, "")
+	}
+	if err := start("name"); !strings.Contains(fmt.Sprint(err), "[key: string name = 2]") {
+		t.Errorf("with another key, the error is %v", err)
+	}
+	if err := start("number"); err != nil {
+		t.Error(err)
+	}
+}
+
 func collectionsCountAsState(t *testing.T, w *shelves) {
 	isListed := func() bool {
 		var keys []string
@@ -415,4 +436,24 @@ func collectionsCountAsState(t *testing.T, w *shelves) {
 	if w.do(t, "only rows", func(ctx context.Context, s *shelf) error { return s.self.Delete(ctx) }); isListed() {
 		t.Error("the deleted actor is listed")
 	}
+}
+
+func previewsListRows(t *testing.T, w *shelves) {
+	w.do(t, "previewed", appending("a", "b"))
+	w.unload()
+	effect, err := cajun.Preview(t.Context(), w.Node(0), "edit", func(ctx context.Context) error {
+		return w.write(ctx, w.Node(0), "previewed", func(ctx context.Context, s *shelf) error {
+			return errors.Join(s.Lines.Put(ctx, &row{Number: 1, Text: "c"}), s.Lines.Delete(ctx, 2))
+		})
+	})
+	var got []string
+	for _, a := range effect.GetActors() {
+		for _, c := range a.GetChanges() {
+			got = append(got, fmt.Sprintf("%s: %s → %s", c.GetField(), c.GetBefore(), c.GetAfter()))
+		}
+	}
+	if want := []string{`lines[1].text: "a" → "c"`, `lines[2]: {"number":"2","text":"b"} → `}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("the changes are %q, %v", got, err)
+	}
+	w.expect(t, "previewed", "1a 2b")
 }
