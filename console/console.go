@@ -97,6 +97,7 @@ func (s *server) handler() http.Handler {
 	api := connect.NewServer(s.guard)
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: s.node.Runtime().Admin(), Node: s.node,
 		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
+	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

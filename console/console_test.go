@@ -119,11 +119,15 @@ func (p withPassword) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // client returns a client of the API. The name can be empty.
 func (s *site) client(name, password string) adminv1connect.AdminServiceClient {
+	return adminv1connect.NewAdminServiceClient(s.connect(name, password))
+}
+
+func (s *site) connect(name, password string) *connect.Client {
 	c := new(http.Client)
 	if name != "" {
 		c.Transport = withPassword{name, password}
 	}
-	return adminv1connect.NewAdminServiceClient(connect.NewClient(connecthttp.NewTransport(c, s.url)))
+	return connect.NewClient(connecthttp.NewTransport(c, s.url))
 }
 
 // TestPaths checks that one port serves everything.

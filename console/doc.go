@@ -7,7 +7,8 @@
 // The port serves these paths:
 //
 //   - / is the web console.
-//   - /cajun.admin.v1.AdminService/ is the API for operators, with Connect, gRPC and gRPC-Web.
+//   - The services of cajun.admin.v1, such as /cajun.admin.v1.AdminService/, are the API for operators, with Connect, gRPC and
+//     gRPC-Web.
 //   - /metrics has the metrics of this node in the text format of Prometheus.
 //   - /livez answers with status 200 while the node runs.
 //   - /readyz answers with status 200 while the node can host and call actors, and otherwise with 503 and the reason.

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/console"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/test/audit"
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
@@ -34,7 +35,7 @@ func TestHistoryNamesOperators(t *testing.T) {
 	api := s.client("olga", "")
 	want := func(key string, entries ...string) {
 		t.Helper()
-		page, err := api.ReadHistory(ctx, &adminv1.ReadHistoryRequest{Kind: kind, Key: key})
+		page, err := adminv1connect.NewCollectionServiceClient(s.connect("olga", "")).ReadHistory(ctx, &adminv1.ReadHistoryRequest{Kind: kind, Key: key})
 		var got []string
 		for _, e := range slices.Backward(page.GetEntries()) {
 			got = append(got, fmt.Sprintf("%s|%s|%s", e.GetMethod(), e.GetPrincipal(), e.GetApprover()))
@@ -67,7 +68,10 @@ func TestHistoryNamesOperators(t *testing.T) {
 	want("a", "Change|operator:olga|", "Change|agent|operator:olga", "Change||operator:olga")
 	want("b", "Change|agent|operator:olga", "Change||operator:olga", "Change|ann|")
 
-	_, err = s.client("blind", "").ReadHistory(ctx, &adminv1.ReadHistoryRequest{Kind: kind, Key: "a"})
+	blind := adminv1connect.NewCollectionServiceClient(s.connect("blind", ""))
+	_, err = blind.ReadRows(ctx, &adminv1.ReadRowsRequest{Kind: kind, Key: "a", Collection: "bookings"})
+	check(t, "rows without the right to see data", err, connect.CodePermissionDenied)
+	_, err = blind.ReadHistory(ctx, &adminv1.ReadHistoryRequest{Kind: kind, Key: "a"})
 	check(t, "the history without the right to see data", err, connect.CodePermissionDenied)
 	_, err = api.DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: kind, Key: "a"})
 	check(t, "the deletion", err, 0)

@@ -47,8 +47,8 @@ type file struct {
 	plain, zipped   []byte
 }
 
-// Handler serves the page at "/" and its files below "/assets/". The API must be below
-// "/cajun.admin.v1.AdminService/" on the same server. Use http.StripPrefix to serve both below another path, which must
+// Handler serves the page at "/" and its files below "/assets/". The services of
+// cajun.admin.v1 must be on the same server. Use http.StripPrefix to serve both below another path, which must
 // end with a slash.
 func Handler() http.Handler {
 	files, err := load(assets)

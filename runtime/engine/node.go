@@ -114,6 +114,11 @@ func (n *Node) Admin() adminv1connect.AdminServiceHandler {
 	return c
 }
 
+// Collections returns the API with which operators read rows and histories. It does not check the caller.
+func (n *Node) Collections() adminv1connect.CollectionServiceHandler {
+	return inspect.Collections{Local: n.inspector}
+}
+
 // Announce adds an event about an operator to the events of all nodes.
 func (n *Node) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
 

@@ -44,6 +44,7 @@ func testHistory(t *testing.T, b *browser) {
 		Owner: "<b>" + strings.Repeat("long ", 100) + "end", Tags: strings.Fields("a b c d e f g h last")}})
 	mux, api := http.NewServeMux(), connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
+	adminv1connect.RegisterCollectionServiceHandler(api, node.Runtime().Collections())
 	connecthttp.Mount(mux, api)
 	mux.Handle("/", ui.Handler())
 	site := httptest.NewServer(mux)

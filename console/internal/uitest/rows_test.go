@@ -58,6 +58,7 @@ func testRows(t *testing.T, b *browser) {
 	talk(t, c, node)
 	mux, api := http.NewServeMux(), connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
+	adminv1connect.RegisterCollectionServiceHandler(api, node.Runtime().Collections())
 	connecthttp.Mount(mux, api)
 	mux.Handle("/", ui.Handler())
 	site := httptest.NewServer(mux)

@@ -17,7 +17,7 @@ import (
 // pages returns the numbers of the entries and their changed fields, page by page. It asks a node that hosts nothing.
 func (b *bank) pages(r *adminv1.ReadHistoryRequest) (text string) {
 	for r.Kind = account; ; {
-		page, err := b.client.Runtime().Admin().ReadHistory(b.Context(), r)
+		page, err := b.client.Runtime().Collections().ReadHistory(b.Context(), r)
 		b.must(err)
 		for _, e := range page.GetEntries() {
 			text += fmt.Sprint(" ", e.GetNumber())
@@ -66,7 +66,7 @@ func TestReadHistory(t *testing.T) {
 			{Kind: auditv1cajun.PlainKind, Key: "a"}:  connect.CodeFailedPrecondition,
 			{Kind: account, Key: "a", PageToken: "x"}: connect.CodeInvalidArgument,
 		} {
-			if err := errorOf(b.client.Runtime().Admin().ReadHistory(b.Context(), r)); connect.CodeOf(err) != want {
+			if err := errorOf(b.client.Runtime().Collections().ReadHistory(b.Context(), r)); connect.CodeOf(err) != want {
 				b.Errorf("%v: %v", r, err)
 			}
 		}

@@ -48,7 +48,7 @@ func TestPersonInRows(t *testing.T) {
 	if _, err := admin.DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "own"}); err != nil {
 		t.Fatal(err)
 	}
-	page, err := admin.ReadRows(t.Context(), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
+	page, err := node.Runtime().Collections().ReadRows(t.Context(), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
 	if len(page.GetRows()) != 1 {
 		t.Errorf("the operator sees %d rows, error %v", len(page.GetRows()), err)
 	}

@@ -70,7 +70,7 @@ func TestHistory(t *testing.T) {
 				}
 				c.Advance(time.Hour)
 			}
-			page, err := c.Node(0).Runtime().Admin().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
+			page, err := c.Node(0).Runtime().Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
 			if len(page.GetEntries()) != want || (err == nil) != options.GetHistory() {
 				t.Errorf("with %v, the history is %v: %v", options, page, err)
 			}

@@ -27,7 +27,7 @@ const (
 )
 
 // ReadHistory implements the API. The owner of the actor answers, because it has the state store.
-func (c *Cluster) ReadHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) (*adminv1.ReadHistoryResponse, error) {
+func (c Collections) ReadHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) (*adminv1.ReadHistoryResponse, error) {
 	reply := new(adminv1.ReadHistoryResponse)
 	if fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply); fail != nil {
 		return nil, fail.Err()

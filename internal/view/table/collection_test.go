@@ -39,6 +39,7 @@ type site struct {
 	node  *cajun.Node
 	hosts []*cajun.Node
 	admin adminv1connect.AdminServiceHandler
+	rows  adminv1connect.CollectionServiceHandler
 	store *memstate.Store
 }
 
@@ -48,7 +49,8 @@ func inClub(t *testing.T, test func(*site)) {
 		for range 2 {
 			s.hosts = append(s.hosts, c.Node(c.Add(s.Host(), cajun.WithState(s.store))))
 		}
-		s.node, s.admin = c.Node(0), c.Node(c.Add()).Runtime().Admin()
+		other := c.Node(c.Add()).Runtime()
+		s.node, s.admin, s.rows = c.Node(0), other.Admin(), other.Collections()
 		test(s)
 	})
 }
@@ -57,7 +59,7 @@ func (s *site) run(f club.Function) { s.Helper(); s.Club.Run(s, s.node, "go", f)
 
 func (s *site) try(r *request) (*adminv1.ReadRowsResponse, error) {
 	r.Kind, r.Key = clubv1cajun.RoomKind, "go"
-	return s.admin.ReadRows(s.Context(), r)
+	return s.rows.ReadRows(s.Context(), r)
 }
 
 func (s *site) read(r *request) *adminv1.ReadRowsResponse {
@@ -201,7 +203,7 @@ func TestHiddenFieldsOfRows(t *testing.T) {
 			s.Errorf("the second page is %q, after the token %q", got, raw)
 		}
 		other := &request{Kind: clubv1cajun.RoomKind, Key: "mine", Collection: "invitations", PageToken: first}
-		if _, err := s.admin.ReadRows(s.Context(), other); connect.CodeOf(err) != connect.CodeInvalidArgument {
+		if _, err := s.rows.ReadRows(s.Context(), other); connect.CodeOf(err) != connect.CodeInvalidArgument {
 			s.Errorf("another actor takes the token: %v", err)
 		}
 		actor, err := s.admin.GetActor(s.Context(), &adminv1.GetActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"})

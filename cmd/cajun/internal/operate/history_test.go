@@ -16,7 +16,7 @@ import (
 func TestHistory(t *testing.T) {
 	program := new(audit.Program)
 	node := cajuntest.Start(t, 1, program.Host()...).Node(0)
-	start(t, node.Runtime().Admin())
+	start(t, withCollections{node.Runtime().Admin(), node.Runtime().Collections()})
 	for _, call := range []struct {
 		principal string
 		request   *auditv1.Request

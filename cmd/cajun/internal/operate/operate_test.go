@@ -25,6 +25,9 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	t.Helper()
 	mux, server := http.NewServeMux(), connect.NewServer(interceptors...)
 	adminv1connect.RegisterAdminServiceHandler(server, api)
+	if collections, ok := api.(adminv1connect.CollectionServiceHandler); ok {
+		adminv1connect.RegisterCollectionServiceHandler(server, collections)
+	}
 	connecthttp.Mount(mux, server)
 	console := httptest.NewServer(mux)
 	t.Cleanup(console.Close)

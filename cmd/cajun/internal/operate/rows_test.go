@@ -18,16 +18,22 @@ import (
 	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
 )
 
+// withCollections is a node that also serves rows and histories.
+type withCollections struct {
+	adminv1connect.AdminServiceHandler
+	adminv1connect.CollectionServiceHandler
+}
+
 // breaking is a node that fails after the first page of rows.
 type breaking struct {
-	adminv1connect.AdminServiceHandler
+	adminv1connect.CollectionServiceHandler
 }
 
 func (b breaking) ReadRows(ctx context.Context, r *adminv1.ReadRowsRequest) (*adminv1.ReadRowsResponse, error) {
 	if r.GetPageToken() != "" {
 		return nil, connect.NewError(connect.CodeUnavailable, "the store is away")
 	}
-	return b.AdminServiceHandler.ReadRows(ctx, r)
+	return b.CollectionServiceHandler.ReadRows(ctx, r)
 }
 
 func TestRows(t *testing.T) {
@@ -39,7 +45,7 @@ func TestRows(t *testing.T) {
 			r.Reports.Append(ctx, &clubv1.Message{Text: "secret"}),
 			r.Written.Put(ctx, &clubv1.Written{Author: "a,b", AtNumber: 1}, &clubv1.Written{Author: "a,b", AtNumber: 2}))
 	})
-	start(t, node.Runtime().Admin())
+	start(t, withCollections{node.Runtime().Admin(), node.Runtime().Collections()})
 	for line, want := range map[string]string{
 		"show Room/go": `(?s)State:\n  \{\}\n.*Collection messages, by number:\n  NUMBER +SENT +AUTHOR +TEXT .* m5 .*` +
 			`There are more rows: cajun show club.v1.Room/go messages\n.*invitations, by team, mail:\n  no rows\n.*reports, by number:\n  hidden`,
@@ -80,7 +86,7 @@ func TestRows(t *testing.T) {
 		}
 	}
 
-	start(t, breaking{node.Runtime().Admin()})
+	start(t, withCollections{node.Runtime().Admin(), breaking{node.Runtime().Collections()}})
 	if code, stdout, stderr := cajun(t, "show Room/go messages -o csv"); code == 0 || !strings.Contains(stdout, "m1000,") ||
 		!strings.Contains(stderr, "incomplete, and has 1000 rows") {
 		t.Errorf("a broken export has the exit code %d\n%s", code, stderr)

@@ -50,6 +50,7 @@ type Config struct {
 // Client calls the console of a node. Use Call, so that calls have a timeout.
 type Client struct {
 	adminv1connect.AdminServiceClient
+	adminv1connect.CollectionServiceClient
 	url     *url.URL
 	timeout time.Duration
 	http    *http.Transport
@@ -79,7 +80,7 @@ func New(c Config) (*Client, error) {
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	calls := connect.NewClient(connecthttp.NewTransport(client, to.String(), connecthttp.WithReadMaxBytes(maxReply)))
-	return &Client{adminv1connect.NewAdminServiceClient(calls), to, c.Timeout, transport}, nil
+	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), to, c.Timeout, transport}, nil
 }
 
 // dialTimeout is shorter than the timeout of a call, so that the error tells an unreachable host from a slow answer.

@@ -1,6 +1,7 @@
-// The client of cajun.admin.v1.AdminService. It speaks Connect's protocol with JSON.
+// The client of the services of cajun.admin.v1. It speaks Connect's protocol with JSON.
 
-const service = new URL("cajun.admin.v1.AdminService/", document.baseURI)
+// services has the methods that do not belong to AdminService.
+const services = { ReadRows: "CollectionService", ReadHistory: "CollectionService" }
 const answerWithin = 10_000 // ms
 const largestEvent = 1 << 20 // bytes
 
@@ -43,7 +44,7 @@ async function refusal(response) {
 // post throws a Failure if there is no answer. It throws the reason of the signal if the signal ends the request.
 async function post(method, type, body, signal) {
   try {
-    return await fetch(new URL(method, service), {
+    return await fetch(new URL(`cajun.admin.v1.${services[method] ?? "AdminService"}/${method}`, document.baseURI), {
       method: "POST",
       headers: { "Content-Type": type, "Connect-Protocol-Version": "1" },
       cache: "no-store",

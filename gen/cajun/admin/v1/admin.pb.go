@@ -7123,16 +7123,14 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +
 	"\x14PROCESS_CHANGE_RETRY\x10\x02\x12\x1c\n" +
 	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x03\x12\x1e\n" +
-	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x042\x8f\x14\n" +
+	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x042\xde\x12\n" +
 	"\fAdminService\x12X\n" +
 	"\n" +
 	"GetCluster\x12!.cajun.admin.v1.GetClusterRequest\x1a\".cajun.admin.v1.GetClusterResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
 	"ListActors\x12!.cajun.admin.v1.ListActorsRequest\x1a\".cajun.admin.v1.ListActorsResponse\"\x03\x90\x02\x01\x12U\n" +
 	"\tReadTable\x12 .cajun.admin.v1.ReadTableRequest\x1a!.cajun.admin.v1.ReadTableResponse\"\x03\x90\x02\x01\x12R\n" +
-	"\bGetActor\x12\x1f.cajun.admin.v1.GetActorRequest\x1a .cajun.admin.v1.GetActorResponse\"\x03\x90\x02\x01\x12R\n" +
-	"\bReadRows\x12\x1f.cajun.admin.v1.ReadRowsRequest\x1a .cajun.admin.v1.ReadRowsResponse\"\x03\x90\x02\x01\x12[\n" +
-	"\vReadHistory\x12\".cajun.admin.v1.ReadHistoryRequest\x1a#.cajun.admin.v1.ReadHistoryResponse\"\x03\x90\x02\x01\x12X\n" +
+	"\bGetActor\x12\x1f.cajun.admin.v1.GetActorRequest\x1a .cajun.admin.v1.GetActorResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
 	"ListTimers\x12!.cajun.admin.v1.ListTimersRequest\x1a\".cajun.admin.v1.ListTimersResponse\"\x03\x90\x02\x01\x12g\n" +
 	"\x0fListDeadLetters\x12&.cajun.admin.v1.ListDeadLettersRequest\x1a'.cajun.admin.v1.ListDeadLettersResponse\"\x03\x90\x02\x01\x12s\n" +
@@ -7154,7 +7152,10 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\vListMethods\x12\".cajun.admin.v1.ListMethodsRequest\x1a#.cajun.admin.v1.ListMethodsResponse\"\x03\x90\x02\x01\x12P\n" +
 	"\tCallActor\x12 .cajun.admin.v1.CallActorRequest\x1a!.cajun.admin.v1.CallActorResponse\x12a\n" +
 	"\rListApprovals\x12$.cajun.admin.v1.ListApprovalsRequest\x1a%.cajun.admin.v1.ListApprovalsResponse\"\x03\x90\x02\x01\x12_\n" +
-	"\x0eDecideApproval\x12%.cajun.admin.v1.DecideApprovalRequest\x1a&.cajun.admin.v1.DecideApprovalResponseB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"\x0eDecideApproval\x12%.cajun.admin.v1.DecideApprovalRequest\x1a&.cajun.admin.v1.DecideApprovalResponse2\xc4\x01\n" +
+	"\x11CollectionService\x12R\n" +
+	"\bReadRows\x12\x1f.cajun.admin.v1.ReadRowsRequest\x1a .cajun.admin.v1.ReadRowsResponse\"\x03\x90\x02\x01\x12[\n" +
+	"\vReadHistory\x12\".cajun.admin.v1.ReadHistoryRequest\x1a#.cajun.admin.v1.ReadHistoryResponse\"\x03\x90\x02\x01B6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_admin_proto_rawDescOnce sync.Once
@@ -7354,56 +7355,56 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	14,  // 83: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
 	76,  // 84: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
 	19,  // 85: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	24,  // 86: cajun.admin.v1.AdminService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	21,  // 87: cajun.admin.v1.AdminService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	32,  // 88: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	35,  // 89: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	37,  // 90: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	42,  // 91: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	44,  // 92: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	46,  // 93: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	48,  // 94: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	50,  // 95: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	52,  // 96: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	54,  // 97: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	63,  // 98: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	68,  // 99: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	70,  // 100: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	56,  // 101: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	60,  // 102: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	72,  // 103: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	74,  // 104: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	80,  // 105: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	83,  // 106: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	85,  // 107: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	88,  // 108: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	32,  // 86: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	35,  // 87: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	37,  // 88: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	42,  // 89: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	44,  // 90: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	46,  // 91: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	48,  // 92: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	50,  // 93: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	52,  // 94: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	54,  // 95: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	63,  // 96: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	68,  // 97: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	70,  // 98: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	56,  // 99: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	60,  // 100: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	72,  // 101: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	74,  // 102: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	80,  // 103: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	83,  // 104: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	85,  // 105: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	88,  // 106: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	24,  // 107: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	21,  // 108: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
 	7,   // 109: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
 	15,  // 110: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
 	77,  // 111: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
 	20,  // 112: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	25,  // 113: cajun.admin.v1.AdminService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	22,  // 114: cajun.admin.v1.AdminService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	33,  // 115: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	36,  // 116: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	38,  // 117: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	43,  // 118: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	45,  // 119: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	47,  // 120: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	49,  // 121: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	51,  // 122: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	53,  // 123: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	55,  // 124: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	64,  // 125: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	69,  // 126: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	71,  // 127: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	57,  // 128: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	61,  // 129: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	73,  // 130: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	75,  // 131: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	81,  // 132: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	84,  // 133: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	86,  // 134: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	89,  // 135: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	33,  // 113: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	36,  // 114: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	38,  // 115: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	43,  // 116: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	45,  // 117: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	47,  // 118: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	49,  // 119: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	51,  // 120: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	53,  // 121: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	55,  // 122: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	64,  // 123: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	69,  // 124: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	71,  // 125: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	57,  // 126: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	61,  // 127: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	73,  // 128: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	75,  // 129: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	81,  // 130: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	84,  // 131: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	86,  // 132: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	89,  // 133: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	25,  // 134: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	22,  // 135: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
 	109, // [109:136] is the sub-list for method output_type
 	82,  // [82:109] is the sub-list for method input_type
 	82,  // [82:82] is the sub-list for extension type_name
@@ -7427,7 +7428,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 			NumEnums:      6,
 			NumMessages:   85,
 			NumExtensions: 0,
-			NumServices:   1,
+			NumServices:   2,
 		},
 		GoTypes:           file_cajun_admin_v1_admin_proto_goTypes,
 		DependencyIndexes: file_cajun_admin_v1_admin_proto_depIdxs,

@@ -15,6 +15,8 @@ import (
 const (
 	// AdminServiceName is the fully-qualified name of the AdminService service.
 	AdminServiceName = "cajun.admin.v1.AdminService"
+	// CollectionServiceName is the fully-qualified name of the CollectionService service.
+	CollectionServiceName = "cajun.admin.v1.CollectionService"
 )
 
 // These constants are the procedure names of the RPCs defined in this package. They're exposed at
@@ -33,10 +35,6 @@ const (
 	AdminServiceReadTableProcedure = "/cajun.admin.v1.AdminService/ReadTable"
 	// AdminServiceGetActorProcedure is the procedure name of the AdminService's GetActor RPC.
 	AdminServiceGetActorProcedure = "/cajun.admin.v1.AdminService/GetActor"
-	// AdminServiceReadRowsProcedure is the procedure name of the AdminService's ReadRows RPC.
-	AdminServiceReadRowsProcedure = "/cajun.admin.v1.AdminService/ReadRows"
-	// AdminServiceReadHistoryProcedure is the procedure name of the AdminService's ReadHistory RPC.
-	AdminServiceReadHistoryProcedure = "/cajun.admin.v1.AdminService/ReadHistory"
 	// AdminServiceListTimersProcedure is the procedure name of the AdminService's ListTimers RPC.
 	AdminServiceListTimersProcedure = "/cajun.admin.v1.AdminService/ListTimers"
 	// AdminServiceListDeadLettersProcedure is the procedure name of the AdminService's ListDeadLetters
@@ -87,6 +85,11 @@ const (
 	// AdminServiceDecideApprovalProcedure is the procedure name of the AdminService's DecideApproval
 	// RPC.
 	AdminServiceDecideApprovalProcedure = "/cajun.admin.v1.AdminService/DecideApproval"
+	// CollectionServiceReadRowsProcedure is the procedure name of the CollectionService's ReadRows RPC.
+	CollectionServiceReadRowsProcedure = "/cajun.admin.v1.CollectionService/ReadRows"
+	// CollectionServiceReadHistoryProcedure is the procedure name of the CollectionService's
+	// ReadHistory RPC.
+	CollectionServiceReadHistoryProcedure = "/cajun.admin.v1.CollectionService/ReadHistory"
 )
 
 var (
@@ -119,22 +122,6 @@ var (
 			StreamType:       connect.StreamTypeUnary,
 			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("GetActor"),
 			Procedure:        AdminServiceGetActorProcedure,
-			IdempotencyLevel: connect.IdempotencyNoSideEffects,
-		}
-	})
-	adminServiceReadRowsSpec = sync.OnceValue(func() connect.Spec {
-		return connect.Spec{
-			StreamType:       connect.StreamTypeUnary,
-			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ReadRows"),
-			Procedure:        AdminServiceReadRowsProcedure,
-			IdempotencyLevel: connect.IdempotencyNoSideEffects,
-		}
-	})
-	adminServiceReadHistorySpec = sync.OnceValue(func() connect.Spec {
-		return connect.Spec{
-			StreamType:       connect.StreamTypeUnary,
-			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("AdminService").Methods().ByName("ReadHistory"),
-			Procedure:        AdminServiceReadHistoryProcedure,
 			IdempotencyLevel: connect.IdempotencyNoSideEffects,
 		}
 	})
@@ -307,11 +294,6 @@ type AdminServiceClient interface {
 	ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error)
 	// GetActor returns everything about one actor. The actor need not be in memory, and GetActor does not activate it.
 	GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error)
-	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
-	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
-	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
-	// ReadHistory returns the stored history of an actor, the newest entry first. It does not activate the actor.
-	ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
 	ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error)
 	// ListDeadLetters returns stored messages whose handlers have failed again and again.
@@ -399,11 +381,6 @@ type AdminServiceHandler interface {
 	ReadTable(context.Context, *v1.ReadTableRequest) (*v1.ReadTableResponse, error)
 	// GetActor returns everything about one actor. The actor need not be in memory, and GetActor does not activate it.
 	GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error)
-	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
-	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
-	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
-	// ReadHistory returns the stored history of an actor, the newest entry first. It does not activate the actor.
-	ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error)
 	// ListTimers returns the timers of the actors of a kind.
 	ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error)
 	// ListDeadLetters returns stored messages whose handlers have failed again and again.
@@ -463,8 +440,6 @@ func RegisterAdminServiceHandler(server *connect.Server, svc AdminServiceHandler
 		connect.Method{Spec: adminServiceListActorsSpec(), Handler: adapter.listActors},
 		connect.Method{Spec: adminServiceReadTableSpec(), Handler: adapter.readTable},
 		connect.Method{Spec: adminServiceGetActorSpec(), Handler: adapter.getActor},
-		connect.Method{Spec: adminServiceReadRowsSpec(), Handler: adapter.readRows},
-		connect.Method{Spec: adminServiceReadHistorySpec(), Handler: adapter.readHistory},
 		connect.Method{Spec: adminServiceListTimersSpec(), Handler: adapter.listTimers},
 		connect.Method{Spec: adminServiceListDeadLettersSpec(), Handler: adapter.listDeadLetters},
 		connect.Method{Spec: adminServiceListFailingMessagesSpec(), Handler: adapter.listFailingMessages},
@@ -521,14 +496,6 @@ func (UnimplementedAdminServiceHandler) ReadTable(context.Context, *v1.ReadTable
 
 func (UnimplementedAdminServiceHandler) GetActor(context.Context, *v1.GetActorRequest) (*v1.GetActorResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.GetActor is not implemented")
-}
-
-func (UnimplementedAdminServiceHandler) ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
-	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ReadRows is not implemented")
-}
-
-func (UnimplementedAdminServiceHandler) ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error) {
-	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.AdminService.ReadHistory is not implemented")
 }
 
 func (UnimplementedAdminServiceHandler) ListTimers(context.Context, *v1.ListTimersRequest) (*v1.ListTimersResponse, error) {
@@ -646,22 +613,6 @@ func (c *adminServiceClient) ReadTable(ctx context.Context, req *v1.ReadTableReq
 func (c *adminServiceClient) GetActor(ctx context.Context, req *v1.GetActorRequest) (*v1.GetActorResponse, error) {
 	var res v1.GetActorResponse
 	if err := c.client.CallUnary(ctx, adminServiceGetActorSpec(), req, &res); err != nil {
-		return nil, err
-	}
-	return &res, nil
-}
-
-func (c *adminServiceClient) ReadRows(ctx context.Context, req *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
-	var res v1.ReadRowsResponse
-	if err := c.client.CallUnary(ctx, adminServiceReadRowsSpec(), req, &res); err != nil {
-		return nil, err
-	}
-	return &res, nil
-}
-
-func (c *adminServiceClient) ReadHistory(ctx context.Context, req *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error) {
-	var res v1.ReadHistoryResponse
-	if err := c.client.CallUnary(ctx, adminServiceReadHistorySpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -879,30 +830,6 @@ func (h adminServiceHandler) getActor(ctx context.Context, _ connect.Spec, strea
 		return err
 	}
 	res, err := h.svc.GetActor(ctx, &req)
-	if err != nil {
-		return err
-	}
-	return stream.Send(res)
-}
-
-func (h adminServiceHandler) readRows(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
-	var req v1.ReadRowsRequest
-	if err := stream.Receive(&req); err != nil {
-		return err
-	}
-	res, err := h.svc.ReadRows(ctx, &req)
-	if err != nil {
-		return err
-	}
-	return stream.Send(res)
-}
-
-func (h adminServiceHandler) readHistory(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
-	var req v1.ReadHistoryRequest
-	if err := stream.Receive(&req); err != nil {
-		return err
-	}
-	res, err := h.svc.ReadHistory(ctx, &req)
 	if err != nil {
 		return err
 	}
@@ -1151,6 +1078,116 @@ func (h adminServiceHandler) decideApproval(ctx context.Context, _ connect.Spec,
 		return err
 	}
 	res, err := h.svc.DecideApproval(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+var (
+	collectionServiceReadRowsSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("CollectionService").Methods().ByName("ReadRows"),
+			Procedure:        CollectionServiceReadRowsProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	collectionServiceReadHistorySpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_admin_proto.Services().ByName("CollectionService").Methods().ByName("ReadHistory"),
+			Procedure:        CollectionServiceReadHistoryProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+)
+
+// CollectionServiceClient is a client for the cajun.admin.v1.CollectionService service.
+type CollectionServiceClient interface {
+	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
+	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
+	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
+	// ReadHistory returns the stored history of an actor, the newest entry first. It does not activate the actor.
+	ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error)
+}
+
+// NewCollectionServiceClient constructs a client for the cajun.admin.v1.CollectionService service.
+// Multiple service clients may share a single connect.Client.
+func NewCollectionServiceClient(client *connect.Client) CollectionServiceClient {
+	return &collectionServiceClient{client: client}
+}
+
+// CollectionServiceHandler is an implementation of the cajun.admin.v1.CollectionService service.
+type CollectionServiceHandler interface {
+	// ReadRows returns a page of the stored rows of a collection of one actor. It does not activate the actor. Like a table, it
+	// leaves out the fields with debug_redact. Each page is read anew, so several pages are not as of one moment.
+	ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error)
+	// ReadHistory returns the stored history of an actor, the newest entry first. It does not activate the actor.
+	ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error)
+}
+
+// RegisterCollectionServiceHandler registers svc as the cajun.admin.v1.CollectionService
+// implementation on server.
+func RegisterCollectionServiceHandler(server *connect.Server, svc CollectionServiceHandler) {
+	adapter := collectionServiceHandler{svc: svc}
+	server.Register(
+		connect.Method{Spec: collectionServiceReadRowsSpec(), Handler: adapter.readRows},
+		connect.Method{Spec: collectionServiceReadHistorySpec(), Handler: adapter.readHistory},
+	)
+}
+
+// UnimplementedCollectionServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedCollectionServiceHandler struct{}
+
+func (UnimplementedCollectionServiceHandler) ReadRows(context.Context, *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.CollectionService.ReadRows is not implemented")
+}
+
+func (UnimplementedCollectionServiceHandler) ReadHistory(context.Context, *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.CollectionService.ReadHistory is not implemented")
+}
+
+type collectionServiceClient struct {
+	client *connect.Client
+}
+
+func (c *collectionServiceClient) ReadRows(ctx context.Context, req *v1.ReadRowsRequest) (*v1.ReadRowsResponse, error) {
+	var res v1.ReadRowsResponse
+	if err := c.client.CallUnary(ctx, collectionServiceReadRowsSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *collectionServiceClient) ReadHistory(ctx context.Context, req *v1.ReadHistoryRequest) (*v1.ReadHistoryResponse, error) {
+	var res v1.ReadHistoryResponse
+	if err := c.client.CallUnary(ctx, collectionServiceReadHistorySpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+type collectionServiceHandler struct{ svc CollectionServiceHandler }
+
+func (h collectionServiceHandler) readRows(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ReadRowsRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ReadRows(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h collectionServiceHandler) readHistory(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.ReadHistoryRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.ReadHistory(ctx, &req)
 	if err != nil {
 		return err
 	}
