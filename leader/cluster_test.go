@@ -28,6 +28,9 @@ type cluster struct {
 	space metadata.Space
 	net   *network
 	nodes []*node
+	// homeKinds are kinds with homes, which the nodes host if they are added later. calls tells which calls these nodes report.
+	homeKinds []string
+	calls     calls
 }
 
 // node contains all parts of a process below the runtime.
@@ -89,8 +92,16 @@ func (c *cluster) add(edit func(*member.Member)) *node {
 		self.Kinds = map[string][]string{testKind: nil}
 		kinds = []placement.HostedKind{{Identity: testKind, Shards: info}}
 	}
+	for _, kind := range c.homeKinds {
+		self.Kinds[kind] = nil
+	}
 	if edit != nil {
 		edit(&self)
+	}
+	for _, kind := range c.homeKinds {
+		if self.Hosts(kind) {
+			kinds = append(kinds, placement.HostedKind{Identity: kind, Shards: homeShards})
+		}
 	}
 	if self.ClientOnly {
 		self.Kinds, kinds = nil, nil
@@ -106,7 +117,7 @@ func (c *cluster) add(edit func(*member.Member)) *node {
 		View: n.view, Table: n.table, Kinds: kinds, Host: n.host})
 	must(err)
 	n.leader = Start(ctx, Config{Store: n.store, Space: c.space, Session: n.session,
-		View: n.view, Table: n.table})
+		View: n.view, Table: n.table, Traffic: c.calls.reporter(n.table)})
 	n.detector = detector.Start(ctx, detector.Config{Store: n.store, Space: c.space, Session: n.session,
 		View: n.view, Prober: prober{c.net, n.session.ID()}})
 	c.net.attach(n)

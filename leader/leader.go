@@ -1,5 +1,5 @@
 // Package leader implements the work that only one node of a cluster does at a time. The leader moves shards when members
-// join, leave, drain or become unreachable.
+// join, leave, drain or become unreachable, and when the calls of homes are uneven for minutes.
 //
 // The cluster also works without a leader, because any node may claim a shard that has no owner. The leader only keeps
 // the shards evenly distributed. Each of its writes is conditional on its own election. So a leader that was replaced
@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/onekey"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -24,14 +25,17 @@ import (
 	"github.com/cajun-go/cajun/placement"
 )
 
-// Config contains the parameters of Start. All fields except Logger are required. Store, Session, View and Table must
-// outlive the Leader.
+// Config contains the parameters of Start. All fields except Traffic and Logger are required. Store, Session, View and
+// Table must outlive the Leader.
 type Config struct {
 	Store   metadata.Store
 	Space   metadata.Space
 	Session *member.Session
 	View    *member.View
 	Table   *placement.Table
+	// Traffic asks a member for the calls of its shards since the last question. It returns nil if there is no answer before ctx
+	// ends. If Traffic is nil, the leader balances only the numbers of shards.
+	Traffic func(ctx context.Context, m *member.Member) *adminv1.TakeTrafficReply
 	// If Logger is nil, nothing is logged.
 	Logger *slog.Logger
 }
@@ -152,7 +156,11 @@ func (l *Leader) startRole(ctx context.Context, r role) (end func()) {
 	switch r.kind {
 	case leading:
 		l.cfg.Logger.Info("this node is the leader", "term", r.term)
-		work.Go(func() { l.keepBalance(ctx, r) })
+		traffic := make(chan reports)
+		work.Go(func() { l.keepBalance(ctx, r, traffic) })
+		if l.cfg.Traffic != nil {
+			work.Go(func() { l.collectTraffic(ctx, traffic) })
+		}
 	case candidate:
 		work.Go(func() { l.campaign(ctx) })
 	}

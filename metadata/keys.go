@@ -49,6 +49,10 @@ func (s Space) Closed() string { return s.root + "closed" }
 // Leader returns the key of the leader election.
 func (s Space) Leader() string { return s.root + "leader" }
 
+// Settled returns the key that lists the sessions among which the leader has balanced the calls of homes. The parameter home is the
+// option home of their kinds.
+func (s Space) Settled(home string) string { return s.root + "settled/" + home }
+
 // Time returns the key of the cluster's time.
 func (s Space) Time() string { return s.root + "time" }
 

@@ -54,8 +54,7 @@ func (q *orphanQueue) survey(claim func(state.Shard)) <-chan time.Time {
 			s := state.Shard{Kind: kind, Number: n}
 			orphan, known := q.orphans[s]
 			if !known || orphan.modified != rec.Modified || orphan.generation != generation {
-				first, last, candidates := q.claimants(kind, s.Number)
-				rank := claimRank(q.peers.me, kind, s.Number, first, last, candidates)
+				rank := q.rank(kind, s.Number)
 				if rank < 0 {
 					continue // this node may not claim it now, for example because it is still joining
 				}

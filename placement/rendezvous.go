@@ -18,6 +18,9 @@ type Candidate struct {
 	Weight float64
 	// Draining candidates keep no shards and get none. Their nodes are draining, still joining, or unreachable.
 	Draining bool
+	// Settled candidates have got their shards from a plan by traffic. So a plan by counts accepts that they have too few or too
+	// many. They still take orphans, and give shards to candidates that are not settled.
+	Settled bool
 }
 
 // Candidates returns the members that host the kind with this identity. Unreachable members keep no shards and get

@@ -72,7 +72,7 @@ func TestCandidates(t *testing.T) {
 		{Session: "a", Kinds: hosts, Weight: 2}, {Session: "b"}, {Session: "c", Kinds: hosts, Draining: true},
 		{Session: "d", Kinds: hosts, ClientOnly: true},
 	}))
-	if want := []Candidate{{"a", 2, false}, {"c", 0, true}}; !slices.Equal(got, want) {
+	if want := []Candidate{{Session: "a", Weight: 2}, {Session: "c", Draining: true}}; !slices.Equal(got, want) {
 		t.Errorf("Candidates = %+v, want %+v", got, want)
 	}
 }

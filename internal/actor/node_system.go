@@ -27,6 +27,8 @@ var _ placement.Host = (*System)(nil)
 type System struct {
 	*node
 	began int64 // the cluster's time at New
+	// periods has the times for which the shards count the calls of homes.
+	periods trafficPeriods
 }
 
 // New returns the actors of a node. Start starts them.
@@ -67,6 +69,7 @@ func (sys *System) Start() {
 	sys.Tasks.Go(func() { sys.gate.Run(sys.Context) })
 	sys.Tasks.Go(sys.sweep)
 	sys.Tasks.Go(sys.watchSuspension)
+	sys.startPeriods()
 	if sys.journal != nil {
 		for _, h := range sys.Kinds {
 			sys.Tasks.Go(func() { sys.keepUp(h) })

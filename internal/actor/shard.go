@@ -61,6 +61,8 @@ type Shard struct {
 
 	mu     sync.Mutex
 	actors map[string]*activation
+	// traffic is nil unless the kind has homes.
+	traffic *traffic
 }
 
 // fence returns the fence that the state store checks for each commit of this ownership.
@@ -84,6 +86,9 @@ func (s *Shard) activation(key string, nested bool) (*activation, *rpc.Failure) 
 	if !ok {
 		a = newActivation(s, key)
 		s.actors[a.self.key] = a
+	}
+	if s.traffic != nil {
+		s.traffic.count(a.self.key)
 	}
 	return a, nil
 }

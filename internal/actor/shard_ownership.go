@@ -30,6 +30,9 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 		}})
 	s.agenda = agenda.New(n.Clock, s, s.kind.spec.Home != "")
 	s.processes = newProcesses(s)
+	if k.spec.Home != "" {
+		s.traffic = new(traffic)
+	}
 	return s
 }
 

@@ -49,6 +49,8 @@ const (
 	fieldInternal
 	fieldProcess
 	fieldProtocol
+	_ // paused is rare
+	fieldDatabases
 )
 
 // decode is like Decode, but the members share Kinds, Schemas, Features and Internal.
@@ -136,6 +138,10 @@ func (d *decoder) take(m *Member, number protowire.Number, kind protowire.Type, 
 	case fieldProtocol:
 		v, _ := protowire.ConsumeVarint(value)
 		m.Protocol = protocol.Version(v)
+		return kind == protowire.VarintType
+	case fieldDatabases:
+		v, _ := protowire.ConsumeVarint(value)
+		m.Databases = uint32(v)
 		return kind == protowire.VarintType
 	}
 	return false

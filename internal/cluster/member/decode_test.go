@@ -42,6 +42,7 @@ func TestDecoderAgreesWithDecode(t *testing.T) {
 		changed(func(m *statev1.Member) { m.Internal = nil }),
 		changed(func(m *statev1.Member) { m.Protocol = 7 }),
 		changed(func(m *statev1.Member) { m.Paused = true }),
+		changed(func(m *statev1.Member) { m.Databases = 3 }),
 		changed(func(m *statev1.Member) {
 			m.Kinds, m.Internal, m.Process = []*statev1.HostedKind{{Identity: "k"}}, nil, ""
 		}),

@@ -53,6 +53,8 @@ type Member struct {
 	Joining bool
 	// Paused is set if the node runs no timers and delivers no stored messages.
 	Paused bool
+	// Databases is the number of databases of the node's state store if there are several, and otherwise 0.
+	Databases uint32
 
 	// Process identifies the node's process on its machine, for HasEnded. Join sets it. It is empty if the system does
 	// not support it.
@@ -117,6 +119,7 @@ func (m Member) Encode() ([]byte, error) {
 		Process:    m.Process,
 		Protocol:   uint32(m.Protocol),
 		Paused:     m.Paused,
+		Databases:  m.Databases,
 	}
 	switch {
 	case m.Draining:
@@ -177,6 +180,7 @@ func Decode(session string, e metadata.Entry) (Member, error) {
 		Internal:   rec.GetInternal(),
 		Protocol:   protocol.Version(rec.GetProtocol()),
 		Paused:     rec.GetPaused(),
+		Databases:  rec.GetDatabases(),
 		Created:    e.Created,
 		Modified:   e.Modified,
 		Lease:      e.Lease,

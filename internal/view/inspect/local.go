@@ -151,6 +151,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return &adminv1.GetStatisticsResponse{Methods: l.Metrics.Statistics(l.Node)}, nil
 	case *adminv1.ListFailingMessagesRequest:
 		return l.failing(), nil
+	case *adminv1.TakeTraffic:
+		return l.takeTraffic(), nil
 	case *adminv1.FindActors:
 		return query.AnswerFind(ctx, l.Calls, r)
 	case *adminv1.CountActors:
@@ -196,7 +198,7 @@ func (l *Local) cluster() *adminv1.GetClusterResponse {
 	}
 	reply := &adminv1.GetClusterResponse{Members: []*adminv1.Member{{Session: l.Session.ID(), Name: l.Node, Load: out}}}
 	loads := l.Actors.Loads()
-	out.Lanes = l.lanes(loads)
+	out.Lanes, out.BusiestHomes = l.lanes(loads), l.busiestHomes()
 	for identity, load := range loads {
 		out.Shards += uint32(load.Shards)
 		out.Actors += uint64(load.Actors)

@@ -328,7 +328,7 @@ func (x ReadRowsRequest_Format) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadRowsRequest_Format.Descriptor instead.
 func (ReadRowsRequest_Format) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19, 0}
 }
 
 type Process_Status int32
@@ -397,7 +397,7 @@ func (x Process_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Process_Status.Descriptor instead.
 func (Process_Status) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22, 0}
 }
 
 type GetClusterRequest struct {
@@ -681,7 +681,9 @@ type NodeLoad struct {
 	HeapBytes   uint64             `protobuf:"varint,9,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`
 	Goroutines  uint32             `protobuf:"varint,10,opt,name=goroutines,proto3" json:"goroutines,omitempty"`
 	// The methods whose new work waits for room on the node, or is refused. The worst one is the first. Nodes before v0.4.0 send none.
-	Lanes         []*Lane `protobuf:"bytes,11,rep,name=lanes,proto3" json:"lanes,omitempty"`
+	Lanes []*Lane `protobuf:"bytes,11,rep,name=lanes,proto3" json:"lanes,omitempty"`
+	// The homes with the most calls on the node, at most 10. The busiest one is the first. Nodes before v0.4.0 send none.
+	BusiestHomes  []*BusyHome `protobuf:"bytes,12,rep,name=busiest_homes,json=busiestHomes,proto3" json:"busiest_homes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -793,6 +795,78 @@ func (x *NodeLoad) GetLanes() []*Lane {
 	return nil
 }
 
+func (x *NodeLoad) GetBusiestHomes() []*BusyHome {
+	if x != nil {
+		return x.BusiestHomes
+	}
+	return nil
+}
+
+// BusyHome is a home with its calls on one node.
+type BusyHome struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The option home of the kinds, such as "tenant".
+	Option string `protobuf:"bytes,1,opt,name=option,proto3" json:"option,omitempty"`
+	// The home, such as "acme".
+	Home string `protobuf:"bytes,2,opt,name=home,proto3" json:"home,omitempty"`
+	// The calls, messages and timers of its actors, as a mean of the last 30 to 60 seconds. It can be too low if more than four homes
+	// of one shard have calls.
+	CallsPerSecond float64 `protobuf:"fixed64,3,opt,name=calls_per_second,json=callsPerSecond,proto3" json:"calls_per_second,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *BusyHome) Reset() {
+	*x = BusyHome{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BusyHome) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BusyHome) ProtoMessage() {}
+
+func (x *BusyHome) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BusyHome.ProtoReflect.Descriptor instead.
+func (*BusyHome) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *BusyHome) GetOption() string {
+	if x != nil {
+		return x.Option
+	}
+	return ""
+}
+
+func (x *BusyHome) GetHome() string {
+	if x != nil {
+		return x.Home
+	}
+	return ""
+}
+
+func (x *BusyHome) GetCallsPerSecond() float64 {
+	if x != nil {
+		return x.CallsPerSecond
+	}
+	return 0
+}
+
 // Lane is the new work of one method on a node: calls, messages, timers and steps.
 type Lane struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -818,7 +892,7 @@ type Lane struct {
 
 func (x *Lane) Reset() {
 	*x = Lane{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -830,7 +904,7 @@ func (x *Lane) String() string {
 func (*Lane) ProtoMessage() {}
 
 func (x *Lane) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -843,7 +917,7 @@ func (x *Lane) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lane.ProtoReflect.Descriptor instead.
 func (*Lane) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{4}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Lane) GetKind() string {
@@ -928,7 +1002,7 @@ type UnreachablePeer struct {
 
 func (x *UnreachablePeer) Reset() {
 	*x = UnreachablePeer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -940,7 +1014,7 @@ func (x *UnreachablePeer) String() string {
 func (*UnreachablePeer) ProtoMessage() {}
 
 func (x *UnreachablePeer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -953,7 +1027,7 @@ func (x *UnreachablePeer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreachablePeer.ProtoReflect.Descriptor instead.
 func (*UnreachablePeer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{5}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *UnreachablePeer) GetSession() string {
@@ -1000,7 +1074,7 @@ type Kind struct {
 
 func (x *Kind) Reset() {
 	*x = Kind{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1012,7 +1086,7 @@ func (x *Kind) String() string {
 func (*Kind) ProtoMessage() {}
 
 func (x *Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1025,7 +1099,7 @@ func (x *Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kind.ProtoReflect.Descriptor instead.
 func (*Kind) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Kind) GetName() string {
@@ -1078,7 +1152,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1090,7 +1164,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1103,7 +1177,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{7}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Shard) GetKind() string {
@@ -1161,7 +1235,7 @@ type ListActorsRequest struct {
 
 func (x *ListActorsRequest) Reset() {
 	*x = ListActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1173,7 +1247,7 @@ func (x *ListActorsRequest) String() string {
 func (*ListActorsRequest) ProtoMessage() {}
 
 func (x *ListActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1186,7 +1260,7 @@ func (x *ListActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListActorsRequest.ProtoReflect.Descriptor instead.
 func (*ListActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{8}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListActorsRequest) GetKind() string {
@@ -1247,7 +1321,7 @@ type ListActorsResponse struct {
 
 func (x *ListActorsResponse) Reset() {
 	*x = ListActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1259,7 +1333,7 @@ func (x *ListActorsResponse) String() string {
 func (*ListActorsResponse) ProtoMessage() {}
 
 func (x *ListActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1272,7 +1346,7 @@ func (x *ListActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListActorsResponse.ProtoReflect.Descriptor instead.
 func (*ListActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{9}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ListActorsResponse) GetActors() []*Actor {
@@ -1345,7 +1419,7 @@ type Actor struct {
 
 func (x *Actor) Reset() {
 	*x = Actor{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1357,7 +1431,7 @@ func (x *Actor) String() string {
 func (*Actor) ProtoMessage() {}
 
 func (x *Actor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1370,7 +1444,7 @@ func (x *Actor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Actor.ProtoReflect.Descriptor instead.
 func (*Actor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{10}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Actor) GetKind() string {
@@ -1507,7 +1581,7 @@ type ActorWait struct {
 
 func (x *ActorWait) Reset() {
 	*x = ActorWait{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1519,7 +1593,7 @@ func (x *ActorWait) String() string {
 func (*ActorWait) ProtoMessage() {}
 
 func (x *ActorWait) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1532,7 +1606,7 @@ func (x *ActorWait) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorWait.ProtoReflect.Descriptor instead.
 func (*ActorWait) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{11}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ActorWait) GetKind() string {
@@ -1581,7 +1655,7 @@ type ActorError struct {
 
 func (x *ActorError) Reset() {
 	*x = ActorError{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1593,7 +1667,7 @@ func (x *ActorError) String() string {
 func (*ActorError) ProtoMessage() {}
 
 func (x *ActorError) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1606,7 +1680,7 @@ func (x *ActorError) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorError.ProtoReflect.Descriptor instead.
 func (*ActorError) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{12}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ActorError) GetMethod() string {
@@ -1642,7 +1716,7 @@ type GetActorRequest struct {
 
 func (x *GetActorRequest) Reset() {
 	*x = GetActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1654,7 +1728,7 @@ func (x *GetActorRequest) String() string {
 func (*GetActorRequest) ProtoMessage() {}
 
 func (x *GetActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1667,7 +1741,7 @@ func (x *GetActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetActorRequest.ProtoReflect.Descriptor instead.
 func (*GetActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{13}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *GetActorRequest) GetKind() string {
@@ -1725,7 +1799,7 @@ type GetActorResponse struct {
 
 func (x *GetActorResponse) Reset() {
 	*x = GetActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1737,7 +1811,7 @@ func (x *GetActorResponse) String() string {
 func (*GetActorResponse) ProtoMessage() {}
 
 func (x *GetActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1750,7 +1824,7 @@ func (x *GetActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetActorResponse.ProtoReflect.Descriptor instead.
 func (*GetActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *GetActorResponse) GetActor() *Actor {
@@ -1873,7 +1947,7 @@ type ReadHistoryRequest struct {
 
 func (x *ReadHistoryRequest) Reset() {
 	*x = ReadHistoryRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1885,7 +1959,7 @@ func (x *ReadHistoryRequest) String() string {
 func (*ReadHistoryRequest) ProtoMessage() {}
 
 func (x *ReadHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1898,7 +1972,7 @@ func (x *ReadHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadHistoryRequest.ProtoReflect.Descriptor instead.
 func (*ReadHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ReadHistoryRequest) GetKind() string {
@@ -1947,7 +2021,7 @@ type ReadHistoryResponse struct {
 
 func (x *ReadHistoryResponse) Reset() {
 	*x = ReadHistoryResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1959,7 +2033,7 @@ func (x *ReadHistoryResponse) String() string {
 func (*ReadHistoryResponse) ProtoMessage() {}
 
 func (x *ReadHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1972,7 +2046,7 @@ func (x *ReadHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadHistoryResponse.ProtoReflect.Descriptor instead.
 func (*ReadHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ReadHistoryResponse) GetEntries() []*v1.Entry {
@@ -2009,7 +2083,7 @@ type Collection struct {
 
 func (x *Collection) Reset() {
 	*x = Collection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2021,7 +2095,7 @@ func (x *Collection) String() string {
 func (*Collection) ProtoMessage() {}
 
 func (x *Collection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2034,7 +2108,7 @@ func (x *Collection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collection.ProtoReflect.Descriptor instead.
 func (*Collection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Collection) GetName() string {
@@ -2100,7 +2174,7 @@ type ReadRowsRequest struct {
 
 func (x *ReadRowsRequest) Reset() {
 	*x = ReadRowsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2112,7 +2186,7 @@ func (x *ReadRowsRequest) String() string {
 func (*ReadRowsRequest) ProtoMessage() {}
 
 func (x *ReadRowsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2125,7 +2199,7 @@ func (x *ReadRowsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadRowsRequest.ProtoReflect.Descriptor instead.
 func (*ReadRowsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ReadRowsRequest) GetKind() string {
@@ -2201,7 +2275,7 @@ type ReadRowsResponse struct {
 
 func (x *ReadRowsResponse) Reset() {
 	*x = ReadRowsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2213,7 +2287,7 @@ func (x *ReadRowsResponse) String() string {
 func (*ReadRowsResponse) ProtoMessage() {}
 
 func (x *ReadRowsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2226,7 +2300,7 @@ func (x *ReadRowsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadRowsResponse.ProtoReflect.Descriptor instead.
 func (*ReadRowsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ReadRowsResponse) GetColumns() []*TableColumn {
@@ -2279,7 +2353,7 @@ type CollectionRow struct {
 
 func (x *CollectionRow) Reset() {
 	*x = CollectionRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2291,7 +2365,7 @@ func (x *CollectionRow) String() string {
 func (*CollectionRow) ProtoMessage() {}
 
 func (x *CollectionRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2304,7 +2378,7 @@ func (x *CollectionRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectionRow.ProtoReflect.Descriptor instead.
 func (*CollectionRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *CollectionRow) GetCells() []string {
@@ -2356,7 +2430,7 @@ type Process struct {
 
 func (x *Process) Reset() {
 	*x = Process{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2368,7 +2442,7 @@ func (x *Process) String() string {
 func (*Process) ProtoMessage() {}
 
 func (x *Process) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2381,7 +2455,7 @@ func (x *Process) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Process.ProtoReflect.Descriptor instead.
 func (*Process) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Process) GetMethod() string {
@@ -2487,7 +2561,7 @@ type ProcessStep struct {
 
 func (x *ProcessStep) Reset() {
 	*x = ProcessStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2499,7 +2573,7 @@ func (x *ProcessStep) String() string {
 func (*ProcessStep) ProtoMessage() {}
 
 func (x *ProcessStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2512,7 +2586,7 @@ func (x *ProcessStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStep.ProtoReflect.Descriptor instead.
 func (*ProcessStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ProcessStep) GetName() string {
@@ -2572,7 +2646,7 @@ type StoredMessage struct {
 
 func (x *StoredMessage) Reset() {
 	*x = StoredMessage{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2584,7 +2658,7 @@ func (x *StoredMessage) String() string {
 func (*StoredMessage) ProtoMessage() {}
 
 func (x *StoredMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2597,7 +2671,7 @@ func (x *StoredMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredMessage.ProtoReflect.Descriptor instead.
 func (*StoredMessage) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *StoredMessage) GetKind() string {
@@ -2660,7 +2734,7 @@ type RecentCall struct {
 
 func (x *RecentCall) Reset() {
 	*x = RecentCall{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2672,7 +2746,7 @@ func (x *RecentCall) String() string {
 func (*RecentCall) ProtoMessage() {}
 
 func (x *RecentCall) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2685,7 +2759,7 @@ func (x *RecentCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecentCall.ProtoReflect.Descriptor instead.
 func (*RecentCall) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RecentCall) GetMethod() string {
@@ -2764,7 +2838,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2776,7 +2850,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2789,7 +2863,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Timer) GetKind() string {
@@ -2861,7 +2935,7 @@ type ListTimersRequest struct {
 
 func (x *ListTimersRequest) Reset() {
 	*x = ListTimersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2873,7 +2947,7 @@ func (x *ListTimersRequest) String() string {
 func (*ListTimersRequest) ProtoMessage() {}
 
 func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2886,7 +2960,7 @@ func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersRequest.ProtoReflect.Descriptor instead.
 func (*ListTimersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ListTimersRequest) GetKind() string {
@@ -2927,7 +3001,7 @@ type ListTimersResponse struct {
 
 func (x *ListTimersResponse) Reset() {
 	*x = ListTimersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2939,7 +3013,7 @@ func (x *ListTimersResponse) String() string {
 func (*ListTimersResponse) ProtoMessage() {}
 
 func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2952,7 +3026,7 @@ func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersResponse.ProtoReflect.Descriptor instead.
 func (*ListTimersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ListTimersResponse) GetTimers() []*Timer {
@@ -2991,7 +3065,7 @@ type DeadLetter struct {
 
 func (x *DeadLetter) Reset() {
 	*x = DeadLetter{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3003,7 +3077,7 @@ func (x *DeadLetter) String() string {
 func (*DeadLetter) ProtoMessage() {}
 
 func (x *DeadLetter) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3016,7 +3090,7 @@ func (x *DeadLetter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetter.ProtoReflect.Descriptor instead.
 func (*DeadLetter) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *DeadLetter) GetKind() string {
@@ -3114,7 +3188,7 @@ type ListDeadLettersRequest struct {
 
 func (x *ListDeadLettersRequest) Reset() {
 	*x = ListDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3126,7 +3200,7 @@ func (x *ListDeadLettersRequest) String() string {
 func (*ListDeadLettersRequest) ProtoMessage() {}
 
 func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3139,7 +3213,7 @@ func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListDeadLettersRequest) GetKind() string {
@@ -3196,7 +3270,7 @@ type ListDeadLettersResponse struct {
 
 func (x *ListDeadLettersResponse) Reset() {
 	*x = ListDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3208,7 +3282,7 @@ func (x *ListDeadLettersResponse) String() string {
 func (*ListDeadLettersResponse) ProtoMessage() {}
 
 func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3221,7 +3295,7 @@ func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ListDeadLettersResponse) GetDeadLetters() []*DeadLetter {
@@ -3253,7 +3327,7 @@ type ListFailingMessagesRequest struct {
 
 func (x *ListFailingMessagesRequest) Reset() {
 	*x = ListFailingMessagesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3265,7 +3339,7 @@ func (x *ListFailingMessagesRequest) String() string {
 func (*ListFailingMessagesRequest) ProtoMessage() {}
 
 func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3278,7 +3352,7 @@ func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesRequest.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 type ListFailingMessagesResponse struct {
@@ -3297,7 +3371,7 @@ type ListFailingMessagesResponse struct {
 
 func (x *ListFailingMessagesResponse) Reset() {
 	*x = ListFailingMessagesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3309,7 +3383,7 @@ func (x *ListFailingMessagesResponse) String() string {
 func (*ListFailingMessagesResponse) ProtoMessage() {}
 
 func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3322,7 +3396,7 @@ func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesResponse.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ListFailingMessagesResponse) GetMessages() []*FailingMessages {
@@ -3369,7 +3443,7 @@ type SlowStep struct {
 
 func (x *SlowStep) Reset() {
 	*x = SlowStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3381,7 +3455,7 @@ func (x *SlowStep) String() string {
 func (*SlowStep) ProtoMessage() {}
 
 func (x *SlowStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3394,7 +3468,7 @@ func (x *SlowStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowStep.ProtoReflect.Descriptor instead.
 func (*SlowStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *SlowStep) GetKind() string {
@@ -3463,7 +3537,7 @@ type FailingMessages struct {
 
 func (x *FailingMessages) Reset() {
 	*x = FailingMessages{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3475,7 +3549,7 @@ func (x *FailingMessages) String() string {
 func (*FailingMessages) ProtoMessage() {}
 
 func (x *FailingMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3488,7 +3562,7 @@ func (x *FailingMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingMessages.ProtoReflect.Descriptor instead.
 func (*FailingMessages) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *FailingMessages) GetKind() string {
@@ -3575,7 +3649,7 @@ type DeadLetterSelection struct {
 
 func (x *DeadLetterSelection) Reset() {
 	*x = DeadLetterSelection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3587,7 +3661,7 @@ func (x *DeadLetterSelection) String() string {
 func (*DeadLetterSelection) ProtoMessage() {}
 
 func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3600,7 +3674,7 @@ func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterSelection.ProtoReflect.Descriptor instead.
 func (*DeadLetterSelection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *DeadLetterSelection) GetKind() string {
@@ -3643,7 +3717,7 @@ type ResendDeadLettersRequest struct {
 
 func (x *ResendDeadLettersRequest) Reset() {
 	*x = ResendDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3655,7 +3729,7 @@ func (x *ResendDeadLettersRequest) String() string {
 func (*ResendDeadLettersRequest) ProtoMessage() {}
 
 func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3668,7 +3742,7 @@ func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -3702,7 +3776,7 @@ type ResendDeadLettersResponse struct {
 
 func (x *ResendDeadLettersResponse) Reset() {
 	*x = ResendDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3714,7 +3788,7 @@ func (x *ResendDeadLettersResponse) String() string {
 func (*ResendDeadLettersResponse) ProtoMessage() {}
 
 func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3727,7 +3801,7 @@ func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ResendDeadLettersResponse) GetResent() uint32 {
@@ -3756,7 +3830,7 @@ type DiscardDeadLettersRequest struct {
 
 func (x *DiscardDeadLettersRequest) Reset() {
 	*x = DiscardDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3768,7 +3842,7 @@ func (x *DiscardDeadLettersRequest) String() string {
 func (*DiscardDeadLettersRequest) ProtoMessage() {}
 
 func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3781,7 +3855,7 @@ func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -3815,7 +3889,7 @@ type DiscardDeadLettersResponse struct {
 
 func (x *DiscardDeadLettersResponse) Reset() {
 	*x = DiscardDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3827,7 +3901,7 @@ func (x *DiscardDeadLettersResponse) String() string {
 func (*DiscardDeadLettersResponse) ProtoMessage() {}
 
 func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3840,7 +3914,7 @@ func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
@@ -3867,7 +3941,7 @@ type PassivateActorRequest struct {
 
 func (x *PassivateActorRequest) Reset() {
 	*x = PassivateActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3879,7 +3953,7 @@ func (x *PassivateActorRequest) String() string {
 func (*PassivateActorRequest) ProtoMessage() {}
 
 func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3892,7 +3966,7 @@ func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorRequest.ProtoReflect.Descriptor instead.
 func (*PassivateActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *PassivateActorRequest) GetKind() string {
@@ -3919,7 +3993,7 @@ type PassivateActorResponse struct {
 
 func (x *PassivateActorResponse) Reset() {
 	*x = PassivateActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3931,7 +4005,7 @@ func (x *PassivateActorResponse) String() string {
 func (*PassivateActorResponse) ProtoMessage() {}
 
 func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3944,7 +4018,7 @@ func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorResponse.ProtoReflect.Descriptor instead.
 func (*PassivateActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *PassivateActorResponse) GetWasInMemory() bool {
@@ -3963,7 +4037,7 @@ type GetStateSchemasRequest struct {
 
 func (x *GetStateSchemasRequest) Reset() {
 	*x = GetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3975,7 +4049,7 @@ func (x *GetStateSchemasRequest) String() string {
 func (*GetStateSchemasRequest) ProtoMessage() {}
 
 func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3988,7 +4062,7 @@ func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *GetStateSchemasRequest) GetKind() string {
@@ -4010,7 +4084,7 @@ type GetStateSchemasResponse struct {
 
 func (x *GetStateSchemasResponse) Reset() {
 	*x = GetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4022,7 +4096,7 @@ func (x *GetStateSchemasResponse) String() string {
 func (*GetStateSchemasResponse) ProtoMessage() {}
 
 func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4035,7 +4109,7 @@ func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
@@ -4061,7 +4135,7 @@ type ResetStateSchemasRequest struct {
 
 func (x *ResetStateSchemasRequest) Reset() {
 	*x = ResetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4073,7 +4147,7 @@ func (x *ResetStateSchemasRequest) String() string {
 func (*ResetStateSchemasRequest) ProtoMessage() {}
 
 func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4086,7 +4160,7 @@ func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ResetStateSchemasRequest) GetKind() string {
@@ -4106,7 +4180,7 @@ type ResetStateSchemasResponse struct {
 
 func (x *ResetStateSchemasResponse) Reset() {
 	*x = ResetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4118,7 +4192,7 @@ func (x *ResetStateSchemasResponse) String() string {
 func (*ResetStateSchemasResponse) ProtoMessage() {}
 
 func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4131,7 +4205,7 @@ func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *ResetStateSchemasResponse) GetWasKnown() bool {
@@ -4151,7 +4225,7 @@ type DeleteActorRequest struct {
 
 func (x *DeleteActorRequest) Reset() {
 	*x = DeleteActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4163,7 +4237,7 @@ func (x *DeleteActorRequest) String() string {
 func (*DeleteActorRequest) ProtoMessage() {}
 
 func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4176,7 +4250,7 @@ func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorRequest.ProtoReflect.Descriptor instead.
 func (*DeleteActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *DeleteActorRequest) GetKind() string {
@@ -4204,7 +4278,7 @@ type DeleteActorResponse struct {
 
 func (x *DeleteActorResponse) Reset() {
 	*x = DeleteActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4216,7 +4290,7 @@ func (x *DeleteActorResponse) String() string {
 func (*DeleteActorResponse) ProtoMessage() {}
 
 func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4229,7 +4303,7 @@ func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorResponse.ProtoReflect.Descriptor instead.
 func (*DeleteActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *DeleteActorResponse) GetFound() bool {
@@ -4249,7 +4323,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4261,7 +4335,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4274,7 +4348,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -4296,7 +4370,7 @@ type DrainNodeResponse struct {
 
 func (x *DrainNodeResponse) Reset() {
 	*x = DrainNodeResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4308,7 +4382,7 @@ func (x *DrainNodeResponse) String() string {
 func (*DrainNodeResponse) ProtoMessage() {}
 
 func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4321,7 +4395,7 @@ func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeResponse.ProtoReflect.Descriptor instead.
 func (*DrainNodeResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *DrainNodeResponse) GetWasDraining() bool {
@@ -4346,7 +4420,7 @@ type GetStatisticsRequest struct {
 
 func (x *GetStatisticsRequest) Reset() {
 	*x = GetStatisticsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4358,7 +4432,7 @@ func (x *GetStatisticsRequest) String() string {
 func (*GetStatisticsRequest) ProtoMessage() {}
 
 func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4371,7 +4445,7 @@ func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsRequest.ProtoReflect.Descriptor instead.
 func (*GetStatisticsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 type GetStatisticsResponse struct {
@@ -4385,7 +4459,7 @@ type GetStatisticsResponse struct {
 
 func (x *GetStatisticsResponse) Reset() {
 	*x = GetStatisticsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4397,7 +4471,7 @@ func (x *GetStatisticsResponse) String() string {
 func (*GetStatisticsResponse) ProtoMessage() {}
 
 func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4410,7 +4484,7 @@ func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsResponse.ProtoReflect.Descriptor instead.
 func (*GetStatisticsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *GetStatisticsResponse) GetTime() *timestamppb.Timestamp {
@@ -4451,7 +4525,7 @@ type MethodStatistics struct {
 
 func (x *MethodStatistics) Reset() {
 	*x = MethodStatistics{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4463,7 +4537,7 @@ func (x *MethodStatistics) String() string {
 func (*MethodStatistics) ProtoMessage() {}
 
 func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4476,7 +4550,7 @@ func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodStatistics.ProtoReflect.Descriptor instead.
 func (*MethodStatistics) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *MethodStatistics) GetNode() string {
@@ -4534,7 +4608,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4546,7 +4620,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4559,7 +4633,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Histogram) GetLimits() []float64 {
@@ -4595,7 +4669,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4607,7 +4681,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4620,7 +4694,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *WatchEventsRequest) GetHistory() uint32 {
@@ -4646,7 +4720,7 @@ type WatchEventsResponse struct {
 
 func (x *WatchEventsResponse) Reset() {
 	*x = WatchEventsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4658,7 +4732,7 @@ func (x *WatchEventsResponse) String() string {
 func (*WatchEventsResponse) ProtoMessage() {}
 
 func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4671,7 +4745,7 @@ func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsResponse.ProtoReflect.Descriptor instead.
 func (*WatchEventsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *WatchEventsResponse) GetEvent() *Event {
@@ -4702,7 +4776,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4714,7 +4788,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4727,7 +4801,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Event) GetTime() *timestamppb.Timestamp {
@@ -4801,7 +4875,7 @@ type ListIndexesRequest struct {
 
 func (x *ListIndexesRequest) Reset() {
 	*x = ListIndexesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4813,7 +4887,7 @@ func (x *ListIndexesRequest) String() string {
 func (*ListIndexesRequest) ProtoMessage() {}
 
 func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4826,7 +4900,7 @@ func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesRequest.ProtoReflect.Descriptor instead.
 func (*ListIndexesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 type ListIndexesResponse struct {
@@ -4839,7 +4913,7 @@ type ListIndexesResponse struct {
 
 func (x *ListIndexesResponse) Reset() {
 	*x = ListIndexesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4851,7 +4925,7 @@ func (x *ListIndexesResponse) String() string {
 func (*ListIndexesResponse) ProtoMessage() {}
 
 func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4864,7 +4938,7 @@ func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesResponse.ProtoReflect.Descriptor instead.
 func (*ListIndexesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ListIndexesResponse) GetKinds() []*KindIndexes {
@@ -4895,7 +4969,7 @@ type KindIndexes struct {
 
 func (x *KindIndexes) Reset() {
 	*x = KindIndexes{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4907,7 +4981,7 @@ func (x *KindIndexes) String() string {
 func (*KindIndexes) ProtoMessage() {}
 
 func (x *KindIndexes) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4920,7 +4994,7 @@ func (x *KindIndexes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindIndexes.ProtoReflect.Descriptor instead.
 func (*KindIndexes) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *KindIndexes) GetKind() string {
@@ -4987,7 +5061,7 @@ type ActorPass struct {
 
 func (x *ActorPass) Reset() {
 	*x = ActorPass{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4999,7 +5073,7 @@ func (x *ActorPass) String() string {
 func (*ActorPass) ProtoMessage() {}
 
 func (x *ActorPass) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5012,7 +5086,7 @@ func (x *ActorPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorPass.ProtoReflect.Descriptor instead.
 func (*ActorPass) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ActorPass) GetBegan() *timestamppb.Timestamp {
@@ -5084,7 +5158,7 @@ type FailedShard struct {
 
 func (x *FailedShard) Reset() {
 	*x = FailedShard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5096,7 +5170,7 @@ func (x *FailedShard) String() string {
 func (*FailedShard) ProtoMessage() {}
 
 func (x *FailedShard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5109,7 +5183,7 @@ func (x *FailedShard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedShard.ProtoReflect.Descriptor instead.
 func (*FailedShard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *FailedShard) GetNumber() uint32 {
@@ -5151,7 +5225,7 @@ type RefreshActorsRequest struct {
 
 func (x *RefreshActorsRequest) Reset() {
 	*x = RefreshActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5163,7 +5237,7 @@ func (x *RefreshActorsRequest) String() string {
 func (*RefreshActorsRequest) ProtoMessage() {}
 
 func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5176,7 +5250,7 @@ func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsRequest.ProtoReflect.Descriptor instead.
 func (*RefreshActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *RefreshActorsRequest) GetKind() string {
@@ -5203,7 +5277,7 @@ type RefreshActorsResponse struct {
 
 func (x *RefreshActorsResponse) Reset() {
 	*x = RefreshActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5215,7 +5289,7 @@ func (x *RefreshActorsResponse) String() string {
 func (*RefreshActorsResponse) ProtoMessage() {}
 
 func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5228,7 +5302,7 @@ func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsResponse.ProtoReflect.Descriptor instead.
 func (*RefreshActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *RefreshActorsResponse) GetStarted() bool {
@@ -5246,7 +5320,7 @@ type ResumeClusterRequest struct {
 
 func (x *ResumeClusterRequest) Reset() {
 	*x = ResumeClusterRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5258,7 +5332,7 @@ func (x *ResumeClusterRequest) String() string {
 func (*ResumeClusterRequest) ProtoMessage() {}
 
 func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5271,7 +5345,7 @@ func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterRequest.ProtoReflect.Descriptor instead.
 func (*ResumeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 type ResumeClusterResponse struct {
@@ -5284,7 +5358,7 @@ type ResumeClusterResponse struct {
 
 func (x *ResumeClusterResponse) Reset() {
 	*x = ResumeClusterResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5296,7 +5370,7 @@ func (x *ResumeClusterResponse) String() string {
 func (*ResumeClusterResponse) ProtoMessage() {}
 
 func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5309,7 +5383,7 @@ func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterResponse.ProtoReflect.Descriptor instead.
 func (*ResumeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *ResumeClusterResponse) GetWasPaused() bool {
@@ -5331,7 +5405,7 @@ type ChangeTimerRequest struct {
 
 func (x *ChangeTimerRequest) Reset() {
 	*x = ChangeTimerRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5343,7 +5417,7 @@ func (x *ChangeTimerRequest) String() string {
 func (*ChangeTimerRequest) ProtoMessage() {}
 
 func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5356,7 +5430,7 @@ func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerRequest.ProtoReflect.Descriptor instead.
 func (*ChangeTimerRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *ChangeTimerRequest) GetKind() string {
@@ -5397,7 +5471,7 @@ type ChangeTimerResponse struct {
 
 func (x *ChangeTimerResponse) Reset() {
 	*x = ChangeTimerResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5409,7 +5483,7 @@ func (x *ChangeTimerResponse) String() string {
 func (*ChangeTimerResponse) ProtoMessage() {}
 
 func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5422,7 +5496,7 @@ func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerResponse.ProtoReflect.Descriptor instead.
 func (*ChangeTimerResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ChangeTimerResponse) GetFound() bool {
@@ -5444,7 +5518,7 @@ type ChangeProcessRequest struct {
 
 func (x *ChangeProcessRequest) Reset() {
 	*x = ChangeProcessRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5456,7 +5530,7 @@ func (x *ChangeProcessRequest) String() string {
 func (*ChangeProcessRequest) ProtoMessage() {}
 
 func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5469,7 +5543,7 @@ func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ChangeProcessRequest) GetKind() string {
@@ -5510,7 +5584,7 @@ type ChangeProcessResponse struct {
 
 func (x *ChangeProcessResponse) Reset() {
 	*x = ChangeProcessResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5522,7 +5596,7 @@ func (x *ChangeProcessResponse) String() string {
 func (*ChangeProcessResponse) ProtoMessage() {}
 
 func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5535,7 +5609,7 @@ func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ChangeProcessResponse) GetFound() bool {
@@ -5569,7 +5643,7 @@ type ReadTableRequest struct {
 
 func (x *ReadTableRequest) Reset() {
 	*x = ReadTableRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5581,7 +5655,7 @@ func (x *ReadTableRequest) String() string {
 func (*ReadTableRequest) ProtoMessage() {}
 
 func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5594,7 +5668,7 @@ func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
 func (*ReadTableRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ReadTableRequest) GetKind() string {
@@ -5683,7 +5757,7 @@ type ReadTableResponse struct {
 
 func (x *ReadTableResponse) Reset() {
 	*x = ReadTableResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5695,7 +5769,7 @@ func (x *ReadTableResponse) String() string {
 func (*ReadTableResponse) ProtoMessage() {}
 
 func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5708,7 +5782,7 @@ func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
 func (*ReadTableResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ReadTableResponse) GetColumns() []*TableColumn {
@@ -5759,7 +5833,7 @@ type TableColumn struct {
 
 func (x *TableColumn) Reset() {
 	*x = TableColumn{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5771,7 +5845,7 @@ func (x *TableColumn) String() string {
 func (*TableColumn) ProtoMessage() {}
 
 func (x *TableColumn) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5784,7 +5858,7 @@ func (x *TableColumn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
 func (*TableColumn) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TableColumn) GetName() string {
@@ -5826,7 +5900,7 @@ type TableRow struct {
 
 func (x *TableRow) Reset() {
 	*x = TableRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5838,7 +5912,7 @@ func (x *TableRow) String() string {
 func (*TableRow) ProtoMessage() {}
 
 func (x *TableRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5851,7 +5925,7 @@ func (x *TableRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
 func (*TableRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *TableRow) GetKey() string {
@@ -5877,7 +5951,7 @@ type ListMethodsRequest struct {
 
 func (x *ListMethodsRequest) Reset() {
 	*x = ListMethodsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5889,7 +5963,7 @@ func (x *ListMethodsRequest) String() string {
 func (*ListMethodsRequest) ProtoMessage() {}
 
 func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5902,7 +5976,7 @@ func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
 func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ListMethodsRequest) GetKind() string {
@@ -5921,7 +5995,7 @@ type ListMethodsResponse struct {
 
 func (x *ListMethodsResponse) Reset() {
 	*x = ListMethodsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5933,7 +6007,7 @@ func (x *ListMethodsResponse) String() string {
 func (*ListMethodsResponse) ProtoMessage() {}
 
 func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5946,7 +6020,7 @@ func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
 func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
@@ -5970,7 +6044,7 @@ type MethodDescription struct {
 
 func (x *MethodDescription) Reset() {
 	*x = MethodDescription{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5982,7 +6056,7 @@ func (x *MethodDescription) String() string {
 func (*MethodDescription) ProtoMessage() {}
 
 func (x *MethodDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5995,7 +6069,7 @@ func (x *MethodDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
 func (*MethodDescription) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *MethodDescription) GetName() string {
@@ -6042,7 +6116,7 @@ type CallActorRequest struct {
 
 func (x *CallActorRequest) Reset() {
 	*x = CallActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6054,7 +6128,7 @@ func (x *CallActorRequest) String() string {
 func (*CallActorRequest) ProtoMessage() {}
 
 func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6067,7 +6141,7 @@ func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
 func (*CallActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *CallActorRequest) GetKind() string {
@@ -6125,7 +6199,7 @@ type CallActorResponse struct {
 
 func (x *CallActorResponse) Reset() {
 	*x = CallActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6137,7 +6211,7 @@ func (x *CallActorResponse) String() string {
 func (*CallActorResponse) ProtoMessage() {}
 
 func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6150,7 +6224,7 @@ func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
 func (*CallActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *CallActorResponse) GetEffect() *v11.Effect {
@@ -6195,7 +6269,7 @@ type ListApprovalsRequest struct {
 
 func (x *ListApprovalsRequest) Reset() {
 	*x = ListApprovalsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6207,7 +6281,7 @@ func (x *ListApprovalsRequest) String() string {
 func (*ListApprovalsRequest) ProtoMessage() {}
 
 func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6220,7 +6294,7 @@ func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
 func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ListApprovalsRequest) GetAll() bool {
@@ -6261,7 +6335,7 @@ type ListApprovalsResponse struct {
 
 func (x *ListApprovalsResponse) Reset() {
 	*x = ListApprovalsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6273,7 +6347,7 @@ func (x *ListApprovalsResponse) String() string {
 func (*ListApprovalsResponse) ProtoMessage() {}
 
 func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6286,7 +6360,7 @@ func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
 func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *ListApprovalsResponse) GetApprovals() []*Approval {
@@ -6328,7 +6402,7 @@ type Approval struct {
 
 func (x *Approval) Reset() {
 	*x = Approval{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6340,7 +6414,7 @@ func (x *Approval) String() string {
 func (*Approval) ProtoMessage() {}
 
 func (x *Approval) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6353,7 +6427,7 @@ func (x *Approval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Approval.ProtoReflect.Descriptor instead.
 func (*Approval) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Approval) GetId() string {
@@ -6461,7 +6535,7 @@ type DecideApprovalRequest struct {
 
 func (x *DecideApprovalRequest) Reset() {
 	*x = DecideApprovalRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6473,7 +6547,7 @@ func (x *DecideApprovalRequest) String() string {
 func (*DecideApprovalRequest) ProtoMessage() {}
 
 func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6486,7 +6560,7 @@ func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
 func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *DecideApprovalRequest) GetId() string {
@@ -6527,7 +6601,7 @@ type DecideApprovalResponse struct {
 
 func (x *DecideApprovalResponse) Reset() {
 	*x = DecideApprovalResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6539,7 +6613,7 @@ func (x *DecideApprovalResponse) String() string {
 func (*DecideApprovalResponse) ProtoMessage() {}
 
 func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6552,7 +6626,7 @@ func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
 func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *DecideApprovalResponse) GetApproval() *Approval {
@@ -6591,7 +6665,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06leader\x18\b \x01(\bR\x06leader\x12\x16\n" +
 	"\x06reason\x18\t \x01(\tR\x06reason\x12,\n" +
 	"\x04load\x18\n" +
-	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\xa4\x03\n" +
+	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\xe3\x03\n" +
 	"\bNodeLoad\x124\n" +
 	"\astarted\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x16\n" +
@@ -6608,7 +6682,12 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"goroutines\x18\n" +
 	" \x01(\rR\n" +
 	"goroutines\x12*\n" +
-	"\x05lanes\x18\v \x03(\v2\x14.cajun.admin.v1.LaneR\x05lanes\"\xa4\x02\n" +
+	"\x05lanes\x18\v \x03(\v2\x14.cajun.admin.v1.LaneR\x05lanes\x12=\n" +
+	"\rbusiest_homes\x18\f \x03(\v2\x18.cajun.admin.v1.BusyHomeR\fbusiestHomes\"e\n" +
+	"\bBusyHome\x12\x16\n" +
+	"\x06option\x18\x01 \x01(\tR\x06option\x12\x17\n" +
+	"\x04home\x18\x02 \x01(\tB\x03\x80\x01\x01R\x04home\x12(\n" +
+	"\x10calls_per_second\x18\x03 \x01(\x01R\x0ecallsPerSecond\"\xa4\x02\n" +
 	"\x04Lane\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x18\n" +
@@ -7170,7 +7249,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 86)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -7182,234 +7261,236 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*GetClusterResponse)(nil),          // 7: cajun.admin.v1.GetClusterResponse
 	(*Member)(nil),                      // 8: cajun.admin.v1.Member
 	(*NodeLoad)(nil),                    // 9: cajun.admin.v1.NodeLoad
-	(*Lane)(nil),                        // 10: cajun.admin.v1.Lane
-	(*UnreachablePeer)(nil),             // 11: cajun.admin.v1.UnreachablePeer
-	(*Kind)(nil),                        // 12: cajun.admin.v1.Kind
-	(*Shard)(nil),                       // 13: cajun.admin.v1.Shard
-	(*ListActorsRequest)(nil),           // 14: cajun.admin.v1.ListActorsRequest
-	(*ListActorsResponse)(nil),          // 15: cajun.admin.v1.ListActorsResponse
-	(*Actor)(nil),                       // 16: cajun.admin.v1.Actor
-	(*ActorWait)(nil),                   // 17: cajun.admin.v1.ActorWait
-	(*ActorError)(nil),                  // 18: cajun.admin.v1.ActorError
-	(*GetActorRequest)(nil),             // 19: cajun.admin.v1.GetActorRequest
-	(*GetActorResponse)(nil),            // 20: cajun.admin.v1.GetActorResponse
-	(*ReadHistoryRequest)(nil),          // 21: cajun.admin.v1.ReadHistoryRequest
-	(*ReadHistoryResponse)(nil),         // 22: cajun.admin.v1.ReadHistoryResponse
-	(*Collection)(nil),                  // 23: cajun.admin.v1.Collection
-	(*ReadRowsRequest)(nil),             // 24: cajun.admin.v1.ReadRowsRequest
-	(*ReadRowsResponse)(nil),            // 25: cajun.admin.v1.ReadRowsResponse
-	(*CollectionRow)(nil),               // 26: cajun.admin.v1.CollectionRow
-	(*Process)(nil),                     // 27: cajun.admin.v1.Process
-	(*ProcessStep)(nil),                 // 28: cajun.admin.v1.ProcessStep
-	(*StoredMessage)(nil),               // 29: cajun.admin.v1.StoredMessage
-	(*RecentCall)(nil),                  // 30: cajun.admin.v1.RecentCall
-	(*Timer)(nil),                       // 31: cajun.admin.v1.Timer
-	(*ListTimersRequest)(nil),           // 32: cajun.admin.v1.ListTimersRequest
-	(*ListTimersResponse)(nil),          // 33: cajun.admin.v1.ListTimersResponse
-	(*DeadLetter)(nil),                  // 34: cajun.admin.v1.DeadLetter
-	(*ListDeadLettersRequest)(nil),      // 35: cajun.admin.v1.ListDeadLettersRequest
-	(*ListDeadLettersResponse)(nil),     // 36: cajun.admin.v1.ListDeadLettersResponse
-	(*ListFailingMessagesRequest)(nil),  // 37: cajun.admin.v1.ListFailingMessagesRequest
-	(*ListFailingMessagesResponse)(nil), // 38: cajun.admin.v1.ListFailingMessagesResponse
-	(*SlowStep)(nil),                    // 39: cajun.admin.v1.SlowStep
-	(*FailingMessages)(nil),             // 40: cajun.admin.v1.FailingMessages
-	(*DeadLetterSelection)(nil),         // 41: cajun.admin.v1.DeadLetterSelection
-	(*ResendDeadLettersRequest)(nil),    // 42: cajun.admin.v1.ResendDeadLettersRequest
-	(*ResendDeadLettersResponse)(nil),   // 43: cajun.admin.v1.ResendDeadLettersResponse
-	(*DiscardDeadLettersRequest)(nil),   // 44: cajun.admin.v1.DiscardDeadLettersRequest
-	(*DiscardDeadLettersResponse)(nil),  // 45: cajun.admin.v1.DiscardDeadLettersResponse
-	(*PassivateActorRequest)(nil),       // 46: cajun.admin.v1.PassivateActorRequest
-	(*PassivateActorResponse)(nil),      // 47: cajun.admin.v1.PassivateActorResponse
-	(*GetStateSchemasRequest)(nil),      // 48: cajun.admin.v1.GetStateSchemasRequest
-	(*GetStateSchemasResponse)(nil),     // 49: cajun.admin.v1.GetStateSchemasResponse
-	(*ResetStateSchemasRequest)(nil),    // 50: cajun.admin.v1.ResetStateSchemasRequest
-	(*ResetStateSchemasResponse)(nil),   // 51: cajun.admin.v1.ResetStateSchemasResponse
-	(*DeleteActorRequest)(nil),          // 52: cajun.admin.v1.DeleteActorRequest
-	(*DeleteActorResponse)(nil),         // 53: cajun.admin.v1.DeleteActorResponse
-	(*DrainNodeRequest)(nil),            // 54: cajun.admin.v1.DrainNodeRequest
-	(*DrainNodeResponse)(nil),           // 55: cajun.admin.v1.DrainNodeResponse
-	(*GetStatisticsRequest)(nil),        // 56: cajun.admin.v1.GetStatisticsRequest
-	(*GetStatisticsResponse)(nil),       // 57: cajun.admin.v1.GetStatisticsResponse
-	(*MethodStatistics)(nil),            // 58: cajun.admin.v1.MethodStatistics
-	(*Histogram)(nil),                   // 59: cajun.admin.v1.Histogram
-	(*WatchEventsRequest)(nil),          // 60: cajun.admin.v1.WatchEventsRequest
-	(*WatchEventsResponse)(nil),         // 61: cajun.admin.v1.WatchEventsResponse
-	(*Event)(nil),                       // 62: cajun.admin.v1.Event
-	(*ListIndexesRequest)(nil),          // 63: cajun.admin.v1.ListIndexesRequest
-	(*ListIndexesResponse)(nil),         // 64: cajun.admin.v1.ListIndexesResponse
-	(*KindIndexes)(nil),                 // 65: cajun.admin.v1.KindIndexes
-	(*ActorPass)(nil),                   // 66: cajun.admin.v1.ActorPass
-	(*FailedShard)(nil),                 // 67: cajun.admin.v1.FailedShard
-	(*RefreshActorsRequest)(nil),        // 68: cajun.admin.v1.RefreshActorsRequest
-	(*RefreshActorsResponse)(nil),       // 69: cajun.admin.v1.RefreshActorsResponse
-	(*ResumeClusterRequest)(nil),        // 70: cajun.admin.v1.ResumeClusterRequest
-	(*ResumeClusterResponse)(nil),       // 71: cajun.admin.v1.ResumeClusterResponse
-	(*ChangeTimerRequest)(nil),          // 72: cajun.admin.v1.ChangeTimerRequest
-	(*ChangeTimerResponse)(nil),         // 73: cajun.admin.v1.ChangeTimerResponse
-	(*ChangeProcessRequest)(nil),        // 74: cajun.admin.v1.ChangeProcessRequest
-	(*ChangeProcessResponse)(nil),       // 75: cajun.admin.v1.ChangeProcessResponse
-	(*ReadTableRequest)(nil),            // 76: cajun.admin.v1.ReadTableRequest
-	(*ReadTableResponse)(nil),           // 77: cajun.admin.v1.ReadTableResponse
-	(*TableColumn)(nil),                 // 78: cajun.admin.v1.TableColumn
-	(*TableRow)(nil),                    // 79: cajun.admin.v1.TableRow
-	(*ListMethodsRequest)(nil),          // 80: cajun.admin.v1.ListMethodsRequest
-	(*ListMethodsResponse)(nil),         // 81: cajun.admin.v1.ListMethodsResponse
-	(*MethodDescription)(nil),           // 82: cajun.admin.v1.MethodDescription
-	(*CallActorRequest)(nil),            // 83: cajun.admin.v1.CallActorRequest
-	(*CallActorResponse)(nil),           // 84: cajun.admin.v1.CallActorResponse
-	(*ListApprovalsRequest)(nil),        // 85: cajun.admin.v1.ListApprovalsRequest
-	(*ListApprovalsResponse)(nil),       // 86: cajun.admin.v1.ListApprovalsResponse
-	(*Approval)(nil),                    // 87: cajun.admin.v1.Approval
-	(*DecideApprovalRequest)(nil),       // 88: cajun.admin.v1.DecideApprovalRequest
-	(*DecideApprovalResponse)(nil),      // 89: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 90: cajun.admin.v1.MethodStatistics.CallsEntry
-	(*timestamppb.Timestamp)(nil),       // 91: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 92: google.protobuf.Duration
-	(*v1.Entry)(nil),                    // 93: cajun.history.v1.Entry
-	(*v11.Effect)(nil),                  // 94: cajun.effect.v1.Effect
+	(*BusyHome)(nil),                    // 10: cajun.admin.v1.BusyHome
+	(*Lane)(nil),                        // 11: cajun.admin.v1.Lane
+	(*UnreachablePeer)(nil),             // 12: cajun.admin.v1.UnreachablePeer
+	(*Kind)(nil),                        // 13: cajun.admin.v1.Kind
+	(*Shard)(nil),                       // 14: cajun.admin.v1.Shard
+	(*ListActorsRequest)(nil),           // 15: cajun.admin.v1.ListActorsRequest
+	(*ListActorsResponse)(nil),          // 16: cajun.admin.v1.ListActorsResponse
+	(*Actor)(nil),                       // 17: cajun.admin.v1.Actor
+	(*ActorWait)(nil),                   // 18: cajun.admin.v1.ActorWait
+	(*ActorError)(nil),                  // 19: cajun.admin.v1.ActorError
+	(*GetActorRequest)(nil),             // 20: cajun.admin.v1.GetActorRequest
+	(*GetActorResponse)(nil),            // 21: cajun.admin.v1.GetActorResponse
+	(*ReadHistoryRequest)(nil),          // 22: cajun.admin.v1.ReadHistoryRequest
+	(*ReadHistoryResponse)(nil),         // 23: cajun.admin.v1.ReadHistoryResponse
+	(*Collection)(nil),                  // 24: cajun.admin.v1.Collection
+	(*ReadRowsRequest)(nil),             // 25: cajun.admin.v1.ReadRowsRequest
+	(*ReadRowsResponse)(nil),            // 26: cajun.admin.v1.ReadRowsResponse
+	(*CollectionRow)(nil),               // 27: cajun.admin.v1.CollectionRow
+	(*Process)(nil),                     // 28: cajun.admin.v1.Process
+	(*ProcessStep)(nil),                 // 29: cajun.admin.v1.ProcessStep
+	(*StoredMessage)(nil),               // 30: cajun.admin.v1.StoredMessage
+	(*RecentCall)(nil),                  // 31: cajun.admin.v1.RecentCall
+	(*Timer)(nil),                       // 32: cajun.admin.v1.Timer
+	(*ListTimersRequest)(nil),           // 33: cajun.admin.v1.ListTimersRequest
+	(*ListTimersResponse)(nil),          // 34: cajun.admin.v1.ListTimersResponse
+	(*DeadLetter)(nil),                  // 35: cajun.admin.v1.DeadLetter
+	(*ListDeadLettersRequest)(nil),      // 36: cajun.admin.v1.ListDeadLettersRequest
+	(*ListDeadLettersResponse)(nil),     // 37: cajun.admin.v1.ListDeadLettersResponse
+	(*ListFailingMessagesRequest)(nil),  // 38: cajun.admin.v1.ListFailingMessagesRequest
+	(*ListFailingMessagesResponse)(nil), // 39: cajun.admin.v1.ListFailingMessagesResponse
+	(*SlowStep)(nil),                    // 40: cajun.admin.v1.SlowStep
+	(*FailingMessages)(nil),             // 41: cajun.admin.v1.FailingMessages
+	(*DeadLetterSelection)(nil),         // 42: cajun.admin.v1.DeadLetterSelection
+	(*ResendDeadLettersRequest)(nil),    // 43: cajun.admin.v1.ResendDeadLettersRequest
+	(*ResendDeadLettersResponse)(nil),   // 44: cajun.admin.v1.ResendDeadLettersResponse
+	(*DiscardDeadLettersRequest)(nil),   // 45: cajun.admin.v1.DiscardDeadLettersRequest
+	(*DiscardDeadLettersResponse)(nil),  // 46: cajun.admin.v1.DiscardDeadLettersResponse
+	(*PassivateActorRequest)(nil),       // 47: cajun.admin.v1.PassivateActorRequest
+	(*PassivateActorResponse)(nil),      // 48: cajun.admin.v1.PassivateActorResponse
+	(*GetStateSchemasRequest)(nil),      // 49: cajun.admin.v1.GetStateSchemasRequest
+	(*GetStateSchemasResponse)(nil),     // 50: cajun.admin.v1.GetStateSchemasResponse
+	(*ResetStateSchemasRequest)(nil),    // 51: cajun.admin.v1.ResetStateSchemasRequest
+	(*ResetStateSchemasResponse)(nil),   // 52: cajun.admin.v1.ResetStateSchemasResponse
+	(*DeleteActorRequest)(nil),          // 53: cajun.admin.v1.DeleteActorRequest
+	(*DeleteActorResponse)(nil),         // 54: cajun.admin.v1.DeleteActorResponse
+	(*DrainNodeRequest)(nil),            // 55: cajun.admin.v1.DrainNodeRequest
+	(*DrainNodeResponse)(nil),           // 56: cajun.admin.v1.DrainNodeResponse
+	(*GetStatisticsRequest)(nil),        // 57: cajun.admin.v1.GetStatisticsRequest
+	(*GetStatisticsResponse)(nil),       // 58: cajun.admin.v1.GetStatisticsResponse
+	(*MethodStatistics)(nil),            // 59: cajun.admin.v1.MethodStatistics
+	(*Histogram)(nil),                   // 60: cajun.admin.v1.Histogram
+	(*WatchEventsRequest)(nil),          // 61: cajun.admin.v1.WatchEventsRequest
+	(*WatchEventsResponse)(nil),         // 62: cajun.admin.v1.WatchEventsResponse
+	(*Event)(nil),                       // 63: cajun.admin.v1.Event
+	(*ListIndexesRequest)(nil),          // 64: cajun.admin.v1.ListIndexesRequest
+	(*ListIndexesResponse)(nil),         // 65: cajun.admin.v1.ListIndexesResponse
+	(*KindIndexes)(nil),                 // 66: cajun.admin.v1.KindIndexes
+	(*ActorPass)(nil),                   // 67: cajun.admin.v1.ActorPass
+	(*FailedShard)(nil),                 // 68: cajun.admin.v1.FailedShard
+	(*RefreshActorsRequest)(nil),        // 69: cajun.admin.v1.RefreshActorsRequest
+	(*RefreshActorsResponse)(nil),       // 70: cajun.admin.v1.RefreshActorsResponse
+	(*ResumeClusterRequest)(nil),        // 71: cajun.admin.v1.ResumeClusterRequest
+	(*ResumeClusterResponse)(nil),       // 72: cajun.admin.v1.ResumeClusterResponse
+	(*ChangeTimerRequest)(nil),          // 73: cajun.admin.v1.ChangeTimerRequest
+	(*ChangeTimerResponse)(nil),         // 74: cajun.admin.v1.ChangeTimerResponse
+	(*ChangeProcessRequest)(nil),        // 75: cajun.admin.v1.ChangeProcessRequest
+	(*ChangeProcessResponse)(nil),       // 76: cajun.admin.v1.ChangeProcessResponse
+	(*ReadTableRequest)(nil),            // 77: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 78: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 79: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 80: cajun.admin.v1.TableRow
+	(*ListMethodsRequest)(nil),          // 81: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 82: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 83: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 84: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 85: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 86: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 87: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 88: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 89: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 90: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 91: cajun.admin.v1.MethodStatistics.CallsEntry
+	(*timestamppb.Timestamp)(nil),       // 92: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 93: google.protobuf.Duration
+	(*v1.Entry)(nil),                    // 94: cajun.history.v1.Entry
+	(*v11.Effect)(nil),                  // 95: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	8,   // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
-	12,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
-	13,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
+	13,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
+	14,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	9,   // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	91,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	92,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
-	11,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
-	10,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
-	92,  // 9: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
-	91,  // 10: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
-	16,  // 11: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
-	17,  // 12: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	91,  // 13: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	91,  // 14: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
-	18,  // 15: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
-	17,  // 16: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
-	17,  // 17: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	91,  // 18: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	91,  // 19: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	91,  // 20: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
-	16,  // 21: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
-	31,  // 22: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
-	29,  // 23: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
-	29,  // 24: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
-	34,  // 25: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	30,  // 26: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
-	27,  // 27: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	23,  // 28: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	93,  // 29: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
-	4,   // 30: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	78,  // 31: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	26,  // 32: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	91,  // 33: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
-	5,   // 34: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	91,  // 35: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	91,  // 36: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	28,  // 37: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	91,  // 38: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	91,  // 39: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	91,  // 40: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	91,  // 41: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	91,  // 42: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	92,  // 43: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	92,  // 44: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	91,  // 45: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	92,  // 46: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	31,  // 47: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	91,  // 48: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	91,  // 49: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	34,  // 50: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	40,  // 51: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	39,  // 52: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	91,  // 53: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	91,  // 54: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	91,  // 55: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	41,  // 56: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	41,  // 57: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	91,  // 58: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	58,  // 59: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	90,  // 60: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	59,  // 61: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	59,  // 62: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	62,  // 63: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	91,  // 64: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 65: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	65,  // 66: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	66,  // 67: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	91,  // 68: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	91,  // 69: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	67,  // 70: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 71: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 72: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	78,  // 73: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	79,  // 74: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	82,  // 75: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	94,  // 76: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	87,  // 77: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	91,  // 78: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	94,  // 79: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	91,  // 80: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	87,  // 81: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	6,   // 82: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	14,  // 83: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	76,  // 84: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	19,  // 85: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	32,  // 86: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	35,  // 87: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	37,  // 88: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	42,  // 89: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	44,  // 90: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	46,  // 91: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	48,  // 92: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	50,  // 93: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	52,  // 94: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	54,  // 95: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	63,  // 96: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	68,  // 97: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	70,  // 98: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	56,  // 99: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	60,  // 100: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	72,  // 101: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	74,  // 102: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	80,  // 103: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	83,  // 104: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	85,  // 105: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	88,  // 106: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	24,  // 107: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	21,  // 108: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	7,   // 109: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	15,  // 110: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	77,  // 111: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	20,  // 112: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	33,  // 113: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	36,  // 114: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	38,  // 115: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	43,  // 116: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	45,  // 117: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	47,  // 118: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	49,  // 119: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	51,  // 120: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	53,  // 121: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	55,  // 122: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	64,  // 123: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	69,  // 124: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	71,  // 125: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	57,  // 126: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	61,  // 127: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	73,  // 128: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	75,  // 129: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	81,  // 130: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	84,  // 131: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	86,  // 132: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	89,  // 133: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	25,  // 134: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	22,  // 135: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	109, // [109:136] is the sub-list for method output_type
-	82,  // [82:109] is the sub-list for method input_type
-	82,  // [82:82] is the sub-list for extension type_name
-	82,  // [82:82] is the sub-list for extension extendee
-	0,   // [0:82] is the sub-list for field type_name
+	92,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	93,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	12,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
+	11,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
+	10,  // 9: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
+	93,  // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	92,  // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	17,  // 12: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
+	18,  // 13: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
+	92,  // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	92,  // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	19,  // 16: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
+	18,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
+	18,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
+	92,  // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	92,  // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	92,  // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	17,  // 22: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
+	32,  // 23: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
+	30,  // 24: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
+	30,  // 25: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
+	35,  // 26: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	31,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
+	28,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
+	24,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
+	94,  // 30: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	4,   // 31: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
+	79,  // 32: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	27,  // 33: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
+	92,  // 34: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	5,   // 35: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
+	92,  // 36: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	92,  // 37: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	29,  // 38: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	92,  // 39: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	92,  // 40: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	92,  // 41: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	92,  // 42: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	92,  // 43: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	93,  // 44: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	93,  // 45: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	92,  // 46: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	93,  // 47: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	32,  // 48: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	92,  // 49: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	92,  // 50: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	35,  // 51: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	41,  // 52: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	40,  // 53: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	92,  // 54: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	92,  // 55: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	92,  // 56: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	42,  // 57: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	42,  // 58: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	92,  // 59: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	59,  // 60: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	91,  // 61: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	60,  // 62: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	60,  // 63: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	63,  // 64: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	92,  // 65: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 66: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	66,  // 67: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	67,  // 68: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	92,  // 69: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	92,  // 70: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	68,  // 71: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 72: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 73: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	79,  // 74: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	80,  // 75: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	83,  // 76: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	95,  // 77: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	88,  // 78: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	92,  // 79: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	95,  // 80: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	92,  // 81: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	88,  // 82: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	6,   // 83: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	15,  // 84: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	77,  // 85: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	20,  // 86: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	33,  // 87: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	36,  // 88: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	38,  // 89: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	43,  // 90: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	45,  // 91: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	47,  // 92: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	49,  // 93: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	51,  // 94: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	53,  // 95: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	55,  // 96: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	64,  // 97: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	69,  // 98: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	71,  // 99: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	57,  // 100: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	61,  // 101: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	73,  // 102: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	75,  // 103: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	81,  // 104: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	84,  // 105: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	86,  // 106: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	89,  // 107: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	25,  // 108: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	22,  // 109: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	7,   // 110: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	16,  // 111: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	78,  // 112: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	21,  // 113: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	34,  // 114: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	37,  // 115: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	39,  // 116: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	44,  // 117: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	46,  // 118: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	48,  // 119: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	50,  // 120: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	52,  // 121: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	54,  // 122: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	56,  // 123: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	65,  // 124: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	70,  // 125: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	72,  // 126: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	58,  // 127: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	62,  // 128: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	74,  // 129: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	76,  // 130: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	82,  // 131: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	85,  // 132: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	87,  // 133: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	90,  // 134: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	26,  // 135: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	23,  // 136: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	110, // [110:137] is the sub-list for method output_type
+	83,  // [83:110] is the sub-list for method input_type
+	83,  // [83:83] is the sub-list for extension type_name
+	83,  // [83:83] is the sub-list for extension extendee
+	0,   // [0:83] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -7417,16 +7498,16 @@ func file_cajun_admin_v1_admin_proto_init() {
 	if File_cajun_admin_v1_admin_proto != nil {
 		return
 	}
-	file_cajun_admin_v1_admin_proto_msgTypes[30].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[47].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[49].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[31].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[48].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[50].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   85,
+			NumMessages:   86,
 			NumExtensions: 0,
 			NumServices:   2,
 		},

@@ -141,6 +141,158 @@ func (x *NodeEventsReply) GetSession() string {
 	return ""
 }
 
+// TakeTraffic asks a node for the calls of its shards with homes since the last such question. Only the leader asks.
+type TakeTraffic struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TakeTraffic) Reset() {
+	*x = TakeTraffic{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TakeTraffic) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TakeTraffic) ProtoMessage() {}
+
+func (x *TakeTraffic) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TakeTraffic.ProtoReflect.Descriptor instead.
+func (*TakeTraffic) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{2}
+}
+
+type TakeTrafficReply struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kinds []*KindTraffic         `protobuf:"bytes,1,rep,name=kinds,proto3" json:"kinds,omitempty"`
+	// True if new work waits for the processors or for the memory of the node.
+	IsFull        bool `protobuf:"varint,2,opt,name=is_full,json=isFull,proto3" json:"is_full,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TakeTrafficReply) Reset() {
+	*x = TakeTrafficReply{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TakeTrafficReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TakeTrafficReply) ProtoMessage() {}
+
+func (x *TakeTrafficReply) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TakeTrafficReply.ProtoReflect.Descriptor instead.
+func (*TakeTrafficReply) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *TakeTrafficReply) GetKinds() []*KindTraffic {
+	if x != nil {
+		return x.Kinds
+	}
+	return nil
+}
+
+func (x *TakeTrafficReply) GetIsFull() bool {
+	if x != nil {
+		return x.IsFull
+	}
+	return false
+}
+
+// KindTraffic has the calls of the shards of a kind. Both lists have the same length, and omit shards without calls.
+type KindTraffic struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The identity of the kind.
+	Kind          string   `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Shards        []uint32 `protobuf:"varint,2,rep,packed,name=shards,proto3" json:"shards,omitempty"`
+	Calls         []uint64 `protobuf:"varint,3,rep,packed,name=calls,proto3" json:"calls,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KindTraffic) Reset() {
+	*x = KindTraffic{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KindTraffic) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KindTraffic) ProtoMessage() {}
+
+func (x *KindTraffic) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KindTraffic.ProtoReflect.Descriptor instead.
+func (*KindTraffic) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *KindTraffic) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *KindTraffic) GetShards() []uint32 {
+	if x != nil {
+		return x.Shards
+	}
+	return nil
+}
+
+func (x *KindTraffic) GetCalls() []uint64 {
+	if x != nil {
+		return x.Calls
+	}
+	return nil
+}
+
 // FindActors asks a node to read the entries of an index in the state store. The range ends before to_value and to_key.
 // An empty end is the end of the index.
 type FindActors struct {
@@ -159,7 +311,7 @@ type FindActors struct {
 
 func (x *FindActors) Reset() {
 	*x = FindActors{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -171,7 +323,7 @@ func (x *FindActors) String() string {
 func (*FindActors) ProtoMessage() {}
 
 func (x *FindActors) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -184,7 +336,7 @@ func (x *FindActors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FindActors.ProtoReflect.Descriptor instead.
 func (*FindActors) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{2}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *FindActors) GetKind() string {
@@ -255,7 +407,7 @@ type FindActorsReply struct {
 
 func (x *FindActorsReply) Reset() {
 	*x = FindActorsReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -267,7 +419,7 @@ func (x *FindActorsReply) String() string {
 func (*FindActorsReply) ProtoMessage() {}
 
 func (x *FindActorsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -280,7 +432,7 @@ func (x *FindActorsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FindActorsReply.ProtoReflect.Descriptor instead.
 func (*FindActorsReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{3}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *FindActorsReply) GetFound() []*FoundActor {
@@ -308,7 +460,7 @@ type IndexProgress struct {
 
 func (x *IndexProgress) Reset() {
 	*x = IndexProgress{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -320,7 +472,7 @@ func (x *IndexProgress) String() string {
 func (*IndexProgress) ProtoMessage() {}
 
 func (x *IndexProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -333,7 +485,7 @@ func (x *IndexProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IndexProgress.ProtoReflect.Descriptor instead.
 func (*IndexProgress) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{4}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *IndexProgress) GetDone() uint32 {
@@ -363,7 +515,7 @@ type FoundActor struct {
 
 func (x *FoundActor) Reset() {
 	*x = FoundActor{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -375,7 +527,7 @@ func (x *FoundActor) String() string {
 func (*FoundActor) ProtoMessage() {}
 
 func (x *FoundActor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -388,7 +540,7 @@ func (x *FoundActor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundActor.ProtoReflect.Descriptor instead.
 func (*FoundActor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{5}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *FoundActor) GetValue() []byte {
@@ -429,7 +581,7 @@ type CountActors struct {
 
 func (x *CountActors) Reset() {
 	*x = CountActors{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -441,7 +593,7 @@ func (x *CountActors) String() string {
 func (*CountActors) ProtoMessage() {}
 
 func (x *CountActors) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -454,7 +606,7 @@ func (x *CountActors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountActors.ProtoReflect.Descriptor instead.
 func (*CountActors) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *CountActors) GetRange() *FindActors {
@@ -474,7 +626,7 @@ type CountActorsReply struct {
 
 func (x *CountActorsReply) Reset() {
 	*x = CountActorsReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -486,7 +638,7 @@ func (x *CountActorsReply) String() string {
 func (*CountActorsReply) ProtoMessage() {}
 
 func (x *CountActorsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -499,7 +651,7 @@ func (x *CountActorsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountActorsReply.ProtoReflect.Descriptor instead.
 func (*CountActorsReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{7}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *CountActorsReply) GetCount() uint64 {
@@ -531,7 +683,7 @@ type ReadActors struct {
 
 func (x *ReadActors) Reset() {
 	*x = ReadActors{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -543,7 +695,7 @@ func (x *ReadActors) String() string {
 func (*ReadActors) ProtoMessage() {}
 
 func (x *ReadActors) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -556,7 +708,7 @@ func (x *ReadActors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadActors.ProtoReflect.Descriptor instead.
 func (*ReadActors) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{8}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ReadActors) GetCursor() string {
@@ -592,7 +744,7 @@ type ReadActorsReply struct {
 
 func (x *ReadActorsReply) Reset() {
 	*x = ReadActorsReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -604,7 +756,7 @@ func (x *ReadActorsReply) String() string {
 func (*ReadActorsReply) ProtoMessage() {}
 
 func (x *ReadActorsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -617,7 +769,7 @@ func (x *ReadActorsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadActorsReply.ProtoReflect.Descriptor instead.
 func (*ReadActorsReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{9}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ReadActorsReply) GetFound() []*FoundActor {
@@ -653,7 +805,15 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\x0fNodeEventsReply\x12-\n" +
 	"\x06events\x18\x01 \x03(\v2\x15.cajun.admin.v1.EventR\x06events\x12\x12\n" +
 	"\x04last\x18\x02 \x01(\x04R\x04last\x12\x18\n" +
-	"\asession\x18\x03 \x01(\tR\asession\"\xd8\x01\n" +
+	"\asession\x18\x03 \x01(\tR\asession\"\r\n" +
+	"\vTakeTraffic\"^\n" +
+	"\x10TakeTrafficReply\x121\n" +
+	"\x05kinds\x18\x01 \x03(\v2\x1b.cajun.admin.v1.KindTrafficR\x05kinds\x12\x17\n" +
+	"\ais_full\x18\x02 \x01(\bR\x06isFull\"O\n" +
+	"\vKindTraffic\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
+	"\x06shards\x18\x02 \x03(\rR\x06shards\x12\x14\n" +
+	"\x05calls\x18\x03 \x03(\x04R\x05calls\"\xd8\x01\n" +
 	"\n" +
 	"FindActors\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
@@ -706,34 +866,38 @@ func file_cajun_admin_v1_node_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_node_proto_rawDescData
 }
 
-var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_cajun_admin_v1_node_proto_goTypes = []any{
 	(*NodeEvents)(nil),       // 0: cajun.admin.v1.NodeEvents
 	(*NodeEventsReply)(nil),  // 1: cajun.admin.v1.NodeEventsReply
-	(*FindActors)(nil),       // 2: cajun.admin.v1.FindActors
-	(*FindActorsReply)(nil),  // 3: cajun.admin.v1.FindActorsReply
-	(*IndexProgress)(nil),    // 4: cajun.admin.v1.IndexProgress
-	(*FoundActor)(nil),       // 5: cajun.admin.v1.FoundActor
-	(*CountActors)(nil),      // 6: cajun.admin.v1.CountActors
-	(*CountActorsReply)(nil), // 7: cajun.admin.v1.CountActorsReply
-	(*ReadActors)(nil),       // 8: cajun.admin.v1.ReadActors
-	(*ReadActorsReply)(nil),  // 9: cajun.admin.v1.ReadActorsReply
-	(*Event)(nil),            // 10: cajun.admin.v1.Event
+	(*TakeTraffic)(nil),      // 2: cajun.admin.v1.TakeTraffic
+	(*TakeTrafficReply)(nil), // 3: cajun.admin.v1.TakeTrafficReply
+	(*KindTraffic)(nil),      // 4: cajun.admin.v1.KindTraffic
+	(*FindActors)(nil),       // 5: cajun.admin.v1.FindActors
+	(*FindActorsReply)(nil),  // 6: cajun.admin.v1.FindActorsReply
+	(*IndexProgress)(nil),    // 7: cajun.admin.v1.IndexProgress
+	(*FoundActor)(nil),       // 8: cajun.admin.v1.FoundActor
+	(*CountActors)(nil),      // 9: cajun.admin.v1.CountActors
+	(*CountActorsReply)(nil), // 10: cajun.admin.v1.CountActorsReply
+	(*ReadActors)(nil),       // 11: cajun.admin.v1.ReadActors
+	(*ReadActorsReply)(nil),  // 12: cajun.admin.v1.ReadActorsReply
+	(*Event)(nil),            // 13: cajun.admin.v1.Event
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
-	10, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	5,  // 1: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	4,  // 2: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	2,  // 3: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
-	4,  // 4: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	2,  // 5: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
-	5,  // 6: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	4,  // 7: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	8,  // [8:8] is the sub-list for method output_type
-	8,  // [8:8] is the sub-list for method input_type
-	8,  // [8:8] is the sub-list for extension type_name
-	8,  // [8:8] is the sub-list for extension extendee
-	0,  // [0:8] is the sub-list for field type_name
+	13, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
+	4,  // 1: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
+	8,  // 2: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	7,  // 3: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	5,  // 4: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
+	7,  // 5: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	5,  // 6: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
+	8,  // 7: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	7,  // 8: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	9,  // [9:9] is the sub-list for method output_type
+	9,  // [9:9] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
@@ -748,7 +912,7 @@ func file_cajun_admin_v1_node_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_node_proto_rawDesc), len(file_cajun_admin_v1_node_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,0 +1,136 @@
+package balance
+
+import (
+	"context"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"sort"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/types/known/emptypb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/office"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/placement"
+)
+
+// callHomes calls offices and desks of random homes. Each home gets its part of the calls. It first calls each home once.
+func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond int) (stop func()) {
+	get := func(ctx context.Context, home int, isDesk bool) (err error) {
+		if isDesk {
+			_, err = officev1cajun.NewDeskPid(from, tenant(home)+"/desk").Get(ctx, new(emptypb.Empty))
+		} else {
+			_, err = officev1cajun.NewOfficePid(from, tenant(home)).Get(ctx, new(emptypb.Empty))
+		}
+		return err
+	}
+	var sums []float64
+	sum := 0.0
+	for home, part := range parts {
+		sum += part
+		sums = append(sums, sum)
+		if err := get(t.Context(), home, false); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r := rand.New(rand.NewPCG(1, 2))
+	return repeat(t, 1, func(ctx context.Context, _ int) error {
+		for i := range perSecond {
+			if err := get(ctx, sort.SearchFloat64s(sums, r.Float64()*sum), i%2 == 0); err != nil {
+				return err
+			}
+		}
+		sleep.For(ctx, time.Second)
+		return nil
+	})
+}
+
+// busiest returns the calls of the busiest node, as a multiple of the larger of the mean and the largest home.
+func busiest(t *testing.T, n *cajun.Node, nodes int, parts []float64) float64 {
+	t.Helper()
+	all, calls, sum := owners(n), make(map[string]float64), 0.0
+	for home, part := range parts {
+		calls[all[placement.ShardOf(tenant(home), cajun.DefaultShards)]] += part
+		sum += part
+	}
+	if calls[""] > 0 {
+		t.Error("homes are divided")
+	}
+	return slices.Max(slices.Collect(maps.Values(calls))) / max(sum/float64(nodes), slices.Max(parts))
+}
+
+// TestUnevenHomes lets homes have calls of 1/rank. The leader must even them out. Then they must stay, also with the next leader.
+func TestUnevenHomes(t *testing.T) {
+	nodes, homes, perSecond := 4, 12, 20
+	if thorough.On() {
+		nodes, homes, perSecond = 12, 1000, 200
+	}
+	parts := make([]float64, homes)
+	for home := range parts {
+		parts[home] = 1 / float64(home+1)
+	}
+	bubble.Test(t, func(t *testing.T) {
+		c := cajuntest.Start(t, 0)
+		first := c.Add() // it hosts nothing, so no home moves because of its end
+		for range nodes {
+			c.Add(office.Host())
+		}
+		client := c.Client()
+		callHomes(t, client, parts, perSecond)
+		sleep.For(t.Context(), time.Minute)
+		before := busiest(t, client, nodes, parts)
+		sleep.For(t.Context(), 3*time.Minute)
+		after, shards := busiest(t, client, nodes, parts), owners(client)
+		if t.Logf("the busiest of %d nodes has %.2f times the ideal before, and %.2f after", nodes, before, after); after > 1.15 {
+			t.Error("the homes are still uneven")
+		}
+		c.Kill(first)
+		if sleep.For(t.Context(), 4*time.Minute); !maps.Equal(shards, owners(client)) {
+			t.Error("the homes have moved again")
+		}
+	})
+}
+
+// TestBusiestHomes checks the homes that operators see: those of all kinds with homes, in order, and only while they have calls.
+func TestBusiestHomes(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		c := cajuntest.Start(t, 1, office.Host())
+		list := func() []*adminv1.BusyHome {
+			status, err := c.Node(0).Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+			if err != nil {
+				t.Fatal(err)
+			}
+			return status.GetMembers()[0].GetLoad().GetBusiestHomes()
+		}
+		stop := callHomes(t, c.Node(0), append([]float64{20, 60}, slices.Repeat([]float64{1}, 20)...), 50)
+		for range 1000 {
+			if _, err := officev1cajun.NewBoardPid(c.Node(0), "no home").Add(t.Context(), new(officev1.AddRequest)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		sleep.For(t.Context(), 40*time.Second)
+		homes := list()
+		if len(homes) != 10 {
+			t.Fatalf("the homes are %v", homes)
+		}
+		for i, want := range []*adminv1.BusyHome{{Home: "t1", CallsPerSecond: 30}, {Home: "t0", CallsPerSecond: 10}} {
+			if h := homes[i]; h.GetOption() != "tenant" || h.GetHome() != want.GetHome() || math.Abs(h.GetCallsPerSecond()-want.GetCallsPerSecond()) > 3 {
+				t.Errorf("home %d is %v, want %v", i, h, want)
+			}
+		}
+		stop()
+		if sleep.For(t.Context(), time.Minute); len(list()) > 0 {
+			t.Errorf("after a minute without calls, the homes are %v", list())
+		}
+	})
+}

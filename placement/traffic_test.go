@@ -1,0 +1,221 @@
+package placement
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// simulation makes the plans of a leader for homes with known calls.
+type simulation struct {
+	*rand.Rand
+	convoy  *Convoy
+	planner Planner
+	traffic Traffic
+	owners  []string
+	// shards and rates contain the shard of each home, and its calls per second.
+	shards []uint32
+	rates  []float64
+	// noise is the standard deviation of the calls of a home in a sample, as a part of their mean.
+	noise float64
+	full  []string
+	// plans counts the plans with moves, and moves their numbers.
+	plans, moves int
+}
+
+// simulate returns a cluster whose homes are divided by their counts. With apart, no two homes have the same shard.
+func simulate(seed, nodes int, rates []float64, apart bool) *simulation {
+	s := &simulation{Rand: rand.New(rand.NewPCG(uint64(seed), 1)), convoy: homeConvoy(seed, nodes), owners: make([]string, 1024), rates: rates}
+	for home := range rates {
+		shard := ShardOf(fmt.Sprint(seed, "h", home), len(s.owners))
+		if apart {
+			shard = uint32(home)
+		}
+		s.shards, s.owners[shard] = append(s.shards, shard), Orphan
+	}
+	s.owners = s.planner.PlanConvoy(s.convoy, s.owners)
+	return s
+}
+
+// byRank returns calls per second of first/rank.
+func byRank(homes int, first float64) (rates []float64) {
+	for rank := range homes {
+		rates = append(rates, first/float64(rank+1))
+	}
+	return rates
+}
+
+// run adds the samples of some minutes, and makes the moves that follow.
+func (s *simulation) run(t *testing.T, minutes float64) {
+	t.Helper()
+	for range int(minutes * float64(samplesPerMinute)) {
+		sample := Sample{Calls: make([]float32, len(s.owners)), Full: s.full}
+		for home, rate := range s.rates {
+			calls := rate * TrafficInterval.Seconds()
+			if s.noise > 0 { // calls also arrive at random times
+				calls = calls*(1+s.noise*s.NormFloat64()) + math.Sqrt(calls)*s.NormFloat64()
+			}
+			sample.Calls[s.shards[home]] += float32(max(0, calls))
+		}
+		targets := s.traffic.Plan(s.convoy.Candidates, s.owners, sample)
+		if len(targets) == 0 {
+			continue
+		}
+		s.plans, s.moves = s.plans+1, s.moves+len(targets)
+		for shard, target := range targets {
+			s.owners[shard] = target
+		}
+		for i := range s.convoy.Candidates {
+			s.convoy.Candidates[i].Settled = true
+		}
+		if !slices.Equal(s.planner.PlanConvoy(s.convoy, s.owners), s.owners) {
+			t.Fatal("the plan by counts undoes moves")
+		}
+	}
+}
+
+// calls returns the calls per second of a node.
+func (s *simulation) calls(node int) (sum float64) {
+	for home, rate := range s.rates {
+		if s.owners[s.shards[home]] == s.convoy.Candidates[node].Session {
+			sum += rate
+		}
+	}
+	return sum
+}
+
+// ratio returns the calls of the busiest node, as a multiple of the larger of the mean and the largest home. Homes that have one shard
+// never separate. So if that alone is most of the allowed difference, they count as one home.
+func (s *simulation) ratio() float64 {
+	var sum, busiest float64
+	for node := range s.convoy.Candidates {
+		calls := s.calls(node)
+		sum, busiest = sum+calls, max(busiest, calls)
+	}
+	shards := make([]float64, len(s.owners))
+	for home, rate := range s.rates {
+		shards[s.shards[home]] += rate
+	}
+	ideal := max(sum/float64(len(s.convoy.Candidates)), slices.Max(s.rates))
+	if largest := slices.Max(shards); largest > 1.1*ideal {
+		ideal = largest
+	}
+	return busiest / ideal
+}
+
+// TestUnevenHomes checks that 1,000 homes with calls of 1/rank become even, and then stay where they are.
+func TestUnevenHomes(t *testing.T) {
+	for _, nodes := range []int{3, 8, 12} {
+		for _, noise := range []float64{0, 0.1} {
+			seeds := thorough.Rounds(3, 100)
+			var before, after, worst, moves float64
+			for seed := range seeds {
+				s := simulate(seed, nodes, byRank(1000, 100), false)
+				s.noise = noise
+				before += s.ratio()
+				s.run(t, 15)
+				after, worst, moves = after+s.ratio(), max(worst, s.ratio()), moves+float64(s.moves)
+				// A second plan corrects the first one if the noise has misled that.
+				if s.run(t, 15); s.plans > 2 || s.plans > 1 && noise == 0 {
+					t.Errorf("%d nodes, noise %v, seed %d: %d plans", nodes, noise, seed, s.plans)
+				}
+			}
+			n := float64(seeds)
+			t.Logf("%d nodes, noise %v: %.2f before, %.2f after %.0f moves, at worst %.3f", nodes, noise, before/n, after/n, moves/n, worst)
+			if worst > 1.15 {
+				t.Error("the busiest node has too many calls")
+			}
+		}
+	}
+}
+
+// TestEvenHomesStay checks that noise moves nothing, also if the homes cannot be divided equally.
+func TestEvenHomesStay(t *testing.T) {
+	for _, tc := range []struct{ homes, nodes int }{{8, 3}, {8, 6}, {3, 6}, {12, 12}, {13, 12}, {24, 12}, {600, 12}} {
+		for _, noise := range []float64{0, 0.1, 0.5} {
+			for seed := range thorough.Rounds(1, 20) {
+				s := simulate(seed, tc.nodes, slices.Repeat([]float64{5}, tc.homes), true)
+				s.noise = noise
+				if s.run(t, 120); s.moves > 0 {
+					t.Errorf("%+v, noise %v, seed %d: %d moves in %d plans", tc, noise, seed, s.moves, s.plans)
+				}
+			}
+		}
+	}
+}
+
+// TestHomeThatIsTooLarge checks that such a home gets a node of its own, and is not passed around.
+func TestHomeThatIsTooLarge(t *testing.T) {
+	for seed := range thorough.Rounds(5, 100) {
+		s := simulate(seed, 3, append([]float64{200}, slices.Repeat([]float64{20}, 11)...), true)
+		s.noise = 0.1
+		owner := s.owners[0]
+		if s.run(t, 120); s.plans != 1 || s.ratio() > 1 || s.owners[0] != owner {
+			t.Errorf("seed %d: %d plans, ratio %.2f, and the home went from %s to %s", seed, s.plans, s.ratio(), owner, s.owners[0])
+		}
+	}
+}
+
+// twoNodes returns two nodes with these calls per second in their homes.
+func twoNodes(first, second []float64) *simulation {
+	s := simulate(0, 2, slices.Concat(first, second), true)
+	for home := range s.rates {
+		s.owners[home] = s.convoy.Candidates[min(1, home/len(first))].Session
+	}
+	return s
+}
+
+// TestLargeHomesDisplaceSmallOnes checks a division that no single move improves.
+func TestLargeHomesDisplaceSmallOnes(t *testing.T) {
+	s := twoNodes([]float64{60, 60}, slices.Repeat([]float64{2}, 40))
+	if s.run(t, 3); s.ratio() > even {
+		t.Errorf("the nodes have %v and %v calls", s.calls(0), s.calls(1))
+	}
+}
+
+// TestOnlyLastingTrafficMovesHomes checks the conditions for moves.
+func TestOnlyLastingTrafficMovesHomes(t *testing.T) {
+	with := func(s *simulation, minutes float64, rates ...float64) {
+		s.rates = rates
+		s.run(t, minutes)
+	}
+	for name, tc := range map[string]struct {
+		run   func(*simulation)
+		moves bool
+	}{
+		"three minutes": {func(s *simulation) { with(s, 3, 50, 50, 1, 1) }, true},
+		"a burst in each minute": {func(s *simulation) {
+			for range 3 {
+				with(s, 0.25, 50, 50, 1, 1)
+				with(s, 0.75, 0, 0, 0.1, 0.1)
+			}
+		}, true},
+		"less than three minutes": {func(s *simulation) { with(s, 2.75, 50, 50, 1, 1) }, false},
+		"a peak":                  {func(s *simulation) { with(s, 5, 30, 30, 30, 30); with(s, 2, 99, 99, 9, 9); with(s, 5, 30, 30, 30, 30) }, false},
+		"a peak in an idle time":  {func(s *simulation) { with(s, 5, 0, 0, 0, 0); with(s, 1, 99, 99, 0, 0); with(s, 5, 0, 0, 0, 0) }, false},
+		"few calls":               {func(s *simulation) { with(s, 10, 0.4, 0.4, 0, 0) }, false},
+		"a small difference":      {func(s *simulation) { with(s, 10, 100, 9, 90, 1) }, false},
+		"the other node is full": {func(s *simulation) {
+			s.full = []string{s.convoy.Candidates[1].Session}
+			with(s, 10, 50, 50, 1, 1)
+		}, false},
+	} {
+		s := twoNodes([]float64{0, 0}, []float64{0, 0})
+		if tc.run(s); s.moves > 0 != tc.moves {
+			t.Errorf("%s: %d moves", name, s.moves)
+		}
+	}
+}
+
+// TestTrafficFollowsWeights checks that a node with three times the weight gets three times the calls.
+func TestTrafficFollowsWeights(t *testing.T) {
+	s := twoNodes(slices.Repeat([]float64{10}, 20), slices.Repeat([]float64{10}, 20))
+	s.convoy.Candidates[1].Weight = 3
+	if s.run(t, 30); s.plans != 1 || s.calls(0) != 100 {
+		t.Errorf("after %d plans, the nodes have %v and %v calls", s.plans, s.calls(0), s.calls(1))
+	}
+}
