@@ -60,7 +60,8 @@ type MethodOptions = rpc.MethodOptions
 //	Name   string // identifies the index in the state store; the generator makes it from the numbers and types of the fields
 //	Fields string // the names of the fields for people, such as "phase, ends"
 //
-// Its method IsUnique() bool reports whether no two actors may have the same value.
+// Its method IsUnique() bool reports whether no two actors may have the same value, and IsInHome() bool whether the index begins
+// with the home of the actors.
 type Index = rpc.Index
 
 // Method is a method with one reply.

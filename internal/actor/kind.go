@@ -87,14 +87,14 @@ func (k *Hosted) served(yield func(*Shard) bool) {
 func indexEntries(indexes []rpc.Index) journal.Index {
 	listed := []state.IndexEntry{{Index: journal.Directory}}
 	fields, err := fieldEntries(indexes)
-	return func(encoded []byte) []state.IndexEntry {
+	return func(key string, encoded []byte) []state.IndexEntry {
 		switch {
 		case len(encoded) == 0:
 			return nil
 		case err != nil || len(indexes) == 0:
 			return listed
 		}
-		return append(fields(encoded), listed...)
+		return append(fields(key, encoded), listed...)
 	}
 }
 
@@ -103,7 +103,7 @@ func indexEntries(indexes []rpc.Index) journal.Index {
 const _ = uint(journal.MaxIndexEntries - index.MaxIndexes - 1)
 
 // fieldEntries returns the function that computes the entries of an encoded state in the indexes over its fields.
-func fieldEntries(indexes []rpc.Index) (func(encoded []byte) []state.IndexEntry, error) {
+func fieldEntries(indexes []rpc.Index) (journal.Index, error) {
 	names := make([]string, len(indexes))
 	for i, x := range indexes {
 		names[i] = x.Name

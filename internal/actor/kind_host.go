@@ -6,6 +6,7 @@ import (
 	"iter"
 	"reflect"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -68,6 +69,9 @@ func (h *Host) Check(hasState bool) error {
 	}
 	if _, err := fieldEntries(h.Kind.Indexes); err != nil {
 		return fmt.Errorf("cajun: an index of %s is invalid: %w", h.Kind.Name, err)
+	}
+	if i := slices.IndexFunc(h.Kind.Indexes, rpc.Index.IsInHome); i >= 0 && h.Kind.Home == "" {
+		return fmt.Errorf("cajun: the index over %s of %s is invalid, because the kind has no option home", h.Kind.Indexes[i].Fields, h.Kind.Name)
 	}
 	if _, err := h.Kind.Collections(); err != nil {
 		return fmt.Errorf("cajun: the collections of %s are invalid: %w", h.Kind.Name, err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"hash/maphash"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor/memory"
@@ -278,7 +279,7 @@ func (n *node) uniqueFields() journal.Unique {
 			if k := n.Kinds[kind]; k != nil {
 				for _, x := range k.spec.Indexes {
 					if x.Name == index {
-						return x.Fields
+						return strings.ReplaceAll(x.Fields, ", ", " and ")
 					}
 				}
 			}

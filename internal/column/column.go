@@ -43,8 +43,12 @@ func IsNullable(f protoreflect.FieldDescriptor) bool {
 }
 
 // Key returns the name of the column with the actor's key. No field has this name.
-func Key(state protoreflect.MessageDescriptor) string {
-	name := "key"
+func Key(state protoreflect.MessageDescriptor) string { return freeName(state, "key") }
+
+// Home returns the name of the column with the actor's home. No field has this name.
+func Home(state protoreflect.MessageDescriptor) string { return freeName(state, "home") }
+
+func freeName(state protoreflect.MessageDescriptor, name string) string {
 	for state.Fields().ByName(protoreflect.Name(name)) != nil {
 		name = "actor_" + name
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -39,6 +40,11 @@ func newViews(store *Store, log *slog.Logger) *views {
 
 // keep implements Store.View.
 func (v *views) keep(ctx context.Context, tables []state.Table) {
+	var homes sync.WaitGroup
+	defer homes.Wait()
+	homes.Go(func() {
+		(&views{store: v.store, log: v.log, pause: v.pause, warned: make(map[string]string)}).keepHomes(ctx, tables)
+	})
 	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
 	backoff := sleep.Backoff{First: time.Second, Longest: v.pause}
 	for attempt := 1; ; attempt++ {
@@ -189,12 +195,19 @@ func (v *views) tidy(ctx context.Context) error {
 	return cmp.Or(err, failure)
 }
 
-// claimPass returns a row if this node may work on a copy: it has begun the pass, or no node has worked on it for some time.
-const claimPass = `
+const claimWork = `
 insert into {schema}.meta as m (name, value) values ($1::text, convert_to(extract(epoch from now())::text, 'UTF8'))
 on conflict (name) do update set value = excluded.value
-where $2::boolean or convert_from(m.value, 'UTF8')::float8 not between extract(epoch from now()) - 50 and extract(epoch from now()) + 50
+where $2::boolean or convert_from(m.value, 'UTF8')::float8 not between extract(epoch from now()) - $3::float8 and extract(epoch from now()) + $3::float8
 returning 1`
+
+// claim returns pgx.ErrNoRows unless this node may do some work: it has begun it, or no node has claimed it for the time since.
+func claim(ctx context.Context, tx pgx.Tx, store, work string, since time.Duration, hasBegun bool) error {
+	return tx.QueryRow(ctx, inSchema(store, claimWork), view.Prefix+work, hasBegun, since.Seconds()).Scan(nil)
+}
+
+// passPause is the shortest time between two passes over a copy.
+const passPause = 50 * time.Second
 
 // fill makes a pass over a copy, unless another node has just done that. The pass rests as long as it works, because commits
 // come first. If the database refuses new copies, such as for an index of a user, the pass still deletes the outdated ones.
@@ -204,7 +217,7 @@ func (v *views) fill(ctx context.Context, p view.Place, id string) (refusal erro
 		began, afterShard, afterKey := time.Now(), *shard, key
 		step := func(arguments string) error {
 			return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-				if err := tx.QueryRow(ctx, inSchema(p.Store, claimPass), view.Prefix+id, hasBegun).Scan(nil); err != nil {
+				if err := claim(ctx, tx, p.Store, id, passPause, hasBegun); err != nil {
 					return err
 				}
 				return tx.QueryRow(ctx, "select * from "+p.Fill(id)+arguments, afterShard, afterKey).Scan(&shard, &key)

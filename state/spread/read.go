@@ -16,7 +16,10 @@ var (
 
 // Read implements state.Reader. Each database is as of a moment of its own.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
-	r = s.forAll(r)
+	only, r := s.route(r)
+	if only != nil {
+		return state.ReaderOf(only).Read(ctx, r, row, yield)
+	}
 	heads := make([]*head, len(s.stores))
 	for i, one := range s.stores {
 		h := new(head)
@@ -43,12 +46,21 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 	return r.Check()
 }
 
-// forAll removes the witness of a range if there are several databases, because none knows the moment at which the others are read.
-func (s *Store) forAll(r state.Range) state.Range {
-	if len(s.stores) > 1 {
+// route returns the store that has all entries of a range, or nil if each one can have some. It removes the witness unless that is
+// in this store, because no database knows the moment at which another one is read.
+func (s *Store) route(r state.Range) (state.Store, state.Range) {
+	if r.Shard == nil && len(s.stores) > 1 {
+		r.Witness = nil
+		return nil, r
+	}
+	at := 0
+	if r.Shard != nil {
+		at = s.limits.Partition(state.Shard{Kind: r.Kind, Number: *r.Shard})
+	}
+	if r.Witness != nil && s.limits.Partition(r.Witness.Actor.Shard) != at {
 		r.Witness = nil
 	}
-	return r
+	return s.stores[at], r
 }
 
 // head is the next actor of one database.
@@ -63,7 +75,10 @@ func (h *head) advance() { h.FoundActor, h.has = h.next() }
 
 // Count implements state.Reader.
 func (s *Store) Count(ctx context.Context, r state.Range) (sum int, err error) {
-	r = s.forAll(r)
+	only, r := s.route(r)
+	if only != nil {
+		return state.ReaderOf(only).Count(ctx, r)
+	}
 	counts, err := each(s, func(one state.Store) (int, error) { return state.ReaderOf(one).Count(ctx, r) })
 	for _, n := range counts {
 		sum += n

@@ -64,6 +64,9 @@ type Index struct {
 // IsUnique reports whether no two actors may have the same values.
 func (x Index) IsUnique() bool { return state.IndexEntry{Index: x.Name}.IsUnique() }
 
+// IsInHome reports whether the index begins with the home of the actors.
+func (x Index) IsInHome() bool { return state.IndexEntry{Index: x.Name}.IsInHome() }
+
 // Mailbox returns the maximum number of calls that wait for an actor.
 func (k *Kind) Mailbox() int { return orDefault(k.MailboxCapacity, DefaultMailboxCapacity) }
 

@@ -210,7 +210,7 @@ func TestOrder(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := entries(b)
+			got := entries("", b)
 			if len(got) != 1 || got[0].Index != name || len(got[0].Value) > state.MaxValueBytes {
 				t.Fatalf("%s: got %q", name, got)
 			}
@@ -283,7 +283,7 @@ func TestAfter(t *testing.T) {
 }
 
 func TestInvalidNames(t *testing.T) {
-	for _, name := range []string{"", "1", "1:", "x:int", "1:what", "0:int", "1.:int", "1:int,", "1:int,2:int,3:int,4:int,5:int"} {
+	for _, name := range []string{"", "1", "1:", "x:int", "1:what", "0:int", "1:int,0:bytes", "0:bytes?", "1.:int", "1:int,", "1:int,2:int,3:int,4:int,5:int"} {
 		if _, err := index.Entries(name); err == nil {
 			t.Errorf("%q was accepted", name)
 		}
@@ -301,7 +301,7 @@ func FuzzStates(f *testing.F) {
 	}
 	f.Add([]byte("\x08\x01\x12\x03\x0a\x01a\x1a\x02\x08\x05"))
 	f.Fuzz(func(t *testing.T, encoded []byte) {
-		if got := entries(encoded); len(got) != 5 {
+		if got := entries("", encoded); len(got) != 5 {
 			t.Errorf("got %q", got)
 		}
 	})
@@ -314,6 +314,33 @@ func BenchmarkEntries(b *testing.B) {
 	}
 	encoded := []byte("\x08\x01\x12\x03\x0a\x01a\x1a\x02\x08\x05")
 	for b.Loop() {
-		entries(encoded)
+		entries("", encoded)
+	}
+}
+
+// TestUniqueNames checks the names, which stores keep. Release v0.3.0 refuses those with "=" or "0:".
+func TestUniqueNames(t *testing.T) {
+	for name, want := range map[string]string{
+		"1:int": "!1:int", "0:bytes": "!0:bytes", "0:bytes,1:int": "!0:bytes,1:int", "1:bytes,2:time?": "!1:bytes,2:time?",
+		"1:bytes,2.1:bool": "!1:bytes,=2.1:bool", "0:bytes,1:int,2:int?": "!0:bytes,=1:int,2:int?",
+	} {
+		if got := index.Unique(name); got != want || !index.IsValid(got) {
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
+	}
+}
+
+func TestHomeIn(t *testing.T) {
+	values, _ := index.ValuesOf("0:bytes")
+	a, odd, long := values.Prefix("a"), values.Prefix("\x01\x00\x01\x02"), values.Prefix(strings.Repeat("x", 500))
+	for _, c := range []struct{ index, from, to, want string }{
+		{"0:bytes", a, a + "\x00", "a"}, {"!0:bytes,1:int", a + "5", index.After(a), "a"}, {"0:bytes", odd, odd + "\x00", "\x01\x00\x01\x02"},
+		{"1:bytes", a, a + "\x00", ""}, {"0:bytes", a, "", ""}, {"0:bytes", "a", "b", ""}, {"0:bytes", "a", index.After(a), ""},
+		{"0:bytes", a, values.Prefix("a\x00") + "\x00", ""}, {"0:bytes", long, long + "\x00", ""}, {"0:bytes", "", a, ""},
+	} {
+		home, ok := index.HomeIn(state.Range{Index: c.index, From: state.Position{Value: c.from}, To: state.Position{Value: c.to}})
+		if ok != (c.want != "") || ok && home != c.want {
+			t.Errorf("%q: got %q, %v", c, home, ok)
+		}
 	}
 }

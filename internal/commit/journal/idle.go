@@ -52,7 +52,7 @@ type draft struct {
 func (a *Actor) open() {
 	if a.draft == nil {
 		stored := a.storedIndex()
-		a.openWith(indexed{by: a.shard.Index, stored: stored, latest: stored, latestOf: a.state})
+		a.openWith(indexed{stored: stored, latest: stored, latestOf: a.state})
 	}
 }
 
@@ -62,6 +62,7 @@ func (a *Actor) openWith(index indexed) {
 		a.draft = new(draft)
 	}
 	a.index = index
+	a.index.by, a.index.key = a.shard.Index, a.key
 }
 
 // storedIndex returns the index entries that the store has.
@@ -72,7 +73,7 @@ func (a *Actor) storedIndex() []state.IndexEntry {
 	case a.shard.Index == nil:
 		return nil
 	}
-	return a.shard.Index(a.state)
+	return a.shard.Index(a.key, a.state)
 }
 
 // shrink drops the parts that the actor does not need now.

@@ -10,9 +10,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Index returns the index entries of an actor with this encoded state. The result depends only on the state. It
+// Index returns the index entries of an actor with this key and encoded state. The result depends only on these. It
 // contains no entry twice and at most MaxIndexEntries entries. Nobody modifies it.
-type Index func(encoded []byte) []state.IndexEntry
+type Index func(key string, encoded []byte) []state.IndexEntry
 
 // Directory is the index that lists the actors of a kind. Each actor with a state has one entry without a value.
 const Directory = "*"
@@ -22,7 +22,8 @@ const MaxIndexEntries = 16
 
 // indexed holds the index entries of an actor.
 type indexed struct {
-	by Index // nil if the kind has no index
+	by  Index // nil if the kind has no index
+	key string
 	// stored contains the entries in the store. Another version of the program may have written them.
 	stored []state.IndexEntry
 	// latest contains the entries for the state latestOf. It saves most calls of by.
@@ -40,7 +41,7 @@ func (x *indexed) entries(encoded []byte) []state.IndexEntry {
 	}
 	same := len(encoded) == len(x.latestOf) && (len(encoded) == 0 || &encoded[0] == &x.latestOf[0])
 	if !same || x.latestOf == nil {
-		x.latest, x.latestOf = x.claimed(x.by(encoded)), encoded
+		x.latest, x.latestOf = x.claimed(x.by(x.key, encoded)), encoded
 	}
 	return x.latest
 }
@@ -62,12 +63,12 @@ func (x *indexed) follows(encoded []byte) bool {
 
 // IsCurrent reports whether a stored actor has exactly the index entries for its stored state. hasState is false for an
 // actor without a state.
-func IsCurrent(stored state.Snapshot, by Index) (current, hasState bool, err error) {
+func IsCurrent(stored state.Stored, by Index) (current, hasState bool, err error) {
 	record := new(statev1.ActorRecord)
 	if err := proto.Unmarshal(stored.Record, record); err != nil {
 		return false, false, fmt.Errorf("%w: the record cannot be read: %w", ErrCorrupt, err)
 	}
-	x := indexed{by: by, stored: state.DecodeIndex(record.GetIndex())}
+	x := indexed{by: by, key: stored.Key, stored: state.DecodeIndex(record.GetIndex())}
 	encoded := stateOf(record, stored.Rows)
 	return x.follows(encoded) && !lacksSweep(record, stored.Rows), len(encoded) > 0, nil
 }
@@ -102,7 +103,7 @@ func (x *indexed) hold(encoded []byte) {
 	if x.by == nil || len(encoded) == 0 {
 		return
 	}
-	entries := x.by(encoded)
+	entries := x.by(x.key, encoded)
 	for _, e := range entries {
 		if e.IsUnique() && !slices.Contains(x.stored, e) {
 			x.unclaimed = append(x.unclaimed, e)

@@ -12,7 +12,7 @@ import (
 )
 
 // byContent is a journal.Index with the state itself as the value.
-func byContent(encoded []byte) []state.IndexEntry {
+func byContent(_ string, encoded []byte) []state.IndexEntry {
 	if len(encoded) == 0 {
 		return nil
 	}

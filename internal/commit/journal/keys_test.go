@@ -336,7 +336,7 @@ func TestKeysOfOlderRelease(t *testing.T) {
 			t.Fatal(err)
 		}
 		stored, err := b.real.Load(t.Context(), c.Actor, mine)
-		if current, _, _ := journal.IsCurrent(stored, nil); current || err != nil {
+		if current, _, _ := journal.IsCurrent(state.Stored{Snapshot: stored}, nil); current || err != nil {
 			t.Errorf("a pass over the actors would skip this one: %v", err)
 		}
 		a = b.load("a", mine)

@@ -204,7 +204,7 @@ func TestLostWriteKeepsItsVersion(t *testing.T) {
 // TestCheckedTurnFits checks that a turn which CheckSize accepts can be stored, also with the largest key and indexes.
 func TestCheckedTurnFits(t *testing.T) {
 	t.Parallel()
-	index := func(encoded []byte) (entries []state.IndexEntry) {
+	index := func(_ string, encoded []byte) (entries []state.IndexEntry) {
 		for i := 0; i < journal.MaxIndexEntries && len(encoded) > 0; i++ {
 			entries = append(entries, state.IndexEntry{Index: fmt.Sprintf("%0*d", state.MaxIndexBytes, i),
 				Value: fmt.Sprintf("%0*d", state.MaxValueBytes, len(encoded))})

@@ -71,7 +71,7 @@ func Start(t testing.TB, stateBytes int) *cajun.Node {
 	listed := state.IndexEntry{Index: journal.Directory}
 	meta, store := memmeta.New(), &forgetful{memstate.New(), make(map[string][]byte)}
 	for kind, entries := range map[string][]state.IndexEntry{
-		"probe.v1.Note": {listed}, "probe.v1.ListedNote": append(entries(encoded), listed),
+		"probe.v1.Note": {listed}, "probe.v1.ListedNote": append(entries("", encoded), listed),
 	} {
 		record := &statev1.ActorRecord{CommitId: make([]byte, 16), State: encoded, Index: state.EncodeIndex(entries)}
 		if store.records[kind], err = proto.Marshal(record); err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/state"
 )
@@ -87,6 +88,11 @@ func (q Query) runSearch(ctx context.Context, r state.Range, timeout time.Durati
 func (s *search) whileComplete(ctx context.Context, read func(part state.Range, isComplete func() bool) error) *rpc.Failure {
 	if s.State == nil {
 		return rpc.FailedPrecondition("node %s has no state store to look for actors in", s.Node)
+	}
+	if home, isOne := index.HomeIn(s.part); isOne {
+		if kind, _ := s.Table.Kind(s.part.Kind); kind.Home != "" {
+			s.part.Shard = new(kind.ShardOf(home))
+		}
 	}
 	complete, done, shards, err := s.Indexes.While(ctx, s.part.Kind, s.part.Index,
 		func(witness *state.Witness, isComplete func() bool) error {

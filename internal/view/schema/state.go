@@ -6,12 +6,14 @@ import (
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/state"
 )
 
 // State returns the type of the kind's state. It refuses a kind without one.
@@ -40,13 +42,18 @@ func (k *Kind) Collections() ([]*rowspec.Spec, error) {
 	return rowspec.All(t.Descriptor())
 }
 
-// Index returns the index over some fields of the state, such as "phase, ends", and the last element of each field's path.
-// It does not find an index over a field with debug_redact, because a query would reveal its values.
-func (k *Kind) Index(state protoreflect.MessageDescriptor, fields string) (x rpc.Index, last []protoreflect.FieldDescriptor, ok bool) {
+// Index returns the index over some fields of the state, such as "phase, ends", and the last element of each field's path. For the
+// home, that is a string field. It does not find an index over a field with debug_redact, because a query would reveal its values.
+func (k *Kind) Index(m protoreflect.MessageDescriptor, fields string) (x rpc.Index, last []protoreflect.FieldDescriptor, ok bool) {
+	options := rpc.OptionsOf(k.service)
 	plain := func(fields string) string { return strings.Join(strings.Fields(fields), "") }
 	var columns []string
 	for name := range strings.SplitSeq(plain(fields), ",") {
-		path := column.Path(state, name)
+		if name == index.HomeField && options.GetHome() != "" && len(last) == 0 {
+			columns, last = append(columns, state.HomeColumn), append(last, new(wrapperspb.StringValue).ProtoReflect().Descriptor().Fields().Get(0))
+			continue
+		}
+		path := column.Path(m, name)
 		if path == nil || len(last) == index.MaxFields {
 			return x, nil, false
 		}
@@ -54,13 +61,13 @@ func (k *Kind) Index(state protoreflect.MessageDescriptor, fields string) (x rpc
 		columns, last = append(columns, part), append(last, path[len(path)-1])
 	}
 	x = rpc.Index{Name: strings.Join(columns, ","), Fields: fields}
-	has := func(option protoreflect.ExtensionType) bool {
-		return len(last) == 1 && proto.GetExtension(last[0].Options(), option) == true
+	has := func(listed []string, option protoreflect.ExtensionType) bool {
+		return slices.ContainsFunc(listed, func(s string) bool { return plain(s) == plain(fields) }) ||
+			len(last) == 1 && proto.GetExtension(last[0].Options(), option) == true
 	}
-	isListed := slices.ContainsFunc(rpc.OptionsOf(k.service).GetIndexes(), func(s string) bool { return plain(s) == plain(fields) })
-	if isListed || has(cajunv1.E_Index) {
+	if has(options.GetIndexes(), cajunv1.E_Index) {
 		return x, last, true
 	}
 	x.Name = index.Unique(x.Name)
-	return x, last, has(cajunv1.E_Unique)
+	return x, last, has(options.GetUnique(), cajunv1.E_Unique)
 }

@@ -80,6 +80,9 @@ func (s *schema) actor(f *descriptorpb.FileDescriptorProto) *cajunv1.Actor {
 	}
 	if fields := s.singular[actor.GetState()]; len(fields) > 0 && s.oneIn(2) {
 		actor.Indexes = []string{strings.Join(fields[:1+s.choose(len(fields))], ", ")}
+		if s.oneIn(3) {
+			actor.Home, actor.Unique = new("tenant"), []string{"home, " + actor.Indexes[0]}
+		}
 	}
 	actor.Delivery = s.delivery()
 	actor.IdleTimeout = s.duration()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/names"
 	"github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/schema"
+	"github.com/cajun-go/cajun/state"
 )
 
 // queries writes the functions that list and find stored actors.
@@ -70,6 +71,9 @@ func (w writer) query(number int, x *schema.Index) {
 	fields := strings.Split(x.Fields, ", ")
 	equal, order := fields[:len(fields)-1], fields[len(fields)-1]
 	text, args := name+" finds "+w.actor.GoName+" actors by the field "+order+" of their state", "node"
+	if x.Name == state.HomeColumn || x.Name == state.UniqueMark+state.HomeColumn {
+		text = name + " finds " + w.actor.GoName + " actors by their home"
+	}
 	if len(equal) > 0 {
 		text = name + " finds the " + w.actor.GoName + " actors with these values of " + and(equal) + " by the field " + order
 		args += ", " + strings.Join(parameters(w.actor, x), ", ")

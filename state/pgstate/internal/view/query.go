@@ -21,8 +21,8 @@ func (d Definition) KeptQuery(earlier []Column) string {
 	for i, c := range earlier[1:] {
 		fields, value := d.columns[1:], "null"
 		at := slices.IndexFunc(fields, func(f Column) bool { return f.Number == c.Number })
-		if at < 0 {
-			at = slices.IndexFunc(fields, func(f Column) bool { return f.Name == c.Name })
+		if at < 0 { // a removed field home does not become the home of the actor
+			at = slices.IndexFunc(fields, func(f Column) bool { return f.Name == c.Name && (f.Number != homeNumber || c.Number == 0) })
 		}
 		if at >= 0 {
 			value = d.converted(fields[at], c.Type)

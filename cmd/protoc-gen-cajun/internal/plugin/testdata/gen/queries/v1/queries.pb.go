@@ -70,6 +70,126 @@ func (Grade) EnumDescriptor() ([]byte, []int) {
 	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{0}
 }
 
+type BranchState struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Grade         Grade                  `protobuf:"varint,1,opt,name=grade,proto3,enum=golden.queries.v1.Grade" json:"grade,omitempty"`
+	Street        string                 `protobuf:"bytes,2,opt,name=street,proto3" json:"street,omitempty"`
+	Number        int32                  `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
+	Owner         *Owner                 `protobuf:"bytes,4,opt,name=owner,proto3" json:"owner,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BranchState) Reset() {
+	*x = BranchState{}
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[0]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BranchState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BranchState) ProtoMessage() {}
+
+func (x *BranchState) ProtoReflect() protoreflect.Message {
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[0]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BranchState.ProtoReflect.Descriptor instead.
+func (*BranchState) Descriptor() ([]byte, []int) {
+	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{0}
+}
+
+func (x *BranchState) GetGrade() Grade {
+	if x != nil {
+		return x.Grade
+	}
+	return Grade_GRADE_UNSPECIFIED
+}
+
+func (x *BranchState) GetStreet() string {
+	if x != nil {
+		return x.Street
+	}
+	return ""
+}
+
+func (x *BranchState) GetNumber() int32 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *BranchState) GetOwner() *Owner {
+	if x != nil {
+		return x.Owner
+	}
+	return nil
+}
+
+type ReaderState struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Home          string                 `protobuf:"bytes,1,opt,name=home,proto3" json:"home,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReaderState) Reset() {
+	*x = ReaderState{}
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReaderState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReaderState) ProtoMessage() {}
+
+func (x *ReaderState) ProtoReflect() protoreflect.Message {
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReaderState.ProtoReflect.Descriptor instead.
+func (*ReaderState) Descriptor() ([]byte, []int) {
+	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *ReaderState) GetHome() string {
+	if x != nil {
+		return x.Home
+	}
+	return ""
+}
+
+func (x *ReaderState) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
 type LibraryState struct {
 	state         protoimpl.MessageState  `protogen:"open.v1"`
 	Books         int64                   `protobuf:"varint,1,opt,name=books,proto3" json:"books,omitempty"`
@@ -91,7 +211,7 @@ type LibraryState struct {
 
 func (x *LibraryState) Reset() {
 	*x = LibraryState{}
-	mi := &file_golden_queries_v1_queries_proto_msgTypes[0]
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -103,7 +223,7 @@ func (x *LibraryState) String() string {
 func (*LibraryState) ProtoMessage() {}
 
 func (x *LibraryState) ProtoReflect() protoreflect.Message {
-	mi := &file_golden_queries_v1_queries_proto_msgTypes[0]
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -116,7 +236,7 @@ func (x *LibraryState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LibraryState.ProtoReflect.Descriptor instead.
 func (*LibraryState) Descriptor() ([]byte, []int) {
-	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{0}
+	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *LibraryState) GetBooks() int64 {
@@ -220,7 +340,7 @@ type Owner struct {
 
 func (x *Owner) Reset() {
 	*x = Owner{}
-	mi := &file_golden_queries_v1_queries_proto_msgTypes[1]
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -232,7 +352,7 @@ func (x *Owner) String() string {
 func (*Owner) ProtoMessage() {}
 
 func (x *Owner) ProtoReflect() protoreflect.Message {
-	mi := &file_golden_queries_v1_queries_proto_msgTypes[1]
+	mi := &file_golden_queries_v1_queries_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -245,7 +365,7 @@ func (x *Owner) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Owner.ProtoReflect.Descriptor instead.
 func (*Owner) Descriptor() ([]byte, []int) {
-	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{1}
+	return file_golden_queries_v1_queries_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Owner) GetTime() float64 {
@@ -266,7 +386,15 @@ var File_golden_queries_v1_queries_proto protoreflect.FileDescriptor
 
 const file_golden_queries_v1_queries_proto_rawDesc = "" +
 	"\n" +
-	"\x1fgolden/queries/v1/queries.proto\x12\x11golden.queries.v1\x1a\x16cajun/v1/options.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1egoogle/protobuf/wrappers.proto\"\xe6\x03\n" +
+	"\x1fgolden/queries/v1/queries.proto\x12\x11golden.queries.v1\x1a\x16cajun/v1/options.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1egoogle/protobuf/wrappers.proto\"\x9d\x01\n" +
+	"\vBranchState\x12.\n" +
+	"\x05grade\x18\x01 \x01(\x0e2\x18.golden.queries.v1.GradeR\x05grade\x12\x16\n" +
+	"\x06street\x18\x02 \x01(\tR\x06street\x12\x16\n" +
+	"\x06number\x18\x03 \x01(\x05R\x06number\x12.\n" +
+	"\x05owner\x18\x04 \x01(\v2\x18.golden.queries.v1.OwnerR\x05owner\"5\n" +
+	"\vReaderState\x12\x12\n" +
+	"\x04home\x18\x01 \x01(\tR\x04home\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\"\xe6\x03\n" +
 	"\fLibraryState\x12\x1a\n" +
 	"\x05books\x18\x01 \x01(\x03B\x04\xc0\xfd\x1b\x01R\x05books\x124\n" +
 	"\x05grade\x18\x02 \x01(\x0e2\x18.golden.queries.v1.GradeB\x04\xc0\xfd\x1b\x01R\x05grade\x12\x12\n" +
@@ -291,7 +419,13 @@ const file_golden_queries_v1_queries_proto_rawDesc = "" +
 	"\n" +
 	"GRADE_GOLD\x10\x012\x84\x01\n" +
 	"\aLibrary\x1ay\xaa\xfd\x1bu\n" +
-	"\x1egolden.queries.v1.LibraryStateB\x13grade, time, openedB\x1ebytes, type, owner.time, booksB\x1elibrary_kind, from, name.valueBbZ`github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/queries/v1;queriesv1b\x06proto3"
+	"\x1egolden.queries.v1.LibraryStateB\x13grade, time, openedB\x1ebytes, type, owner.time, booksB\x1elibrary_kind, from, name.value2}\n" +
+	"\x06Branch\x1as\xaa\xfd\x1bo\n" +
+	"\x1dgolden.queries.v1.BranchStateB\x04homeB\vhome, grader\x04cityz\vhome, gradez\x14home, street, numberz\x12number, owner.time2E\n" +
+	"\x06Reader\x1a;\xaa\xfd\x1b7\n" +
+	"\x1dgolden.queries.v1.ReaderStateB\n" +
+	"name, homez\n" +
+	"home, nameBbZ`github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/queries/v1;queriesv1b\x06proto3"
 
 var (
 	file_golden_queries_v1_queries_proto_rawDescOnce sync.Once
@@ -306,26 +440,30 @@ func file_golden_queries_v1_queries_proto_rawDescGZIP() []byte {
 }
 
 var file_golden_queries_v1_queries_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_golden_queries_v1_queries_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_golden_queries_v1_queries_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
 var file_golden_queries_v1_queries_proto_goTypes = []any{
 	(Grade)(0),                     // 0: golden.queries.v1.Grade
-	(*LibraryState)(nil),           // 1: golden.queries.v1.LibraryState
-	(*Owner)(nil),                  // 2: golden.queries.v1.Owner
-	(*timestamppb.Timestamp)(nil),  // 3: google.protobuf.Timestamp
-	(*wrapperspb.StringValue)(nil), // 4: google.protobuf.StringValue
+	(*BranchState)(nil),            // 1: golden.queries.v1.BranchState
+	(*ReaderState)(nil),            // 2: golden.queries.v1.ReaderState
+	(*LibraryState)(nil),           // 3: golden.queries.v1.LibraryState
+	(*Owner)(nil),                  // 4: golden.queries.v1.Owner
+	(*timestamppb.Timestamp)(nil),  // 5: google.protobuf.Timestamp
+	(*wrapperspb.StringValue)(nil), // 6: google.protobuf.StringValue
 }
 var file_golden_queries_v1_queries_proto_depIdxs = []int32{
-	0, // 0: golden.queries.v1.LibraryState.grade:type_name -> golden.queries.v1.Grade
-	3, // 1: golden.queries.v1.LibraryState.opened:type_name -> google.protobuf.Timestamp
-	2, // 2: golden.queries.v1.LibraryState.owner:type_name -> golden.queries.v1.Owner
-	2, // 3: golden.queries.v1.LibraryState.former_owners:type_name -> golden.queries.v1.Owner
-	4, // 4: golden.queries.v1.LibraryState.name:type_name -> google.protobuf.StringValue
-	2, // 5: golden.queries.v1.Owner.parent:type_name -> golden.queries.v1.Owner
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	0, // 0: golden.queries.v1.BranchState.grade:type_name -> golden.queries.v1.Grade
+	4, // 1: golden.queries.v1.BranchState.owner:type_name -> golden.queries.v1.Owner
+	0, // 2: golden.queries.v1.LibraryState.grade:type_name -> golden.queries.v1.Grade
+	5, // 3: golden.queries.v1.LibraryState.opened:type_name -> google.protobuf.Timestamp
+	4, // 4: golden.queries.v1.LibraryState.owner:type_name -> golden.queries.v1.Owner
+	4, // 5: golden.queries.v1.LibraryState.former_owners:type_name -> golden.queries.v1.Owner
+	6, // 6: golden.queries.v1.LibraryState.name:type_name -> google.protobuf.StringValue
+	4, // 7: golden.queries.v1.Owner.parent:type_name -> golden.queries.v1.Owner
+	8, // [8:8] is the sub-list for method output_type
+	8, // [8:8] is the sub-list for method input_type
+	8, // [8:8] is the sub-list for extension type_name
+	8, // [8:8] is the sub-list for extension extendee
+	0, // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_golden_queries_v1_queries_proto_init() }
@@ -333,16 +471,16 @@ func file_golden_queries_v1_queries_proto_init() {
 	if File_golden_queries_v1_queries_proto != nil {
 		return
 	}
-	file_golden_queries_v1_queries_proto_msgTypes[1].OneofWrappers = []any{}
+	file_golden_queries_v1_queries_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_golden_queries_v1_queries_proto_rawDesc), len(file_golden_queries_v1_queries_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   2,
+			NumMessages:   4,
 			NumExtensions: 0,
-			NumServices:   1,
+			NumServices:   3,
 		},
 		GoTypes:           file_golden_queries_v1_queries_proto_goTypes,
 		DependencyIndexes: file_golden_queries_v1_queries_proto_depIdxs,

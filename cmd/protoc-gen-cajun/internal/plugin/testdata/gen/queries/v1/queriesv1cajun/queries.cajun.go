@@ -2,7 +2,7 @@
 // source: golden/queries/v1/queries.proto
 
 // Package queriesv1cajun contains the actors of
-// golden/queries/v1/queries.proto: Library.
+// golden/queries/v1/queries.proto: Library, Branch and Reader.
 package queriesv1cajun
 
 import (
@@ -163,5 +163,214 @@ var (
 			{Name: "9:fixed,10:sint,11.1:bytes", Fields: "library_kind, from, name.value"},
 		},
 		Comments: map[string]string{"golden.queries.v1.Library": "Library can be found by many fields, some of which have names that the generated code uses itself."},
+	}
+)
+
+// BranchKind is the full name of the service Branch.
+const BranchKind = "golden.queries.v1.Branch"
+
+// Branch has indexes within its home, and several fields that are unique together.
+//
+// Implement this interface and register the type with [HostBranch]. Call
+// actors with [BranchPid].
+type Branch interface{}
+
+// HostBranch returns the option for a node that hosts Branch actors. The
+// runtime calls spawn each time it loads an actor into memory. The value that
+// spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime stores it. If spawn returns an error, no handler
+// runs, and the next call runs spawn again.
+//
+//	node, err := cajun.Start(ctx, queriesv1cajun.HostBranch(newBranch), ...)
+func HostBranch[A Branch](spawn func(*cajun.Self, *queriesv1.BranchState) (A, error)) cajun.Option {
+	return cajun.HostWithState(branchKind, spawn)
+}
+
+// BranchPid is the address of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type BranchPid struct {
+	cajun.Pid
+}
+
+var _ Branch = BranchPid{}
+
+// NewBranchPid returns the address of the actor with the given key. The
+// argument from is a node, or the [cajun.Self] of the actor that makes the
+// calls.
+func NewBranchPid(from cajun.Caller, key string) BranchPid {
+	return BranchPid{cajun.NewPid(from, branchKind, key)}
+}
+
+// ListBranches returns the Branch actors with a stored state, in the order of
+// their keys.
+//
+// Deprecated: use [BranchesByKey] and its method All.
+func ListBranches(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BranchPid, error] {
+	return cajun.List(ctx, from, branchKind, NewBranchPid, options...)
+}
+
+// BranchesByOwnerTime finds Branch actors by the field owner.time of their
+// state, and returns them in its order.
+//
+//	for branch, err := range queriesv1cajun.BranchesByOwnerTime(node).Is(time).All(ctx) {
+func BranchesByOwnerTime(from cajun.Caller) cajun.StateQuery[BranchPid, float64, *queriesv1.BranchState] {
+	return cajun.NewStateQuery[float64, *queriesv1.BranchState](from, branchKind, 0, NewBranchPid)
+}
+
+// BranchesByHome finds Branch actors by their home, and returns them in its
+// order.
+//
+//	for branch, err := range queriesv1cajun.BranchesByHome(node).Is(home).All(ctx) {
+func BranchesByHome(from cajun.Caller) cajun.StateQuery[BranchPid, string, *queriesv1.BranchState] {
+	return cajun.NewStateQuery[string, *queriesv1.BranchState](from, branchKind, 1, NewBranchPid)
+}
+
+// BranchesByHomeAndGrade finds the Branch actors with these values of home by
+// the field grade, and returns them in its order.
+//
+//	for branch, err := range queriesv1cajun.BranchesByHomeAndGrade(node, home).Is(grade).All(ctx) {
+func BranchesByHomeAndGrade(from cajun.Caller, home string) cajun.StateQuery[BranchPid, queriesv1.Grade, *queriesv1.BranchState] {
+	return cajun.NewStateQuery[queriesv1.Grade, *queriesv1.BranchState](from, branchKind, 2, NewBranchPid, home)
+}
+
+// BranchesByHomeAndStreetAndNumber finds the Branch actors with these values
+// of home and street by the field number, and returns them in its order.
+//
+//	for branch, err := range queriesv1cajun.BranchesByHomeAndStreetAndNumber(node, home, street).Is(number).All(ctx) {
+func BranchesByHomeAndStreetAndNumber(from cajun.Caller, home string, street string) cajun.StateQuery[BranchPid, int32, *queriesv1.BranchState] {
+	return cajun.NewStateQuery[int32, *queriesv1.BranchState](from, branchKind, 4, NewBranchPid, home, street)
+}
+
+// BranchesByNumberAndOwnerTime finds the Branch actors with these values of
+// number by the field owner.time, and returns them in its order.
+//
+//	for branch, err := range queriesv1cajun.BranchesByNumberAndOwnerTime(node, number).Is(time).All(ctx) {
+func BranchesByNumberAndOwnerTime(from cajun.Caller, number int32) cajun.StateQuery[BranchPid, float64, *queriesv1.BranchState] {
+	return cajun.NewStateQuery[float64, *queriesv1.BranchState](from, branchKind, 5, NewBranchPid, number)
+}
+
+// BranchesByKey finds the Branch actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for branch, err := range queriesv1cajun.BranchesByKey(node).States(ctx) {
+func BranchesByKey(from cajun.Caller) cajun.StateQuery[BranchPid, string, *queriesv1.BranchState] {
+	return cajun.NewKeyQuery[*queriesv1.BranchState](from, branchKind, NewBranchPid)
+}
+
+// UnimplementedBranch returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Branch] before all methods are written, and
+// when the service gets new methods.
+type UnimplementedBranch struct{}
+
+// These variables describe the actor Branch and its methods to the runtime, as
+// declared in golden/queries/v1/queries.proto.
+var (
+	branchKind = &cajun.Kind{
+		Name:   BranchKind,
+		Schema: &queriesv1.File_golden_queries_v1_queries_proto,
+		Indexes: []cajun.Index{
+			{Name: "4.1:float?", Fields: "owner.time"},
+			{Name: "0:bytes", Fields: "home"},
+			{Name: "0:bytes,1:int", Fields: "home, grade"},
+			{Name: "!0:bytes,1:int", Fields: "home, grade"},
+			{Name: "!0:bytes,2:bytes,=3:int", Fields: "home, street, number"},
+			{Name: "!=3:int,4.1:float?", Fields: "number, owner.time"},
+		},
+		Home:     "city",
+		Comments: map[string]string{"golden.queries.v1.Branch": "Branch has indexes within its home, and several fields that are unique together."},
+	}
+)
+
+// ReaderKind is the full name of the service Reader.
+const ReaderKind = "golden.queries.v1.Reader"
+
+// Reader has no homes, so home is a field like all others.
+//
+// Implement this interface and register the type with [HostReader]. Call
+// actors with [ReaderPid].
+type Reader interface{}
+
+// HostReader returns the option for a node that hosts Reader actors. The
+// runtime calls spawn each time it loads an actor into memory. The value that
+// spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime stores it. If spawn returns an error, no handler
+// runs, and the next call runs spawn again.
+//
+//	node, err := cajun.Start(ctx, queriesv1cajun.HostReader(newReader), ...)
+func HostReader[A Reader](spawn func(*cajun.Self, *queriesv1.ReaderState) (A, error)) cajun.Option {
+	return cajun.HostWithState(readerKind, spawn)
+}
+
+// ReaderPid is the address of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type ReaderPid struct {
+	cajun.Pid
+}
+
+var _ Reader = ReaderPid{}
+
+// NewReaderPid returns the address of the actor with the given key. The
+// argument from is a node, or the [cajun.Self] of the actor that makes the
+// calls.
+func NewReaderPid(from cajun.Caller, key string) ReaderPid {
+	return ReaderPid{cajun.NewPid(from, readerKind, key)}
+}
+
+// ListReaders returns the Reader actors with a stored state, in the order of
+// their keys.
+//
+// Deprecated: use [ReadersByKey] and its method All.
+func ListReaders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ReaderPid, error] {
+	return cajun.List(ctx, from, readerKind, NewReaderPid, options...)
+}
+
+// ReadersByNameAndHome finds the Reader actors with these values of name by
+// the field home, and returns them in its order.
+//
+//	for reader, err := range queriesv1cajun.ReadersByNameAndHome(node, name).Is(home).All(ctx) {
+func ReadersByNameAndHome(from cajun.Caller, name string) cajun.StateQuery[ReaderPid, string, *queriesv1.ReaderState] {
+	return cajun.NewStateQuery[string, *queriesv1.ReaderState](from, readerKind, 0, NewReaderPid, name)
+}
+
+// ReadersByHomeAndName finds the Reader actors with these values of home by
+// the field name, and returns them in its order.
+//
+//	for reader, err := range queriesv1cajun.ReadersByHomeAndName(node, home).Is(name).All(ctx) {
+func ReadersByHomeAndName(from cajun.Caller, home string) cajun.StateQuery[ReaderPid, string, *queriesv1.ReaderState] {
+	return cajun.NewStateQuery[string, *queriesv1.ReaderState](from, readerKind, 1, NewReaderPid, home)
+}
+
+// ReadersByKey finds the Reader actors with a stored state by their keys, and
+// returns them in this order.
+//
+//	for reader, err := range queriesv1cajun.ReadersByKey(node).States(ctx) {
+func ReadersByKey(from cajun.Caller) cajun.StateQuery[ReaderPid, string, *queriesv1.ReaderState] {
+	return cajun.NewKeyQuery[*queriesv1.ReaderState](from, readerKind, NewReaderPid)
+}
+
+// UnimplementedReader returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Reader] before all methods are written, and
+// when the service gets new methods.
+type UnimplementedReader struct{}
+
+// These variables describe the actor Reader and its methods to the runtime, as
+// declared in golden/queries/v1/queries.proto.
+var (
+	readerKind = &cajun.Kind{
+		Name:   ReaderKind,
+		Schema: &queriesv1.File_golden_queries_v1_queries_proto,
+		Indexes: []cajun.Index{
+			{Name: "2:bytes,1:bytes", Fields: "name, home"},
+			{Name: "!1:bytes,2:bytes", Fields: "home, name"},
+		},
+		Comments: map[string]string{"golden.queries.v1.Reader": "Reader has no homes, so home is a field like all others."},
 	}
 )
