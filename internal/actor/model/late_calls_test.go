@@ -59,10 +59,13 @@ func (g *stepper) next(w *world, tracing bool, out func(string, *world, bool)) {
 				switch f := &w.runs[r].frames[c]; {
 				case f.phase == onItsWay:
 					g.arrives(r, c)
-					g.wounds(r, c, tree[c].actor)
-				case f.phase == handled && f.awaits == 0 && c == 0:
+					g.wounds(r, f.place, tree[c].actor)
+				case f.phase != handled:
+				case f.awaits|f.waiting != 0:
+					g.admitsCalls(r, c)
+				case c == 0:
 					g.rootReturns(r)
-				case f.phase == handled && f.awaits == 0:
+				default:
 					g.returns(r, c)
 				}
 				g.disturbs(r, c)
@@ -94,7 +97,7 @@ func (g *stepper) begins(t int) {
 		if a >= 0 {
 			u.cells[a].run = uint8(r + 1)
 		}
-		g.send(u, r, 0, g.trees[t][0].first)
+		g.beginHandler(u, r, 0)
 	})
 }
 
@@ -103,16 +106,58 @@ func (f *frame) lists(form uint8) int {
 	return slices.IndexFunc(f.view[:], func(p part) bool { return p.form == form })
 }
 
-// send lets the handler of a call make its next call c, unless c is 0. It follows Scope.Next.
-func (m *lateModel) send(u *world, r, caller, c int) {
-	x := &u.runs[r]
-	from := &x.frames[caller]
-	if from.awaits = uint8(c); c == 0 {
+// lastPlace is the place of the request to store.
+const lastPlace = 255
+
+// placeOf returns the place of the n-th call of a handler at this place. The first two levels have three bits each.
+func (m *lateModel) placeOf(r, caller int, place, n uint8) uint8 {
+	switch {
+	case caller == 0:
+		return n << 5
+	case m.site(r, caller).caller == 0:
+		return place | n<<2
+	}
+	return place | n
+}
+
+// beginHandler lets a handler make its first call, or start its goroutines.
+func (m *lateModel) beginHandler(u *world, r, c int) {
+	at := m.site(r, c)
+	if !at.hasGoroutines {
+		m.send(u, r, c, at.first)
 		return
 	}
+	for next := at.first; next > 0; next = m.site(r, next).next {
+		u.runs[r].frames[c].waiting.add(next)
+	}
+}
+
+// goOn lets the caller of c go on after the end of this call.
+func (m *lateModel) goOn(u *world, r, c int) {
+	at := m.site(r, c)
+	from := &u.runs[r].frames[at.caller]
+	if from.awaits.remove(c); from.awaits == 0 {
+		from.overlaps, from.offersStorer = false, false
+	}
+	if !m.site(r, at.caller).hasGoroutines {
+		m.send(u, r, at.caller, at.next)
+	}
+}
+
+// send lets the handler of a call make the call c, unless c is 0. It follows Scope.Next and Scope.GoesTo.
+func (m *lateModel) send(u *world, r, caller, c int) {
+	if c == 0 {
+		return
+	}
+	x := &u.runs[r]
+	from, f := &x.frames[caller], &x.frames[c]
+	from.awaits.add(c)
+	from.sent++
 	n, hasStorer := m.node(m.site(r, c).actor), caller == 0 && from.lists(storerPart) >= 0
-	x.frames[c] = frame{phase: onItsWay, view: from.view, local: from.local && !hasStorer && n == m.home(r),
-		allowsStorer: caller == 0 && !hasStorer && from.lists(localPart) < 0}
+	*f = frame{phase: onItsWay, place: m.placeOf(r, caller, from.place, from.sent), view: from.view, isParallel: from.overlaps}
+	f.local = from.local && !hasStorer && n == m.home(r) && !(from.offersStorer && m.has(storerComesFirst))
+	f.allowsStorer = caller == 0 && !hasStorer && from.lists(localPart) < 0 && !(f.isParallel && m.has(parallelHasNoStorer))
+	from.offersStorer = from.offersStorer || f.allowsStorer && n != m.home(r)
 	if x.phase != decided {
 		x.called.add(n)
 	}
@@ -128,7 +173,7 @@ func (g *stepper) arrives(r, c int) {
 	if !e.admits(r) {
 		return
 	}
-	if x.heard.has(g.node(a)) || int(e.lock.place) > c && g.has(earlierIsRefused) {
+	if x.heard.has(g.node(a)) || e.lock.place > f.place && g.has(earlierIsRefused) {
 		g.step(label{"{call} is refused", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
 		return
 	}
@@ -157,7 +202,7 @@ func (g *stepper) joins(r, c int, isStorer bool) {
 	g.step(label{text, r, c, 0}, func(u *world) {
 		e, f := &u.cells[at.actor], &u.runs[r].frames[c]
 		if e.lock.run > 0 {
-			e.lock.place = max(e.lock.place, uint8(c))
+			e.lock.place = max(e.lock.place, f.place)
 		}
 		if !g.restore(e, f.view[at.actor], f.local) {
 			g.interrupt(u, r, c)
@@ -165,7 +210,11 @@ func (g *stepper) joins(r, c int, isStorer bool) {
 		}
 		e.run, e.call = uint8(r+1), uint8(c)
 		f.phase, f.isStorer, f.allowsStorer = handled, isStorer, false
-		g.send(u, r, c, at.first)
+		if f.isParallel && at.first > 0 && g.has(parallelCallsNobody) {
+			g.interrupt(u, r, c)
+			return
+		}
+		g.beginHandler(u, r, c)
 	})
 }
 
@@ -230,8 +279,11 @@ func (m *lateModel) prepare(u *world, r, c int, change value) {
 	if change == 0 && p.form != unused {
 		return
 	}
+	if m.hasGoroutines {
+		f.parts.add(a)
+	}
 	if change != 0 || x.lockReads {
-		l.run, l.place = uint8(r+1), max(l.place, uint8(c))
+		l.run, l.place = uint8(r+1), max(l.place, f.place)
 	}
 	if p.form, p.version, p.base = sentPart, e.version, e.value; f.local {
 		p.form = localPart
@@ -257,19 +309,32 @@ func (m *lateModel) observe(p *part, r, a int, v, change value) {
 
 // reply ends a call. A caller that still waits takes over its view, and goes on.
 func (m *lateModel) reply(u *world, r, c int) {
-	x, at := &u.runs[r], m.site(r, c)
-	f := x.frames[c]
-	if m.drop(u, r, c); !f.late {
-		x.frames[at.caller].view = f.view
-		m.send(u, r, at.caller, at.next)
+	if m.mustRunAlone(u, r, c) {
+		m.repeatAlone(u, r, c)
+		return
 	}
+	f, from := u.runs[r].frames[c], &u.runs[r].frames[m.site(r, c).caller]
+	if m.drop(u, r, c); f.late {
+		return
+	}
+	for a, p := range f.view {
+		known := &from.view[a]
+		if p.own, p.seen, p.missed = p.own|known.own, p.seen|known.seen, p.missed|known.missed; f.parts.has(a) || !from.overlaps {
+			*known = p
+		}
+		known.own, known.seen, known.missed = p.own, p.seen, p.missed
+	}
+	from.parts |= f.parts
+	m.goOn(u, r, c)
 }
 
 // drop removes a call, and cancels the calls that it waits for.
 func (m *lateModel) drop(u *world, r, c int) {
 	f := &u.runs[r].frames[c]
-	if f.awaits > 0 {
-		m.drop(u, r, int(f.awaits))
+	for inner := c + 1; f.awaits >= only(inner); inner++ {
+		if f.awaits.has(inner) {
+			m.drop(u, r, inner)
+		}
 	}
 	if a := m.site(r, c).actor; f.phase == handled && a >= 0 {
 		u.cells[a].run, u.cells[a].call = 0, 0
@@ -288,9 +353,15 @@ func (m *lateModel) top(w *world, r, c int) int {
 // isLate reports whether the root does not wait for a call any more.
 func (m *lateModel) isLate(w *world, r, c int) bool { return m.top(w, r, c) > 0 }
 
-// interrupt ends a call with the answer that its transaction has to run again. The callers that wait for it end, too.
+// interrupt ends a call with the answer that its transaction has to run again. The callers that wait for it end, too, up to
+// one that is made again alone.
 func (m *lateModel) interrupt(u *world, r, c int) {
-	c = m.top(u, r, c)
+	for top := m.top(u, r, c); c != top; c = m.site(r, c).caller {
+		if m.mustRunAlone(u, r, c) {
+			m.repeatAlone(u, r, c)
+			return
+		}
+	}
 	if m.drop(u, r, c); c == 0 {
 		m.decide(u, r, m.home(r), false)
 	}
@@ -311,7 +382,7 @@ func (g *stepper) disturbs(r, c int) {
 		g.fault(label{"{call} IS GIVEN UP, and its caller goes on", r, c, 0}, func(u *world) {
 			u.timeouts--
 			u.runs[r].frames[c].late = true
-			g.send(u, r, at.caller, at.next)
+			g.goOn(u, r, c)
 		})
 	}
 }

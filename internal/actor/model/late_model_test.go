@@ -7,8 +7,8 @@ import (
 
 // This file contains the second model: calls that their callers give up, and transactions that wait for each other. Unlike
 // the first model, it has each call with its view, each lock with its prepared changes, and the ages of transactions. It has
-// no crashes, and the store decides a write in one step. late_calls_test.go, late_store_test.go and late_waits_test.go
-// contain its events. See docs/model/handover.md.
+// no crashes, and the store decides a write in one step. late_calls_test.go, late_parallel_test.go, late_store_test.go and
+// late_waits_test.go contain its events. See docs/model/handover.md.
 
 // These are the limits of the second model. A transaction has two runs, so that a late call can meet the next attempt.
 const maxCalls, runs = 6, 2 * transactions
@@ -17,7 +17,7 @@ const maxCalls, runs = 6, 2 * transactions
 const programs = actors
 
 // lateRules is a set of rules that the second model can omit.
-type lateRules uint16
+type lateRules uint32
 
 const (
 	earlierIsRefused    lateRules = 1 << iota // a lock refuses a call if it has seen a later place
@@ -32,7 +32,15 @@ const (
 	olderWounds                               // a call undoes a younger transaction that is in its way
 	locksInquire                              // a lock that gets no decision asks for it
 	readersKeepLocks                          // a function that only reads keeps its locks until its request is answered
+	actorsDiffer                              // calls that overlap go to different actors
+	parallelCallsNobody                       // the handler of a parallel call stops before it calls an actor
+	callersRunAgain                           // a call that has overlapped and has called actors is made again alone
+	parallelHasNoStorer                       // a parallel call does not make its node the storer
+	storerComesFirst                          // beside a call that may get a storer, no call sees changes that are not stored
 	endOfLateRules
+
+	// callsTakeTurns is all that keeps the calls of goroutines apart.
+	callsTakeTurns = actorsDiffer | parallelCallsNobody | callersRunAgain | parallelHasNoStorer | storerComesFirst
 
 	// followsLatestCall is all that a lock must not take for granted when a call of its transaction arrives.
 	followsLatestCall = earlierIsRefused | readsAreCompared | callChoosesStorer | readsAreStored |
@@ -65,14 +73,16 @@ func (v value) plus(more value) value {
 	return v | more
 }
 
-// site is a call in the code of a transaction. Its index is its place: a call comes after its caller, and after everything
-// that earlier calls of this caller lead to. Index 0 is the root's turn, or the function of Atomically.
+// site is a call in the code of a transaction. It comes after its caller, and after everything that earlier calls of this caller
+// lead to. Index 0 is the root's turn, or the function of Atomically.
 type site struct {
 	// actor is -1 for a function. first and next are the first call of the handler and the next call of the caller, or 0.
 	actor, caller, first, next int
 	// change is 0 if the call only reads.
 	change value
 	path   string
+	// hasGoroutines is true if the handler makes each call in a goroutine of its own.
+	hasGoroutines bool
 }
 
 // These are the forms of a part.
@@ -104,11 +114,17 @@ const onItsWay, handled = 1, 2
 // frame is a call that is on its way, or whose handler runs.
 type frame struct {
 	phase uint8
-	// awaits is the call that the handler waits for, or 0.
-	awaits uint8
+	// place is that of the call, and sent counts the calls of its handler. See lateModel.placeOf.
+	place, sent uint8
+	// awaits has the running calls that the handler waits for.
+	awaits set
+	line
+	// parts has the actors whose parts the reply contains. Only scenes with goroutines need it.
+	parts set
 	// late is true if the caller has given the call up. spoiled is true if the actor was loaded again under the handler.
 	late, spoiled                 bool
 	local, allowsStorer, isStorer bool
+	isParallel                    bool
 	view                          [actors]part
 }
 
@@ -183,6 +199,8 @@ type lateModel struct {
 	lateScene
 	without lateRules
 	trees   [][]site
+	// hasGoroutines is true if a handler of the scene has them.
+	hasGoroutines bool
 	// changes has the changes that each transaction can make to each actor.
 	changes [transactions][actors]value
 }
@@ -207,7 +225,8 @@ func (m *lateModel) node(actor int) int {
 func (m *lateModel) home(r int) int { return m.node(m.site(r, 0).actor) }
 
 // parseTrees reads the transactions of the scene, which are separated by "/". A call is the number of its actor, with r
-// before it if it only reads. The calls of its handler follow in parentheses. * is a function of Atomically.
+// before it if it only reads. The calls of its handler follow in parentheses, or in braces if each has a goroutine. * is a function
+// of Atomically.
 func (m *lateModel) parseTrees() {
 	change := value(1)
 	for t, text := range strings.Split(m.calls, "/") {
@@ -216,9 +235,11 @@ func (m *lateModel) parseTrees() {
 		for i, letter := range text {
 			switch letter {
 			case 'r', ',':
-			case '(':
+			case '(', '{':
 				caller, last = len(tree)-1, 0
-			case ')':
+				tree[caller].hasGoroutines = letter == '{'
+				m.hasGoroutines = m.hasGoroutines || letter == '{'
+			case ')', '}':
 				caller, last = tree[caller].caller, caller
 			case '*':
 				tree = append(tree, site{actor: -1})

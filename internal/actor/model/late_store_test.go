@@ -82,7 +82,7 @@ func (g *stepper) ends(r int) {
 	switch x := &g.w.runs[r]; x.phase {
 	case requested:
 		g.requestArrives(r)
-		g.wounds(r, maxCalls, int(x.storer))
+		g.wounds(r, lastPlace, int(x.storer))
 		g.breaksCircle(r)
 	case staged:
 		group := g.w.group(r)

@@ -30,6 +30,15 @@ var (
 	oppositeTransfer = lateScene{calls: "0(1)/1(0)"}
 )
 
+// These scenes have calls from goroutines.
+var (
+	goroutinesMeetBelow = lateScene{calls: "*{0(2),1(2)}", attempts: 1}
+	firstCallsOther     = lateScene{calls: "*{0(1),1}", attempts: 1}
+	goroutinesOfOne     = lateScene{calls: "*{1,1,r1}", attempts: 1}
+	twoBusyActors       = lateScene{calls: "0{1,2}/1/2"}
+	localBesideBusy     = lateScene{calls: "0{2,1}/1", nodes: "001"}
+)
+
 // TestLateCallsModel checks that calls which are given up do no harm, and that the protocol alone ends all transactions after
 // the last fault. CAJUN_TESTS=all adds a fault to each scene that has no limit of attempts.
 func TestLateCallsModel(t *testing.T) {
@@ -58,6 +67,18 @@ func TestLateCallsModel(t *testing.T) {
 		"a circle through the root that waits":         {calls: "1(0)/0(1,2)", faults: 1},
 		"a circle of three after a partition":          circleOfThree,
 		"a reader with locks, a writer and partitions": {calls: "0(1)/*(r0,r1)", faults: 2},
+		"goroutines reach one actor through others":    goroutinesMeetBelow,
+		"a goroutine calls the actor of another one":   firstCallsOther,
+		"goroutines call one actor":                    goroutinesOfOne,
+		"goroutines call two busy actors":              twoBusyActors,
+		"goroutines call a local actor and a busy one": localBesideBusy,
+		"goroutines lock in any order":                 {calls: "*{0,1}/*{0,1}", faults: 1},
+		"goroutines give up calls":                     {calls: "*{0(2),2,r2}/2", timeouts: 1},
+		"a called handler has goroutines":              {calls: "0(r2,1{2,r2},2)/2", timeouts: 1},
+		"a late handler has goroutines":                {calls: "*(0{1,2},1,r2)/2", timeouts: 1},
+		"a late call meets goroutines":                 {calls: "*(0(2),1{r0,2})/2", timeouts: 1},
+		"goroutines on one node":                       {calls: "0{1(2),2}/2(1)", nodes: "000", timeouts: 1},
+		"goroutines read":                              {calls: "*{r0,r1}/0(1)", timeouts: 1, faults: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if thorough.On() && c.attempts == 0 {
@@ -117,6 +138,13 @@ func TestLateCallsModelFindsKnownAnomalies(t *testing.T) {
 	}
 }
 
+// TestGoroutinesNeedRules checks that changes are lost if the calls of goroutines simply run at the same time.
+func TestGoroutinesNeedRules(t *testing.T) {
+	for _, calls := range []string{"*{0(2),1(2)}", "0{1(2),2}"} {
+		t.Run(calls, func(t *testing.T) { lateScene{calls: calls}.find(t, callsTakeTurns, answeredAndLost) })
+	}
+}
+
 // TestLateCallsNeedEachRule checks that the model finds an error without any one of its rules.
 func TestLateCallsNeedEachRule(t *testing.T) {
 	var tested lateRules
@@ -140,11 +168,16 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"an older transaction undoes a younger one", olderWounds, oppositeTransfer, neverEnds},
 		{"a lock without a decision asks for it", locksInquire, afterDecision, neverEnds},
 		{"a reader keeps its locks until its request is answered", readersKeepLocks, busyReader, starves},
+		{"calls that overlap go to different actors", actorsDiffer, lateScene{calls: "*{1,1}"}, answeredAndLost},
+		{"the handler of a parallel call calls nobody", parallelCallsNobody, firstCallsOther, starves},
+		{"a call that has overlapped and has called is made again", callersRunAgain, lateScene{calls: firstCallsOther.calls}, answeredAndLost},
+		{"a parallel call makes no node the storer", parallelHasNoStorer, localBesideBusy, storedTwice},
+		{"no call sees unstored changes beside one that may get a storer", storerComesFirst, localBesideBusy, storedTwice},
 	} {
 		tested |= c.without
 		t.Run(c.name, func(t *testing.T) { c.scene.find(t, c.without, c.want) })
 	}
 	if missing := endOfLateRules - 1 - tested; missing != 0 {
-		t.Errorf("%d rules are not tested", bits.OnesCount16(uint16(missing)))
+		t.Errorf("%d rules are not tested", bits.OnesCount32(uint32(missing)))
 	}
 }

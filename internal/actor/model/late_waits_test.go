@@ -2,9 +2,8 @@ package model
 
 // This file contains the events of the second model that end a wait for an actor.
 
-// wounds adds the events in which the call c of a run removes what is in its way at an actor. The request to store is the
-// call maxCalls. It follows woundYounger.
-func (g *stepper) wounds(r, c, a int) {
+// wounds adds the events in which the call of a run at this place removes what is in its way at an actor. It follows woundYounger.
+func (g *stepper) wounds(r int, place uint8, a int) {
 	e := &g.w.cells[a]
 	if holder := int(e.lock.run) - 1; holder >= 0 && r/2 < holder/2 && g.w.runs[holder].phase == running && g.has(olderWounds) {
 		g.step(label{"{T} has locked actor {n}, which an older one needs, and runs again", holder, 0, a},
@@ -15,7 +14,7 @@ func (g *stepper) wounds(r, c, a int) {
 		return
 	}
 	switch {
-	case holder == r && call < c && g.has(laterCallInterrupts),
+	case holder == r && g.w.runs[r].frames[call].place < place && g.has(laterCallInterrupts),
 		holder == r^1 && g.w.runs[r].isLater && g.has(laterRunInterrupts),
 		r/2 < holder/2 && g.has(olderWounds):
 		g.step(label{"{call} is in the way, and is interrupted", holder, call, 0}, func(u *world) { g.interrupt(u, holder, call) })
@@ -42,48 +41,58 @@ func (g *stepper) inquires(a int) {
 	}
 }
 
-// awaited returns the actor in whose mailbox a handler waits, directly or through other handlers, or -1.
-func (m *lateModel) awaited(w *world, r, c int) int {
+// awaited returns the actors in whose mailboxes a handler waits, directly or through other handlers.
+func (m *lateModel) awaited(w *world, r, c int) (s set) {
 	x := &w.runs[r]
-	if c == 0 && x.phase == requested {
-		return int(x.storer)
+	switch {
+	case c == 0 && x.phase == requested:
+		return only(int(x.storer))
+	case x.frames[c].phase == onItsWay:
+		return only(m.site(r, c).actor)
 	}
-	for x.frames[c].awaits > 0 {
-		c = int(x.frames[c].awaits)
+	for inner := range maxCalls {
+		if x.frames[c].awaits.has(inner) {
+			s |= m.awaited(w, r, inner)
+		}
 	}
-	if x.frames[c].phase != onItsWay {
-		return -1
-	}
-	return m.site(r, c).actor
+	return s
 }
 
-// breaksCircle adds the event in which the request to store a run follows the waits back to a lock of this run. The first
+// breaksCircle adds the events in which the request to store a run follows the waits back to a lock of this run. The first
 // holder that still runs is undone. Without one, the locked actor finds out the result in the store.
 func (g *stepper) breaksCircle(r int) {
-	if !g.has(circlesAreBroken) {
+	if g.has(circlesAreBroken) {
+		g.followsWait(r, r, int(g.w.runs[r].storer), -1, 0, actors)
+	}
+}
+
+// followsWait is breaksCircle from a run that waits for the actor a. victim is the first holder on the way that still runs, or -1.
+func (g *stepper) followsWait(r, waiter, a, victim, victimCall, hops int) {
+	w, e := g.w, &g.w.cells[a]
+	if hops == 0 || e.admits(waiter) {
 		return
 	}
-	w, a, victim, victimCall := g.w, int(g.w.runs[r].storer), -1, 0
-	for waiter, hops := r, 0; a >= 0 && !w.cells[a].admits(waiter) && hops < actors; hops++ {
-		e := &w.cells[a]
-		holder, call := int(e.run)-1, int(e.call)
-		if holder < 0 {
-			holder = int(e.lock.run) - 1
+	holder, call := int(e.run)-1, int(e.call)
+	if holder < 0 {
+		holder = int(e.lock.run) - 1
+	}
+	switch {
+	case holder != r || e.run > 0:
+	case victim >= 0:
+		g.step(label{"{call} is in a circle of waits, and is undone", victim, victimCall, 0},
+			func(u *world) { g.interrupt(u, victim, victimCall) })
+		return
+	default:
+		g.step(label{"actor {n} is in a circle of waits, and finds out the result of {T}", r, 0, a},
+			func(u *world) { u.cells[a].lock.mustAsk = true })
+		return
+	}
+	if victim < 0 && w.runs[holder].frames[call].phase == handled {
+		victim, victimCall = holder, call
+	}
+	for next := range actors {
+		if g.awaited(w, holder, call).has(next) {
+			g.followsWait(r, holder, next, victim, victimCall, hops-1)
 		}
-		switch {
-		case holder != r || e.run > 0:
-		case victim >= 0:
-			g.step(label{"{call} is in a circle of waits, and is undone", victim, victimCall, 0},
-				func(u *world) { g.interrupt(u, victim, victimCall) })
-			return
-		default:
-			g.step(label{"actor {n} is in a circle of waits, and finds out the result of {T}", r, 0, a},
-				func(u *world) { u.cells[a].lock.mustAsk = true })
-			return
-		}
-		if victim < 0 && w.runs[holder].frames[call].phase == handled {
-			victim, victimCall = holder, call
-		}
-		waiter, a = holder, g.awaited(w, holder, call)
 	}
 }
