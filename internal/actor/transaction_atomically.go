@@ -148,7 +148,7 @@ func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ 
 		return s.retryWithoutStorer("its error may depend on changes that are not stored"), nil
 	}
 	if err != nil && s.IsShown() {
-		return f.retried(), err // even a check of the versions would store a reply, so the reads are locked instead
+		return f.checkShown(ctx, parts, err)
 	}
 	statements, refusal := f.takeStatements(err, parts)
 	if refusal != nil {

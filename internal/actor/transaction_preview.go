@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file has what differs in a transaction that is shown: a person sees its changes before they are stored. Nothing may leave
@@ -27,6 +28,33 @@ func ShownParts(ctx context.Context) []transaction.Part {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.view.Parts()
+}
+
+// checkShown is function.store for a transaction that is shown, and is undone because of err. It has locked all its actors. But an
+// actor gives up its lock if it moves, or cannot reach this node. So the run may have seen only a part of another transaction, unless
+// the store still has the versions that it has read. This node asks the store itself, because an actor would write its record for that.
+func (f *function) checkShown(ctx context.Context, reads []transaction.Part, err error) (retry *rpc.Failure, _ error) {
+	store := f.scope.node.State
+	if retry = f.retried(); retry != nil || len(reads) < 2 || store == nil {
+		return retry, err
+	}
+	partitions := map[int][]state.Commit{} // all checks follow all reads, so they need no common moment
+	for _, p := range reads {
+		n := store.Limits().Partition(p.Commit.Actor.Shard)
+		partitions[n] = append(partitions[n], p.Commit)
+	}
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	for _, checks := range partitions {
+		switch refusal := store.Commit(ctx, checks); {
+		case errors.As(refusal, new(*state.ConflictError)), errors.As(refusal, new(*state.FencedError)):
+			return retryTransaction("an actor was changed after the preview had read it"), nil
+		case refusal != nil:
+			fail := rpc.Unavailable("nothing was stored, and there is no preview, because the state store does not answer: try again")
+			return nil, rpc.CallerError(ctx, time.Time{}, fail.WithCause(refusal).WithOutcome(guarantee.NotCommitted).Err())
+		}
+	}
+	return nil, err
 }
 
 // ErrNotShown is the cause of the error of Show for a transaction that cannot be undone.

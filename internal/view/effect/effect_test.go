@@ -35,14 +35,14 @@ type site struct {
 	store *countingStore
 }
 
-// countingStore counts the commits of accounts.
+// countingStore counts the commits that write accounts.
 type countingStore struct {
 	*memstate.Store
 	commits atomic.Int64
 }
 
 func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if slices.ContainsFunc(commits, func(c state.Commit) bool { return c.Actor.Shard.Kind == labv1cajun.AccountKind }) {
+	if slices.ContainsFunc(commits, func(c state.Commit) bool { return c.Actor.Shard.Kind == labv1cajun.AccountKind && !c.Check }) {
 		s.commits.Add(1)
 	}
 	return s.Store.Commit(ctx, commits)
