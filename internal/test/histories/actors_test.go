@@ -33,6 +33,10 @@ type workload struct {
 	// givenUp counts the inner calls that have ended with their own timeout or cancellation, in all runs.
 	givenUp  atomic.Int64
 	lastCall atomic.Int64
+	// stopped counts the calls that a handler could not make, because its own call has overlapped with others.
+	stopped atomic.Int64
+	// methods has a *method for each methodUse.
+	methods sync.Map
 	// compared counts the reads of rows that were compared with a map.
 	compared atomic.Int64
 
@@ -72,6 +76,7 @@ func (w *workload) hosts(node int) []cajun.Option {
 		historiesv1cajun.HostChain(withState),
 		historiesv1cajun.HostMirror(withState),
 		historiesv1cajun.HostBoss(func(self *cajun.Self) (*actor, error) { return withState(self, nil) }),
+		w.settings.withHomes(),
 	}
 }
 
@@ -88,6 +93,7 @@ func (w *workload) end(r *historiesv1.Request, v view) (*historiesv1.Reply, erro
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.runs = append(w.runs, v)
+	v[r.GetPlan()] = sight{Run: len(w.runs)}
 	switch w.plans[r.GetPlan()].End {
 	case endError:
 		return nil, connect.NewError(connect.CodeDataLoss, strconv.Itoa(len(w.runs)))
@@ -180,9 +186,9 @@ func (a *actor) runSteps(handler context.Context, plan *step) (view, error) {
 	for i, s := range plan.Steps {
 		switch {
 		case s.Abandon:
-			a.abandoned.Go(func() { _, _ = a.runCall(handler, s) })
+			a.abandoned.Go(func() { _, _ = a.runCall(handler, s, plan) })
 		case plan.Parallel && s.isCall():
-			calls.Go(func() { views[i], errs[i] = a.runCall(ctx, s) })
+			calls.Go(func() { views[i], errs[i] = a.runCall(ctx, s, plan) })
 		default:
 			views[i], errs[i] = a.runStep(ctx, s, plan)
 		}
@@ -217,17 +223,17 @@ func (a *actor) runStep(ctx context.Context, s, plan *step) (view, error) {
 			return nil, err
 		}
 		if isMirrored(s.Key) {
-			return nil, historiesv1cajun.NewMirrorPid(a.self, s.Key).Note(ctx, &historiesv1.State{Values: []int64{s.ID}})
+			return nil, historiesv1cajun.NewMirrorPid(a.self, a.settings.address(s.Key)).Note(ctx, &historiesv1.State{Values: []int64{s.ID}})
 		}
 		return nil, nil
 	case doSleep:
 		time.Sleep(s.Time)
 		return nil, nil
 	}
-	return a.runCall(ctx, s)
+	return a.runCall(ctx, s, plan)
 }
 
-func (a *actor) runCall(handler context.Context, s *step) (view, error) {
+func (a *actor) runCall(handler context.Context, s, plan *step) (view, error) {
 	ctx, cancel := limit(handler, s)
 	defer cancel()
 	if a.settings.Sabotage && s.Do == doLook {
@@ -235,7 +241,14 @@ func (a *actor) runCall(handler context.Context, s *step) (view, error) {
 		defer cancel()
 	}
 	r := &historiesv1.Request{Plan: s.ID, Call: a.lastCall.Add(1), Hint: a.hint(s)}
-	reply, err := send(ctx, a.self, s, r)
+	send := a.send
+	if plan.Parallel {
+		send = a.sendBeside
+	}
+	reply, err := send(ctx, s, r)
+	if isStopped(err) {
+		a.stopped.Add(1)
+	}
 	if err != nil && !s.Swallow {
 		return nil, err
 	}
@@ -248,7 +261,7 @@ func (a *actor) runCall(handler context.Context, s *step) (view, error) {
 		a.givenUp.Add(1)
 	}
 	if err != nil {
-		v[s.ID] = sight{Failed: connect.CodeOf(err).String()}
+		v[s.ID] = sight{Failed: connect.CodeOf(err).String(), Run: v[s.ID].Run}
 	}
 	return v, nil
 }
@@ -267,14 +280,15 @@ func limit(ctx context.Context, s *step) (context.Context, context.CancelFunc) {
 }
 
 // send calls the method that a step names.
-func send(ctx context.Context, from cajun.Caller, s *step, r *historiesv1.Request) (*historiesv1.Reply, error) {
+func (a *actor) send(ctx context.Context, s *step, r *historiesv1.Request) (*historiesv1.Reply, error) {
+	from, key := a.self, a.settings.address(s.Key)
 	switch {
 	case isBoss(s.Key) && s.Do == doLook:
-		return historiesv1cajun.NewBossPid(from, s.Key).Look(ctx, r)
+		return historiesv1cajun.NewBossPid(from, key).Look(ctx, r)
 	case isBoss(s.Key):
-		return historiesv1cajun.NewBossPid(from, s.Key).Run(ctx, r)
+		return historiesv1cajun.NewBossPid(from, key).Run(ctx, r)
 	case s.Do == doLook:
-		return historiesv1cajun.NewChainPid(from, s.Key).Look(ctx, r)
+		return historiesv1cajun.NewChainPid(from, key).Look(ctx, r)
 	}
-	return historiesv1cajun.NewChainPid(from, s.Key).Run(ctx, r)
+	return historiesv1cajun.NewChainPid(from, key).Run(ctx, r)
 }

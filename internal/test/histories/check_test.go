@@ -93,7 +93,7 @@ func (c *checker) checkAttempts(e *entry) {
 	decisive := e.decisive()
 	for i, a := range e.Attempts {
 		isPlanned := a.Status == statusOK || len(a.Views) > 0 || e.Root.Time > 0 && (i == 0 || a.Status == statusAnswered)
-		isPlanned = isPlanned || c.Settings.Rows != nil && a.IsAboveLimit || e.Way == wayPreview && a.Status == statusAnswered
+		isPlanned = isPlanned || c.Settings.Rows != nil && a.IsAboveLimit
 		switch calm := longestCalm(c.Faults, a.Began, a.Ended); {
 		case e.Way == wayProbe && (a.Status != statusOK || calm > hangBound):
 			c.report(flawLocked, "%v", e)
@@ -129,7 +129,9 @@ func (c *checker) transactionOf(e *entry) *transaction {
 		if len(a.Views) > 0 {
 			w.view = a.Views[i]
 		}
-		w.handler(e.Root, isKept, false)
+		if w.handler(e.Root, isKept, false); w.view == nil {
+			c.sortAppends(e.Root, w.effects)
+		}
 		if findings = w.findings; len(findings) == 0 {
 			t.runs = append(t.runs, w.effects)
 		}
@@ -152,6 +154,7 @@ func (c *checker) appendsOnly(t *transaction) *transaction {
 			t.runs[0] = append(t.runs[0], effect{key: s.Key, value: s.ID})
 		}
 	}
+	c.sortAppends(t.entry.Root, t.runs[0])
 	return t
 }
 
@@ -183,7 +186,7 @@ type pendingValue struct {
 
 // handler follows the steps of one handler. isKept says that its appends must be stored. Otherwise they must not be stored.
 func (w *walk) handler(plan *step, isKept, isOptional bool) {
-	for _, s := range plan.Steps {
+	for _, s := range w.view.inOrder(plan) {
 		switch s.Do {
 		case doRun, doLook:
 			w.call(s, isKept, isOptional)

@@ -51,26 +51,27 @@ func (w *world) attempt(e *entry, node int, first bool) *attempt {
 func (w *world) execute(ctx context.Context, node int, op operation) result {
 	// All attempts with one idempotency key must have the same request. Inner calls have positive numbers.
 	from, r := w.cluster.Node(node), &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID, Hint: w.workload.hint(op.Root)}
+	client := &actor{workload: w.workload, node: node, self: from}
 	var reply *historiesv1.Reply
 	var err error
 	switch {
 	case op.Way == wayStates:
-		v, err := snapshot(ctx, from, op.Root)
+		v, err := w.snapshot(ctx, from, op.Root)
 		if err != nil {
 			return resultOf(nil, err, false)
 		}
 		return resultOf([]view{v}, nil, false)
 	case op.Root.Key == "":
-		return w.atomically(ctx, &actor{workload: w.workload, node: node, self: from}, r, op.Way == wayPreview)
+		return w.atomically(ctx, client, r, op.Way == wayPreview)
 	case op.Way == wayLoose:
-		reply, err = historiesv1cajun.NewChainPid(from, op.Root.Key).RunLoose(ctx, r)
+		reply, err = historiesv1cajun.NewChainPid(from, w.address(op.Root.Key)).RunLoose(ctx, r)
 	case op.Way == wayMessage:
-		err = historiesv1cajun.NewChainPid(from, op.Root.Key).Tell(ctx, r)
+		err = historiesv1cajun.NewChainPid(from, w.address(op.Root.Key)).Tell(ctx, r)
 	case op.Way == wayTimer:
 		timer := cajun.Timer{Name: fmt.Sprint("timer", op.Root.ID), After: 3 * w.Commit}
-		err = cajun.Schedule(ctx, historiesv1cajun.NewChainPid(from, op.Root.Key).Tell, r, timer)
+		err = cajun.Schedule(ctx, historiesv1cajun.NewChainPid(from, w.address(op.Root.Key)).Tell, r, timer)
 	default:
-		reply, err = send(ctx, from, op.Root, r)
+		reply, err = client.send(ctx, op.Root, r)
 	}
 	return resultOf(w.workload.viewsOf(r, reply, err), err, false)
 }
@@ -107,9 +108,6 @@ func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request
 	} else if isPreview && res.Status == statusUnknown {
 		res.Status = statusFailed
 	}
-	if isPreview { // no commit compares what a preview has read, so its reads need not fit into the serial order
-		res.Views = nil
-	}
 	return res
 }
 
@@ -131,10 +129,10 @@ func resultOf(views []view, err error, isOwn bool) result {
 }
 
 // snapshot makes the reads of a plan with one query.
-func snapshot(ctx context.Context, from *cajun.Node, root *step) (view, error) {
+func (w *world) snapshot(ctx context.Context, from *cajun.Node, root *step) (view, error) {
 	var keys []string
 	for _, s := range root.Steps {
-		keys = append(keys, s.Key)
+		keys = append(keys, w.address(s.Key))
 	}
 	states, err := collect(historiesv1cajun.ChainsByKey(from).From(slices.Min(keys)).UpTo(slices.Max(keys)).States(ctx))
 	v := view{}
@@ -166,7 +164,7 @@ func collect[P interface{ Key() string }](query iter.Seq2[cajun.Stored[P, *histo
 		if err != nil {
 			return nil, err
 		}
-		all[a.Pid.Key()] = a.State
+		all[withoutHome(a.Pid.Key())] = a.State
 	}
 	return all, nil
 }

@@ -128,7 +128,7 @@ func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int
 				if s.Do != doRead && s.Do != doAppend {
 					continue
 				}
-				owner := w.cluster.Owner(historiesv1cajun.NewChainPid(w.cluster.Node(ret.node), s.Key))
+				owner := w.cluster.Owner(historiesv1cajun.NewChainPid(w.cluster.Node(ret.node), w.address(s.Key)))
 				if owner >= 0 && owner != ret.node {
 					others = append(others, owner)
 				}

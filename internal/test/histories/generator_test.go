@@ -124,7 +124,11 @@ func (g *generator) access(writes bool) access {
 // accesses returns what a transaction does to lists. An append often follows a read of its list, which shows lost updates.
 func (g *generator) accesses(w way) (all []access) {
 	reads := w == wayView || w == wayLook || w == wayStates
-	for range 1 + g.r.IntN(4) {
+	n := 1 + g.r.IntN(4)
+	if w == wayParallel {
+		n += 2
+	}
+	for range n {
 		a := g.access(!reads && g.r.IntN(5) < 3)
 		if w == waySingle && len(all) > 0 {
 			a.key = all[0].key
@@ -319,19 +323,6 @@ func (g *generator) call(caller action, at place, accesses []access) *step {
 // helper returns an actor without a state that is not among the waiting ones.
 func (g *generator) helper(at place) string {
 	return fmt.Sprintf("boss%d-%d", len(at.waiting), g.r.IntN(4))
-}
-
-// fillParallel gives the root one call for each list.
-func (g *generator) fillParallel(root *step, accesses []access) {
-	root.Parallel = true
-	for _, key := range slices.Compact(slices.Sorted(slices.Values(keysOf(accesses)))) {
-		own := slices.DeleteFunc(slices.Clone(accesses), func(a access) bool { return a.key != key })
-		if key == root.Key {
-			g.fill(root, place{}, own)
-		} else {
-			root.Steps = append(root.Steps, g.call(doRun, place{waiting: []string{root.Key}, alone: true, troubled: true}, own))
-		}
-	}
 }
 
 // aim returns a list of the transaction that the handler at this place may be called for.

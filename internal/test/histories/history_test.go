@@ -17,6 +17,8 @@ type history struct {
 	Lists, Mirrors map[string][]int64
 	// GivenUp counts the inner calls that have ended with their own timeout or cancellation.
 	GivenUp int
+	// Stopped counts the calls that a handler could not make, because its own call has overlapped with others.
+	Stopped int
 	// FailedCommits counts the commits that a fault of the store has hit.
 	FailedCommits int
 	// Compared counts the reads of rows that were compared with a map, and Mismatches describes the first wrong ones.

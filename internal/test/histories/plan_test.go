@@ -50,7 +50,7 @@ type step struct {
 	Detach bool `json:",omitempty"`
 	// Careless makes the handler ignore the error of a read of rows.
 	Careless bool `json:",omitempty"`
-	// Parallel makes the handler run each call in a goroutine. These calls have no actor in common.
+	// Parallel makes the handler run each call in a goroutine.
 	Parallel bool    `json:",omitempty"`
 	End      ending  `json:",omitempty"`
 	Steps    []*step `json:",omitempty"`
@@ -174,6 +174,8 @@ type sight struct {
 	List []int64 `json:",omitempty"`
 	// Failed is the code of a call's error.
 	Failed string `json:",omitempty"`
+	// Run is the position of a call's handler among all runs that have ended.
+	Run int `json:",omitempty"`
 }
 
 // isBoss reports whether the actor with this key has no state.

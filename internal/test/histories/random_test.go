@@ -108,6 +108,7 @@ type summary struct {
 	seeds, operations, succeeded, unknown int
 	faults, failedCommits, givenUp        int
 	kills, compared, rowReads, gaps       int
+	stopped, withHomes                    int
 	// slowest is the longest time for which a call was open without a fault.
 	slowest time.Duration
 	// refused counts the histories with findings, and flaws counts those with each flaw.
@@ -120,6 +121,8 @@ func (s *summary) add(h *history, findings []finding) {
 	s.faults += len(h.Faults)
 	s.failedCommits += h.FailedCommits
 	s.givenUp += h.GivenUp
+	s.stopped += h.Stopped
+	s.withHomes += min(h.Settings.Homes, 1)
 	s.compared, s.rowReads, s.gaps = s.compared+h.Compared, s.rowReads+h.RowReads, s.gaps+h.Gaps
 	for _, f := range h.Faults {
 		if f.Kind == faultKill || f.Kind == faultKillAtReturn {
@@ -157,6 +160,7 @@ func (s *summary) String() string {
 	if s.refused > 0 {
 		text += fmt.Sprint(": ", s.flaws)
 	}
+	text += fmt.Sprintf("; %d histories with homes, %d stopped parallel calls", s.withHomes, s.stopped)
 	if s.compared > 0 {
 		text += fmt.Sprintf("; %d compared reads of rows, %d reads of the store, %d commits with gaps, %d kills", s.compared, s.rowReads,
 			s.gaps, s.kills)

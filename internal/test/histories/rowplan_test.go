@@ -97,7 +97,7 @@ func (g *generator) addRows(op operation) {
 	case op.Way.isOneWay(): // A message must stay below the limit, because it would never be handled otherwise.
 		op.Root.Steps = append(op.Root.Steps, g.step(doChange, op.Root.Key), g.step(doCompare, op.Root.Key))
 	default:
-		g.addRowsBelow(op.Root, op.Root.Key, op.Way == waySingle || op.Way == wayParallel, op.Way == wayView)
+		g.addRowsBelow(op.Root, op.Root.Key, op.Way == waySingle, op.Way == wayView)
 	}
 }
 

@@ -33,6 +33,8 @@ type settings struct {
 	Faults         []faultKind
 	// Rows is nil if the handlers use no collections.
 	Rows *rowSettings `json:",omitempty"`
+	// Homes is the number of homes, or 0 if the kinds have none.
+	Homes int `json:",omitempty"`
 	// Sabotage makes reads leave their transaction.
 	Sabotage bool `json:",omitempty"`
 }
@@ -90,5 +92,6 @@ func drawSettings(seed uint64) settings {
 	case 7:
 		s.Faults = allFaults()
 	}
+	s.Homes = pick(r, 0, 0, 0, 2, 3, 6)
 	return s
 }

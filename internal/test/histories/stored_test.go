@@ -25,10 +25,11 @@ func (d *database) storedRows(ctx context.Context) (map[string]*historiesv1.Chai
 	d.mu.Unlock()
 	all := map[string]*historiesv1.ChainRows{}
 	for _, c := range written {
-		if all[c.actor.Key] == nil {
-			all[c.actor.Key] = new(historiesv1.ChainRows)
+		key := withoutHome(c.actor.Key)
+		if all[key] == nil {
+			all[key] = new(historiesv1.ChainRows)
 		}
-		m := all[c.actor.Key].ProtoReflect()
+		m := all[key].ProtoReflect()
 		for field := range m.Descriptor().Fields().Len() {
 			if f := m.Descriptor().Fields().Get(field); uint64(f.Number()) == c.id>>32 {
 				rows, err := d.readAll(ctx, c)

@@ -57,6 +57,7 @@ func record(t *testing.T, s settings, on *server, load, probes []operation, dog 
 		w.settle(t, h)
 		h.GivenUp, h.FailedCommits = int(w.workload.givenUp.Load()), int(w.database.failed.Load())
 		h.Compared, h.RowReads, h.Gaps = int(w.workload.compared.Load()), int(w.database.rowReads.Load()), int(w.database.gaps.Load())
+		h.Stopped = int(w.workload.stopped.Load())
 		h.Mismatches, h.WronglyStored = w.workload.mismatches, append(unswept, h.WronglyStored...)
 	})
 	return h, hang
