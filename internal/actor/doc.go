@@ -25,6 +25,8 @@
 //     another node, that node stores the transaction instead (transaction_storer.go).
 //  4. node.Decide tells the result to the actors that are still locked (transaction_decision.go).
 //
+// Scope.Begin decides which calls of a handler's goroutines overlap (transaction_parallel.go).
+//
 // A call that takes long searches for a circle of waits with package circle (transaction_circle.go).
 //
 // A preview is a transaction that describes its changes before the decision (transaction_preview.go).

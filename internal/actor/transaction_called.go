@@ -5,6 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file runs the calls that belong to the transaction of another actor.
@@ -78,7 +79,7 @@ func (c *call) prepare(r rpc.Result) rpc.Result {
 			if e.deletion.wanted {
 				a.retire()
 			}
-			r.Changes = &transaction.Changes{Parts: append(parts, own...), Statements: e.statements}
+			r.Changes = c.changesWith(s, append(parts, own...), e.statements)
 			return r
 		}
 	}
@@ -86,7 +87,15 @@ func (c *call) prepare(r rpc.Result) rpc.Result {
 	if a.undoTurn(e); !fail.RetryTransaction {
 		parts = append(parts, c.readParts()...)
 	}
-	return rpc.Result{Fail: fail, Changes: &transaction.Changes{Parts: parts}}
+	return rpc.Result{Fail: fail, Changes: c.changesWith(s, parts, nil)}
+}
+
+// changesWith returns what a joined call adds to the transaction of its caller. s is the scope of its handler, and is closed.
+func (c *call) changesWith(s *Scope, parts []transaction.Part, statements []state.Statement) *transaction.Changes {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return &transaction.Changes{Parts: parts, Statements: statements, HasCalled: s.hasCalled.Load(),
+		MustRunAlone: s.attempts > 0 || s.hasCalled.Load() && c.transaction.IsParallel}
 }
 
 // ownParts returns the part of the called actor in the transaction, if it has one. An actor that has changed is locked.

@@ -42,18 +42,6 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 	return s, nil
 }
 
-// Begin waits until the earlier calls of the handler have returned.
-func (s *Scope) Begin(ctx context.Context) *rpc.Failure {
-	if !s.slot.Try() && !s.slot.Take(ctx) { // Try needs no ctx.Done, which creates timers
-		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
-	}
-	if retry := s.owner.retried(); retry != nil {
-		s.slot.Release()
-		return retry
-	}
-	return nil
-}
-
 // storeSeen stores all changes that the handler may have seen, because a call that does not belong to its transaction can
 // depend on them.
 func (s *Scope) storeSeen() *rpc.Failure {
@@ -78,8 +66,8 @@ func (s *Scope) storeSeen() *rpc.Failure {
 	return nil
 }
 
-// Next returns the description of the transaction for the next call.
-func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
+// Next returns the description of the transaction for a call that has begun. id is that of a call which is made again, or empty.
+func (s *Scope) Next(o *rpc.Call, id string) (*transaction.CallData, *rpc.Failure) {
 	payload, err := proto.MarshalOptions{Deterministic: true}.Marshal(o.Request)
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
@@ -90,23 +78,32 @@ func (s *Scope) Next(o *rpc.Call) (*transaction.CallData, *rpc.Failure) {
 		return nil, turnHasEnded()
 	}
 	s.attempts++
-	c := &transaction.CallData{Info: s.Info, Place: s.place.Below(s.attempts), Relies: s.view.Versions(), CallID: s.nextCallID(o, payload)}
-	if !s.storer.isChosen { // otherwise the called actor is locked until the decision, also on this node
+	if id == "" {
+		id = s.nextCallID(o, payload)
+	}
+	c := &transaction.CallData{Info: s.Info, Place: s.place.Below(s.attempts), Relies: s.view.Versions(), CallID: id}
+	if !s.storer.isChosen && !s.line.offersStorer { // otherwise the called actor is locked until the decision, also on this node
 		if s.callers != nil {
 			c.Local = s.callers
 		}
-		c.AllowsStorer = s.storer.isAllowed && !s.view.HasLocal()
+		c.AllowsStorer = s.storer.isAllowed && !s.line.overlaps && !s.view.HasLocal()
+	}
+	if s.line.overlaps {
+		c.SetParallel(o.StateActor())
 	}
 	return c, nil
 }
 
 // Again returns the description for another attempt of a call. The earlier attempt may still arrive, so this one has a later place.
-func (s *Scope) Again(earlier *transaction.CallData) *transaction.CallData {
+// If other calls have begun since, that place is after theirs, so the attempt is parallel.
+func (s *Scope) Again(o *rpc.Call) *transaction.CallData {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c := *earlier
+	c := *o.Transaction
 	s.attempts++
-	c.Place = s.place.Below(s.attempts)
+	if c.Place = s.place.Below(s.attempts); s.line.overlaps {
+		c.SetParallel(o.StateActor())
+	}
 	return &c
 }
 
@@ -134,22 +131,26 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 }
 
 // GoesTo prepares an attempt of a call for another node. isRetry is true if an earlier attempt went to any other node. GoesTo returns
-// a failure if the transaction has ended, because nobody would tell that node the decision.
+// a failure if the transaction has ended, because nobody would tell that node the decision, or if the call must run alone.
 func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failure {
 	if !s.node.transactions.AddCalled(s.ID, to.Session) {
 		return retryTransaction("it has ended before the call")
 	}
 	c := *o.Transaction // an earlier attempt on this node may still use it
-	if o.Transaction, c.Delta = &c, nil; to.Protocol >= protocol.V4 {
+	o.Transaction, c.Delta, c.AllowsStorer = &c, nil, c.AllowsStorer && s.offerStorer()
+	if to.Protocol < protocol.V4 {
+		return s.goesToOlderNode()
+	}
+	if !c.IsParallel { // parallel calls may arrive in any order, and their lists are short
 		c.Delta = s.node.transactions.DeltaFor(&c, to.Session, isRetry)
 	}
 	return nil
 }
 
-// Returned adds the parts and statements that a call has returned to the transaction, and lets the next call begin. It returns
+// Returned adds the parts and statements that a call has returned to the transaction, and lets the next calls begin. It returns
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
-	defer s.slot.Release()
+	defer s.end(o.ActorID)
 	changes, fail := cmp.Or(r.Changes, new(transaction.Changes)), r.Fail
 	if fail != nil && s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
 		fail = notShown("%s: update all nodes", fail.Message)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
-	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
@@ -29,19 +28,23 @@ type Scope struct {
 	root *rootTransaction
 	// isStaged is true after the hand-over of the turn. The lock of the root guards it.
 	isStaged bool
+	// isSequential is true if no calls of the handler may overlap.
+	isSequential bool
 	// callers are the actors on this node whose handlers wait for this one, and its own actor. It is nil if the handler of
 	// another node waits, because that one can only see what is stored.
 	callers []*durable
 	// isInCircle is true if the root is undone because it has waited in a circle.
 	isInCircle atomic.Bool
+	// hasCalled is true if the handler of a called actor has called an actor, or has tried to.
+	hasCalled atomic.Bool
 	// waited is the sum of the waits of its calls, and nodeWait the longest one that their nodes have reported, in nanoseconds.
 	// loads counts the actors that were loaded for them.
 	waited, nodeWait, loads atomic.Int64
-	// slot holds a token while a call runs. The calls of a transaction run one after the other.
-	slot slots.Slots
 
 	mu   sync.Mutex
 	view *transaction.View
+	// line decides which calls run. See transaction_parallel.go.
+	line line
 	// counts has the number of calls to each method of each actor.
 	counts map[methodOf]uint32
 	// attempts counts the attempts of all calls.
@@ -82,8 +85,7 @@ type methodOf struct {
 }
 
 func newScope(info transaction.Info, n *node, owner scopeOwner, relies *transaction.Versions) *Scope {
-	return &Scope{Info: info, node: n, owner: owner, slot: make(slots.Slots, 1),
-		view: transaction.NewView(relies)}
+	return &Scope{Info: info, node: n, owner: owner, isSequential: info.IsShown(), view: transaction.NewView(relies)}
 }
 
 // abort cancels the context of the handler, and returns why. The handler is undone and runs again. abort has no
@@ -230,6 +232,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 	root.turns++
 	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
 	s.storer.isAllowed = root.view.IsEmpty() && t.call.allowsStorer()
+	s.isSequential = t.call.unfinished != nil // earlierResult counts the calls in their order
 	t.call.activation.shard.node.transactions.Open(root.ID, s)
 	e.scope.Store(s)
 	return nil

@@ -36,29 +36,19 @@ func (c *call) reportWaits(to *transaction.Changes, loaded bool) {
 	}
 }
 
-// Await makes a call of the transaction with send, and takes the waits from its result. Call it between Begin and Returned.
-func (s *Scope) Await(called rpc.ActorID, send func() rpc.Result) rpc.Result {
-	e := s.owner.admitted()
-	e.Calls(1)
-	defer e.Calls(-1)
-	r := send()
-	s.noteWaits(called, r.Changes)
-	return r
-}
-
-// noteWaits takes the waits from the changes of a call, which may be nil.
-func (s *Scope) noteWaits(called rpc.ActorID, from *transaction.Changes) {
+// noteWaits takes the waits from the changes of a call, which may be nil. waited is the part of its wait that has delayed the handler.
+func (s *Scope) noteWaits(called rpc.ActorID, from *transaction.Changes, waited time.Duration) {
 	if from == nil {
 		return
 	}
-	s.waited.Add(int64(from.Waited))
+	s.waited.Add(int64(waited))
 	s.loads.Add(int64(from.Loads))
 	if int64(from.NodeWait) > s.nodeWait.Load() {
 		s.nodeWait.Store(int64(from.NodeWait))
 	}
 	e := s.owner.admitted()
-	if e.Loaded(from.Loads); e != nil && max(from.Waited, from.NodeWait) >= admission.ShortWait {
-		e.WaitedFor(maphash.Comparable(s.node.marks, called), from.Waited, from.NodeWait)
+	if e.Loaded(from.Loads); e != nil && max(waited, from.NodeWait) >= admission.ShortWait {
+		e.WaitedFor(maphash.Comparable(s.node.marks, called), waited, from.NodeWait)
 	}
 }
 

@@ -43,6 +43,11 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		}
 		return nil, nil // the message is sent after the turn, so no actor of the chain waits for it
 	}
+	if t.call.transaction != nil {
+		if fail := t.noteCall(); fail != nil {
+			return nil, fail
+		}
+	}
 	a := t.call.activation
 	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)

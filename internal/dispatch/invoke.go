@@ -187,21 +187,44 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 }
 
 // sendInTransaction is send for a call that belongs to the transaction of its caller.
-func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) (r rpc.Result) {
-	if fail := o.joined.Begin(o.withDeadline(ctx)); fail != nil {
-		return rpc.Failed(fail)
+func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) rpc.Result {
+	var habit *actor.Habit
+	if o.target != nil {
+		habit = &o.target.habit
 	}
-	if o.Transaction, r.Fail = o.joined.Next(&o.Call); r.Fail == nil {
+	r, mustRunAlone := d.sendJoined(ctx, o, habit, "")
+	if !mustRunAlone {
+		return r
+	}
+	o.target.metrics.Retried()
+	o.span.Event("cajun.retry", "the call is made again alone, because its handler may call other actors")
+	o.outcome, o.tries, o.HasWaited = guarantee.NotExecuted, 0, true
+	if r, _ = d.sendJoined(ctx, o, nil, o.Transaction.CallID); r.Fail != nil && r.Fail.Outcome == guarantee.NotExecuted {
+		r.Fail = new(*r.Fail).WithOutcome(guarantee.NotCommitted) // the handler may have run the first time
+	}
+	return r
+}
+
+// sendJoined makes a call of a transaction, beside other calls of its handler unless habit is nil. id is that of a call which is made
+// again, or empty. If mustRunAlone is true, the call has had no effect.
+func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.Habit, id string) (r rpc.Result, mustRunAlone bool) {
+	if fail := o.joined.Begin(o.withDeadline(ctx), o.ActorID, habit); fail != nil {
+		return rpc.Failed(fail), false
+	}
+	if o.Transaction, r.Fail = o.joined.Next(&o.Call, id); r.Fail == nil {
 		var known bool
 		if r, known = o.joined.EarlierResult(o.withDeadline(ctx), &o.Call); !known {
 			if o.CallID.Key == "" {
 				o.CallID = guarantee.CallID{Session: d.session, Sequence: d.sequencer.Next()}
 			}
-			r = o.joined.Await(o.ActorID, func() rpc.Result { return d.callWithRetries(ctx, o) })
+			r = d.callWithRetries(ctx, o)
 		}
 	}
+	if o.joined.MustRunAlone(o.ActorID, habit, r) {
+		return rpc.Result{}, true
+	}
 	r.Fail = o.joined.Returned(&o.Call, r)
-	return r
+	return r, false
 }
 
 // measure records the result of a call that has failed or went to another node.

@@ -99,7 +99,7 @@ type interception struct {
 func (o *outgoing) prepareAttempt() {
 	o.Repeat = (o.tries > 0 || o.maybeSent) && o.Level > guarantee.AtMostOnce
 	if o.Transaction != nil && o.tries > 0 {
-		o.Transaction = o.joined.Again(o.Transaction)
+		o.Transaction = o.joined.Again(&o.Call)
 	}
 	if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
 		o.Watermark, o.Open = o.sequencer.Watermark(o.ActorID)

@@ -173,6 +173,8 @@ type target struct {
 	local     *actor.Hosted   // nil unless this node hosts the kind
 	metrics   *telemetry.Caller
 	throttles throttles
+	// habit tells whether calls of the method from the goroutines of one handler overlap.
+	habit actor.Habit
 	// routes holds the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
 }

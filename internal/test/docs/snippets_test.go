@@ -71,6 +71,8 @@ var (
 	alice *bankv1cajun.AccountPid
 	bob   *bankv1cajun.AccountPid
 	req   *bankv1.DepositRequest
+
+	accounts []bankv1cajun.AccountPid
 )
 
 type account struct {
@@ -252,6 +254,7 @@ var imports = map[string]string{
 	"console":          "github.com/cajun-go/cajun/console",
 	"context":          "context",
 	"embedetcd":        "github.com/cajun-go/cajun/metadata/embedetcd",
+	"errgroup":         "golang.org/x/sync/errgroup",
 	"errors":           "errors",
 	"etcdmeta":         "github.com/cajun-go/cajun/metadata/etcdmeta",
 	"fmt":              "fmt",

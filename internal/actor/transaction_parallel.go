@@ -1,0 +1,262 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
+)
+
+// This file lets the calls overlap that a handler makes from several goroutines.
+//
+// A call sets each actor that it reaches to the state that its caller knew when the call began. So two calls that run at the same time
+// must not reach one actor: the second one would undo the change of the first one. Therefore:
+//
+//  1. Calls overlap only if their actors differ.
+//  2. The result of a call that has overlapped counts only if its handler has added no call to the transaction. Otherwise the call is
+//     dropped like one that is given up, and is made again alone.
+//  3. A call that begins beside another one is parallel: its handler is undone as soon as it tries to call an actor. A call that begins
+//     first is an ordinary one, so handlers without goroutines notice nothing. It has the earliest place, so the calls of its handler
+//     cannot undo the parallel ones.
+//
+// Each call that counts has touched only its own actor, so the result is that of the order in which the calls have returned.
+
+const (
+	// maxParallelCalls bounds the calls of one handler that run at the same time.
+	maxParallelCalls = 64
+	// maxPassedCalls bounds the waiting calls that a later one can pass.
+	maxPassedCalls = 256
+)
+
+// line has the calls of a handler that run or wait. Scope.mu guards it.
+type line struct {
+	// running has the actors of the running calls. first is its memory until calls overlap.
+	running []rpc.ActorID
+	first   [1]rpc.ActorID
+	waiting []*waitingCall
+	period
+}
+
+// period describes the calls of a line since it last had no running call.
+type period struct {
+	// isExclusive is true if no further call may begin. overlaps is true if one has.
+	isExclusive, overlaps bool
+	// offersStorer is true if the first call has gone to another node, which may become the storer.
+	offersStorer bool
+	// longestWait is the longest time for which one of the calls has waited for its actors.
+	longestWait time.Duration
+}
+
+// waitingCall is a call that waits for other calls of its handler. admitted is closed when it may begin.
+type waitingCall struct {
+	actor    rpc.ActorID
+	habit    *Habit
+	admitted chan struct{}
+}
+
+// Habit is what a node has learned about the handlers of a method that its transactions call. It only saves runs of handlers, and
+// no result depends on it. The zero value knows nothing. The calls of a nil *Habit run alone.
+type Habit struct {
+	// alone is the number of calls that still run alone, because a handler has called an actor. It is 0 before the first result, and
+	// callsNobody if calls may overlap.
+	alone atomic.Int32
+}
+
+const (
+	callsNobody = -1
+	// callsAlone is how many calls of a method keep others waiting without need, before its calls overlap again. So a method
+	// that rarely calls an actor is not slow for ever.
+	callsAlone = 100
+)
+
+func (h *Habit) mustRunAlone() bool { return h == nil || h.alone.Load() > 0 }
+
+func (h *Habit) callsNobody() bool { return h != nil && h.alone.Load() == callsNobody }
+
+// learn notes whether a handler has called an actor. isAwaited is true if other calls have waited for it. learn writes only after
+// a change, because all processors read the habit.
+func (h *Habit) learn(hasCalled, isAwaited bool) {
+	if h == nil {
+		return
+	}
+	was := h.alone.Load()
+	now := was
+	switch {
+	case hasCalled:
+		now = callsAlone
+	case was > 1 && isAwaited:
+		now--
+	case was == 0 || isAwaited:
+		now = callsNobody
+	}
+	if now != was {
+		h.alone.CompareAndSwap(was, now)
+	}
+}
+
+// Begin waits until a call of the actor may run. habit is that of the called method. Unless Begin fails, the caller must call
+// MustRunAlone with the result of the call.
+func (s *Scope) Begin(ctx context.Context, actor rpc.ActorID, habit *Habit) *rpc.Failure {
+	if s.isSequential {
+		habit = nil
+	}
+	s.mu.Lock()
+	if l := &s.line; len(l.running) == 0 {
+		l.running, l.period = append(l.first[:0], actor), period{isExclusive: !habit.callsNobody()}
+		s.owner.admitted().Calls(1)
+		s.mu.Unlock()
+	} else {
+		w := &waitingCall{actor: actor, habit: habit, admitted: make(chan struct{})}
+		l.waiting = append(l.waiting, w)
+		l.admit()
+		s.mu.Unlock()
+		if !s.await(ctx, w) {
+			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
+		}
+	}
+	retry := s.owner.retried()
+	if retry != nil {
+		s.end(actor)
+	}
+	return retry
+}
+
+// await waits until a call is admitted. If ctx ends first, it removes the call from the line, and returns false.
+func (s *Scope) await(ctx context.Context, w *waitingCall) bool {
+	select {
+	case <-w.admitted:
+		if ctx.Err() == nil {
+			return true
+		}
+	case <-ctx.Done():
+	}
+	s.mu.Lock()
+	i := slices.Index(s.line.waiting, w)
+	if i >= 0 {
+		s.line.remove(i)
+		s.line.admit()
+	}
+	s.mu.Unlock()
+	if i < 0 {
+		s.end(w.actor)
+	}
+	return false
+}
+
+// end lets the next calls begin after the call of an actor.
+func (s *Scope) end(actor rpc.ActorID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l := &s.line
+	i := slices.Index(l.running, actor)
+	l.running = slices.Delete(l.running, i, i+1)
+	if l.admit(); len(l.running) == 0 {
+		s.owner.admitted().Calls(-1)
+	}
+}
+
+// admit lets waiting calls begin. They pass a call that must run alone only at the beginning of a period, so that this call does
+// not wait for ever.
+func (l *line) admit() {
+	isNew := len(l.running) == 0
+	if isNew && len(l.waiting) > 0 {
+		habit := l.waiting[0].habit
+		l.period = period{isExclusive: habit.mustRunAlone() || len(l.waiting) == 1 && !habit.callsNobody()}
+		l.begin(0)
+	}
+	for i := 0; !l.isExclusive && len(l.running) < maxParallelCalls && i < min(len(l.waiting), maxPassedCalls); {
+		switch w := l.waiting[i]; {
+		case w.habit.mustRunAlone() && !isNew:
+			return
+		case w.habit.mustRunAlone() || slices.Contains(l.running, w.actor):
+			i++
+		default:
+			l.overlaps = true
+			l.begin(i)
+		}
+	}
+}
+
+// begin lets the i-th waiting call begin.
+func (l *line) begin(i int) {
+	w := l.waiting[i]
+	l.remove(i)
+	l.running = append(l.running, w.actor)
+	close(w.admitted)
+}
+
+// remove removes the i-th waiting call. It moves the earlier ones, because they are usually fewer.
+func (l *line) remove(i int) {
+	copy(l.waiting[1:], l.waiting[:i])
+	l.waiting[0], l.waiting = nil, l.waiting[1:]
+}
+
+// MustRunAlone takes the result of a call. It returns true if the call has ended without an effect on the transaction, and has to
+// be made again with a nil Habit. Otherwise the caller must call Returned.
+func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool {
+	var told transaction.Changes
+	if r.Changes != nil {
+		told = *r.Changes
+	} else if r.Fail != nil && errors.Is(r.Fail.Cause, errOlderNode) {
+		told.HasCalled, told.MustRunAlone = true, true
+	}
+	s.mu.Lock()
+	l := &s.line
+	isDropped, isAwaited := l.overlaps && told.MustRunAlone, len(l.waiting) > 0
+	l.isExclusive = l.isExclusive || !l.overlaps // a call that began now would not know the changes of this one
+
+	waited := max(0, told.Waited-l.longestWait) // the waits of calls that overlap do not add up
+	l.longestWait += waited
+	s.mu.Unlock()
+	s.noteWaits(actor, r.Changes, waited)
+	if told.HasCalled || r.Fail == nil {
+		habit.learn(told.HasCalled, isAwaited)
+	}
+	if isDropped {
+		s.end(actor)
+	}
+	return isDropped
+}
+
+// errOlderNode is the cause of the failure of a call that has overlapped with others, and was not sent.
+var errOlderNode = errors.New("a node of v0.3.0 does not tell whether its handlers call actors")
+
+// goesToOlderNode keeps other calls from overlapping with one that goes to a node before protocol 4. If that is too late, it
+// returns a failure after which the call is made again alone.
+func (s *Scope) goesToOlderNode() *rpc.Failure {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.line.overlaps {
+		return rpc.FailedPrecondition("%v", errOlderNode).WithCause(errOlderNode)
+	}
+	s.line.isExclusive = true
+	return nil
+}
+
+// offerStorer reports whether the node of the first call may become the storer. That excludes calls that see the unstored changes of
+// this node, also if they overlap with the first one.
+func (s *Scope) offerStorer() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l := &s.line
+	l.offersStorer = l.offersStorer || !l.overlaps
+	return l.offersStorer
+}
+
+// noteCall notes that the handler of a joined call is about to call an actor. It returns a failure if the call is parallel. That
+// includes calls outside of the transaction, because they could wait for an actor that another parallel call has locked.
+func (t *Turn) noteCall() *rpc.Failure {
+	s := t.scope()
+	if s == nil {
+		return turnHasEnded()
+	}
+	if s.hasCalled.Store(true); t.call.transaction.IsParallel {
+		return s.abort(retryTransaction("the handler calls an actor while other calls of its caller run, so it runs again alone"))
+	}
+	return nil
+}
