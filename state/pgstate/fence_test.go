@@ -8,6 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -189,6 +192,22 @@ func TestSealTakesTheTable(t *testing.T) {
 		t.Errorf("the commit that came after the seal: %v", err)
 	}
 	wantRecord(t, s, newer, 1, "slow")
+}
+
+// TestSealIsBounded checks a seal that takes long without a long wait for one lock, as among the commits of many shards.
+func TestSealIsBounded(t *testing.T) {
+	t.Parallel()
+	s := open(t, newSchema(t), func(c *pgxpool.Config) { c.MaxConns = 1 })
+	admin(t).exec(inSchema(s.schema, `create function {schema}.slow() returns trigger language plpgsql as $$ begin
+  perform pg_sleep(3600) where not exists (select from pg_locks where relation = tg_relid and mode = 'ExclusiveLock' and pid = pg_backend_pid());
+  return null;
+end $$; create trigger slow before insert on {schema}.fences execute function {schema}.slow()`))
+	mustSeal(t, s, older)
+	admin(t).exec(inSchema(s.schema, "drop trigger slow on {schema}.fences"))
+	mustSeal(t, s, newer)
+	if limit, err := pgclient.Query(deadline(t), s.connections, pgclient.One[string], "show statement_timeout"); limit != "0" {
+		t.Errorf("after a seal, the connection has the timeout %s: %v", limit, err)
+	}
 }
 
 // TestLockOrder checks that a commit locks rows in ascending order of shards, whatever the order of the group. A

@@ -19,8 +19,9 @@ const maxSeals = 256
 // results of the others.
 //
 // A seal waits for running commits under the old fence. Row locks are not fair in PostgreSQL: as long as new commits
-// share a lock, they overtake a seal that waits for it. So after a quarter of a second, the seal starts again with a
-// lock of the whole table. Running commits can then finish, and new commits of all shards wait until the seal is done.
+// share a lock, they overtake a seal that waits for it. So after a quarter of a second for one lock, or a second for
+// all, the seal starts again with a lock of the whole table. Running commits can then finish, and new commits of all shards wait
+// until the seal is done.
 func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 	ctx, leave, err := s.connections.Enter(ctx)
 	if err == nil {
@@ -32,7 +33,7 @@ func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 // sealGroup sends seals in one transaction, and returns their errors.
 func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
 	current, err := s.sendSeals(ctx, group, false)
-	if pgclient.Code(err) == lockNotAvailable {
+	if code := pgclient.Code(err); code == lockNotAvailable || code == queryCanceled && ctx.Err() == nil {
 		current, err = s.sendSeals(ctx, group, true)
 	}
 	errs := make([]error, len(group))
@@ -46,6 +47,10 @@ func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
 	}
 	return errs
 }
+
+// limitSeal bounds the first attempt of a seal. The lock_timeout in seal_v4 begins again for each shard. The function cannot set this
+// limit, because a running statement keeps its timeout.
+const limitSeal = `select set_config('statement_timeout', '1s', true)`
 
 // sendSeals calls seal_v4, with or without a lock of the whole table. It returns the stored fences of the shards that
 // were refused. The map's keys are positions in the group, starting with 1.
@@ -61,19 +66,22 @@ func (s *Store) sendSeals(ctx context.Context, group []state.Seal, table bool) (
 	}
 	var current map[int]state.Fence
 	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		rows, err := c.Query(ctx, s.sql.seal, kinds, shards, epochs, sessions, table)
-		if err != nil {
-			return err
+		var batch pgx.Batch // one transaction, and one round trip
+		if !table {
+			batch.Queue(limitSeal)
 		}
 		current = make(map[int]state.Fence)
-		var at int
-		var epoch *string
-		var session []byte
-		_, err = pgx.ForEachRow(rows, []any{&at, &epoch, &session}, func() (err error) {
-			current[at], err = decodeFence(epoch, session)
+		batch.Queue(s.sql.seal, kinds, shards, epochs, sessions, table).Query(func(rows pgx.Rows) error {
+			var at int
+			var epoch *string
+			var session []byte
+			_, err := pgx.ForEachRow(rows, []any{&at, &epoch, &session}, func() (err error) {
+				current[at], err = decodeFence(epoch, session)
+				return err
+			})
 			return err
 		})
-		return err
+		return c.SendBatch(ctx, &batch).Close()
 	})
 	return current, err
 }

@@ -1,0 +1,66 @@
+//go:build unix
+
+package update
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"testing"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajunpg"
+	"github.com/cajun-go/cajun/guarantee"
+	staffv1 "github.com/cajun-go/cajun/internal/test/gen/staff/v1"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// TestSeveralUniqueFields lets a released host change an actor whose values a new host has claimed. The released one does not know the
+// index. It must free the claim, and queries must not rely on the index until the new hosts have checked all actors.
+func TestSeveralUniqueFields(t *testing.T) {
+	t.Parallel()
+	thorough.Only(t, "it compiles an earlier release")
+	type text = wrapperspb.StringValue
+	ctx, released, database := t.Context(), compile(t, withoutRows), pgtest.New(t, "fsync = off\n").Conn
+	kind := &cajun.Kind{Name: "probe.v1.Shelf", Shards: 8, Delivery: guarantee.ExactlyOnce,
+		Indexes: []cajun.Index{{Name: "!1:bytes,=2:int", Fields: "email, floor"}}}
+	set, write := cajun.NewMethod[*text, *text](kind, "Set", cajun.MethodOptions{}), cajun.NewMethod[*text, *text](kind, "Write", cajun.MethodOptions{})
+	host := cajun.HostWithState(kind, func(_ *cajun.Self, p *staffv1.Person) (*staffv1.Person, error) { return p, nil },
+		cajun.Handle(set, func(p *staffv1.Person, _ context.Context, email *text) (*text, error) {
+			p.Email = email.GetValue()
+			return email, nil
+		}))
+	l := &library{t: t, options: cajun.Options(cajunpg.With(database), cajun.WithLogger(slog.New(slog.DiscardHandler)))}
+	node, client := l.startNode(host), l.startNode(cajun.WithClientOnly())
+	want := func(m *cajun.Method[*text, *text], key, email string, isTaken bool) {
+		t.Helper()
+		_, err := m.Call(ctx, cajun.NewPid(client, kind, key), wrapperspb.String(email))
+		if (err != nil) != isTaken || isTaken && connect.CodeOf(err) != connect.CodeAlreadyExists {
+			t.Fatalf("%s, %q: %v", key, email, err)
+		}
+	}
+	count := func() (int, error) {
+		return cajun.NewQuery[int32](client, kind, 0, func(_ cajun.Caller, key string) string { return key }, "xo").Is(0).Count(ctx)
+	}
+	want(set, "a", "x", false)
+	want(set, "b", "x", true)
+
+	old := launch(t, released, "old", "-shelves", "-postgres", database, "-name", "old")
+	if err := node.Drain(ctx); err != nil {
+		t.Fatal(err)
+	}
+	want(write, "a", "", false) // appends an "o"
+	if _, err := count(); !errors.As(err, new(*cajun.IndexBuildingError)) {
+		t.Errorf("beside the released host, the query returns %v", err)
+	}
+
+	l.startNode(host)
+	old.terminate()
+	pgtest.Until(t, "the index is complete", func() bool { n, _ := count(); return n == 1 })
+	want(set, "b", "xo", true)
+	want(set, "b", "x", false)
+}
