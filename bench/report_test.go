@@ -21,6 +21,8 @@ func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
+	flag.Int("divisor", 20, "BenchmarkTPCC divides the items and customers of the specification by this number, from 1 to 100")
+	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC")
 	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")
 	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
 		fmt.Fprintln(os.Stderr, err)
@@ -60,6 +62,7 @@ func conclude(f figures, publish bool) error {
 		{"figures", table(f), "calls.svg", plot},
 		{"hot accounts", hotTable(f), "hot.svg", hotPlot},
 		{"overload", overloadTable(f), "overload.svg", overloadPlot},
+		{"tpcc", tpccTable(f), "tpcc.svg", tpccPlot},
 		{"processes", processTable(f), "", nil},
 		{"collections", collectionTable(f), "", nil},
 	} {

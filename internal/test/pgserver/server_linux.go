@@ -114,7 +114,7 @@ func (s *Server) create(settings string) (err error) {
 	if out, err := initdb.CombinedOutput(); err != nil {
 		return fmt.Errorf("initdb: %w\n%s", err, out)
 	}
-	return os.WriteFile(filepath.Join(data, "postgresql.auto.conf"), []byte(settings), 0o600)
+	return os.WriteFile(filepath.Join(data, "postgresql.auto.conf"), []byte("shared_buffers = 64MB\n"+settings), 0o600)
 }
 
 // Start starts the server again after Kill, and waits until it answers.
@@ -125,7 +125,7 @@ func (s *Server) Start() error {
 	}
 	defer log.Close()
 	postgres := exec.Command(filepath.Join(s.bin, "postgres"), "-D", filepath.Join(s.dir, "data"), "-k", s.dir,
-		"-c", "listen_addresses=", "-c", "max_connections=200", "-c", "shared_buffers=64MB")
+		"-c", "listen_addresses=", "-c", "max_connections=200")
 	postgres.Dir, postgres.Stdout, postgres.Stderr = s.dir, log, log
 	postgres.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity, Pdeathsig: syscall.SIGQUIT, Setpgid: true}
 	ended, err := testserver.Run(postgres)

@@ -1,0 +1,106 @@
+package tpcc
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Case describes a run.
+type Case struct {
+	System System
+	// Nodes is the number of processes.
+	Nodes int
+	Scale Scale
+	// Terminals is their number for each warehouse.
+	Terminals int
+}
+
+// Cost is what one transaction of the mix has cost in a round. The program includes its terminals.
+type Cost struct {
+	Program, Database                 time.Duration
+	Messages, RoundTrips, Allocations float64
+	// PerSecond is the number of transactions of all nodes.
+	PerSecond float64
+}
+
+// Measure fills a new database, and runs the terminals for some rounds, after one that does not count. It ends with the audit.
+// server is the connection string of a PostgreSQL on this machine, as a list of settings. Unless profile is empty, that file gets a CPU
+// profile of one process in the last round.
+func Measure(ctx context.Context, server string, of Case, rounds int, each time.Duration, profile string) ([]Cost, error) {
+	c, err := startCluster(ctx, server, of)
+	defer c.close(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var acknowledged tally
+	var costs []Cost
+	for round := range rounds + 1 {
+		run := command{Terminals: of.Terminals, Duration: each}
+		if round == rounds {
+			run.Profile = profile
+		}
+		cost, done, err := c.measure(run)
+		if err != nil {
+			return nil, err
+		}
+		acknowledged.add(done)
+		costs = append(costs, cost)
+	}
+	return costs[1:], c.audit(ctx, acknowledged)
+}
+
+func (c *cluster) measure(run command) (Cost, tally, error) {
+	backend := int(c.server.PgConn().PID())
+	before, err := serverCPU(backend)
+	if err != nil {
+		return Cost{}, tally{}, err
+	}
+	began := time.Now()
+	sum, err := c.tell(run)
+	if err != nil {
+		return Cost{}, tally{}, err
+	}
+	took, n := time.Since(began), max(sum.Tally.Transactions, 1)
+	after, err := serverCPU(backend)
+	return Cost{Program: sum.CPU / time.Duration(n), Database: (after - before) / time.Duration(n), Messages: float64(sum.Messages) / float64(n),
+		RoundTrips: float64(sum.RoundTrips) / float64(n), Allocations: float64(sum.Allocations) / float64(n),
+		PerSecond: float64(n) / took.Seconds()}, sum.Tally, err
+}
+
+// serverCPU returns the CPU time of all processes of a PostgreSQL on Linux, also of those that have ended. backend is one of them.
+func serverCPU(backend int) (sum time.Duration, err error) {
+	server, _, err := statOf(backend)
+	if err != nil {
+		return 0, fmt.Errorf("the processes of PostgreSQL cannot be measured: %w", err)
+	}
+	all, err := filepath.Glob("/proc/[0-9]*")
+	for _, path := range all {
+		pid, _ := strconv.Atoi(filepath.Base(path))
+		if parent, used, err := statOf(pid); err == nil && (pid == server || parent == server) {
+			sum += used
+		}
+	}
+	return sum, err
+}
+
+// statOf returns the parent of a process, and its CPU time with that of its children that have ended.
+func statOf(pid int) (parent int, used time.Duration, err error) {
+	const tick = 10 * time.Millisecond
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	if err != nil {
+		return 0, 0, err
+	}
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])) // from the third one of proc_pid_stat(5)
+	for _, field := range fields[11:15] {
+		n, _ := strconv.Atoi(field)
+		used += time.Duration(n) * tick
+	}
+	parent, err = strconv.Atoi(fields[1])
+	return parent, used, err
+}
