@@ -93,27 +93,29 @@ func Encode(v any) string {
 	case []byte:
 		return Encode(string(v))
 	case int64:
-		return unsigned(uint64(v) ^ 1<<63)
+		return signed(v)
 	case int32:
-		return Encode(int64(v))
+		return signed(int64(v))
 	case uint32:
-		return Encode(int64(v))
+		return signed(int64(v))
 	case uint64:
 		return unsigned(v)
 	case protoreflect.EnumNumber:
-		return Encode(int64(v))
+		return signed(int64(v))
 	case protoreflect.Enum:
-		return Encode(int64(v.Number()))
+		return signed(int64(v.Number()))
 	case time.Time:
-		return Encode(v.Unix()) + unsigned(uint64(v.Nanosecond()))[4:]
+		return signed(v.Unix()) + unsigned(uint64(v.Nanosecond()))[4:]
 	case bool:
 		if v {
-			return Encode(int64(1))
+			return signed(1)
 		}
-		return Encode(int64(0))
+		return signed(0)
 	}
 	panic(fmt.Sprintf("cajun: a %T is no key of a collection", v)) // generated code has only the types above
 }
+
+func signed(n int64) string { return unsigned(uint64(n) ^ 1<<63) }
 
 func unsigned(n uint64) string {
 	var b [8]byte

@@ -34,6 +34,19 @@ func (s *Set[T]) find(v T) (page, i int, found bool) {
 // IsEmpty reports whether the set has no item.
 func (s *Set[T]) IsEmpty() bool { return len(s.pages) == 0 }
 
+// Floor returns the greatest item that is not greater than v. It returns false if there is none.
+func (s *Set[T]) Floor(v T) (item T, ok bool) {
+	switch page, i, found := s.find(v); {
+	case found:
+		return s.pages[page][i], true
+	case i > 0:
+		return s.pages[page][i-1], true
+	case page > 0:
+		return s.pages[page-1][len(s.pages[page-1])-1], true
+	}
+	return item, false
+}
+
 // Put adds an item, or replaces the equal one.
 func (s *Set[T]) Put(v T) {
 	page, i, found := s.find(v)

@@ -28,7 +28,14 @@ func TestSortedEqualsSlice(t *testing.T) {
 				s.Delete(v)
 			}
 			at := item{key: rnd.IntN(keys+2) - 1}
-			i, _ = slices.BinarySearchFunc(want, at, s.compare)
+			i, found = slices.BinarySearchFunc(want, at, s.compare)
+			upTo := want[:i]
+			if found {
+				upTo = want[:i+1]
+			}
+			if floor, ok := s.Floor(at); ok != (len(upTo) > 0) || ok && floor != upTo[len(upTo)-1] {
+				t.Fatalf("round %d: the floor of %d is %v, %t in %v", round, at.key, floor, ok, want)
+			}
 			below := slices.Collect(s.Below(at))
 			slices.Reverse(below)
 			if from := slices.Collect(s.From(at)); !slices.Equal(below, want[:i]) || !slices.Equal(from, want[i:]) {

@@ -2,6 +2,7 @@ package collection
 
 import (
 	"cmp"
+	"encoding/binary"
 	"strings"
 
 	"github.com/cajun-go/cajun/internal/sorted"
@@ -24,9 +25,32 @@ type fact struct {
 	newer, older *fact
 }
 
+// entry is a fact in a set. It repeats the collection and the first eight bytes of the key, so that a search seldom reads a fact. In a
+// large cache, each such read waits for the memory.
+type entry struct {
+	id, lead uint64
+	*fact
+}
+
+func entryOf(f *fact) entry {
+	var first [8]byte
+	copy(first[:], f.From)
+	return entry{f.id, binary.BigEndian.Uint64(first[:]), f}
+}
+
+func compareEntries(a, b entry) int {
+	switch {
+	case a.id != b.id:
+		return cmp.Compare(a.id, b.id)
+	case a.lead != b.lead:
+		return cmp.Compare(a.lead, b.lead)
+	}
+	return strings.Compare(a.From, b.From)
+}
+
 // facts is what somebody knows about the collections of an actor. The facts do not overlap.
 type facts struct {
-	set   sorted.Set[*fact]
+	set   sorted.Set[entry]
 	bytes int
 	// now is the time for fact.used, in any unit.
 	now int64
@@ -35,20 +59,23 @@ type facts struct {
 }
 
 func newFacts() *facts {
-	fs := &facts{set: sorted.New(func(a, b *fact) int {
-		if a.id != b.id {
-			return cmp.Compare(a.id, b.id)
-		}
-		return strings.Compare(a.From, b.From)
-	})}
+	fs := &facts{set: sorted.New(compareEntries)}
 	fs.ring.newer, fs.ring.older = &fs.ring, &fs.ring
 	return fs
 }
 
 // at returns the argument for a search. It is valid until the next call.
-func (fs *facts) at(id uint64, key string) *fact {
+func (fs *facts) at(id uint64, key string) entry {
 	fs.ring.id, fs.ring.From = id, key
-	return &fs.ring
+	return entryOf(&fs.ring)
+}
+
+// about returns the fact whose span has a key, or nil.
+func (fs *facts) about(id uint64, key string) *fact {
+	if e, ok := fs.set.Floor(fs.at(id, key)); ok && e.id == id && key < e.To {
+		return e.fact
+	}
+	return nil
 }
 
 // use makes a fact the newest one.
@@ -69,14 +96,19 @@ func (fs *facts) oldest() *fact {
 }
 
 func (fs *facts) add(f *fact) {
-	f.bytes = int32(len(f.From) + len(f.To) + cap(f.value) + factOverhead)
-	fs.set.Put(f)
+	fs.set.Put(entryOf(f))
+	fs.changed(f)
+}
+
+// changed counts the bytes of a fact again, and makes it the newest one.
+func (fs *facts) changed(f *fact) {
+	bytes := len(f.From) + len(f.To) + cap(f.value) + factOverhead
+	fs.bytes, f.bytes = fs.bytes+bytes-int(f.bytes), int32(bytes)
 	fs.use(f)
-	fs.bytes += int(f.bytes)
 }
 
 func (fs *facts) forget(f *fact) {
-	fs.set.Delete(f)
+	fs.set.Delete(entryOf(f))
 	f.newer.older, f.older.newer = f.older, f.newer
 	fs.bytes -= int(f.bytes)
 }
@@ -85,20 +117,20 @@ func (fs *facts) forget(f *fact) {
 func (fs *facts) each(id uint64, q Query, yield func(*fact) bool) {
 	if q.Descending {
 		for f := range fs.set.Below(fs.at(id, q.To)) {
-			if f.id != id || f.To <= q.From || !yield(f) {
+			if f.id != id || f.To <= q.From || !yield(f.fact) {
 				return
 			}
 		}
 		return
 	}
 	for f := range fs.set.Below(fs.at(id, q.From)) {
-		if f.id == id && f.To > q.From && !yield(f) {
+		if f.id == id && f.To > q.From && !yield(f.fact) {
 			return
 		}
 		break
 	}
 	for f := range fs.set.From(fs.at(id, q.From)) {
-		if f.id != id || f.From >= q.To || !yield(f) {
+		if f.id != id || f.From >= q.To || !yield(f.fact) {
 			return
 		}
 	}
@@ -111,7 +143,7 @@ func (fs *facts) learn(id uint64, span state.Span, rows []state.Row) {
 	end := span.To // no other rows follow until here
 	for f := range fs.set.From(fs.at(id, span.To)) {
 		if f.id == id && f.From == span.To && !f.hasRow {
-			replaced, end = append(replaced, f), f.To
+			replaced, end = append(replaced, f.fact), f.To
 		}
 		break
 	}
@@ -120,10 +152,10 @@ func (fs *facts) learn(id uint64, span state.Span, rows []state.Row) {
 			break
 		}
 		if end = max(end, f.To); f.From < span.From {
-			left = f
+			left = f.fact
 			break
 		}
-		replaced = append(replaced, f)
+		replaced = append(replaced, f.fact)
 	}
 	for _, f := range replaced {
 		fs.forget(f)
@@ -145,10 +177,19 @@ func (fs *facts) learn(id uint64, span state.Span, rows []state.Row) {
 
 // apply notes the result of an op.
 func (fs *facts) apply(o *op) {
-	if o.kind == put {
-		fs.learn(o.id, o.span, []state.Row{{Name: o.span.From, Value: o.value}})
-	} else {
+	if o.kind != put {
 		fs.learn(o.id, o.span, nil)
+		return
+	}
+	switch f, key := fs.about(o.id, o.span.From), o.span.From; { // the first two cases only save searches
+	case f != nil && f.From == key:
+		f.value, f.hasRow = o.value, true
+		fs.changed(f)
+	case f != nil:
+		fs.add(&fact{id: o.id, Span: state.Span{From: key, To: f.To}, hasRow: true, value: o.value})
+		f.To = key
+	default:
+		fs.learn(o.id, o.span, []state.Row{{Name: key, Value: o.value}})
 	}
 }
 
@@ -163,12 +204,12 @@ func (fs *facts) doubt(id uint64, span state.Span) {
 
 // get returns the row with a key. isKnown is false if the facts do not tell whether there is one.
 func (fs *facts) get(id uint64, key string) (value []byte, exists, isKnown bool) {
-	fs.each(id, Query{Span: state.KeySpan(key), Descending: true}, func(f *fact) bool {
-		fs.use(f)
-		value, exists, isKnown = f.value, f.hasRow && f.From == key, true
-		return false
-	})
-	return value, exists, isKnown
+	f := fs.about(id, key)
+	if f == nil {
+		return nil, false, false
+	}
+	fs.use(f)
+	return f.value, f.hasRow && f.From == key, true
 }
 
 // page returns as much of the beginning of a query as the facts tell, up to the rows that it wants. The page may cover nothing.

@@ -37,7 +37,7 @@ func (t *Turn) changed() *facts {
 
 // Get returns the rows that exist of some keys. Nobody may modify them. guess returns keys that the next turns may need.
 func (t *Turn) Get(ctx context.Context, number uint32, keys []string, guess func() []string) (map[string][]byte, error) {
-	id, found := t.Header(number).ID, make(map[string][]byte)
+	id, found := t.Header(number).ID, make(map[string][]byte, len(keys))
 	if changed := t.changed(); changed != nil {
 		keys = slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
 			value, exists, isKnown := changed.get(id, key)
