@@ -5,6 +5,7 @@ package office
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/emptypb"
@@ -57,6 +58,21 @@ func (d *desk) Add(ctx context.Context, r *officev1.AddRequest) (*officev1.Count
 		return nil, err
 	}
 	return d.sum.Add(ctx, r)
+}
+
+// Get fails unless the lines have the sum that the state has.
+func (d *desk) Get(ctx context.Context, r *emptypb.Empty) (*officev1.Count, error) {
+	missing := d.state.GetN()
+	for line, err := range d.rows.Lines.All(ctx) {
+		if err != nil {
+			return nil, err
+		}
+		missing -= line.GetN()
+	}
+	if missing != 0 {
+		return nil, fmt.Errorf("the lines lack %d", missing)
+	}
+	return d.sum.Get(ctx, r)
 }
 
 func (d *desk) Tell(ctx context.Context, r *officev1.AddRequest) error {

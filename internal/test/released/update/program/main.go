@@ -30,6 +30,7 @@ func main() {
 	postgres := flag.String("postgres", "", "connection string of PostgreSQL, in place of etcd")
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
 	shelves := flag.Bool("shelves", false, "also host shelves")
+	asks := flag.Bool("ask", false, "call the office with each key on standard input, and print the result")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -42,6 +43,8 @@ func main() {
 	run := serve
 	if *client {
 		run = call
+	} else if *asks {
+		run = ask
 	} else if *shelves {
 		opts = cajun.Options(opts, hostShelves())
 	}

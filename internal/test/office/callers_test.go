@@ -1,0 +1,143 @@
+package office
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/console"
+	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/link/memlink"
+	"github.com/cajun-go/cajun/mcp"
+	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/placement"
+)
+
+// freeAddress returns a loopback address with a free port.
+func freeAddress(t *testing.T) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	return l.Addr().String()
+}
+
+// post returns the body of the response, without white space.
+func post(t *testing.T, url, body string) string {
+	t.Helper()
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, url, strings.NewReader(body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("Accept", "application/json, text/event-stream")
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(strings.Fields(string(text)), "")
+}
+
+// TestCallersWithoutTheOption reaches one actor from a node that hosts nothing, without generated code or with an earlier one. That
+// node knows the homes only from the cluster's record of the kind.
+func TestCallersWithoutTheOption(t *testing.T) {
+	web, admin := freeAddress(t), freeAddress(t)
+	c := cajuntest.Start(t, 0)
+	c.Add(Host())
+	edge := c.Node(c.Add(gateway.With(web, mcp.Serve(mcp.SingleUser())), console.With(admin)))
+	older := cajun.NewPid(edge, olderDesk, "acme/1")
+	if _, err := olderAdd.Call(t.Context(), older, one()); err != nil {
+		t.Fatal(err)
+	}
+	const actor = `{"kind": "office.v1.Desk", "key": "acme/1"`
+	api, shard := "http://"+admin+"/cajun.admin.v1.AdminService/", placement.ShardOf("acme", cajun.DefaultShards)
+	for _, step := range []struct{ url, body, want string }{
+		{"http://" + web + "/keys/acme~2F1/office.v1.Desk/Add", `{"n": 10}`, `"n":"11"`},
+		{"http://" + web + "/keys/~2F1/office.v1.Desk/Add", `{"n": 10}`, "invalid_argument"},
+		{api + "CallActor", actor + `, "method": "Add", "requestJson": "{\"n\": 100}", "anyEffect": true}`, "111"},
+		{"http://" + web + "/mcp", `{"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "Desk_Get",
+			"arguments": {"desk": "acme/1"}}}`, "111"},
+		{api + "GetActor", actor + "}", fmt.Sprintf(`"shard":%d,`, shard)},
+		{api + "GetActor", actor + "}", "111"},
+		{api + "ReadRows", actor + `, "collection": "lines"}`, "100"},
+		{api + "ReadHistory", actor + "}", "111"},
+	} {
+		if got := post(t, step.url, step.body); !strings.Contains(got, step.want) {
+			t.Errorf("%s answers %s, which lacks %s", step.url, got, step.want)
+		}
+	}
+	desk := officev1cajun.NewDeskPid(edge, "acme/1")
+	wantCount(t, 111, desk, officev1cajun.NewOfficePid(edge, "acme"))
+	if got, ok := c.Node(0).Cluster().Owner(older); !ok || got.Number != shard {
+		t.Errorf("Owner returns %v, %v; want shard %d", got, ok, shard)
+	}
+	post(t, api+"DeleteActor", actor+"}")
+	wantCount(t, 0, desk)
+}
+
+// TestCallerOfEarlierRecord lets a client run on while its kind is registered again, now with homes. The client still computes the
+// shard from the whole key, and the host must not make a second actor there.
+func TestCallerOfEarlierRecord(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		meta, network := memmeta.New(), memlink.NewNetwork()
+		defer meta.Close()
+		start := func(option cajun.Option) *cajun.Node {
+			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithTransport(network.Transport()),
+				cajun.WithLogger(slog.New(slog.DiscardHandler)), option)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return node
+		}
+		method := func(home string) (*cajun.Kind, *cajun.Method[*officev1.AddRequest, *officev1.Count]) {
+			kind := &cajun.Kind{Name: "t.Echo", Home: home}
+			return kind, cajun.NewMethod[*officev1.AddRequest, *officev1.Count](kind, "Add", cajun.MethodOptions{})
+		}
+		host := func(home string) *cajun.Node {
+			kind, add := method(home)
+			return start(cajun.Host(kind, func(self *cajun.Self) (*sum, error) { return newSum(self, new(officev1.Count)) },
+				cajun.Handle(add, (*sum).Add)))
+		}
+		first, client := host(""), start(cajun.WithClientOnly())
+		defer client.Close()
+		kind, add := method("")
+		call := func(ctx context.Context) error {
+			_, err := add.Call(ctx, cajun.NewPid(client, kind, "acme/1"), one())
+			return err
+		}
+		space, err := metadata.NewSpace(cajun.DefaultCluster)
+		if err == nil {
+			err = call(t.Context())
+		}
+		if first.Close(); err == nil {
+			_, err = meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(space.Kind(kind.Name))}})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer host("tenant").Close()
+		synctest.Wait()
+		if err := call(t.Context()); err == nil || !strings.Contains(err.Error(), "does not know that t.Echo has homes") {
+			t.Errorf("the call returns %v", err)
+		}
+	})
+}
