@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/office"
 	"github.com/cajun-go/cajun/member"
 )
 
@@ -46,7 +47,7 @@ func nodeMain() int {
 	defer cancel()
 	node, err := cajun.Start(ctx,
 		s.Store.option(), cajun.WithCluster(s.Cluster), cajun.WithName(s.Name),
-		cajun.WithLeaseTTL(s.TTL), g.host(), hostOrders(s.Store.Services), hostPoisoners(),
+		cajun.WithLeaseTTL(s.TTL), g.host(), hostOrders(s.Store.Services), hostPoisoners(), office.Host(),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))),
 	)
 	if err != nil {
