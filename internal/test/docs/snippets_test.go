@@ -43,6 +43,24 @@ var (
 	last      int64
 )
 `,
+	"homes.md": `
+var (
+	ctx   context.Context
+	node  *cajun.Node
+	t     *testing.T
+	hosts cajun.Option
+)
+
+type invoice struct {
+	self  *cajun.Self
+	state *billingv1.InvoiceState
+}
+
+type tenant struct {
+	self  *cajun.Self
+	state *billingv1.TenantState
+}
+`,
 	"overload.md": `
 var (
 	ctx   context.Context
@@ -211,6 +229,19 @@ import "google/protobuf/timestamp.proto";
 option go_package = "example.com/bank/gen/chat/v1;chatv1";
 `
 
+// homesHead is the beginning of the proto file for the services in homes.md.
+const homesHead = `syntax = "proto3";
+package billing.v1;
+import "cajun/v1/options.proto";
+import "google/protobuf/empty.proto";
+import "google/protobuf/timestamp.proto";
+option go_package = "example.com/bank/gen/billing/v1;billingv1";
+service Rate {
+  option (cajun.v1.actor) = {state: "billing.v1.Amount"};
+  rpc Get(google.protobuf.Empty) returns (Amount);
+}
+`
+
 // more adds methods and messages for guide.md and delivery.md to the proto file of the guide.
 var more = strings.NewReplacer(
 	"package bank.v1;", "package more.v1;",
@@ -236,6 +267,8 @@ var imports = map[string]string{
 	"auctionv1cajun":   "example.com/bank/gen/auction/v1/auctionv1cajun",
 	"bankv1":           "github.com/cajun-go/cajun/examples/gen/bank/v1",
 	"bankv1cajun":      "github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun",
+	"billingv1":        "example.com/bank/gen/billing/v1",
+	"billingv1cajun":   "example.com/bank/gen/billing/v1/billingv1cajun",
 	"cajun":            "github.com/cajun-go/cajun",
 	"cajunpg":          "github.com/cajun-go/cajun/cajunpg",
 	"cajunetcd":        "github.com/cajun-go/cajun/cajunetcd",
@@ -254,6 +287,7 @@ var imports = map[string]string{
 	"console":          "github.com/cajun-go/cajun/console",
 	"context":          "context",
 	"embedetcd":        "github.com/cajun-go/cajun/metadata/embedetcd",
+	"emptypb":          "google.golang.org/protobuf/types/known/emptypb",
 	"errgroup":         "golang.org/x/sync/errgroup",
 	"errors":           "errors",
 	"etcdmeta":         "github.com/cajun-go/cajun/metadata/etcdmeta",
@@ -278,6 +312,7 @@ var imports = map[string]string{
 	"pgxpool":          "github.com/jackc/pgx/v5/pgxpool",
 	"sdktrace":         "go.opentelemetry.io/otel/sdk/trace",
 	"strings":          "strings",
+	"sync":             "sync",
 	"testing":          "testing",
 	"userv1":           "example.com/bank/gen/user/v1",
 	"time":             "time",
@@ -302,6 +337,11 @@ func TestSnippets(t *testing.T) {
 	for _, b := range blocks(t, read(t, "rows.md")) {
 		if b.language == "proto" {
 			f.Write("proto/chat/v1/chat.proto", rowsHead+b.text)
+		}
+	}
+	for _, b := range blocks(t, read(t, "homes.md")) {
+		if b.language == "proto" {
+			f.Write("proto/billing/v1/billing.proto", homesHead+b.text)
 		}
 	}
 	for _, b := range blocks(t, read(t, "queries.md")) {

@@ -70,6 +70,7 @@ func TestCallersWithoutTheOption(t *testing.T) {
 	}
 	const actor = `{"kind": "office.v1.Desk", "key": "acme/1"`
 	api, shard := "http://"+admin+"/cajun.admin.v1.AdminService/", placement.ShardOf("acme", cajun.DefaultShards)
+	rows := "http://" + admin + "/cajun.admin.v1.CollectionService/"
 	for _, step := range []struct{ url, body, want string }{
 		{"http://" + web + "/keys/acme~2F1/office.v1.Desk/Add", `{"n": 10}`, `"n":"11"`},
 		{"http://" + web + "/keys/~2F1/office.v1.Desk/Add", `{"n": 10}`, "invalid_argument"},
@@ -78,8 +79,8 @@ func TestCallersWithoutTheOption(t *testing.T) {
 			"arguments": {"desk": "acme/1"}}}`, "111"},
 		{api + "GetActor", actor + "}", fmt.Sprintf(`"shard":%d,`, shard)},
 		{api + "GetActor", actor + "}", "111"},
-		{api + "ReadRows", actor + `, "collection": "lines"}`, "100"},
-		{api + "ReadHistory", actor + "}", "111"},
+		{rows + "ReadRows", actor + `, "collection": "lines"}`, "100"},
+		{rows + "ReadHistory", actor + "}", "111"},
 	} {
 		if got := post(t, step.url, step.body); !strings.Contains(got, step.want) {
 			t.Errorf("%s answers %s, which lacks %s", step.url, got, step.want)

@@ -20,6 +20,8 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	staffv1 "github.com/cajun-go/cajun/internal/test/gen/staff/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
@@ -330,4 +332,24 @@ func TestTimersOfOneHome(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestUniqueWithDatabasePerHome checks that the option of tests refuses what several databases would refuse at the start of a node.
+func TestUniqueWithDatabasePerHome(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		meta := memmeta.New()
+		defer meta.Close()
+		type guest struct {
+			staffv1cajun.UnimplementedGuest
+		}
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(memstate.New()), cajuntest.WithDatabasePerHome(),
+			cajun.WithTransport(memlink.NewNetwork().Transport()),
+			staffv1cajun.HostGuest(func(*cajun.Self, *staffv1.Person) (guest, error) { return guest{}, nil }))
+		if err == nil {
+			node.Close()
+		}
+		if err == nil || !strings.Contains(err.Error(), "cannot be unique") {
+			t.Errorf("the start returns %v", err)
+		}
+	})
 }
