@@ -5,6 +5,7 @@ import (
 	"hash/maphash"
 	"log/slog"
 	"math"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -209,8 +210,11 @@ func (n *node) together(limits state.Limits, a, b state.Actor) error {
 }
 
 // areAlwaysTogether reports whether two actors are in one database, whatever their homes are called, and however many databases
-// there are.
+// there are. Cajun's own actors choose a key in the database of their transaction.
 func (n *node) areAlwaysTogether(a, b state.Actor) bool {
+	if strings.HasPrefix(a.Shard.Kind, "cajun.") || strings.HasPrefix(b.Shard.Kind, "cajun.") {
+		return true
+	}
 	x, _ := n.Table.Kind(a.Shard.Kind)
 	y, _ := n.Table.Kind(b.Shard.Kind)
 	return x.Shards == y.Shards && (x.Shards == 1 || x.Hashed(a.Key) == y.Hashed(b.Key))

@@ -3,6 +3,7 @@ package approval
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"strings"
 	"time"
@@ -35,7 +36,7 @@ type Answer struct {
 // Find returns the answer to an equal call of the last 24 hours. Its ID is empty without such a call.
 func Find(ctx context.Context, n *cajun.Node, c effect.Proposal) (Answer, error) {
 	for _, day := range []time.Time{time.Now().Add(-effect.OperatorTime), time.Now()} {
-		id, err := idOf(c, day)
+		id, err := idOf(n, c, day)
 		if err != nil {
 			return Answer{}, err
 		}
@@ -51,17 +52,43 @@ func Find(ctx context.Context, n *cajun.Node, c effect.Proposal) (Answer, error)
 }
 
 // idOf returns the ID of the question about a call on a day. An equal call on a later day has a record of its own.
-func idOf(c effect.Proposal, day time.Time) (string, error) {
+//
+// The decision is stored in the commit of the call. So idOf hashes again until the record is in the database of the called actor. That
+// fails only with more databases than approvals have shards.
+func idOf(n *cajun.Node, c effect.Proposal, day time.Time) (string, error) {
 	hash, err := c.Identity(c.Name)
-	return fmt.Sprintf("%s-%.10x", day.UTC().Format("20060102"), hash), err
+	if err != nil {
+		return "", err
+	}
+	var stores state.Limits
+	for m := range n.Runtime().Members().All() { // this node may have no state store
+		stores.Partitions = max(stores.Partitions, int(m.Databases))
+	}
+	databaseOf := func(kind, key string) int {
+		if info, ok := n.Runtime().Shards().Kind(kind); ok {
+			return stores.Partition(state.Shard{Number: info.ShardOf(key)})
+		}
+		return 0
+	}
+	for tries := 1; ; tries++ {
+		id := fmt.Sprintf("%s-%.10x", day.UTC().Format("20060102"), hash)
+		if tries == maxTries || databaseOf(approvalv1cajun.ApprovalKind, id) == databaseOf(c.Kind.Name(), c.Key) {
+			return id, nil
+		}
+		next := sha256.Sum256(hash)
+		hash = next[:]
+	}
 }
+
+// maxTries bounds the search of idOf.
+const maxTries = 1000
 
 // Ask stores a call for operators, with the result of its preview. It returns the ID of the question.
 func Ask(ctx context.Context, n *cajun.Node, c effect.Proposal, preview effect.TryResult) (string, error) {
 	if err := checkRoom(ctx, n, c.Principal); err != nil {
 		return "", err
 	}
-	id, err := idOf(c, time.Now())
+	id, err := idOf(n, c, time.Now())
 	if err != nil {
 		return "", err
 	}

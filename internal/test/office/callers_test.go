@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -15,14 +16,19 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/console"
 	"github.com/cajun-go/cajun/gateway"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/spread"
 )
 
 // freeAddress returns a loopback address with a free port.
@@ -93,6 +99,33 @@ func TestCallersWithoutTheOption(t *testing.T) {
 	}
 	post(t, api+"DeleteActor", actor+"}")
 	wantCount(t, 0, desk)
+}
+
+// TestApprovalsWithSeveralDatabases lets an operator approve calls of several homes. The record of each decision is in the commit of
+// its call, so it must be in the database of the home.
+func TestApprovalsWithSeveralDatabases(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		c := cajuntest.Start(t, 1, Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
+			cajun.WithState(spread.New(memstate.New(), memstate.New(), memstate.New())))
+		ctx, node := t.Context(), c.Node(0)
+		kind, err := node.Runtime().Kind(ctx, officev1cajun.DeskKind)
+		if err != nil {
+			t.Fatal(err)
+		}
+		operators := approval.Admin{Node: node, Operator: func(context.Context) string { return "olga" }}
+		for i := range 12 {
+			call := effect.Proposal{Kind: kind, Key: fmt.Sprintf("t%d/1", i), Name: "tool", Request: one()}
+			call.Method, _ = kind.Method("Add")
+			preview, previewing := node.Runtime().Effects().Try(ctx, call)
+			id, asking := approval.Ask(ctx, node, call, preview)
+			_, deciding := operators.DecideApproval(ctx, &adminv1.DecideApprovalRequest{Id: id, EffectId: preview.ForOperators})
+			answer, finding := approval.Find(ctx, c.Client(), call)
+			if err := errors.Join(previewing, asking, deciding, finding); err != nil || !answer.IsApproved {
+				t.Fatalf("the answer for %s is %+v, %v", call.Key, answer, err)
+			}
+			wantCount(t, 1, officev1cajun.NewDeskPid(node, call.Key))
+		}
+	})
 }
 
 // TestCallerOfEarlierRecord lets a client run on while its kind is registered again, now with homes. The client still computes the
