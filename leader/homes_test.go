@@ -202,8 +202,8 @@ type calls struct {
 	mu sync.Mutex
 	// perNumber contains the calls in each interval.
 	perNumber map[uint32]uint64
-	// silent is a session that does not answer.
-	silent string
+	// answer changes the answer of a session, unless it is nil.
+	answer func(session string, r *adminv1.TakeTrafficReply) *adminv1.TakeTrafficReply
 }
 
 func (c *calls) change(f func()) {
@@ -217,16 +217,17 @@ func (c *calls) reporter(table *placement.Table) func(context.Context, *member.M
 	return func(_ context.Context, m *member.Member) *adminv1.TakeTrafficReply {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if m.Session == c.silent {
-			return nil
-		}
 		kind := &adminv1.KindTraffic{Kind: "shop.v1.Kind000"}
 		for number, rec := range table.Claimed(kind.GetKind()) {
 			if rec.Owner == m.Session {
 				kind.Shards, kind.Calls = append(kind.Shards, number), append(kind.Calls, c.perNumber[number])
 			}
 		}
-		return &adminv1.TakeTrafficReply{Kinds: []*adminv1.KindTraffic{kind}}
+		reply := &adminv1.TakeTrafficReply{Kinds: []*adminv1.KindTraffic{kind}}
+		if c.answer != nil {
+			return c.answer(m.Session, reply)
+		}
+		return reply
 	}
 }
 
@@ -246,10 +247,7 @@ func (c *cluster) withLargeHome() {
 
 // TestMovesByTrafficStay checks that neither the plan by counts nor the next leader undoes moves by traffic, also when the calls end.
 func TestMovesByTrafficStay(t *testing.T) {
-	runHomes(t, 0, 2, func(t *testing.T, c *cluster) {
-		for range 2 {
-			c.add(nil)
-		}
+	runHomes(t, 2, 2, func(t *testing.T, c *cluster) {
 		c.withLargeHome()
 		pass(2 * time.Minute)
 		c.wantHomes(c.homeKinds, 6, 6)
@@ -274,17 +272,35 @@ func TestMovesByTrafficStay(t *testing.T) {
 	})
 }
 
-// TestSilentNodeIsNotIdle checks that a node gets no homes because its reports are missing.
-func TestSilentNodeIsNotIdle(t *testing.T) {
-	runHomes(t, 2, 1, func(t *testing.T, c *cluster) {
-		c.withLargeHome()
-		c.calls.change(func() { c.calls.silent = c.nodes[1].session.ID() })
-		before := c.homes(c.homeKinds...)
-		for number := range before {
-			c.calls.change(func() { c.calls.perNumber[number] = 100 })
-		}
-		if pass(5 * time.Minute); !maps.Equal(before, c.homes(c.homeKinds...)) {
-			t.Error("homes have moved")
-		}
-	})
+// TestNodesThatOnlyLookIdle checks that a node with few calls gets no homes if it is full, or if its reports are missing or cover an
+// unknown time.
+func TestNodesThatOnlyLookIdle(t *testing.T) {
+	type reply = adminv1.TakeTrafficReply
+	questions := 0
+	for name, change := range map[string]func(*reply) *reply{
+		"full":   func(r *reply) *reply { r.IsFull = true; return r },
+		"silent": func(*reply) *reply { return nil },
+		"each second answer is lost": func(r *reply) *reply {
+			if questions++; questions%2 == 0 {
+				return nil
+			}
+			return r
+		},
+	} {
+		runHomes(t, 2, 1, func(t *testing.T, c *cluster) {
+			c.withLargeHome()
+			c.calls.change(func() {
+				c.calls.answer = func(session string, r *reply) *reply {
+					if session == c.nodes[0].session.ID() {
+						return change(r)
+					}
+					return r
+				}
+			})
+			before := c.homes(c.homeKinds...)
+			if pass(7 * time.Minute); !maps.Equal(before, c.homes(c.homeKinds...)) {
+				t.Errorf("%s: homes have moved", name)
+			}
+		})
+	}
 }

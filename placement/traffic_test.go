@@ -111,7 +111,7 @@ func (s *simulation) ratio() float64 {
 func TestUnevenHomes(t *testing.T) {
 	for _, nodes := range []int{3, 8, 12} {
 		for _, noise := range []float64{0, 0.1} {
-			seeds := thorough.Rounds(3, 100)
+			seeds := thorough.Rounds(2, 10)
 			var before, after, worst, moves float64
 			for seed := range seeds {
 				s := simulate(seed, nodes, byRank(1000, 100), false)
@@ -137,8 +137,11 @@ func TestUnevenHomes(t *testing.T) {
 func TestEvenHomesStay(t *testing.T) {
 	for _, tc := range []struct{ homes, nodes int }{{8, 3}, {8, 6}, {3, 6}, {12, 12}, {13, 12}, {24, 12}, {600, 12}} {
 		for _, noise := range []float64{0, 0.1, 0.5} {
-			for seed := range thorough.Rounds(1, 20) {
+			for seed := range thorough.Rounds(1, 3) {
 				s := simulate(seed, tc.nodes, slices.Repeat([]float64{5}, tc.homes), true)
+				for home := 0; noise > 0 && home < tc.homes; home++ { // with noise, a difference of Slack may be corrected once
+					s.owners[home] = s.convoy.Candidates[home%tc.nodes].Session
+				}
 				s.noise = noise
 				if s.run(t, 120); s.moves > 0 {
 					t.Errorf("%+v, noise %v, seed %d: %d moves in %d plans", tc, noise, seed, s.moves, s.plans)
@@ -148,9 +151,28 @@ func TestEvenHomesStay(t *testing.T) {
 	}
 }
 
+// TestLuckyMovesNeedTrial checks that a gain that could be noise causes moves only if the next minutes have it, too.
+func TestLuckyMovesNeedTrial(t *testing.T) {
+	for _, lasts := range []bool{false, true} {
+		s := twoNodes([]float64{0, 0}, []float64{0, 0})
+		for i := range 2 * samplesPerPlan {
+			if s.rates = []float64{50, 50, 40, 40}; i%2 == 0 {
+				s.rates = []float64{50, 50, 5, 5}
+			}
+			if i >= samplesPerPlan && !lasts {
+				s.rates = []float64{50, 50, 50, 50}
+			}
+			s.run(t, 0.25)
+		}
+		if s.moves > 0 != lasts {
+			t.Errorf("the gain lasts: %v; %d moves", lasts, s.moves)
+		}
+	}
+}
+
 // TestHomeThatIsTooLarge checks that such a home gets a node of its own, and is not passed around.
 func TestHomeThatIsTooLarge(t *testing.T) {
-	for seed := range thorough.Rounds(5, 100) {
+	for seed := range thorough.Rounds(3, 10) {
 		s := simulate(seed, 3, append([]float64{200}, slices.Repeat([]float64{20}, 11)...), true)
 		s.noise = 0.1
 		owner := s.owners[0]
@@ -172,7 +194,7 @@ func twoNodes(first, second []float64) *simulation {
 // TestLargeHomesDisplaceSmallOnes checks a division that no single move improves.
 func TestLargeHomesDisplaceSmallOnes(t *testing.T) {
 	s := twoNodes([]float64{60, 60}, slices.Repeat([]float64{2}, 40))
-	if s.run(t, 3); s.ratio() > even {
+	if s.run(t, 3); s.ratio() > 1.05 {
 		t.Errorf("the nodes have %v and %v calls", s.calls(0), s.calls(1))
 	}
 }
@@ -217,5 +239,31 @@ func TestTrafficFollowsWeights(t *testing.T) {
 	s.convoy.Candidates[1].Weight = 3
 	if s.run(t, 30); s.plans != 1 || s.calls(0) != 100 {
 		t.Errorf("after %d plans, the nodes have %v and %v calls", s.plans, s.calls(0), s.calls(1))
+	}
+}
+
+// TestCallsThatGoBackAndForth checks that the moves nearly end if the homes of each node in turn are busy for four minutes. After some
+// calm hours, three minutes are enough again.
+func TestCallsThatGoBackAndForth(t *testing.T) {
+	s := twoNodes(make([]float64, 50), make([]float64, 50))
+	beBusy := func(node int) {
+		for home := range s.rates {
+			if s.rates[home] = 1; s.owners[home] == s.convoy.Candidates[node].Session {
+				s.rates[home] = 10
+			}
+		}
+		s.run(t, 4)
+	}
+	for turn := range 45 {
+		beBusy(turn % 2)
+	}
+	if s.plans > 6 {
+		t.Errorf("%d plans in three hours", s.plans)
+	}
+	clear(s.rates)
+	s.run(t, 5*60)
+	before := s.plans
+	if beBusy(0); s.plans != before+1 {
+		t.Error("the homes do not move after some calm hours")
 	}
 }

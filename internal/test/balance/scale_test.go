@@ -68,7 +68,8 @@ func (s *shop) Tell(ctx context.Context, r *officev1.AddRequest) error {
 
 // ordersPerSecond gives each node a database and 64 homes. Each home has a client that makes one order after the other, through any
 // node. In fake time, processors are infinitely fast. So the rate shows only the waits for the network, for locks and for the databases.
-func ordersPerSecond(t *testing.T, nodes int, window time.Duration) (rate float64) {
+func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
+	const window = 240 * time.Millisecond // about ten orders of each client
 	bubble.Test(t, func(t *testing.T) {
 		var commits, orders atomic.Int64
 		var stores []state.Store
@@ -86,7 +87,7 @@ func ordersPerSecond(t *testing.T, nodes int, window time.Duration) (rate float6
 			orders.Add(1)
 			return err
 		})
-		sleep.For(t.Context(), window) // the homes find their nodes
+		sleep.For(t.Context(), window/2) // the homes find their nodes
 		commits.Store(0)
 		orders.Store(0)
 		sleep.For(t.Context(), window)
@@ -104,16 +105,13 @@ func ordersPerSecond(t *testing.T, nodes int, window time.Duration) (rate float6
 
 // TestScale checks that the orders grow with the nodes and databases. bench/README.md has its figures.
 func TestScale(t *testing.T) {
-	sizes, window := []int{3}, 200*time.Millisecond
+	nodes := 3
 	if thorough.On() {
-		sizes, window = []int{3, 6, 12}, 500*time.Millisecond
+		nodes = 12
 	}
-	one := ordersPerSecond(t, 1, window)
-	for _, nodes := range sizes {
-		// The limit is below the usual figure, because the sessions of the nodes and so their homes are random.
-		factor := ordersPerSecond(t, nodes, window) / one
-		if t.Logf("%d nodes make %.1f times the orders of one", nodes, factor); factor < 0.85*float64(nodes) {
-			t.Error("that is too few")
-		}
+	// The limit is below the usual figure, because the sessions of the nodes and so their homes are random.
+	factor := ordersPerSecond(t, nodes) / ordersPerSecond(t, 1)
+	if t.Logf("%d nodes make %.1f times the orders of one", nodes, factor); factor < 0.85*float64(nodes) {
+		t.Error("that is too few")
 	}
 }

@@ -4,9 +4,7 @@ import (
 	"context"
 	"maps"
 	"math"
-	"math/rand/v2"
 	"slices"
-	"sort"
 	"testing"
 	"time"
 
@@ -24,33 +22,33 @@ import (
 	"github.com/cajun-go/cajun/placement"
 )
 
-// callHomes calls offices and desks of random homes. Each home gets its part of the calls. It first calls each home once.
-func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond int) (stop func()) {
-	get := func(ctx context.Context, home int, isDesk bool) (err error) {
-		if isDesk {
+// callHomes calls the offices and desks of homes in each second. Each home gets its part of the calls. It first calls each home once.
+func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond float64) (stop func()) {
+	made, sum := make([]int, len(parts)), 0.0
+	call := func(ctx context.Context, home int) (err error) {
+		if made[home]++; made[home]%2 == 0 {
 			_, err = officev1cajun.NewDeskPid(from, tenant(home)+"/desk").Get(ctx, new(emptypb.Empty))
 		} else {
 			_, err = officev1cajun.NewOfficePid(from, tenant(home)).Get(ctx, new(emptypb.Empty))
 		}
 		return err
 	}
-	var sums []float64
-	sum := 0.0
 	for home, part := range parts {
-		sum += part
-		sums = append(sums, sum)
-		if err := get(t.Context(), home, false); err != nil {
-			t.Fatal(err)
+		if sum += part; call(t.Context(), home) != nil {
+			t.Fatalf("home %d does not answer", home)
 		}
 	}
-	r := rand.New(rand.NewPCG(1, 2))
+	began := time.Now()
 	return repeat(t, 1, func(ctx context.Context, _ int) error {
-		for i := range perSecond {
-			if err := get(ctx, sort.SearchFloat64s(sums, r.Float64()*sum), i%2 == 0); err != nil {
-				return err
+		sleep.For(ctx, time.Second)
+		due := time.Since(began).Seconds() * perSecond / sum
+		for home, part := range parts {
+			for float64(made[home]) < due*part {
+				if err := call(ctx, home); err != nil {
+					return err
+				}
 			}
 		}
-		sleep.For(ctx, time.Second)
 		return nil
 	})
 }
@@ -71,9 +69,9 @@ func busiest(t *testing.T, n *cajun.Node, nodes int, parts []float64) float64 {
 
 // TestUnevenHomes lets homes have calls of 1/rank. The leader must even them out. Then they must stay, also with the next leader.
 func TestUnevenHomes(t *testing.T) {
-	nodes, homes, perSecond := 4, 12, 20
+	nodes, homes, perSecond := 4, 12, 20.0
 	if thorough.On() {
-		nodes, homes, perSecond = 12, 1000, 200
+		nodes, homes, perSecond = 12, 1000, 100
 	}
 	parts := make([]float64, homes)
 	for home := range parts {
@@ -89,7 +87,7 @@ func TestUnevenHomes(t *testing.T) {
 		callHomes(t, client, parts, perSecond)
 		sleep.For(t.Context(), time.Minute)
 		before := busiest(t, client, nodes, parts)
-		sleep.For(t.Context(), 3*time.Minute)
+		sleep.For(t.Context(), 4*time.Minute)
 		after, shards := busiest(t, client, nodes, parts), owners(client)
 		if t.Logf("the busiest of %d nodes has %.2f times the ideal before, and %.2f after", nodes, before, after); after > 1.15 {
 			t.Error("the homes are still uneven")
