@@ -107,7 +107,7 @@ func (v *views) buildIndex(ctx context.Context, x homeIndex) error {
 		if err := cmp.Or(find(), claim(ctx, tx, v.store.schema, x.name(), buildClaim, false)); err != nil || !lacksStatistics {
 			return err
 		}
-		// The planner takes no statistics from a partial index. It would expect 0.5 % of all rows in each home, and scan joined tables.
+		// The planner takes no statistics from a partial index. It would expect 0.5 % of all rows in each home, and scan a whole copy.
 		if _, err := tx.Exec(ctx, fmt.Sprintf("create statistics %s on (%s) from %s", name, x.home, table)); err != nil {
 			return err
 		}

@@ -53,8 +53,8 @@ func (s *site) showHomes(tables ...state.Table) {
 	})
 }
 
-// TestHomePlans counts the rows that PostgreSQL reads for one of many homes, in all tables of the store.
-func TestHomePlans(t *testing.T) {
+// TestViewOfHomePlans counts the rows that PostgreSQL reads for one of many homes, in all tables of the store.
+func TestViewOfHomePlans(t *testing.T) {
 	s, _ := homeSite(t, "")
 	const homes, each = 1000, 5
 	spec := rowspec.History(&cajunv1.Actor{History: true})
@@ -86,12 +86,16 @@ analyze {store}.actors, {store}.actor_rows, {store}.collections, {store}.collect
 		{"select count(n) from {v}.room where home = '7'", each},
 		{"select count(n) from {v}.room where home in ('7', '77')", 2 * each},
 		{"select count(n) from (values ('7'), ('8')) t (name), lateral (select n from {v}.room where home = t.name offset 0) r", 2 * each},
+		{"select count(text) from {v}.room_messages where home = '7'", 2 * each},
+		{"select count(field) from {v}.room_history where home = '7'", each},
+		{"select count(text) from {v}.room join {v}.room_messages using (home, key) where home = '7'", 2 * each},
 	}
 	if s.db.number("select current_setting('server_version_num')::int") >= 140000 { // see findIndex
-		queries = append(queries, query{"select count(n) from {v}.user where home = '7'", each},
-			query{"select count(text) from {v}.room_messages where home = '7'", 2 * each},
-			query{"select count(field) from {v}.room_history where home = '7'", each},
-			query{"select count(text) from {v}.room join {v}.room_messages using (home, key) where home = '7'", 2 * each})
+		queries = append(queries, query{"select count(n) from {v}.user where home = '7'", each})
+		// With more actors, only a right estimate keeps the server from reading the whole copy.
+		if plan, _ := s.query(s.db, "explain select from cajun.actors where cajun.home_of(key) = '7'"); !strings.Contains(plan, fmt.Sprintf(" rows=%d ", 2*each)) {
+			t.Errorf("the server does not expect %d actors in a home:\n%s", 2*each, plan)
+		}
 	}
 	for _, q := range queries {
 		const reads = "select sum(pg_stat_get_xact_tuples_returned(oid))::int from pg_class where relnamespace = 'cajun'::regnamespace"
@@ -144,6 +148,8 @@ func TestHomeColumnDuringUpdates(t *testing.T) {
 	s.do("create view {v}.cities as select home from {v}.player")
 	s.show(withHomes(declare(t, "a.Player", "int64 n = 1; reserved 2; bool last = 4;")))
 	s.want(s.db, "select coalesce(home, 'null') from {v}.cities", "null")
+	s.show(declare(t, "a.Player", "int64 n = 1;")) // the kind has begun again without homes
+	s.want(s.db, "select coalesce(home, 'null') from {v}.tenants", "null")
 }
 
 // TestHomeIndexIsBuiltBesideCommits holds a build up with an open transaction, and then interrupts it.

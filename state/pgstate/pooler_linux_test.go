@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -72,4 +73,11 @@ func TestViewBehindPooler(t *testing.T) {
 	s.show(old)
 	s.want(s.db, "select count(state)::text from "+s.fill(next), "1")
 	s.want(s.db, account, nextRow)
+}
+
+func TestHomeIndexBehindPooler(t *testing.T) {
+	s, _ := homeSite(t, "")
+	s.store = open(t, "cajun", pgtest.NewPooler(t), func(c *pgxpool.Config) { c.ConnConfig.Database = s.db.Config().Database })
+	s.showHomes(withHomes(declare(t, "a.Player", "int64 n = 1;")))
+	s.want(s.db, "select indisvalid::text from pg_index where indexrelid = 'cajun.actors_by_home'::regclass", "true")
 }

@@ -138,10 +138,11 @@ func (r *replacement) create(v relation, options string) string {
 	return fmt.Sprintf("create or replace view %s with (%s) as %s; comment on view %[1]s is %[4]s", v, options, r.definition.Query(), view.Literal(comment))
 }
 
-// describe returns the options of a view, and the names and types of its columns.
+// describe returns the options of a view, and the names, types and collations of its columns.
 const describe = `
 select array_to_string(array_append(array(select o from unnest(c.reloptions) o where not starts_with(o, 'security_barrier=')), 'security_barrier'), ', '),
-  array_agg(a.attname::text order by a.attnum), array_agg(t.typname::text order by a.attnum)
+  array_agg(a.attname::text order by a.attnum), array_agg(t.typname::text order by a.attnum),
+  array_agg(coalesce((select collname::text from pg_collation where oid = a.attcollation), '') order by a.attnum)
 from pg_class c join pg_attribute a on a.attrelid = c.oid join pg_type t on t.oid = a.atttypid where c.oid = $1::text::regclass group by c.reloptions`
 
 // belongings returns the statements that give a new view the rights, the comments of the columns, and the owner of the present one.
@@ -165,12 +166,12 @@ from pg_class c, aclexplode(c.relacl) a where c.oid = $1::text::regclass and a.g
 // objects depend on the old view, it gets another name, and keeps its columns for them.
 func (r *replacement) replace(ctx context.Context, old relation) error {
 	var options string
-	var names, types []string
-	if err := r.tx.QueryRow(ctx, describe, old.String()).Scan(&options, &names, &types); err != nil {
+	var names, types, collations []string
+	if err := r.tx.QueryRow(ctx, describe, old.String()).Scan(&options, &names, &types, &collations); err != nil {
 		return err
 	}
 	keep := func(v relation) error {
-		_, err := r.tx.Exec(ctx, fmt.Sprintf("create or replace view %s with (%s) as %s", v, options, r.definition.KeptQuery(r.columns(old, names, types))))
+		_, err := r.tx.Exec(ctx, fmt.Sprintf("create or replace view %s with (%s) as %s", v, options, r.definition.KeptQuery(r.columns(old, names, types, collations))))
 		return err
 	}
 	if old.origin.IsKept {
@@ -214,7 +215,7 @@ func (r *replacement) keptName(v relation) string {
 }
 
 // columns returns the columns of a view with the numbers of their fields. For release v0.3.0, these are in the comment.
-func (r *replacement) columns(v relation, names, types []string) (columns []view.Column) {
+func (r *replacement) columns(v relation, names, types, collations []string) (columns []view.Column) {
 	numbers := v.origin.Numbers
 	if v.isOld() {
 		numbers = []int{0}
@@ -226,7 +227,7 @@ func (r *replacement) columns(v relation, names, types []string) (columns []view
 		numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
 	}
 	for i, name := range names {
-		if columns = append(columns, view.Column{Name: name, Type: types[i]}); len(numbers) == len(names) {
+		if columns = append(columns, view.Column{Name: name, Type: types[i], Collation: collations[i]}); len(numbers) == len(names) {
 			columns[i].Number = numbers[i]
 		}
 	}

@@ -23,7 +23,8 @@ func byChange(entries Definition, t state.Table) Definition {
 		if sqlType(f) == "bool" {
 			value = "coalesce(" + value + ", false)"
 		}
-		d.columns = append(d.columns, Column{string(f.Name()), sqlType(f), 1000 + int(f.Number()), value}) // apart from the numbers of the entry
+		number := 1000 + int(f.Number()) // apart from the numbers of the entry
+		d.columns = append(d.columns, Column{Name: string(f.Name()), Type: sqlType(f), Number: number, value: value})
 	}
 	return d
 }

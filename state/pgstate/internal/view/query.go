@@ -27,7 +27,9 @@ func (d Definition) KeptQuery(earlier []Column) string {
 		if at >= 0 {
 			value = d.converted(fields[at], c.Type)
 		}
-		columns[i+1].value = "(" + value + ")::" + c.Type
+		if columns[i+1].value = "(" + value + ")::" + c.Type; c.Collation != "" {
+			columns[i+1].value += " collate " + Quote(c.Collation)
+		}
 	}
 	return d.query("kept", columns)
 }
