@@ -329,6 +329,22 @@ create table {schema}.bills as select i::text as visit from generate_series(2, %
 	check(grouped, "Lee25007500", 0)
 }
 
+// TestViewPassesNoKeys checks that the view of a kind does not read the other rows of its actors, such as idempotency keys.
+func TestViewPassesNoKeys(t *testing.T) {
+	s := newSite(t)
+	table := declare(t, "a.Visit", "int64 cents = 1;")
+	s.putText(table, "first", `cents: 3`)
+	s.db.exec(inSchema(s.store.schema, `insert into {schema}.actors (kind, shard, key, version, record)
+select kind, i % 16, convert_to(i::text, 'UTF8'), 1, record from {schema}.actors, generate_series(2, 2000) i;
+insert into {schema}.actor_rows select kind, shard, key, convert_to('k/' || i, 'UTF8'), '' from {schema}.actors, generate_series(1, 10) i;
+analyze {schema}.actors, {schema}.actor_rows`))
+	s.show(table)
+	plan, _ := s.query(s.db, "explain analyze select sum(cents) from {v}.visit")
+	if !regexp.MustCompile(`on actor_rows.*never executed`).MatchString(plan) || strings.Contains(plan, "Seq Scan on actor_rows") {
+		t.Errorf("the view reads actor_rows:\n%s", plan)
+	}
+}
+
 // TestReadFreesMoment checks that the server ends a statement whose reader is stuck.
 func TestReadFreesMoment(t *testing.T) {
 	s := newSite(t)
