@@ -142,6 +142,9 @@ func (u *Unreliable) Limits() state.Limits {
 	return l
 }
 
+// AllowsRows implements state.Embeddable.
+func (u *Unreliable) AllowsRows(outer state.Store) bool { return outer == u }
+
 // Rows implements state.RowStore according to the read plan.
 func (u *Unreliable) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	u.mu.Lock()

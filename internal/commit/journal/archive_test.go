@@ -31,6 +31,8 @@ type archiveStore struct {
 	beforeRows func() error
 }
 
+func (*archiveStore) AllowsRows(state.Store) bool { return true }
+
 func (s *archiveStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
 	snapshot, err := s.Store.Load(ctx, a, f)
 	s.read.Add(int64(len(snapshot.Rows)))

@@ -88,6 +88,8 @@ type losingStore struct {
 	largestGot int
 }
 
+func (*losingStore) AllowsRows(state.Store) bool { return true }
+
 func (s *losingStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
 	snapshot, err := s.Store.Load(ctx, a, f)
 	s.mu.Lock()

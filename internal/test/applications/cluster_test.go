@@ -26,6 +26,8 @@ func start(t *testing.T, store state.Store, hosts cajun.Option) *cajuntest.Clust
 // slow is a store in memory whose commits take time, so that handlers read rows whose commit is on its way.
 type slow struct{ *memstate.Store }
 
+func (slow) AllowsRows(state.Store) bool { return true }
+
 func (s slow) Commit(ctx context.Context, commits []state.Commit) error {
 	time.Sleep(rand.N(2 * time.Millisecond))
 	defer time.Sleep(rand.N(2 * time.Millisecond))

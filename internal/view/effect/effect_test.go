@@ -41,6 +41,8 @@ type countingStore struct {
 	commits atomic.Int64
 }
 
+func (*countingStore) AllowsRows(state.Store) bool { return true }
+
 func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
 	if slices.ContainsFunc(commits, func(c state.Commit) bool { return c.Actor.Shard.Kind == labv1cajun.AccountKind }) {
 		s.commits.Add(1)

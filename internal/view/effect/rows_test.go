@@ -34,6 +34,8 @@ type rooms struct {
 // roomyStore has the limits of PostgreSQL for rows, and statements, which only previews have.
 type roomyStore struct{ *memstate.Store }
 
+func (roomyStore) AllowsRows(state.Store) bool { return true }
+
 func (s roomyStore) Limits() state.Limits {
 	limits := s.Store.Limits()
 	limits.Statements, limits.CollectionRows, limits.Bytes = 10, 20_000, 8<<20

@@ -78,6 +78,8 @@ func TestWidenedKeyGoesOn(t *testing.T) {
 // damaging is a store that stores the second line of each actor with a value that does not fit its field.
 type damaging struct{ *memstate.Store }
 
+func (damaging) AllowsRows(state.Store) bool { return true }
+
 func (d damaging) Commit(ctx context.Context, commits []state.Commit) error {
 	for _, c := range commits {
 		for _, change := range c.Collections {

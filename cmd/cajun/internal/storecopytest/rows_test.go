@@ -99,6 +99,8 @@ func fillLarge(t *testing.T) (s *memstate.Store, version uint64) {
 // shortScans fails if a scan returns a large actor whole.
 type shortScans struct{ *memstate.Store }
 
+func (shortScans) AllowsRows(state.Store) bool { return true }
+
 func (s shortScans) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
 	all, err := s.Store.Scan(ctx, shard, after, limit)
 	if len(all) > 0 && len(all[0].Rows) > 1000 {
