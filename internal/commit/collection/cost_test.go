@@ -109,6 +109,39 @@ func TestCacheOutlivesARefusedCommit(t *testing.T) {
 	}
 }
 
+// TestCacheEndsWithAnUnknownCommit loads an actor that another owner has changed since the cache was filled.
+func TestCacheEndsWithAnUnknownCommit(t *testing.T) {
+	o := cold(t, 10, 1<<20)
+	all(t, o.begin(), everything(), func(state.Row) {})
+	cached := o.rows
+	o.rows = nil
+	o.load()
+	turn := o.begin()
+	_ = turn.Delete(1, keyOf(5))
+	o.stage(turn.Changes())
+	o.send()
+	o.rows = cached
+	if o.load(); all(t, o.begin(), everything(), func(state.Row) {}) != 9 {
+		t.Error("the cache still has the deleted row")
+	}
+}
+
+func TestSweepIsBounded(t *testing.T) {
+	o := cold(t, 3*sweptRows, 1)
+	turn := o.begin()
+	if _, err := turn.DeleteAll(t.Context(), 1, state.Span{From: keyOf(1), To: state.EndOfKeys}); err != nil {
+		t.Fatal(err)
+	}
+	o.stage(turn.Changes())
+	steps := 0
+	for o.send(); steps < 10 && o.keepUp(Specs{1: testSpec()}, time.Time{}); o.send() {
+		steps++
+	}
+	if steps != 3 {
+		t.Errorf("the sweep has taken %d steps", steps)
+	}
+}
+
 func TestGapsAreLimited(t *testing.T) {
 	o := cold(t, 1000, 1)
 	turn := o.begin()

@@ -281,11 +281,14 @@ func deletionsAreBounded(t *testing.T, w *shelves) {
 		}
 		w.crash(key)
 		w.store.failing.Store(0)
-		w.expect(t, key, c.want)
+		if key == "range" { // nobody calls the others again
+			w.expect(t, key, c.want)
+		}
 		w.Advance(time.Minute)
 		if got, want := w.store.stored(t, key), len(strings.Fields(c.want)); got != want {
 			t.Errorf("%s: the store has %d rows, want %d", key, got, want)
 		}
+		w.expect(t, key, c.want)
 	}
 	if _, err := probev1cajun.NewTrayPid(w.Client(), "unused").Write(t.Context(), w.request(appending("a"))); err != nil {
 		t.Fatal(err)
