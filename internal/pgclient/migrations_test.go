@@ -20,7 +20,7 @@ func TestMigrationsNeverChange(t *testing.T) {
 		"state/pgstate/migrations/additions/001_any_database.sql":   "e776a4c4e97639840c7119b288f9d7e56fc9bd15df24d072cfc0b38d3989f893",
 		"state/pgstate/migrations/additions/002_one_plan.sql":       "d568fe318c881253d17b1d86539b49cbcf4b38d9889231115a2a8883b2eae5e7",
 		"state/pgstate/migrations/additions/003_hidden_indexes.sql": "ee7a4a20608dcd710da5ce46894663eccfee1a50dc51e8f3f4e817f5ad70c119",
-		"state/pgstate/migrations/additions/004_collections.sql":    "19bf34d3134ea8cd30cf6161dac772f4c168b98e8cbda0691d176ba2513b607c",
+		"state/pgstate/migrations/additions/004_collections.sql":    "dc660db94c4a263d992bc23a320e76a3bf738210856e66353885c8b494b8b165",
 		"state/pgstate/migrations/steps/001_actors.sql":             "e1dd8469f5aaf6d2718f9ab121c6ac7a50cfad2d4de07c80786bfdcf43bb5955",
 		"state/pgstate/migrations/steps/002_agendas.sql":            "423e9eeb6b9cca581a7bc9ef625cd6ff82cff3d238bd27eb61c53b207d73065a",
 		"state/pgstate/migrations/steps/003_checks.sql":             "977cf5e522032f9ac7f520c2743c671d4d7f6d14eb868e4d4949c7590b582f2a",

@@ -24,8 +24,12 @@ func changing(version uint64, change state.CollectionChange) state.Commit {
 	return c
 }
 
-func putting(version uint64, key string) state.Commit {
-	return changing(version, state.CollectionChange{Put: []state.Row{{Name: key}}})
+func putting(version uint64, keys ...string) state.Commit {
+	var change state.CollectionChange
+	for _, key := range keys {
+		change.Put = append(change.Put, state.Row{Name: key})
+	}
+	return changing(version, change)
 }
 
 func rowQuery(collection uint64, limit int, spans ...state.Span) state.RowQuery {
@@ -37,6 +41,7 @@ func useCollections(t *testing.T, s *Store) {
 	t.Helper()
 	mustCommit(t, s, putting(0, "a"))
 	mustCommit(t, s, putting(1, "b"))
+	mustCommit(t, s, putting(2, "a", "b"))
 	for _, spans := range [][]state.Span{{state.AllKeys()}, {state.KeySpan("a"), state.KeySpan("b")}} {
 		if page, err := s.Rows(deadline(t), rowQuery(testCollection, 9, spans...)); err != nil || len(page.Rows) != 2 {
 			t.Fatal(page, err)
@@ -47,8 +52,8 @@ func useCollections(t *testing.T, s *Store) {
 	if _, err := s.Scan(ctx, testShard, "", 9); err != nil || loading != nil {
 		t.Fatal(loading, err)
 	}
-	mustCommit(t, s, changing(2, state.CollectionChange{Purge: []state.Span{state.AllKeys()}, Remove: true}))
-	mustCommit(t, s, removal(older, 3))
+	mustCommit(t, s, changing(3, state.CollectionChange{Purge: []state.Span{state.AllKeys()}, Remove: true}))
+	mustCommit(t, s, removal(older, 4))
 }
 
 // TestGaps checks the table that the views read.
@@ -144,14 +149,19 @@ func TestAdditionWaitsForOtherMigrations(t *testing.T) {
 	}
 }
 
-// TestPutHoldsFence stops put_v5 at its last row. A seal must wait for it, and must refuse the next one.
+// TestPutHoldsFence stops put_one_v5 and put_v5 at a row. A seal must wait for them, and must refuse the next call.
 func TestPutHoldsFence(t *testing.T) {
+	t.Run("one row", func(t *testing.T) { testPutHoldsFence(t, "a") })
+	t.Run("two rows", func(t *testing.T) { testPutHoldsFence(t, "a", "b") })
+}
+
+func testPutHoldsFence(t *testing.T, keys ...string) {
 	s, locker, a := open(t, newSchema(t)), admin(t), admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, putting(0, "a"))
 	locker.exec(inSchema(s.schema, "begin; select from {schema}.collection_rows for update"))
 	done := make(chan error, 2)
-	go func() { done <- s.Commit(deadline(t), []state.Commit{putting(1, "a")}) }()
+	go func() { done <- s.Commit(deadline(t), []state.Commit{putting(1, keys...)}) }()
 	until(t, "the commit waits", func() bool { return a.waiting(s.schema) == 1 })
 	go func() { done <- seal(s, deadline(t), newer) }()
 	until(t, "the seal waits", func() bool { return len(done) > 0 || a.waiting(s.schema) == 2 })
@@ -162,8 +172,20 @@ func TestPutHoldsFence(t *testing.T) {
 	if err := errors.Join(<-done, <-done); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Commit(deadline(t), []state.Commit{putting(2, "a")}); !errors.As(err, new(*state.FencedError)) {
+	if err := s.Commit(deadline(t), []state.Commit{putting(2, keys...)}); !errors.As(err, new(*state.FencedError)) {
 		t.Errorf("got %v, want a FencedError", err)
+	}
+}
+
+// TestConsecutiveRows puts rows with consecutive numbers. Some commits have only new ones, and some also replace the first or the last.
+func TestConsecutiveRows(t *testing.T) {
+	s := open(t, newSchema(t))
+	mustSeal(t, s, older)
+	for version, first := range []int{3, 5, 6, 2, 0} {
+		mustCommit(t, s, putting(uint64(version), fmt.Sprintf("%08d", first), fmt.Sprintf("%08d", first+1)))
+	}
+	if page, err := s.Rows(deadline(t), rowQuery(testCollection, 10, state.AllKeys())); err != nil || len(page.Rows) != 8 {
+		t.Errorf("got %v, %v, want 8 rows", page, err)
 	}
 }
 
@@ -209,7 +231,8 @@ func TestRowsCostTheSame(t *testing.T) {
 			c.DeletePrefixes = []string{"c/"}
 			check("a deletion", s.Commit(deadline(t), []state.Commit{c}), isLarge)
 			check("a put", s.Commit(deadline(t), []state.Commit{putting(version+1, middle)}), isLarge)
-			version += 2
+			check("two puts", s.Commit(deadline(t), []state.Commit{putting(version+2, "00020000", "00020001")}), isLarge)
+			version += 3
 		}
 		cut := state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"0", "evt"}, Limit: 1})
 		_, err := s.Load(cut, aCommit(older, 0, "").Actor, older)

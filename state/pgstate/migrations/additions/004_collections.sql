@@ -36,11 +36,33 @@ begin
 end
 $function$;
 
+create function {schema}.put_one_v5(
+  in_kind bytea, in_shard bigint, in_key bytea, in_epoch numeric, in_session bytea, in_version bigint, in_record bytea,
+  in_collection bigint, in_lead bigint, in_name bytea, in_value bytea
+) returns boolean language plpgsql
+set enable_seqscan = off set jit = off set plan_cache_mode = force_generic_plan
+as $function$
+begin
+  with one as (
+    select c.id from {schema}.collections c
+      where c.kind = in_kind and c.shard = in_shard and c.key = in_key and c.collection = in_collection
+  ), written as (
+    update {schema}.actors a set version = in_version + 1, record = in_record
+      where a.kind = in_kind and a.shard = in_shard and a.key = in_key and a.version = in_version and exists (select from one)
+        and exists (select from {schema}.fences f
+          where f.kind = in_kind and f.shard = in_shard and f.epoch = in_epoch and f.session = in_session for share)
+      returning 1)
+  insert into {schema}.collection_rows (owner, lead, name, value) select (select id from one), in_lead, in_name, in_value from written
+    on conflict (owner, lead, name) do update set value = excluded.value;
+  return found;
+end
+$function$;
+
 create function {schema}.put_v5(
   in_kind bytea, in_shard bigint, in_key bytea, in_epoch numeric, in_session bytea, in_version bigint, in_record bytea,
   put_names bytea[], put_values bytea[], row_collections bigint[], row_leads bigint[], row_names bytea[], row_values bytea[]
 ) returns boolean language plpgsql
-set enable_seqscan = off set plan_cache_mode = force_generic_plan
+set enable_seqscan = off set jit = off set plan_cache_mode = force_generic_plan
 as $function$
 #variable_conflict use_column
 declare
@@ -70,6 +92,10 @@ begin
     if first = last then
       insert into {schema}.collection_rows (owner, lead, name, value) values (one, row_leads[first], row_names[first], row_values[first])
         on conflict (owner, lead, name) do update set value = excluded.value;
+    elsif row_leads[last]::numeric - row_leads[first] = last - first and not exists (select from {schema}.collection_rows r
+        where r.owner = one and r.lead between row_leads[first] and row_leads[last]) then
+      insert into {schema}.collection_rows (owner, lead, name, value)
+        select one, unnest(row_leads[first : last]), unnest(row_names[first : last]), unnest(row_values[first : last]);
     else
       insert into {schema}.collection_rows (owner, lead, name, value)
         select one, unnest(row_leads[first : last]), unnest(row_names[first : last]), unnest(row_values[first : last])
@@ -359,8 +385,8 @@ begin
     from pg_catalog.pg_proc p, pg_catalog.aclexplode(coalesce(p.proacl, pg_catalog.acldefault('f', p.proowner))) a
     where p.pronamespace = '{schema}'::regnamespace and p.proname = 'commit_v4'
   loop
-    execute format('grant execute on function {schema}.new_collection_v5, {schema}.put_v5, {schema}.commit_v5, {schema}.span_v5,
-      {schema}.rows_v5, {schema}.later_rows_v5, {schema}.load_v5, {schema}.scan_v5 to %s', r.whom);
+    execute format('grant execute on function {schema}.new_collection_v5, {schema}.put_one_v5, {schema}.put_v5, {schema}.commit_v5,
+      {schema}.span_v5, {schema}.rows_v5, {schema}.later_rows_v5, {schema}.load_v5, {schema}.scan_v5 to %s', r.whom);
   end loop;
 end
 $rights$;
