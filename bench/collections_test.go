@@ -198,7 +198,11 @@ func BenchmarkCollections(b *testing.B) {
 	}
 	b.ReportMetric((b.Elapsed() - began).Seconds(), "s/fill")
 	b.ReportMetric(float64(lines), "rows")
-	measureLoop(b, large, lines) // This also brings the rows into the memory of the system, where those of the plain table are.
+	measureLoop(b, large, lines) // This also brings the rows into the memory of the system.
+	// The system may have dropped the plain table from its memory meanwhile. This reads the table and its index.
+	if _, err := db.Exec(b.Context(), "select count(text) from (select text from lines order by journal, number) all_lines"); err != nil {
+		b.Fatal(err)
+	}
 	measurePages(b, small, large, plain)
 	measureAppends(b, small, large, plain)
 	measureWithoutRows(b)
