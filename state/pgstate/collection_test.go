@@ -24,12 +24,17 @@ func changing(version uint64, change state.CollectionChange) state.Commit {
 	return c
 }
 
+// putting returns a commit for put_one_v5 if it has one key and the actor is stored.
 func putting(version uint64, keys ...string) state.Commit {
 	var change state.CollectionChange
 	for _, key := range keys {
 		change.Put = append(change.Put, state.Row{Name: key})
 	}
-	return changing(version, change)
+	c := changing(version, change)
+	if version > 0 && len(keys) == 1 {
+		c.Put = nil
+	}
+	return c
 }
 
 func rowQuery(collection uint64, limit int, spans ...state.Span) state.RowQuery {
@@ -174,6 +179,21 @@ func testPutHoldsFence(t *testing.T, keys ...string) {
 	}
 	if err := s.Commit(deadline(t), []state.Commit{putting(2, keys...)}); !errors.As(err, new(*state.FencedError)) {
 		t.Errorf("got %v, want a FencedError", err)
+	}
+}
+
+// TestPutOfOneRow checks that put_one_v5 writes nothing for a new collection, and nothing with another version.
+func TestPutOfOneRow(t *testing.T) {
+	s := open(t, newSchema(t))
+	mustSeal(t, s, older)
+	mustCommit(t, s, aCommit(older, 0, ""))
+	mustCommit(t, s, putting(1, "a"))
+	if err := s.Commit(deadline(t), []state.Commit{putting(1, "b")}); !errors.As(err, new(*state.ConflictError)) {
+		t.Errorf("got %v, want a ConflictError", err)
+	}
+	mustCommit(t, s, putting(2, "c"))
+	if page, err := s.Rows(deadline(t), rowQuery(testCollection, 10, state.AllKeys())); err != nil || len(page.Rows) != 2 {
+		t.Errorf("got %v, %v, want the rows a and c", page, err)
 	}
 }
 
