@@ -49,6 +49,8 @@ type viewing struct {
 	hasCopy bool
 }
 
+func (viewing) AllowsRows(state.Store) bool { return true }
+
 func (v viewing) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
 	tables[0].HasCopy = v.hasCopy
 	v.Store.View(ctx, tables, log)

@@ -38,6 +38,8 @@ type viewer struct {
 	tables []state.Table
 }
 
+func (*viewer) AllowsRows(state.Store) bool { return true }
+
 func (v *viewer) View(_ context.Context, tables []state.Table, _ *slog.Logger) { v.tables = tables }
 
 // TestSQLCopy checks that the option sql_copy reaches the store. The tests of package cajunpg check the copy itself.
