@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"strings"
 	"time"
@@ -40,6 +41,14 @@ func (s *Self) Collection(rows protoreflect.MessageDescriptor, number uint32) (c
 	return c
 }
 
+// Identity returns a text that differs between all collections of all actors.
+func (c Collection) Identity() string {
+	if c.spec == nil {
+		return ""
+	}
+	return fmt.Sprintf("%q %q %d", c.activation.shard.kind.identity, c.activation.self.key, c.spec.Number)
+}
+
 // access is a collection during one operation of a handler.
 type access struct {
 	*collection.Turn
@@ -70,7 +79,14 @@ func (c Collection) use(ctx context.Context, writes bool, f func(access) error) 
 				return fail
 			}
 		}
-		return t.rowFailure(f(access{e.collections(), c.spec, t.call, e, a.shard.ctx}))
+		rows := access{e.collections(), c.spec, t.call, e, a.shard.ctx}
+		err := f(rows)
+		if errors.Is(err, collection.ErrGaps) {
+			if err = rows.Sweep(rows.reading, c.spec.Number); err == nil {
+				err = f(rows)
+			}
+		}
+		return t.rowFailure(err)
 	}
 	if writes {
 		return t.change("a change of rows", run).Err()
@@ -88,7 +104,7 @@ func (c Collection) check(t *Turn, writes bool) *rpc.Failure {
 		return rpc.FailedPrecondition("%s does not have this collection: use the generated function of its own kind", c.activation.self.Kind())
 	case t == nil || t.call.activation != c.activation || t.call.durable == nil:
 		return rpc.FailedPrecondition("the collection %s cannot be used with this context: use that of a handler of the same actor. In a "+
-			"process, use it within a turn", c.spec.Name)
+			"process, use it within a turn. For a stream, read the rows before the handler returns", c.spec.Name)
 	case writes && t.call.origin == originHook:
 		return rpc.FailedPrecondition("the collection %s is not changed, because hooks can only read rows: change it in a handler", c.spec.Name)
 	}
@@ -120,6 +136,8 @@ func (t *Turn) rowsInterrupted(ctx context.Context) *rpc.Failure {
 	fail := t.call.interruptedTurn(cmp.Or(t.interruption(), ctx.Err()))
 	if t.interruption() != nil {
 		t.retry(fail)
+	} else {
+		fail.Message = "no row is read or changed, because the handler has passed a context of its own that has ended: " + ctx.Err().Error()
 	}
 	return fail
 }

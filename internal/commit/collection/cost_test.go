@@ -156,6 +156,16 @@ func TestGapsAreLimited(t *testing.T) {
 	if !errors.Is(err, ErrLimit) || n != MaxGaps || len(turn.Header(1).Gaps) != MaxGaps {
 		t.Errorf("put %d ends with %v, and leaves %d gaps", n, err, len(turn.Header(1).Gaps))
 	}
+	if err := turn.Sweep(t.Context(), 1); err != nil || len(turn.Header(1).Gaps) != MaxGaps-state.MaxSpans {
+		t.Errorf("a sweep leaves %d gaps: %v", len(turn.Header(1).Gaps), err)
+	}
+	edits := 0
+	for range turn.Changes().Edits {
+		edits++
+	}
+	if edits != n { // the deletion, and all puts but the last
+		t.Errorf("the history would have %d changes for %d", edits, n)
+	}
 }
 
 // TestCacheKeepsWhatIsUsed lets many actors fill one cache at the same time, and then one of them read a row again and again.

@@ -33,7 +33,7 @@ type Edit struct {
 // Edits yields the changes in their order. c may be nil.
 func (c *Changes) Edits(yield func(Edit) bool) {
 	for i := 0; c != nil && i < len(c.ops); i++ {
-		if o := &c.ops[i]; !yield(Edit{Header{ID: o.id}.Number(), o.span, o.value}) {
+		if o := &c.ops[i]; !o.isSweep && !yield(Edit{Header{ID: o.id}.Number(), o.span, o.value}) {
 			return
 		}
 	}

@@ -230,7 +230,9 @@ func (m *model) succeeds(err error) bool {
 }
 
 func (m *model) step(turn *Turn, want map[string]string) {
-	switch n := m.rnd.IntN(10); {
+	switch n := m.rnd.IntN(11); {
+	case n == 10:
+		m.succeeds(turn.Sweep(m.t.Context(), 1))
 	case n < 6:
 		m.change(turn, want)
 	case n < 8:

@@ -2,6 +2,7 @@ package collection
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/rowspec"
@@ -11,8 +12,8 @@ import (
 // This file removes deleted and old rows from the store, in steps of a bounded size. No handler may run during a step.
 
 const (
-	// sweptRows and sweptGaps limit what one step removes, and sweptBytes the headers that it writes.
-	sweptRows, sweptGaps, sweptBytes = 2000, 16, 64 << 10
+	// sweptRows limits what one step removes, and sweptBytes the headers that it writes.
+	sweptRows, sweptBytes = 2000, 64 << 10
 	// searchedRows is the number of rows that one step of a search for old rows reads.
 	searchedRows = 1000
 	// searchesPerTTL tells how late an old row is deleted at most.
@@ -83,30 +84,82 @@ func (t *Turn) KeepUp(ctx context.Context, specs Specs, now time.Time) (*Changes
 
 // sweep removes the first rows of the gaps from the store.
 func (t *Turn) sweep(ctx context.Context) error {
-	rows, gaps := min(sweptRows, 8*t.rows.limits.CollectionRows), min(sweptGaps, max(t.rows.limits.CollectionRows/4, 1))
+	b := t.sweepBudget()
 	for _, h := range t.own.before {
-		spans := h.Gaps[:min(len(h.Gaps), gaps)]
-		if len(spans) == 0 || rows <= 0 || t.own.Size().Bytes >= sweptBytes {
+		if len(h.Gaps) == 0 || b.rows <= 0 || b.purges <= 0 || t.own.Size().Bytes >= sweptBytes {
 			continue
 		}
-		stored, err := t.rows.read(ctx, state.RowQuery{Collection: h.ID, Spans: spans, Limit: rows, KeysOnly: true}, t.beforeWait)
-		if err != nil {
+		if err := t.sweepGaps(ctx, h, &b); err != nil {
 			return err
 		}
-		end := state.EndOfKeys
-		if stored.More {
-			end = state.KeySpan(stored.Rows[len(stored.Rows)-1].Name).To
-		}
-		for _, span := range spans {
-			if span.To = min(span.To, end); !span.IsEmpty() {
-				t.own.add(op{kind: purge, id: h.ID, span: span})
-				h.Gaps = minus(h.Gaps, span)
-			}
-		}
-		t.own.set(h)
-		rows, gaps = rows-len(stored.Rows), gaps-len(spans)
 	}
 	return nil
+}
+
+// Sweep makes a step of the sweep in the turn of a handler, whose change has failed with ErrGaps. Rows that are put into a deleted range
+// leave many gaps with few rows or none, faster than the background removes them.
+func (t *Turn) Sweep(ctx context.Context, number uint32) error {
+	h, b := t.Header(number), t.sweepBudget()
+	if len(h.Gaps) == 0 {
+		return nil
+	}
+	return t.sweepGaps(ctx, h, &b)
+}
+
+// budget is the number of rows that a step of the sweep may still remove, and of the spans in which they may lie.
+type budget struct{ rows, purges int }
+
+func (t *Turn) sweepBudget() budget {
+	most := t.rows.limits.CollectionRows
+	return budget{rows: min(sweptRows, 8*most), purges: max((most-t.earlier.Rows-t.own.rows)/4, 1)}
+}
+
+// sweepGaps removes the first gaps of a collection. A gap without rows costs nothing in the commit.
+func (t *Turn) sweepGaps(ctx context.Context, h Header, b *budget) error {
+	keys := t.unstoredKeys(h.ID) // before the read, which may miss them
+	spans := h.Gaps[:min(len(h.Gaps), state.MaxSpans)]
+	stored, err := t.rows.read(ctx, state.RowQuery{Collection: h.ID, Spans: spans, Limit: b.rows, KeysOnly: true}, t.beforeWait)
+	if err != nil {
+		return err
+	}
+	swept := state.Span{To: spans[len(spans)-1].To}
+	if stored.More {
+		swept.To = state.KeySpan(stored.Rows[len(stored.Rows)-1].Name).To
+	}
+	for _, r := range stored.Rows {
+		keys = append(keys, r.Name)
+	}
+	slices.Sort(keys)
+	for _, span := range spans {
+		span.To = min(span.To, swept.To)
+		if i, _ := slices.BinarySearch(keys, span.From); i == len(keys) || keys[i] >= span.To {
+			continue
+		}
+		if b.purges == 0 || t.room(1, len(span.From)+len(span.To), h) != nil {
+			swept.To = span.From
+			break
+		}
+		t.own.add(op{kind: purge, isSweep: true, id: h.ID, span: span})
+		b.purges--
+	}
+	h.Gaps, b.rows = minus(h.Gaps, swept), b.rows-len(stored.Rows)
+	t.own.set(h)
+	return nil
+}
+
+// unstoredKeys returns the keys that were put into a collection, and that the store may not have yet.
+func (t *Turn) unstoredKeys(id uint64) (keys []string) {
+	t.rows.mu.Lock()
+	turns := slices.Concat(t.rows.unstored, t.prepared, []*Changes{t.own})
+	t.rows.mu.Unlock()
+	for _, c := range turns {
+		for i := range c.ops {
+			if o := &c.ops[i]; o.id == id && o.kind == put {
+				keys = append(keys, o.span.From)
+			}
+		}
+	}
+	return keys
 }
 
 // search continues the search for old rows in a collection, and deletes those that it finds.
