@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
 	"iter"
 	"math"
 
@@ -154,14 +157,14 @@ func (r Range[K, R]) First(ctx context.Context) (row R, err error) {
 // Page returns one page of the rows, and the token of the next page. Begin with an empty token. An empty next token means that there
 // are no more rows. A page has 100 rows by default, at most 1,000, and fewer if they have 1 MiB.
 //
-// A client may keep the token and send it back. No token leads out of the range. It contains the key of a row in readable form.
+// A client may keep the token and send it back. Page refuses the token of another actor, collection, group or direction with
+// InvalidArgument, and no token leads out of the range. A token contains the key of a row in readable form.
 func (r Range[K, R]) Page(ctx context.Context, token string) (rows []R, next string, err error) {
-	decoded, err := base64.RawURLEncoding.DecodeString(token)
-	if err != nil || len(decoded) > state.MaxRowKeyBytes {
-		return nil, "", rpc.Refuse(connect.CodeInvalidArgument, "the token of the page is invalid: begin with an empty one").Err()
-	}
-	last, size := string(decoded), min(cmp.Or(r.limit, defaultPage), maxPage)
+	last, size := "", min(cmp.Or(r.limit, defaultPage), maxPage)
 	if token != "" {
+		if last, err = r.keyIn(token); err != nil {
+			return nil, "", err
+		}
 		r.query = r.query.After(last)
 	}
 	if size > 0 {
@@ -170,7 +173,7 @@ func (r Range[K, R]) Page(ctx context.Context, token string) (rows []R, next str
 	var total tally
 	failure := r.each(ctx, false, func(stored state.Row) bool {
 		if len(rows) == size || int(total)+len(stored.Value) > maxPageBytes {
-			next = base64.RawURLEncoding.EncodeToString([]byte(last))
+			next = r.token(last)
 			return false
 		}
 		rows, err = r.collect(rows, stored.Value, &total)
@@ -181,6 +184,21 @@ func (r Range[K, R]) Page(ctx context.Context, token string) (rows []R, next str
 		return nil, "", err
 	}
 	return rows, next, nil
+}
+
+// token returns the token of the page behind a key. Its checksum finds mistakes. It is no secret, because the range limits each page.
+func (r Range[K, R]) token(key string) string {
+	sum := crc32.ChecksumIEEE(fmt.Appendf(nil, "%s %q %t %q", r.of.Identity(), r.prefix, r.query.Descending, key))
+	return base64.RawURLEncoding.EncodeToString(binary.BigEndian.AppendUint32([]byte(key), sum))
+}
+
+// keyIn undoes token.
+func (r Range[K, R]) keyIn(token string) (string, error) {
+	decoded, err := base64.RawURLEncoding.DecodeString(token)
+	if n := len(decoded) - crc32.Size; err == nil && n >= 0 && n <= state.MaxRowKeyBytes && r.token(string(decoded[:n])) == token {
+		return string(decoded[:n]), nil
+	}
+	return "", rpc.Refuse(connect.CodeInvalidArgument, "the token is not from a page of these rows in this order: begin with an empty one").Err()
 }
 
 // Count returns the number of rows, at most the Limit. Its cost grows with the result.

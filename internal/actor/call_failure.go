@@ -9,6 +9,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -89,8 +90,9 @@ func notCommitted(err error) *rpc.Failure {
 	switch {
 	case errors.Is(err, state.ErrTooLarge):
 		f.Code, f.Retryable = connect.CodeResourceExhausted, e.Crowded
-		f.Message = rpc.CleanText("the actor's state and replies are too large to be stored; the turn is undone: " +
-			err.Error())
+		_, why, _ := strings.Cut(err.Error(), state.ErrTooLarge.Error())
+		f.Message = rpc.CleanText("the turn is too large to be stored, and is undone" + why)
+		f = f.Exceeds(cajunv1.Limit_LIMIT_SIZE)
 	case errors.As(err, new(*state.PartitionError)):
 		f.Code, f.Retryable = connect.CodeFailedPrecondition, false
 		f.Message = rpc.CleanText("the turn is undone: " + err.Error())

@@ -2,7 +2,6 @@ package clustertest
 
 import (
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"math"
@@ -73,20 +72,30 @@ func TestPagesOfRows(t *testing.T) {
 				}
 			}
 		}
+		var first string
 		w.do(t, "a", func(ctx context.Context, s *shelf) error {
 			sizes, last, err := pages(ctx, s.Lines.After(2).Descending().Limit(2), "")
 			if fmt.Sprint(sizes) != "[2 2]" {
 				return fmt.Errorf("the pages have %v rows: %w", sizes, err)
 			}
-			_, forged, _ := pages(ctx, s.Lines.After(4), base64.RawURLEncoding.EncodeToString([]byte{0}))
-			_, _, invalid := s.Lines.Page(ctx, "?")
-			return errors.Join(equal("4x 3x")(last, err), equal("5x 6x")(forged, nil), hasCode("a token", invalid, connect.CodeInvalidArgument))
+			_, first, _ = s.Lines.Limit(1).Page(ctx, "")
+			_, inside, _ := pages(ctx, s.Lines.After(4), first)
+			err = errors.Join(equal("4x 3x")(last, err), equal("5x 6x")(inside, nil))
+			for _, token := range []string{"?", "null", "AAAA", "AAAAAAAA", first[:len(first)-1]} {
+				_, _, invalid := s.Lines.Page(ctx, token)
+				err = errors.Join(err, hasCode(token, invalid, connect.CodeInvalidArgument))
+			}
+			_, _, backwards := s.Lines.Descending().Page(ctx, first)
+			_, _, other := s.Named.Page(ctx, first)
+			return errors.Join(err, hasCode("another order", backwards, connect.CodeInvalidArgument),
+				hasCode("another collection", other, connect.CodeInvalidArgument))
 		})
 		w.do(t, "large", func(ctx context.Context, s *shelf) error {
 			if sizes, _, err := pages(ctx, s.Lines.Range, ""); fmt.Sprint(sizes) != "[4 1]" {
 				return fmt.Errorf("the pages of large rows have %v rows: %w", sizes, err)
 			}
-			return nil
+			_, _, err := s.Lines.Page(ctx, first)
+			return hasCode("another actor", err, connect.CodeInvalidArgument)
 		})
 	})
 }
@@ -221,4 +230,42 @@ func TestStoreWithoutCollectionsIsRefused(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "state.RowStore") {
 		t.Errorf("the start has returned %v", err)
 	}
+}
+
+// TestGroupIsBuiltAgain fills a group right after its deletion, with the same keys and with keys between them. The cluster is
+// paused, so that the background removes no gaps.
+func TestGroupIsBuiltAgain(t *testing.T) {
+	inBubble(t, func(t *testing.T, w *shelves) {
+		const rows = 2400
+		for _, c := range []struct{ offset, batch int }{{0, 200}, {0, 200}, {1, 20}} {
+			w.do(t, "a", func(ctx context.Context, s *shelf) error { return s.Grouped.Of("g").DeleteAll(ctx) })
+			for first := 0; first < rows; first += c.batch {
+				w.do(t, "a", func(ctx context.Context, s *shelf) (err error) {
+					for i := first; i < first+c.batch && err == nil; i++ {
+						err = s.Grouped.Of("g").Put(ctx, &row{Name: "g", Number: int64(2*i + c.offset)})
+					}
+					return err
+				})
+			}
+			w.do(t, "a", func(ctx context.Context, s *shelf) error {
+				if n, err := s.Grouped.Count(ctx); n != rows {
+					return fmt.Errorf("the group has %d rows: %w", n, err)
+				}
+				return nil
+			})
+		}
+	}, cajun.WithPause())
+}
+
+func TestTooManyRowsOfSeveralActors(t *testing.T) {
+	inBubble(t, func(t *testing.T, w *shelves) {
+		many := appending(make([]string, 150)...)
+		err := w.write(t.Context(), w.Client(), "a", func(ctx context.Context, s *shelf) error {
+			return errors.Join(many(ctx, s), w.write(ctx, s.self, "b", many))
+		})
+		if !errors.Is(err, cajun.ErrTooLarge) || !strings.Contains(err.Error(), "is undone: 300 rows") {
+			t.Errorf("the error is %v", err)
+		}
+		w.expect(t, "b", "")
+	})
 }
