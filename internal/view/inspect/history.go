@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -14,6 +13,7 @@ import (
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/state"
 )
@@ -109,18 +109,10 @@ func (p *historyPage) add(encoded []byte) error {
 	}
 	p.before, p.read, p.readBytes = e.GetNumber(), p.read+1, p.readBytes+len(encoded)
 	if p.field != "" {
-		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool {
-			return !isWithin(c.GetField(), p.field) && !isWithin(p.field, c.GetField())
-		})
+		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool { return !historyentry.Concerns(c.GetField(), p.field) })
 	}
 	if p.field == "" || len(e.GetChanges()) > 0 || e.GetIsDeletion() {
 		p.entries, p.bytes = append(p.entries, e), p.bytes+proto.Size(e)
 	}
 	return nil
-}
-
-// isWithin reports whether a field is another one, or a part of it.
-func isWithin(field, whole string) bool {
-	rest, ok := strings.CutPrefix(field, whole)
-	return ok && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }

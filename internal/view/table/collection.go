@@ -62,7 +62,7 @@ type page struct {
 // Page answers a request. size is the maximum number of rows.
 func (c Collection) Page(ctx context.Context, request *adminv1.ReadRowsRequest, size int) (*adminv1.ReadRowsResponse, error) {
 	if IsHidden(c.Spec) {
-		return nil, rpc.Refuse(connect.CodePermissionDenied, "the collection %s has the option debug_redact, so only its actor reads it", c.Name).Err()
+		return nil, rpc.Refuse(connect.CodeFailedPrecondition, "the collection %s has the option debug_redact, so only its actor reads it", c.Name).Err()
 	}
 	p, reply := &page{Collection: c, request: request}, new(adminv1.ReadRowsResponse)
 	for _, f := range slices.Concat(c.Key, column.Fields(c.Row)) {

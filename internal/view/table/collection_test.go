@@ -166,7 +166,7 @@ func TestRefusedRequestsForRows(t *testing.T) {
 			text string
 		}{
 			{&request{Collection: "massages"}, connect.CodeNotFound, "messages, written"},
-			{&request{Collection: "reports"}, connect.CodePermissionDenied, "debug_redact"},
+			{&request{Collection: "reports"}, connect.CodeFailedPrecondition, "debug_redact"},
 			{&request{Collection: "messages", From: []string{"x"}}, connect.CodeInvalidArgument, "no value of the field number"},
 			{&request{Collection: "messages", From: []string{"1", "2"}}, connect.CodeInvalidArgument, "has only 1"},
 			{&request{Collection: "written", From: []string{strings.Repeat("x", 600)}}, connect.CodeInvalidArgument, "at most 512"},
