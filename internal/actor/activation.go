@@ -90,7 +90,7 @@ func (a *activation) wake(quick bool) {
 func (a *activation) markIdle() {
 	a.phase = phaseIdle
 	a.lastUsed = a.shard.node.coarseClock.Load()
-	if a.background.pending != nil && !a.background.hasWork() {
+	if w := a.background.pending; w != nil && !a.background.hasWork() && len(w.due) == 0 {
 		a.background.pending = nil
 	}
 }

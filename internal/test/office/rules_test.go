@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
@@ -332,6 +333,39 @@ func TestTimersOfOneHome(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestTimersOfLockedActors lets timers become due while a transaction has locked their actors. They count for the limit of their shard
+// only until their commits, and so a later timer is on time.
+func TestTimersOfLockedActors(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		c := cajuntest.Start(t, 1, Host())
+		office := func(i int) officev1cajun.OfficePid {
+			return officev1cajun.NewOfficePid(c.Client(), fmt.Sprint("acme/", i))
+		}
+		for i := range agenda.MaxWorking + 1 {
+			after := 100 * time.Millisecond * time.Duration(1+i/agenda.MaxWorking)
+			if err := cajun.Schedule(t.Context(), office(i).Tell, one(), cajun.Timer{Name: "t", After: after}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		err := cajun.Atomically(t.Context(), c.Client(), func(ctx context.Context) error {
+			for i := range agenda.MaxWorking {
+				if _, err := office(i).Add(ctx, one()); err != nil {
+					return err
+				}
+			}
+			time.Sleep(150 * time.Millisecond)
+			return nil
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(100 * time.Millisecond)
+		if n, err := officev1cajun.OfficesByN(c.Node(0)).Count(t.Context()); err != nil || n != agenda.MaxWorking+1 {
+			t.Errorf("%d offices have counted something, %v", n, err)
+		}
+	})
 }
 
 // TestUniqueWithDatabasePerHome checks that the option of tests refuses what several databases would refuse at the start of a node.
