@@ -11,13 +11,20 @@ import (
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	staffv1 "github.com/cajun-go/cajun/internal/test/gen/staff/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -50,17 +57,21 @@ func (s *scene) callingAll(keys []string, b body) body {
 	return beside(bodies...)
 }
 
-// anywhere returns the keys of counters on any nodes.
-func anywhere(n int) (keys []string) {
+// anywhere returns the keys of counters on any nodes. Their shards have owners, and do not move any more.
+func (s *scene) anywhere(n int) (keys []string) {
 	for i := range n {
 		keys = append(keys, fmt.Sprint("actor ", i))
+		s.wantSum(keys[i], 0)
+		s.forget(keys[i])
 	}
+	during(balanceTime)
 	return keys
 }
 
 // teach lets node 0 learn that the handlers of s.add call no actors.
 func (s *scene) teach() {
 	s.allSucceed(time.Second, func() error { return s.atomically(0, s.adding("teacher", 1)) })
+	during(balanceTime)
 }
 
 // wantRounds checks that a transaction succeeds, and takes as long as this many handlers after each other.
@@ -82,7 +93,7 @@ func (s *scene) wantRuns(key string, want int) {
 // TestCallsOverlap checks which calls of goroutines run at the same time.
 func TestCallsOverlap(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		keys := anywhere(10)
+		keys := s.anywhere(10)
 		s.wantRounds(2, transact, s.callingAll(keys, takes(work))) // the node does not know the method yet
 		s.wantRounds(1, transact, s.callingAll(keys, takes(work)))
 		s.wantRounds(1, transact, s.callingAll(keys[:2], takes(work)))
@@ -97,7 +108,7 @@ func TestCallsOverlap(t *testing.T) {
 // stored.
 func TestParallelCallsPassLimit(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		keys := anywhere(70)
+		keys := s.anywhere(70)
 		errs := make([]error, len(keys))
 		s.teach()
 		s.wantRounds(2, func(b body) error { return s.atomically(0, b) }, func(ctx context.Context, from cajun.Caller) error {
@@ -162,8 +173,8 @@ func TestCallsMeetBelow(t *testing.T) {
 // when the handlers have stopped that.
 func TestCallsThatNestRunOnce(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		keys, transact := anywhere(60), func(b body) error { return s.atomically(0, b) }
-		reads := func(ctx context.Context, from cajun.Caller) error { _, err := s.read(ctx, from, "x", nil); return err }
+		keys, transact := s.anywhere(60), func(b body) error { return s.atomically(0, b) }
+		reads := func(ctx context.Context, from cajun.Caller) error { _, err := s.read(ctx, from, keys[3], nil); return err }
 		s.wantRounds(3, transact, s.callingAll(keys[:3], each(reads, takes(work))))
 		s.wantRuns(keys[1], 1)
 		s.wantRounds(60, transact, s.callingAll(keys, takes(work)))
@@ -235,7 +246,7 @@ func TestResentCallIsParallel(t *testing.T) {
 // TestFailuresOfParallelCalls checks that an error, a panic and a timeout undo only their own call.
 func TestFailuresOfParallelCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		keys := anywhere(5)
+		keys := s.anywhere(5)
 		expects := func(key string, outcome guarantee.Outcome, b body) body {
 			return func(ctx context.Context, from cajun.Caller) error {
 				ctx, cancel := context.WithTimeout(ctx, work/2)
@@ -260,7 +271,7 @@ func TestFailuresOfParallelCalls(t *testing.T) {
 // TestErrgroupEndsCalls checks that the first error ends the running and the waiting calls of an errgroup at once.
 func TestErrgroupEndsCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		keys := anywhere(4)
+		keys := s.anywhere(4)
 		waits := func(ctx context.Context, _ cajun.Caller) error { <-ctx.Done(); return ctx.Err() }
 		fails := func(context.Context, cajun.Caller) error { during(work); return errRehearsed }
 		s.teach()
@@ -284,7 +295,7 @@ func TestErrgroupEndsCalls(t *testing.T) {
 // TestHandlerLeavesParallelCalls lets a handler return while calls run and wait. Only the call that has returned is stored.
 func TestHandlerLeavesParallelCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		keys := anywhere(4)
+		keys := s.anywhere(4)
 		s.teach()
 		var stray sync.WaitGroup
 		s.wantRounds(0, transact, func(ctx context.Context, from cajun.Caller) error {
@@ -352,8 +363,9 @@ func TestOlderNodeGetsCallsAlone(t *testing.T) {
 // TestPreviewMakesCallsInTurn checks that the calls of a preview do not overlap.
 func TestPreviewMakesCallsInTurn(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
+		keys := s.anywhere(3)
 		s.teach()
-		s.wantRounds(3, s.preview, s.callingAll(anywhere(3), takes(work)))
+		s.wantRounds(3, s.preview, s.callingAll(keys, takes(work)))
 	})
 }
 
@@ -418,4 +430,89 @@ func TestTenCalls(t *testing.T) {
 			t.Error("the calls do not overlap enough")
 		}
 	})
+}
+
+// statementStore notes the statements of its commits, and does not run them.
+type statementStore struct {
+	*memstate.Store
+	stored chan string
+}
+
+func (s statementStore) Limits() state.Limits {
+	limits := s.Store.Limits()
+	limits.Statements = cap(s.stored)
+	return limits
+}
+
+func (s statementStore) Commit(ctx context.Context, commits []state.Commit) error {
+	commits = slices.Clone(commits)
+	for i, c := range commits {
+		for _, statement := range c.Statements {
+			s.stored <- statement.SQL
+		}
+		commits[i].Statements = nil
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+// TestEffectsOfParallelCalls checks that statements, messages and timers let calls overlap, and that they count once if their call
+// is made again. The statements are in the order in which the calls have returned.
+func TestEffectsOfParallelCalls(t *testing.T) {
+	store := statementStore{memstate.New(), make(chan string, 16)}
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		keys := s.anywhere(6)
+		nests := each(takes(time.Millisecond), s.adding(keys[4], 1)) // after the other calls have begun
+		effects := func(name string) body {
+			return func(ctx context.Context, from cajun.Caller) error {
+				to := counterFrom(from, keys[5])
+				return errors.Join(actor.Execute(ctx, state.Statement{SQL: name}), to.NoteOnce(ctx, &probev1.AddRequest{Amount: 1}),
+					cajun.Schedule(ctx, to.NoteOnce, &probev1.AddRequest{Amount: 10}, cajun.Timer{Name: name, After: time.Second}))
+			}
+		}
+		s.teach()
+		s.wantRounds(2, func(b body) error { return s.atomically(0, b) }, beside(
+			s.calling(keys[0], each(effects("first"), nests)), s.calling(keys[1], each(effects("stopped"), nests)),
+			s.calling(keys[2], each(effects("slow"), takes(2*work))), s.calling(keys[3], each(effects("quick"), takes(work)))))
+		during(time.Minute)
+		s.wantSum(keys[5], 44)
+		var got []string
+		for len(store.stored) > 0 {
+			got = append(got, <-store.stored)
+		}
+		if len(got) != 4 || got[0] != "quick" || got[1] != "slow" || got[2] == got[3] {
+			t.Errorf("the statements are %q", got)
+		}
+	}, cajun.WithState(store))
+}
+
+// guest stores the person of each request.
+type guest struct{ state *staffv1.Person }
+
+func (g guest) Set(_ context.Context, p *staffv1.Person) (*emptypb.Empty, error) {
+	g.state.Desk = p.GetDesk()
+	during(work)
+	return new(emptypb.Empty), nil
+}
+
+// TestUniqueValuesOfParallelCalls lets calls that overlap swap unique values, and take the same one.
+func TestUniqueValuesOfParallelCalls(t *testing.T) {
+	inScene(t, 3, func(t *testing.T, s *scene) {
+		seats := func(desks ...int32) body {
+			var calls []body
+			for i, desk := range desks {
+				calls = append(calls, func(ctx context.Context, from cajun.Caller) error {
+					_, err := staffv1cajun.NewGuestPid(from, fmt.Sprint(i)).Set(ctx, &staffv1.Person{Desk: desk})
+					return err
+				})
+			}
+			return beside(calls...)
+		}
+		transact := func(b body) error { return s.atomically(0, b) }
+		s.allSucceed(time.Second, func() error { return transact(seats(1, 2, 3)) })
+		during(balanceTime)
+		s.wantRounds(1, transact, seats(2, 3, 1))
+		if err := transact(seats(4, 4)); connect.CodeOf(err) != connect.CodeAlreadyExists {
+			t.Errorf("two calls have taken one value, and the transaction has returned %v", err)
+		}
+	}, staffv1cajun.HostGuest(func(_ *cajun.Self, p *staffv1.Person) (guest, error) { return guest{p}, nil }))
 }

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	collections "github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -124,7 +125,8 @@ func (c *connection) Commit(ctx context.Context, commits []state.Commit) error {
 	}
 	defer time.Sleep(rand.N(c.commit))
 	c.note(commits)
-	if !c.faulty.Load() || rand.IntN(15) > 0 {
+	isStart := commits[0].Actor.Shard.Kind == collections.GuardKind // cajuntest ends the test if a node cannot start
+	if !c.faulty.Load() || isStart || rand.IntN(15) > 0 {
 		return c.backend.Commit(ctx, commits)
 	}
 	c.failed.Add(1)
