@@ -16,7 +16,8 @@ import (
 const (
 	// Each node has so many warehouses, and each warehouse so many terminals.
 	tpccWarehouses, tpccTerminals = 4, 10
-	tpccRounds, tpccRound         = 3, 3 * time.Second
+	// tpccThink makes 100 transactions per second on each node.
+	tpccThink = 400 * time.Millisecond
 	// tpccServer keeps all data in memory, and has no checkpoint during a case.
 	tpccServer = "shared_buffers = 1GB\nmax_wal_size = 16GB\ncheckpoint_timeout = 1h\n"
 )
@@ -52,25 +53,32 @@ func BenchmarkTPCC(b *testing.B) {
 	for _, nodes := range tpccNodes() {
 		for _, s := range tpccSystems() {
 			b.Run(tpccName(nodes, s), func(b *testing.B) {
-				costs, err := tpcc.Measure(b.Context(), server, tpccCase(nodes, s), tpccRounds, tpccRound, flag.Lookup("nodeprofile").Value.String())
+				full := tpcc.Round{Duration: 2 * time.Second}
+				profiled := tpcc.Round{Duration: full.Duration, Profile: flag.Lookup("nodeprofile").Value.String()}
+				costs, err := tpcc.Measure(b.Context(), server, tpccCase(nodes, s), tpcc.Round{Duration: 4 * time.Second}, full, full, profiled,
+					tpcc.Round{Duration: 4 * time.Second, Think: tpccThink})
 				if err != nil {
 					b.Fatal(err)
 				}
-				slices.SortFunc(costs, func(a, b tpcc.Cost) int { return cmp.Compare(a.Program+a.Database, b.Program+b.Database) })
-				c := costs[len(costs)/2]
-				for unit, value := range map[string]float64{"ns/op": 0, "tx/s": c.PerSecond, "program-µs": c.Program.Seconds() * 1e6,
-					"database-µs": c.Database.Seconds() * 1e6, "cpu-µs": (c.Program + c.Database).Seconds() * 1e6, "messages": c.Messages,
-					"round-trips": c.RoundTrips, "allocations": c.Allocations} {
-					b.ReportMetric(value, unit)
-				}
+				slices.SortFunc(costs[1:4], func(a, b tpcc.Cost) int { return cmp.Compare(a.Program+a.Database, b.Program+b.Database) })
+				reportCost(b, "full", costs[2]) // the first round only opens connections and fills caches
+				reportCost(b, "light", costs[4])
+				b.ReportMetric(0, "ns/op")
 			})
 		}
 	}
 }
 
+func reportCost(b *testing.B, load string, c tpcc.Cost) {
+	for unit, value := range map[string]float64{"tx/s": c.PerSecond, "program-µs": c.Program.Seconds() * 1e6, "database-µs": c.Database.Seconds() * 1e6,
+		"cpu-µs": (c.Program + c.Database).Seconds() * 1e6, "messages": c.Messages, "round-trips": c.RoundTrips, "allocations": c.Allocations} {
+		b.ReportMetric(value, load+"-"+unit)
+	}
+}
+
 // BenchmarkTPCCKills kills nodes under load, and measures the time until the homes are together again.
 func BenchmarkTPCCKills(b *testing.B) {
-	const nodes, kills, transactions = 3, 5, 3000
+	const nodes, kills, transactions = 3, 5, 2000
 	all, err := tpcc.Kill(b.Context(), startTPCC(b), tpccCase(nodes, tpcc.Cajun), kills, transactions)
 	if err != nil {
 		b.Fatal(err)
@@ -89,26 +97,38 @@ func tpccTitle(s tpcc.System) string {
 	return map[tpcc.System]string{tpcc.Cajun: "cajun", tpcc.Pipelined: "SQL, pipelined", tpcc.SQL: "SQL, one by one"}[s]
 }
 
+func tpccLoads() []string { return []string{"full", "light"} }
+
+// tpccCells returns the figures of a case, or nil if it was not measured.
+func tpccCells(f figures, load string, nodes int, s tpcc.System) []string {
+	name := "TPCC/" + tpccName(nodes, s)
+	of := func(unit string) float64 { return median(f[[2]string{name, load + "-" + unit}]) }
+	times := func(nodes int, s tpcc.System) string {
+		if ratio := f.ratio(name, "TPCC/"+tpccName(nodes, s), load+"-cpu-µs"); ratio > 0 {
+			return fmt.Sprintf("%.2f", ratio)
+		}
+		return ""
+	}
+	if of("tx/s") == 0 {
+		return nil
+	}
+	return []string{load, tpccTitle(s), fmt.Sprint(nodes), thousands(of("cpu-µs")), thousands(of("program-µs")), thousands(of("database-µs")),
+		times(nodes, tpcc.Pipelined), times(1, s), fmt.Sprintf("%.2f", of("messages")), fmt.Sprintf("%.2f", of("round-trips")), thousands(of("tx/s"))}
+}
+
 // tpccTable returns a link to the plot and the costs of a transaction, or nothing if they were not measured.
 func tpccTable(f figures) string {
-	rows := [][]string{{"nodes", "system", "CPU µs", "program", "database", "× pipelined", "× one node", "messages", "round trips", "tx/s"}, {"---", "---"}}
+	rows := [][]string{{"load", "system", "nodes", "CPU µs", "program", "database", "× pipelined", "× one node", "messages", "round trips", "tx/s"},
+		{"---", "---"}}
 	for range rows[0][2:] {
 		rows[1] = append(rows[1], "---:")
 	}
-	for _, nodes := range tpccNodes() {
+	for _, load := range tpccLoads() {
 		for _, s := range tpccSystems() {
-			name := "TPCC/" + tpccName(nodes, s)
-			of := func(unit string) float64 { return median(f[[2]string{name, unit}]) }
-			times := func(nodes int, s tpcc.System) string {
-				if ratio := f.ratio(name, "TPCC/"+tpccName(nodes, s), "cpu-µs"); ratio > 0 {
-					return fmt.Sprintf("%.2f", ratio)
+			for _, nodes := range tpccNodes() {
+				if cells := tpccCells(f, load, nodes, s); cells != nil {
+					rows = append(rows, cells)
 				}
-				return ""
-			}
-			if of("tx/s") > 0 {
-				rows = append(rows, []string{fmt.Sprint(nodes), tpccTitle(s), thousands(of("cpu-µs")), thousands(of("program-µs")),
-					thousands(of("database-µs")), times(nodes, tpcc.Pipelined), times(1, s), fmt.Sprintf("%.2f", of("messages")),
-					fmt.Sprintf("%.2f", of("round-trips")), thousands(of("tx/s"))})
 			}
 		}
 	}
@@ -128,16 +148,18 @@ func tpccTable(f figures) string {
 func tpccPlot(f figures) string {
 	var groups []bars
 	most := 1.0
-	for _, nodes := range tpccNodes() {
-		g := bars{title: fmt.Sprintf("%d nodes, %d warehouses", nodes, nodes*tpccWarehouses)}
-		if nodes == 1 {
-			g.title = strings.Replace(g.title, "nodes", "node", 1)
+	for _, load := range tpccLoads() {
+		for _, nodes := range tpccNodes() {
+			g := bars{title: fmt.Sprintf("%d nodes, %s load", nodes, load)}
+			if nodes == 1 {
+				g.title = strings.Replace(g.title, "nodes", "node", 1)
+			}
+			for _, s := range tpccSystems() {
+				cpu := median(f[[2]string{"TPCC/" + tpccName(nodes, s), load + "-cpu-µs"}])
+				g.names, g.rates, most = append(g.names, tpccTitle(s)), append(g.rates, cpu), max(most, cpu)
+			}
+			groups = append(groups, g)
 		}
-		for _, s := range tpccSystems() {
-			cpu := median(f[[2]string{"TPCC/" + tpccName(nodes, s), "cpu-µs"}])
-			g.names, g.rates, most = append(g.names, tpccTitle(s)), append(g.rates, cpu), max(most, cpu)
-		}
-		groups = append(groups, g)
 	}
 	for i := range groups {
 		groups[i].most = most

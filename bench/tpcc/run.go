@@ -29,30 +29,33 @@ type Cost struct {
 	PerSecond float64
 }
 
-// Measure fills a new database, and runs the terminals for some rounds, after one that does not count. It ends with the audit.
-// server is the connection string of a PostgreSQL on this machine, as a list of settings. Unless profile is empty, that file gets a CPU
-// profile of one process in the last round.
-func Measure(ctx context.Context, server string, of Case, rounds int, each time.Duration, profile string) ([]Cost, error) {
+// Round is a time in which the terminals run.
+type Round struct {
+	Duration time.Duration
+	// Think is the mean time of a terminal between two transactions. With 0, the machine limits the rate.
+	Think time.Duration
+	// Profile is the file for a CPU profile of one process, or empty.
+	Profile string
+}
+
+// Measure fills a new database, and returns the cost in each round. It ends with the audit. server is the connection string of a
+// PostgreSQL on this machine, as a list of settings.
+func Measure(ctx context.Context, server string, of Case, rounds ...Round) (costs []Cost, err error) {
 	c, err := startCluster(ctx, server, of)
 	defer c.close(ctx)
 	if err != nil {
 		return nil, err
 	}
 	var acknowledged tally
-	var costs []Cost
-	for round := range rounds + 1 {
-		run := command{Terminals: of.Terminals, Duration: each}
-		if round == rounds {
-			run.Profile = profile
-		}
-		cost, done, err := c.measure(run)
+	for _, round := range rounds {
+		cost, done, err := c.measure(command{Terminals: of.Terminals, Round: round})
 		if err != nil {
 			return nil, err
 		}
 		acknowledged.add(done)
 		costs = append(costs, cost)
 	}
-	return costs[1:], c.audit(ctx, acknowledged)
+	return costs, c.audit(ctx, acknowledged)
 }
 
 func (c *cluster) measure(run command) (Cost, tally, error) {

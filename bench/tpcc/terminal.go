@@ -127,7 +127,7 @@ func (t *tally) transact(ctx context.Context, s system, input proto.Message) (ou
 	return output, nil
 }
 
-// drive runs so many terminals for each warehouse, without a time to think, until isOver returns true. A terminal stops at its first error.
+// drive runs so many terminals for each warehouse. Each calls isOver before each transaction. A terminal stops at its first error.
 func drive(ctx context.Context, s system, scale Scale, warehouses []int32, terminals int, isOver func() bool) (sum tally, err error) {
 	tallies := make([]tally, len(warehouses)*terminals)
 	err = atOnce(len(tallies), func(i int) (err error) {

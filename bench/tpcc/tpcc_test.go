@@ -30,7 +30,7 @@ func filled(t *testing.T, name System, scale Scale) system {
 	if _, err := conn.Exec(ctx, "create database "+database); err != nil {
 		t.Fatal(err)
 	}
-	s, err := settings{System: name, Database: server + " dbname=" + database}.open(ctx, new(meter))
+	s, err := settings{System: name, Scale: scale, Database: server + " dbname=" + database}.open(ctx, new(meter))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -115,8 +115,8 @@ func TestAuditFindsDamage(t *testing.T) {
 func TestMeasure(t *testing.T) {
 	t.Parallel()
 	of := Case{System: Pipelined, Nodes: 2, Scale: Scale{Warehouses: 2, Divisor: 100}, Terminals: 4}
-	costs, err := Measure(t.Context(), pgtest.Server(t), of, 1, 100*time.Millisecond, "")
-	if err != nil || len(costs) != 1 || costs[0].Program <= 0 || costs[0].Messages != 0 {
+	costs, err := Measure(t.Context(), pgtest.Server(t), of, Round{Duration: 100 * time.Millisecond})
+	if err != nil || len(costs) != 1 || costs[0].Program <= 0 || costs[0].RoundTrips < 1 || costs[0].Messages != 0 {
 		t.Fatalf("Measure returns %+v and %v", costs, err)
 	}
 }

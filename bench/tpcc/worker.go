@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"math/rand/v2"
 	"net"
 	"os"
 	"runtime"
@@ -75,7 +76,10 @@ func (l meteredLink) Send(ctx context.Context, to link.Peer, f link.Frame) error
 	return l.Endpoint.Send(ctx, to, f)
 }
 
-// open starts a node with default options, or a pool with as many connections as a node has.
+// fullCache is the cache of rows for data of the full size. A twentieth of it is the default of a node.
+const fullCache = 1280 << 20
+
+// open starts a node, or a pool with as many connections as a node has.
 func (s settings) open(ctx context.Context, m *meter) (system, error) {
 	cfg, err := pgxpool.ParseConfig(s.Database)
 	if err != nil {
@@ -90,7 +94,7 @@ func (s settings) open(ctx context.Context, m *meter) (system, error) {
 		pool, err := pgxpool.NewWithConfig(ctx, cfg)
 		return tables{pool, s.System == Pipelined}, err
 	}
-	role := hosts()
+	role := cajun.Options(hosts(), cajun.WithRowCache(fullCache/int64(s.Scale.Divisor)))
 	if s.IsClient {
 		role = cajun.WithClientOnly()
 	}
@@ -104,9 +108,7 @@ type command struct {
 	Warehouses []int32
 	// Terminals is their number for each warehouse, or 0 to fill the warehouses.
 	Terminals int
-	Duration  time.Duration
-	// Profile is the file for a CPU profile, or empty.
-	Profile string
+	Round
 }
 
 // answer is what a command has done and cost. The first answer follows the start, and has only the session of the node.
@@ -198,5 +200,10 @@ func (w *worker) obey(ctx context.Context, c command) (tally, error) {
 		defer pprof.StopCPUProfile()
 	}
 	end := time.Now().Add(c.Duration)
-	return drive(ctx, w.system, w.Scale, c.Warehouses, c.Terminals, func() bool { return time.Now().After(end) })
+	return drive(ctx, w.system, w.Scale, c.Warehouses, c.Terminals, func() bool {
+		if c.Think > 0 {
+			time.Sleep(min(time.Duration(rand.ExpFloat64()*float64(c.Think)), time.Until(end)))
+		}
+		return !time.Now().Before(end)
+	})
 }
