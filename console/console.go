@@ -98,6 +98,7 @@ func (s *server) handler() http.Handler {
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: s.node.Runtime().Admin(), Node: s.node,
 		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
 	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
+	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

@@ -115,7 +115,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
-	a.actor = actor
+	a.setInstance(actor)
 	if hook, ok := actor.(activator); ok {
 		if err := a.runHook(hook.OnActivate, mode, c); err != nil {
 			a.dropMemory()
@@ -126,6 +126,13 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 		}
 	}
 	return nil
+}
+
+// setInstance replaces the instance of the actor. actor may be nil.
+func (a *activation) setInstance(actor any) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.actor, a.hasInstance = actor, actor != nil
 }
 
 // activationPanicked drops an actor whose constructor or hook has panicked with p, and returns the failure for its call.

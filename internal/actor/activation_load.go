@@ -108,7 +108,7 @@ func (a *activation) discardInstance() {
 // dropInstance drops the instance of an actor, and keeps its stored part. The next instance gets another message with
 // the state before the turn, because the old instance and its reply may still use the old message.
 func (a *activation) dropInstance() {
-	a.actor = nil
+	a.setInstance(nil)
 	a.endStreams(stream.ErrPassivated)
 	d := a.durable
 	if d == nil || d.state == nil {
@@ -161,7 +161,7 @@ func (a *activation) dropMemory() {
 	a.needsLoad = a.needsLoad || a.durable != nil
 	a.actor, a.durable = nil, nil
 	a.mu.Lock()
-	a.background.loaded = false
+	a.background.loaded, a.hasInstance = false, false
 	a.mu.Unlock()
 	a.endStreams(stream.ErrPassivated)
 }

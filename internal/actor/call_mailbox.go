@@ -29,6 +29,8 @@ type mailbox struct {
 	queued     int32
 	phase      phase
 	departure  departure
+	// hasInstance tells operators whether activation.actor is set.
+	hasInstance bool
 	// lastUsed is the end of the last turn on the node's coarse clock.
 	lastUsed int64
 	current  *call

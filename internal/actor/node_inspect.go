@@ -45,6 +45,26 @@ func (in Inspector) Actors(identity string) func(yield func(Status) bool) {
 	}
 }
 
+// Instances returns the keys of a home's actors that have an instance, in no particular order. An actor that is only loaded for its
+// upkeep has none. It fails unless this node serves the shard.
+func (in Inspector) Instances(id state.Shard, home string) (keys []string, fail *rpc.Failure) {
+	s := in.served(id)
+	if s == nil {
+		return nil, in.notOwner(id.Kind, id.Number)
+	}
+	for _, a := range s.all() {
+		if state.HomeOf(a.self.key) != home {
+			continue
+		}
+		a.mu.Lock()
+		if a.hasInstance {
+			keys = append(keys, a.self.key)
+		}
+		a.mu.Unlock()
+	}
+	return keys, nil
+}
+
 // Awaited is an actor that another one waits for. Its kind is empty if there is none.
 type Awaited struct {
 	Kind, Key string

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/state"
 )
 
 // Admin adds calls and approvals to the API for operators.
@@ -216,24 +217,48 @@ func (a Admin) DeleteActor(ctx context.Context, r *adminv1.DeleteActorRequest) (
 	if err != nil || !slices.Contains(a.Node.KindNames(), approvalv1cajun.ApprovalKind) {
 		return reply, err
 	}
-	if err := a.erase(ctx, r.GetKind(), r.GetKey()); err != nil {
+	deleted := r.GetKind()
+	if k, err := a.Node.Runtime().Kind(ctx, deleted); err == nil {
+		deleted = string(k.Descriptor().FullName()) // as in effects
+	}
+	if err := erase(ctx, a.Node, func(kind, key string) bool { return kind == deleted && key == r.GetKey() }); err != nil {
 		return nil, connect.Errorf(connect.CodeUnavailable, "the actor is deleted, but approvals may still have its data: delete it again: %v", err)
 	}
 	return reply, nil
 }
 
-func (a Admin) erase(ctx context.Context, kind, key string) error {
-	if k, err := a.Node.Runtime().Kind(ctx, kind); err == nil {
-		kind = string(k.Descriptor().FullName()) // as in effects
+// Homes adds approvals to the API for whole homes.
+type Homes struct {
+	adminv1connect.HomeServiceHandler
+	Node *cajun.Node
+}
+
+// DeleteHome implements the API. The last page also erases the questions about the actors of the home.
+func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*adminv1.DeleteHomeResponse, error) {
+	reply, err := h.HomeServiceHandler.DeleteHome(ctx, r)
+	if err != nil || reply.GetNextPageToken() != "" || !slices.Contains(h.Node.KindNames(), approvalv1cajun.ApprovalKind) {
+		return reply, err
 	}
+	err = erase(ctx, h.Node, func(kind, key string) bool {
+		info, _ := h.Node.Runtime().Shards().Kind(kind)
+		return info.Home == r.GetOption() && state.HomeOf(key) == r.GetName()
+	})
+	if err != nil {
+		return nil, connect.Errorf(connect.CodeUnavailable, "the home is deleted, but approvals may still have its data: delete it again: %v", err)
+	}
+	return reply, nil
+}
+
+// erase erases the questions about deleted actors.
+func erase(ctx context.Context, n *cajun.Node, isDeleted func(kind, key string) bool) error {
 	var about []approvalv1cajun.ApprovalPid
-	for s, err := range approvalv1cajun.ApprovalsByKey(a.Node).States(ctx) {
+	for s, err := range approvalv1cajun.ApprovalsByKey(n).States(ctx) {
 		if err != nil {
 			return err
 		}
 		q := s.State.GetQuestion()
-		if s.State.GetKind() == kind && q.GetKey() == key ||
-			slices.ContainsFunc(q.GetEffect().GetActors(), func(a *effectv1.Actor) bool { return a.GetKind() == kind && a.GetKey() == key }) {
+		if isDeleted(s.State.GetKind(), q.GetKey()) ||
+			slices.ContainsFunc(q.GetEffect().GetActors(), func(a *effectv1.Actor) bool { return isDeleted(a.GetKind(), a.GetKey()) }) {
 			about = append(about, s.Pid)
 		}
 	}

@@ -119,6 +119,9 @@ func (n *Node) Collections() adminv1connect.CollectionServiceHandler {
 	return inspect.Collections{Local: n.inspector}
 }
 
+// Homes returns the part of the API for operators that works on whole homes. It does not check the caller.
+func (n *Node) Homes() adminv1connect.HomeServiceHandler { return inspect.NewHomes(n.inspector) }
+
 // Announce adds an event about an operator to the events of all nodes.
 func (n *Node) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
 

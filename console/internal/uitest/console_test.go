@@ -47,7 +47,7 @@ func TestPage(t *testing.T) {
 func testViews(t *testing.T, b *browser) {
 	s := newShop(t)
 	for address, texts := range map[string][]string{
-		"":                               {"cannot reach", "36.3k", "Account.Refund", "lamp-1874", "stuck", "panicked"},
+		"":                               {"cannot reach", "36.3k", "Account.Refund", "lamp-1874", "stuck", "panicked", "Busiest homes", "globex"},
 		"nodes":                          {"leader", "10.0.0.2:8080", "i/o timeout", "2 shards", "5: shop-2 → shop-1"},
 		"methods":                        {"Auction.Bid", "aborted"},
 		"actors":                         {"acc-099", "not enough money", "Page 1"},

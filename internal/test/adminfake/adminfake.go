@@ -31,6 +31,7 @@ const (
 // Service implements the API. The cluster has three nodes. One of them cannot reach another one. One actor is stuck.
 type Service struct {
 	adminv1connect.UnimplementedAdminServiceHandler
+	adminv1connect.UnimplementedHomeServiceHandler
 	began time.Time
 
 	mu sync.Mutex
@@ -89,6 +90,7 @@ func (s *Service) GetCluster(_ context.Context, r *adminv1.GetClusterRequest) (*
 			Version: "0.4.0", State: adminv1.MemberState_MEMBER_STATE_ACTIVE, Leader: i == 0,
 			Load: &adminv1.NodeLoad{Started: s.at(0), Shards: 42, Actors: uint64(12_000 + 100*i), Running: uint64(i),
 				Queued: uint64(4 * i), LeaseLeft: durationpb.New(4 * time.Second), HeapBytes: 200 << 20, Goroutines: 180}}
+		m.Load.BusiestHomes = busiestHomes(i)
 		if i == 1 {
 			m.Gateway = "10.0.0.2:8080"
 			m.Load.Unreachable = []*adminv1.UnreachablePeer{{Session: "session-shop-2", Name: "shop-2",

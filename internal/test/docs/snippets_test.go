@@ -131,6 +131,7 @@ func verify(authorization string) (user struct{ ID, Account string }, err error)
 	"operations.md": `
 var (
 	ctx    context.Context
+	node   *cajun.Node
 	stores cajun.Option
 	config *tls.Config
 )

@@ -138,6 +138,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return l.readHistory(ctx, r)
 	case *adminv1.ReadRowsRequest:
 		return l.readRows(ctx, r)
+	case *adminv1.ReadHome:
+		return l.readHome(ctx, r)
 	case *adminv1.PassivateActorRequest:
 		id, fail := l.actorID(r.GetKind(), r.GetKey())
 		if fail != nil {

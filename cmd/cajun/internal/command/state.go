@@ -1,8 +1,13 @@
 package command
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -19,6 +24,7 @@ func newState() *cobra.Command {
 		Use:   "state",
 		Short: "Check and copy the data of a stopped cluster",
 		Args:  cobra.NoArgs,
+		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() }, // without it, an unknown subcommand succeeds
 	}
 	cmd.AddCommand(newStateCopy(), newStateCheck())
 	return cmd
@@ -73,9 +79,10 @@ The URL has the same form as for "cajun state copy".`,
 
 func newStateCopy() *cobra.Command {
 	var from, to, cluster string
+	homes := make(homeFlag)
 	cmd := &cobra.Command{
 		Use:   "copy --from URL --to URL",
-		Short: "Copy a stopped cluster from etcd to PostgreSQL, or back",
+		Short: "Copy a stopped cluster to another store, or give its kinds homes",
 		Long: `Copy the metadata and the state of a stopped cluster to an empty store. The command reads
 the copy again, and compares its counts and hashes with the source. It does not change the source.
 
@@ -87,9 +94,14 @@ The environment variable PGPASSWORD can contain the password for PostgreSQL. The
 schema sets the schema in PostgreSQL, if the program uses cajunpg.WithSchema.
 
 Stop all nodes first, and start them with the new store only after the command has succeeded.
-After an error, empty the target and start again.`,
-		Example: "  cajun state copy --from etcd://127.0.0.1:2379 --to postgres://cajun@127.0.0.1/app",
-		Args:    cobra.NoArgs,
+After an error, empty the target and start again.
+
+With --home, a kind gets the option home, and its actors move to the shards of their homes. Then
+only a program with this option can host the kind in the target. The command refuses while such
+an actor has undelivered messages, or while an index or a refresh of the kind is incomplete.`,
+		Example: `  cajun state copy --from etcd://127.0.0.1:2379 --to postgres://cajun@127.0.0.1/app
+  cajun state copy --from "$OLD_URL" --to "$NEW_URL" --home billing.v1.Invoice=tenant`,
+		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := consent.Ask(cmd, consent.Text("Copy cluster %s into the store of --to?", cluster)); err != nil {
 				return err
@@ -106,11 +118,14 @@ After an error, empty the target and start again.`,
 			}
 			defer target.Close()
 			p := &progress{w: cmd.ErrOrStderr()}
-			sum, err := storecopy.Cluster(ctx, source, target, cluster, p.show)
+			sum, err := storecopy.Cluster(ctx, source, target, cluster, homes, p.show)
 			if err != nil {
 				return err
 			}
 			fmt.Fprintf(cmd.OutOrStdout(), "copied and compared: %s\n", describe(sum))
+			for _, kind := range slices.Sorted(maps.Keys(homes)) {
+				fmt.Fprintf(cmd.OutOrStdout(), "%s needs the option home: %q in the target\n", kind, homes[kind])
+			}
 			return nil
 		},
 	}
@@ -118,9 +133,28 @@ After an error, empty the target and start again.`,
 	f.StringVar(&from, "from", "", "the `URL` of the store with the data")
 	f.StringVar(&to, "to", "", "the `URL` of the empty store")
 	f.StringVar(&cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster")
+	f.Var(homes, "home", "give a kind the option home, as `KIND=OPTION` with its full name; repeat it for each kind")
 	_ = cmd.MarkFlagRequired("from") // fails only for an unknown flag
 	_ = cmd.MarkFlagRequired("to")
 	return consent.Require(cmd)
+}
+
+// homeFlag is the value of the flag --home: the option for names of kinds.
+type homeFlag map[string]string
+
+func (homeFlag) String() string { return "" }
+func (homeFlag) Type() string   { return "KIND=OPTION" }
+
+func (h homeFlag) Set(text string) error {
+	kind, option, _ := strings.Cut(text, "=")
+	switch {
+	case kind == "" || option == "":
+		return errors.New("write KIND=OPTION, such as billing.v1.Invoice=tenant")
+	case cmp.Or(h[kind], option) != option:
+		return errors.New("the kind has another option already")
+	}
+	h[kind] = option
+	return nil
 }
 
 // progress prints the state of a copy at most every two seconds.

@@ -69,7 +69,8 @@ func (*counting) ReadHistory(context.Context, *adminv1.ReadHistoryRequest) (*adm
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
 	values := strings.NewReplacer("KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
-		"METHOD|ID", "Remind", "METHOD", "Pay", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "check URL", "check none --pause",
+		"METHOD|ID", "Remind", "METHOD", "Pay", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
+		"check URL", "check none --pause",
 		"[", "", "]", "")
 	lines := make(map[*cobra.Command]string)
 	for _, cmd := range parent.Commands() {

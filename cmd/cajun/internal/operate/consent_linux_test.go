@@ -51,6 +51,7 @@ func TestConfirmation(t *testing.T) {
 		{"dead discard Account", "yes", "Discard 2 dead letters? ", 0, 2},
 		{"drain session-shop-1", "Y", "node shop-1 with", 0, 1},
 		{"dead discard Account", "y", "no dead letter matches", 1, 0},
+		{"home delete tenant/acme", "y", "Delete 48211 actors of tenant/acme with their states and rows, 1205 timers, ", 0, 1},
 		{"drain shop-9", "y", "cajun status lists them", 1, 0},
 	} {
 		before := len(api.Changes())

@@ -19,7 +19,8 @@ func Add(root *cobra.Command, group string) Connector {
 	_ = root.RegisterFlagCompletionFunc("output", formats) // fails only for an unknown flag
 	for _, cmd := range []*cobra.Command{
 		newStatus(g), newWaiting(g), newActors(g), newShow(g), newHistory(g), newDead(g), newTimers(g), newProcesses(g), newEvents(g),
-		newCall(g), newApprovals(g), newPassivate(g), newDelete(g), newDrain(g), newIndexes(g), newRefresh(g), newResetSchema(g), newResume(g),
+		newCall(g), newApprovals(g), newPassivate(g), newDelete(g), newHome(g), newDrain(g), newIndexes(g), newRefresh(g), newResetSchema(g),
+		newResume(g),
 	} {
 		cmd.GroupID = group
 		root.AddCommand(cmd)

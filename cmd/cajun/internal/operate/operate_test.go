@@ -28,6 +28,9 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	if collections, ok := api.(adminv1connect.CollectionServiceHandler); ok {
 		adminv1connect.RegisterCollectionServiceHandler(server, collections)
 	}
+	if homes, ok := api.(adminv1connect.HomeServiceHandler); ok {
+		adminv1connect.RegisterHomeServiceHandler(server, homes)
+	}
 	connecthttp.Mount(mux, server)
 	console := httptest.NewServer(mux)
 	t.Cleanup(console.Close)
@@ -83,6 +86,8 @@ func TestTables(t *testing.T) {
 		{"refresh Person", 1, "", "its kinds are bank.v1.Account, shop.v1.Auction"},
 		{"events -n 2", 0, "bank.v1.Account: shard 5 moved from shop-0 to shop-2", ""},
 		{"events -n 2000", 1, "", "--last can be at most 1000"},
+		{"state move", 2, "", "unknown command"},
+		{"state copy --from a --to b --home Invoice", 2, "", "write KIND=OPTION"},
 		{"status -o yaml", 2, "", "use table or json"},
 		{"status -a ftp://x", 1, "", "write host:port"},
 		{"status -a 127.0.0.1:1", 1, "", "nothing listens at 127.0.0.1:1"},

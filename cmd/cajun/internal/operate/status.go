@@ -1,7 +1,10 @@
 package operate
 
 import (
+	"cmp"
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 
 	"github.com/dustin/go-humanize"
@@ -16,9 +19,9 @@ func newStatus(g *globals) *cobra.Command {
 	return watchable(g, printStatus, &cobra.Command{
 		Use:   "status",
 		Short: "Show the nodes with their load, the kinds, and problems",
-		Long: `Show the nodes with their load, and the kinds with their actors. Below them are
-problems: overloaded nodes, paused timers and stored messages, nodes that do not
-answer, nodes that cannot reach each other, and shards that move to another node.`,
+		Long: `Show the nodes with their load, the kinds with their actors, and the busiest homes.
+Below them are problems: overloaded nodes, paused timers and stored messages, nodes that
+do not answer, nodes that cannot reach each other, and shards that move to another node.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -57,6 +60,12 @@ func printStatus(s *session) error {
 			return err
 		}
 	}
+	if homes := busiestHomes(c); homes.Len() > 0 {
+		fmt.Fprintln(s.out)
+		if err := homes.Print(s.out, ""); err != nil {
+			return err
+		}
+	}
 	problems := inCluster(c, longWait)
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
@@ -64,6 +73,33 @@ func printStatus(s *session) error {
 	}
 	fmt.Fprintln(s.out, "\nProblems:")
 	return table(problems).Print(s.out, "  ")
+}
+
+// shownHomes is the number of homes in the status.
+const shownHomes = 5
+
+// busiestHomes returns the homes with the most calls. A home that has just moved has a row for each node.
+func busiestHomes(c *adminv1.GetClusterResponse) *human.Table {
+	type onNode struct {
+		*adminv1.BusyHome
+		node string
+	}
+	var all []onNode
+	for _, m := range c.GetMembers() {
+		for _, h := range m.GetLoad().GetBusiestHomes() {
+			all = append(all, onNode{h, m.GetName()})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b onNode) int { return cmp.Compare(b.GetCallsPerSecond(), a.GetCallsPerSecond()) })
+	homes := human.NewTable("BUSIEST HOMES", "NODE", "CALLS/S")
+	for _, h := range all[:min(len(all), shownHomes)] {
+		rate := count(uint64(math.Round(h.GetCallsPerSecond())))
+		if h.GetCallsPerSecond() < 10 {
+			rate = fmt.Sprintf("%.2f", h.GetCallsPerSecond())
+		}
+		homes.Row(actorName(h.GetOption(), h.GetHome()), h.node, rate)
+	}
+	return homes
 }
 
 func count(n uint64) string { return humanize.Comma(int64(n)) }

@@ -51,6 +51,7 @@ type Config struct {
 type Client struct {
 	adminv1connect.AdminServiceClient
 	adminv1connect.CollectionServiceClient
+	adminv1connect.HomeServiceClient
 	url     *url.URL
 	timeout time.Duration
 	http    *http.Transport
@@ -80,7 +81,8 @@ func New(c Config) (*Client, error) {
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	calls := connect.NewClient(connecthttp.NewTransport(client, to.String(), connecthttp.WithReadMaxBytes(maxReply)))
-	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), to, c.Timeout, transport}, nil
+	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), adminv1connect.NewHomeServiceClient(calls),
+		to, c.Timeout, transport}, nil
 }
 
 // dialTimeout is shorter than the timeout of a call, so that the error tells an unreachable host from a slow answer.

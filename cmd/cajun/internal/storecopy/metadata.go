@@ -40,10 +40,16 @@ func AwaitStopped(ctx context.Context, s metadata.Store, space metadata.Space) e
 
 // Metadata copies the lasting metadata of a cluster to a store that has none of it, and returns the number of keys.
 func Metadata(ctx context.Context, from, to metadata.Store, space metadata.Space) (int, error) {
+	return copyMetadata(ctx, from, to, space, nil)
+}
+
+// copyMetadata is Metadata with kinds that get homes.
+func copyMetadata(ctx context.Context, from, to metadata.Store, space metadata.Space, homes adoption) (int, error) {
 	lasting, err := lastingEntries(ctx, from, space)
 	if err != nil {
 		return 0, err
 	}
+	lasting = homes.metadata(space, lasting)
 	if existing, err := lastingEntries(ctx, to, space); err != nil || len(existing) > 0 {
 		return 0, errors.Join(err, ErrNotEmpty)
 	}

@@ -21,7 +21,7 @@ func (s size) fits(l state.Limits) bool {
 	return s.rows <= l.Rows && s.collectionRows <= l.CollectionRows && s.bytes <= l.Bytes
 }
 
-// writer writes the actors of one shard. It collects small actors into one transaction, and divides large ones. Their versions
+// writer writes actors whose shards have one fence. It collects small actors into one transaction, and divides large ones. Their versions
 // start again, because they are only compared by nodes that have loaded the actor.
 type writer struct {
 	to     state.Store

@@ -130,10 +130,10 @@ func (c *counters) copy(from, to string) {
 	}
 	source, target := open(from, true), open(to, false)
 	ignore := func(string, storecopy.Sum) {}
-	if sum, err := storecopy.Cluster(c.Context(), source, target, c.cluster, ignore); err != nil || sum.Actors < 50 {
+	if sum, err := storecopy.Cluster(c.Context(), source, target, c.cluster, nil, ignore); err != nil || sum.Actors < 50 {
 		c.Fatalf("copied %+v: %v", sum, err)
 	}
-	if _, err := storecopy.Cluster(c.Context(), source, target, c.cluster, ignore); !errors.Is(err, storecopy.ErrNotEmpty) {
+	if _, err := storecopy.Cluster(c.Context(), source, target, c.cluster, nil, ignore); !errors.Is(err, storecopy.ErrNotEmpty) {
 		c.Fatalf("a second copy: got %v, want ErrNotEmpty", err)
 	}
 }

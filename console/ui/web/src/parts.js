@@ -18,7 +18,7 @@ export const Kind = ({ name }) => {
   return html`<span class="kind"><span class="quiet">${prefix}</span>${last}</span>`
 }
 
-const Hidden = () => html`<span class="quiet" title="You do not have the permission to see keys.">hidden key</span>`
+export const Hidden = () => html`<span class="quiet" title="You do not have the permission to see keys.">hidden key</span>`
 
 // ActorName links to the page of an actor.
 export function ActorName({ kind, actorKey, short }) {

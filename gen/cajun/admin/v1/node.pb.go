@@ -23,6 +23,56 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+type ReadHome_Purpose int32
+
+const (
+	// The reply has only counts.
+	ReadHome_PURPOSE_UNSPECIFIED ReadHome_Purpose = 0
+	ReadHome_PURPOSE_EXPORT      ReadHome_Purpose = 1
+	ReadHome_PURPOSE_DELETE      ReadHome_Purpose = 2
+)
+
+// Enum value maps for ReadHome_Purpose.
+var (
+	ReadHome_Purpose_name = map[int32]string{
+		0: "PURPOSE_UNSPECIFIED",
+		1: "PURPOSE_EXPORT",
+		2: "PURPOSE_DELETE",
+	}
+	ReadHome_Purpose_value = map[string]int32{
+		"PURPOSE_UNSPECIFIED": 0,
+		"PURPOSE_EXPORT":      1,
+		"PURPOSE_DELETE":      2,
+	}
+)
+
+func (x ReadHome_Purpose) Enum() *ReadHome_Purpose {
+	p := new(ReadHome_Purpose)
+	*p = x
+	return p
+}
+
+func (x ReadHome_Purpose) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ReadHome_Purpose) Descriptor() protoreflect.EnumDescriptor {
+	return file_cajun_admin_v1_node_proto_enumTypes[0].Descriptor()
+}
+
+func (ReadHome_Purpose) Type() protoreflect.EnumType {
+	return &file_cajun_admin_v1_node_proto_enumTypes[0]
+}
+
+func (x ReadHome_Purpose) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ReadHome_Purpose.Descriptor instead.
+func (ReadHome_Purpose) EnumDescriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{13, 0}
+}
+
 // NodeEvents asks a node for its events.
 type NodeEvents struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -793,11 +843,362 @@ func (x *ReadActorsReply) GetMore() bool {
 	return false
 }
 
+// ReadHome asks a node for the next actors of one kind in a home.
+type ReadHome struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Name     string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Position *HomePosition          `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
+	Purpose  ReadHome_Purpose       `protobuf:"varint,3,opt,name=purpose,proto3,enum=cajun.admin.v1.ReadHome_Purpose" json:"purpose,omitempty"`
+	// No node hosts the kind, so a node that does not own the shard may answer.
+	HasNoHost     bool `protobuf:"varint,4,opt,name=has_no_host,json=hasNoHost,proto3" json:"has_no_host,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadHome) Reset() {
+	*x = ReadHome{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadHome) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadHome) ProtoMessage() {}
+
+func (x *ReadHome) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadHome.ProtoReflect.Descriptor instead.
+func (*ReadHome) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *ReadHome) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ReadHome) GetPosition() *HomePosition {
+	if x != nil {
+		return x.Position
+	}
+	return nil
+}
+
+func (x *ReadHome) GetPurpose() ReadHome_Purpose {
+	if x != nil {
+		return x.Purpose
+	}
+	return ReadHome_PURPOSE_UNSPECIFIED
+}
+
+func (x *ReadHome) GetHasNoHost() bool {
+	if x != nil {
+		return x.HasNoHost
+	}
+	return false
+}
+
+type ReadHomeReply struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Counts *HomeKind              `protobuf:"bytes,1,opt,name=counts,proto3" json:"counts,omitempty"`
+	// As in GetHomeResponse.
+	Database  uint32 `protobuf:"varint,2,opt,name=database,proto3" json:"database,omitempty"`
+	Databases uint32 `protobuf:"varint,3,opt,name=databases,proto3" json:"databases,omitempty"`
+	// Missing after the last actor of the kind.
+	Next *HomePosition `protobuf:"bytes,4,opt,name=next,proto3" json:"next,omitempty"`
+	// The lines of an export, compressed with DEFLATE, because the JSON of a large state would not fit into a frame.
+	Lines      []byte `protobuf:"bytes,5,opt,name=lines,proto3" json:"lines,omitempty"`
+	Unreadable uint64 `protobuf:"varint,6,opt,name=unreadable,proto3" json:"unreadable,omitempty"`
+	// The actors that have something to delete.
+	Keys          []string `protobuf:"bytes,7,rep,name=keys,proto3" json:"keys,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadHomeReply) Reset() {
+	*x = ReadHomeReply{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadHomeReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadHomeReply) ProtoMessage() {}
+
+func (x *ReadHomeReply) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadHomeReply.ProtoReflect.Descriptor instead.
+func (*ReadHomeReply) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *ReadHomeReply) GetCounts() *HomeKind {
+	if x != nil {
+		return x.Counts
+	}
+	return nil
+}
+
+func (x *ReadHomeReply) GetDatabase() uint32 {
+	if x != nil {
+		return x.Database
+	}
+	return 0
+}
+
+func (x *ReadHomeReply) GetDatabases() uint32 {
+	if x != nil {
+		return x.Databases
+	}
+	return 0
+}
+
+func (x *ReadHomeReply) GetNext() *HomePosition {
+	if x != nil {
+		return x.Next
+	}
+	return nil
+}
+
+func (x *ReadHomeReply) GetLines() []byte {
+	if x != nil {
+		return x.Lines
+	}
+	return nil
+}
+
+func (x *ReadHomeReply) GetUnreadable() uint64 {
+	if x != nil {
+		return x.Unreadable
+	}
+	return 0
+}
+
+func (x *ReadHomeReply) GetKeys() []string {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+// HomePosition is a position in the data of a home.
+type HomePosition struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// The position is behind this actor, or within it. The empty key is the beginning of the kind.
+	Key string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// The next part of the actor, or 0 behind it. 1 is its state, 2 its tasks, and 2 + n its collection with the number n.
+	Part uint64 `protobuf:"varint,3,opt,name=part,proto3" json:"part,omitempty"`
+	// The name of the next row in that part.
+	Row           []byte `protobuf:"bytes,4,opt,name=row,proto3" json:"row,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HomePosition) Reset() {
+	*x = HomePosition{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HomePosition) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HomePosition) ProtoMessage() {}
+
+func (x *HomePosition) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HomePosition.ProtoReflect.Descriptor instead.
+func (*HomePosition) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *HomePosition) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *HomePosition) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *HomePosition) GetPart() uint64 {
+	if x != nil {
+		return x.Part
+	}
+	return 0
+}
+
+func (x *HomePosition) GetRow() []byte {
+	if x != nil {
+		return x.Row
+	}
+	return nil
+}
+
+// HomeToken is the content of the page tokens of HomeService. They are encrypted, because the name of a row can have hidden fields.
+type HomeToken struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Position *HomePosition          `protobuf:"bytes,1,opt,name=position,proto3" json:"position,omitempty"`
+	// The other fields belong to a deletion, which searches the home in rounds. These count the rounds: those that have found something
+	// since the latest progress, and the latest ones that have found nothing.
+	Rounds      uint32 `protobuf:"varint,2,opt,name=rounds,proto3" json:"rounds,omitempty"`
+	EmptyRounds uint32 `protobuf:"varint,3,opt,name=empty_rounds,json=emptyRounds,proto3" json:"empty_rounds,omitempty"`
+	// The messages that the round before has found, and the fewest that a round has found.
+	Awaited uint64 `protobuf:"varint,4,opt,name=awaited,proto3" json:"awaited,omitempty"`
+	Fewest  uint64 `protobuf:"varint,5,opt,name=fewest,proto3" json:"fewest,omitempty"`
+	// What the present round has found so far, and why one of the actors was not deleted.
+	Actors        uint64 `protobuf:"varint,6,opt,name=actors,proto3" json:"actors,omitempty"`
+	Messages      uint64 `protobuf:"varint,7,opt,name=messages,proto3" json:"messages,omitempty"`
+	Failed        uint64 `protobuf:"varint,8,opt,name=failed,proto3" json:"failed,omitempty"`
+	Failure       string `protobuf:"bytes,9,opt,name=failure,proto3" json:"failure,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HomeToken) Reset() {
+	*x = HomeToken{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HomeToken) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HomeToken) ProtoMessage() {}
+
+func (x *HomeToken) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HomeToken.ProtoReflect.Descriptor instead.
+func (*HomeToken) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *HomeToken) GetPosition() *HomePosition {
+	if x != nil {
+		return x.Position
+	}
+	return nil
+}
+
+func (x *HomeToken) GetRounds() uint32 {
+	if x != nil {
+		return x.Rounds
+	}
+	return 0
+}
+
+func (x *HomeToken) GetEmptyRounds() uint32 {
+	if x != nil {
+		return x.EmptyRounds
+	}
+	return 0
+}
+
+func (x *HomeToken) GetAwaited() uint64 {
+	if x != nil {
+		return x.Awaited
+	}
+	return 0
+}
+
+func (x *HomeToken) GetFewest() uint64 {
+	if x != nil {
+		return x.Fewest
+	}
+	return 0
+}
+
+func (x *HomeToken) GetActors() uint64 {
+	if x != nil {
+		return x.Actors
+	}
+	return 0
+}
+
+func (x *HomeToken) GetMessages() uint64 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
+func (x *HomeToken) GetFailed() uint64 {
+	if x != nil {
+		return x.Failed
+	}
+	return 0
+}
+
+func (x *HomeToken) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
 var File_cajun_admin_v1_node_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x19cajun/admin/v1/node.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/admin.proto\"8\n" +
+	"\x19cajun/admin/v1/node.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/admin.proto\x1a\x19cajun/admin/v1/home.proto\"8\n" +
 	"\n" +
 	"NodeEvents\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x14\n" +
@@ -852,7 +1253,41 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\x0fReadActorsReply\x120\n" +
 	"\x05found\x18\x01 \x03(\v2\x1a.cajun.admin.v1.FoundActorR\x05found\x129\n" +
 	"\bbuilding\x18\x02 \x01(\v2\x1d.cajun.admin.v1.IndexProgressR\bbuilding\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04moreB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"\x04more\x18\x03 \x01(\bR\x04more\"\x80\x02\n" +
+	"\bReadHome\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x128\n" +
+	"\bposition\x18\x02 \x01(\v2\x1c.cajun.admin.v1.HomePositionR\bposition\x12:\n" +
+	"\apurpose\x18\x03 \x01(\x0e2 .cajun.admin.v1.ReadHome.PurposeR\apurpose\x12\x1e\n" +
+	"\vhas_no_host\x18\x04 \x01(\bR\thasNoHost\"J\n" +
+	"\aPurpose\x12\x17\n" +
+	"\x13PURPOSE_UNSPECIFIED\x10\x00\x12\x12\n" +
+	"\x0ePURPOSE_EXPORT\x10\x01\x12\x12\n" +
+	"\x0ePURPOSE_DELETE\x10\x02\"\xf7\x01\n" +
+	"\rReadHomeReply\x120\n" +
+	"\x06counts\x18\x01 \x01(\v2\x18.cajun.admin.v1.HomeKindR\x06counts\x12\x1a\n" +
+	"\bdatabase\x18\x02 \x01(\rR\bdatabase\x12\x1c\n" +
+	"\tdatabases\x18\x03 \x01(\rR\tdatabases\x120\n" +
+	"\x04next\x18\x04 \x01(\v2\x1c.cajun.admin.v1.HomePositionR\x04next\x12\x14\n" +
+	"\x05lines\x18\x05 \x01(\fR\x05lines\x12\x1e\n" +
+	"\n" +
+	"unreadable\x18\x06 \x01(\x04R\n" +
+	"unreadable\x12\x12\n" +
+	"\x04keys\x18\a \x03(\tR\x04keys\"Z\n" +
+	"\fHomePosition\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
+	"\x04part\x18\x03 \x01(\x04R\x04part\x12\x10\n" +
+	"\x03row\x18\x04 \x01(\fR\x03row\"\x98\x02\n" +
+	"\tHomeToken\x128\n" +
+	"\bposition\x18\x01 \x01(\v2\x1c.cajun.admin.v1.HomePositionR\bposition\x12\x16\n" +
+	"\x06rounds\x18\x02 \x01(\rR\x06rounds\x12!\n" +
+	"\fempty_rounds\x18\x03 \x01(\rR\vemptyRounds\x12\x18\n" +
+	"\aawaited\x18\x04 \x01(\x04R\aawaited\x12\x16\n" +
+	"\x06fewest\x18\x05 \x01(\x04R\x06fewest\x12\x16\n" +
+	"\x06actors\x18\x06 \x01(\x04R\x06actors\x12\x1a\n" +
+	"\bmessages\x18\a \x01(\x04R\bmessages\x12\x16\n" +
+	"\x06failed\x18\b \x01(\x04R\x06failed\x12\x18\n" +
+	"\afailure\x18\t \x01(\tR\afailureB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_node_proto_rawDescOnce sync.Once
@@ -866,38 +1301,50 @@ func file_cajun_admin_v1_node_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_node_proto_rawDescData
 }
 
-var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_cajun_admin_v1_node_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
+var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_cajun_admin_v1_node_proto_goTypes = []any{
-	(*NodeEvents)(nil),       // 0: cajun.admin.v1.NodeEvents
-	(*NodeEventsReply)(nil),  // 1: cajun.admin.v1.NodeEventsReply
-	(*TakeTraffic)(nil),      // 2: cajun.admin.v1.TakeTraffic
-	(*TakeTrafficReply)(nil), // 3: cajun.admin.v1.TakeTrafficReply
-	(*KindTraffic)(nil),      // 4: cajun.admin.v1.KindTraffic
-	(*FindActors)(nil),       // 5: cajun.admin.v1.FindActors
-	(*FindActorsReply)(nil),  // 6: cajun.admin.v1.FindActorsReply
-	(*IndexProgress)(nil),    // 7: cajun.admin.v1.IndexProgress
-	(*FoundActor)(nil),       // 8: cajun.admin.v1.FoundActor
-	(*CountActors)(nil),      // 9: cajun.admin.v1.CountActors
-	(*CountActorsReply)(nil), // 10: cajun.admin.v1.CountActorsReply
-	(*ReadActors)(nil),       // 11: cajun.admin.v1.ReadActors
-	(*ReadActorsReply)(nil),  // 12: cajun.admin.v1.ReadActorsReply
-	(*Event)(nil),            // 13: cajun.admin.v1.Event
+	(ReadHome_Purpose)(0),    // 0: cajun.admin.v1.ReadHome.Purpose
+	(*NodeEvents)(nil),       // 1: cajun.admin.v1.NodeEvents
+	(*NodeEventsReply)(nil),  // 2: cajun.admin.v1.NodeEventsReply
+	(*TakeTraffic)(nil),      // 3: cajun.admin.v1.TakeTraffic
+	(*TakeTrafficReply)(nil), // 4: cajun.admin.v1.TakeTrafficReply
+	(*KindTraffic)(nil),      // 5: cajun.admin.v1.KindTraffic
+	(*FindActors)(nil),       // 6: cajun.admin.v1.FindActors
+	(*FindActorsReply)(nil),  // 7: cajun.admin.v1.FindActorsReply
+	(*IndexProgress)(nil),    // 8: cajun.admin.v1.IndexProgress
+	(*FoundActor)(nil),       // 9: cajun.admin.v1.FoundActor
+	(*CountActors)(nil),      // 10: cajun.admin.v1.CountActors
+	(*CountActorsReply)(nil), // 11: cajun.admin.v1.CountActorsReply
+	(*ReadActors)(nil),       // 12: cajun.admin.v1.ReadActors
+	(*ReadActorsReply)(nil),  // 13: cajun.admin.v1.ReadActorsReply
+	(*ReadHome)(nil),         // 14: cajun.admin.v1.ReadHome
+	(*ReadHomeReply)(nil),    // 15: cajun.admin.v1.ReadHomeReply
+	(*HomePosition)(nil),     // 16: cajun.admin.v1.HomePosition
+	(*HomeToken)(nil),        // 17: cajun.admin.v1.HomeToken
+	(*Event)(nil),            // 18: cajun.admin.v1.Event
+	(*HomeKind)(nil),         // 19: cajun.admin.v1.HomeKind
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
-	13, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	4,  // 1: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
-	8,  // 2: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	7,  // 3: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	5,  // 4: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
-	7,  // 5: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	5,  // 6: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
-	8,  // 7: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	7,  // 8: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	9,  // [9:9] is the sub-list for method output_type
-	9,  // [9:9] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	18, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
+	5,  // 1: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
+	9,  // 2: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	8,  // 3: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	6,  // 4: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
+	8,  // 5: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	6,  // 6: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
+	9,  // 7: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	8,  // 8: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	16, // 9: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
+	0,  // 10: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
+	19, // 11: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
+	16, // 12: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
+	16, // 13: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
@@ -906,18 +1353,20 @@ func file_cajun_admin_v1_node_proto_init() {
 		return
 	}
 	file_cajun_admin_v1_admin_proto_init()
+	file_cajun_admin_v1_home_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_node_proto_rawDesc), len(file_cajun_admin_v1_node_proto_rawDesc)),
-			NumEnums:      0,
-			NumMessages:   13,
+			NumEnums:      1,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
 		GoTypes:           file_cajun_admin_v1_node_proto_goTypes,
 		DependencyIndexes: file_cajun_admin_v1_node_proto_depIdxs,
+		EnumInfos:         file_cajun_admin_v1_node_proto_enumTypes,
 		MessageInfos:      file_cajun_admin_v1_node_proto_msgTypes,
 	}.Build()
 	File_cajun_admin_v1_node_proto = out.File

@@ -7,6 +7,7 @@ import { busyColumns, withoutEffects } from "./busy.js"
 import { Plots } from "./charts.js"
 import { EventList } from "./events.js"
 import { Failing } from "./failing.js"
+import { BusiestHomes } from "./homes.js"
 import { methodColumns } from "./methods.js"
 import { OverloadProblem, overloadOf } from "./overload.js"
 
@@ -79,6 +80,7 @@ export function Overview() {
           id=${a => a.kind + a.key + a.session + a.waitingSince} empty="No handler runs, and no call waits." />
       <//>
     </div>
+    <${BusiestHomes} members=${cluster.data?.members} />
     <${Section} id="recent" title="Latest events" actions=${html`<a href="#/events">All events</a>`}>
       <${EventList} events=${events.events.slice(0, 8)} empty=${events.error && "Events do not arrive now."} />
     <//>`

@@ -1,0 +1,237 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/dustin/go-humanize"
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/homeclient"
+)
+
+// progressInterval is the time between two lines about the progress of the work on a home.
+const progressInterval = 2 * time.Second
+
+func newHome(g *globals) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "home",
+		Short: "Show, export or delete all actors of a home, such as a tenant",
+		Long: `Show, export or delete all actors of a home. In tenant/acme, tenant is the option home of the
+kinds, and acme is the home. Its actors have the key acme, or one that begins with acme/.`,
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() }, // without it, an unknown subcommand succeeds
+	}
+	cmd.AddCommand(newHomeShow(g), newHomeExport(g), newHomeDelete(g))
+	return cmd
+}
+
+// oneHome accepts one argument, OPTION/NAME. The name is written like the key of an actor.
+func oneHome(_ *cobra.Command, args []string) error {
+	if len(args) == 1 {
+		if _, name, err := splitActor(args[0]); err == nil && !strings.Contains(name, "/") {
+			return nil
+		}
+	}
+	return errors.New("name one home as OPTION/NAME, such as tenant/acme: the name is not empty, and has no slash")
+}
+
+// homeSession is one run of a command about a home.
+type homeSession struct {
+	*session
+	home homeclient.Home
+	// title is the home as people write it.
+	title string
+}
+
+// runOnHome is run for a command whose argument is OPTION/NAME.
+func (g *globals) runOnHome(do func(s homeSession) error) func(*cobra.Command, []string) error {
+	return g.run(func(s *session, args []string) error {
+		option, name, err := splitActor(args[0])
+		if err != nil {
+			return err
+		}
+		return do(homeSession{s, homeclient.Home{Service: homeCalls{s.Client}, Option: option, Name: name}, human.Clean(actorName(option, name))})
+	})
+}
+
+// reporting returns the home with lines about the progress. Short work has none.
+func (s homeSession) reporting(done string) homeclient.Home {
+	last := time.Now()
+	s.home.Report = func(p homeclient.Progress) {
+		if time.Since(last) >= progressInterval {
+			last = time.Now()
+			s.warn("%s %s so far", done, describeProgress(p))
+		}
+	}
+	return s.home
+}
+
+func describeProgress(p homeclient.Progress) string {
+	text := plural(int(p.Actors), "actor", "actors")
+	if p.Bytes > 0 {
+		text += " in " + humanize.IBytes(uint64(p.Bytes))
+	}
+	if p.Messages > 0 {
+		text += ", and waited for " + plural(int(p.Messages), "stored message", "stored messages")
+	}
+	return text
+}
+
+// homeCalls gives each request the time limit and the errors of the command.
+type homeCalls struct{ c *remote.Client }
+
+func (h homeCalls) GetHome(ctx context.Context, r *adminv1.GetHomeRequest) (*adminv1.GetHomeResponse, error) {
+	return remote.Call(ctx, h.c, h.c.GetHome, r)
+}
+
+func (h homeCalls) ExportHome(ctx context.Context, r *adminv1.ExportHomeRequest) (*adminv1.ExportHomeResponse, error) {
+	return remote.Call(ctx, h.c, h.c.ExportHome, r)
+}
+
+func (h homeCalls) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*adminv1.DeleteHomeResponse, error) {
+	return remote.Change(ctx, h.c, h.c.DeleteHome, r)
+}
+
+func newHomeShow(g *globals) *cobra.Command {
+	return &cobra.Command{
+		Use:   "show OPTION/NAME",
+		Short: "Show where a home is, and what its actors have",
+		Long: `Show the database of a home, and for each kind its node and what its actors have. The command
+reads each actor of the home, and activates none.`,
+		Example:           "  cajun home show tenant/acme",
+		Args:              oneHome,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              g.runOnHome(printHome),
+	}
+}
+
+func printHome(s homeSession) error {
+	home, err := s.reporting("Counted").Show(s.ctx)
+	if err != nil {
+		return err
+	}
+	if s.output == asJSON {
+		return printJSON(s.out, home)
+	}
+	sum, database := sumOf(home), ""
+	if home.GetDatabases() > 1 {
+		database = fmt.Sprintf(", database %d of %d", home.GetDatabase(), home.GetDatabases())
+	}
+	fmt.Fprintf(s.out, "Home %s: %s, shard %d%s\n\n", s.title, plural(int(sum.GetActors()), "actor", "actors"), home.GetShard(), database)
+	kinds := human.NewTable("KIND", "NODE", "ACTORS", "IN MEMORY", "STATES", "WITH ROWS", "WITH HISTORY", "TIMERS", "MESSAGES", "PROCESSES", "DEAD")
+	for _, k := range home.GetKinds() {
+		kinds.Row(k.GetKind(), cmp.Or(k.GetNode(), "(no host)"), count(k.GetActors()), count(k.GetInMemory()), humanize.IBytes(k.GetStateBytes()),
+			count(k.GetWithRows()), count(k.GetWithHistory()), count(k.GetTimers()), count(k.GetMessages()), count(k.GetProcesses()),
+			count(k.GetDeadLetters()))
+	}
+	if err := kinds.Print(s.out, ""); err != nil || sum.GetTraces() == 0 {
+		return err
+	}
+	_, err = fmt.Fprintf(s.out, "\nThe store also has the last trace of %s. It stays for about a day, because calls may be repeated.\n",
+		plural(int(sum.GetTraces()), "deleted or empty actor", "deleted or empty actors"))
+	return err
+}
+
+// sumOf returns the numbers of all kinds together.
+func sumOf(home *adminv1.GetHomeResponse) *adminv1.HomeKind {
+	sum := new(adminv1.HomeKind)
+	for _, k := range home.GetKinds() {
+		homeclient.Add(sum, k)
+	}
+	return sum
+}
+
+func newHomeExport(g *globals) *cobra.Command {
+	var file string
+	cmd := &cobra.Command{
+		Use:   "export OPTION/NAME",
+		Short: "Write all data of a home as lines of JSON",
+		Long: `Write a line of JSON for each actor of a home, and for each of its rows, entries of the history,
+timers, messages, processes and dead letters. Fields and collections with debug_redact are left
+out. The export is not as of one moment, so stop the requests for the home first.
+
+With --file, the lines go to FILE.part, which replaces FILE at the end. After an interruption,
+the same command continues that part.
+
+Data that cannot be read gets a line with the field error. The command then fails at its end.`,
+		Example:           "  cajun home export tenant/acme --file acme.jsonl",
+		Args:              oneHome,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              g.runOnHome(func(s homeSession) error { return exportHome(s, file) }),
+	}
+	cmd.Flags().StringVar(&file, "file", "", "write to this `file`, and continue an interrupted export")
+	return cmd
+}
+
+func exportHome(s homeSession, file string) (err error) {
+	var done homeclient.Progress
+	advice := "the export is incomplete: with --file, it can continue after an interruption"
+	if home := s.reporting("Exported"); s.cmd.Flags().Changed("file") {
+		if part, err := os.Stat(file + homeclient.PartSuffix); err == nil {
+			s.warn("Continuing the export of %s in %s.", part.ModTime().Format(time.DateTime), human.Clean(file+homeclient.PartSuffix))
+		}
+		done, err = home.ExportFile(s.ctx, file)
+		advice = "the same command continues the export"
+	} else {
+		done, err = home.Export(s.ctx, s.out)
+	}
+	switch {
+	case err == nil:
+		s.warn("Exported %s of %s.", describeProgress(done), s.title)
+	case done.Bytes > 0 && !errors.Is(err, homeclient.ErrUnreadable):
+		s.warn("Stopped after %s; %s.", describeProgress(done), advice)
+	}
+	return err
+}
+
+func newHomeDelete(g *globals) *cobra.Command {
+	return consent.Require(&cobra.Command{
+		Use:   "delete OPTION/NAME",
+		Short: "Delete all actors of a home",
+		Long: `Delete each actor of a home like cajun delete. This cannot be undone. Stop the requests for the
+home first, because each call creates its actor again.
+
+Stored messages of the actors are still delivered. The command waits for them, and deletes the
+actors of the home that they create. It succeeds when the home has no actor. After an
+interruption, the same command deletes the rest.`,
+		Example:           "  cajun home delete tenant/acme",
+		Args:              oneHome,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              g.runOnHome(deleteHome),
+	})
+}
+
+func deleteHome(s homeSession) error {
+	err := consent.Ask(s.cmd, func() (string, error) {
+		home, err := s.reporting("Counted").Show(s.ctx)
+		sum := sumOf(home)
+		return fmt.Sprintf("Delete %s of %s with their states and rows, %s, %s and %s? This cannot be undone.",
+			plural(int(sum.GetActors()), "actor", "actors"), s.title, plural(int(sum.GetTimers()), "timer", "timers"),
+			plural(int(sum.GetProcesses()), "process", "processes"), plural(int(sum.GetDeadLetters()), "dead letter", "dead letters")), err
+	})
+	if err != nil {
+		return err
+	}
+	done, err := s.reporting("Deleted").Delete(s.ctx)
+	reply := &adminv1.DeleteHomeResponse{Deleted: uint64(done.Actors)}
+	switch {
+	case err != nil && done.Actors > 0:
+		s.warn("Stopped after at least %s; the same command deletes the rest.", plural(int(done.Actors), "actor", "actors"))
+		return err
+	case err != nil:
+		return err
+	case done.Actors == 0:
+		return s.print(reply, "%s has no actors, so there was nothing to delete.\n", s.title)
+	}
+	return s.print(reply, "Deleted %s. %s has none left.\n", describeProgress(done), s.title)
+}

@@ -1,0 +1,136 @@
+package journal
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file reads what a stored actor has, for readers that do not own it. Each snapshot comes from a read with WithFirstRows.
+
+// Contents describes a stored actor.
+type Contents struct {
+	// State is the encoded state, or nil.
+	State   []byte
+	Headers collection.Headers
+	// Messages counts the accepted ones, and those to other actors. A deletion leaves both.
+	Timers, Messages, Processes int
+	// IsUnfinished is true if release v0.1.0 has left a turn that must run again. It counts as a message.
+	IsUnfinished bool
+	// IsDeletable is true if a deletion of the actor removes anything.
+	IsDeletable bool
+}
+
+// IsTrace reports whether the store keeps the actor only to recognize repeated calls.
+func (c Contents) IsTrace() bool { return !c.IsDeletable && c.Messages == 0 }
+
+// ContentsOf describes a stored actor. Its error wraps ErrCorrupt.
+func ContentsOf(stored state.Snapshot) (c Contents, err error) {
+	if c.Headers, err = HeadersIn(stored); err != nil {
+		return c, err
+	}
+	if c.State, err = StateIn(stored); err != nil {
+		return c, err
+	}
+	count := func(prefix string) int { return len(rowsWith(stored.Rows, prefix)) }
+	c.Timers, c.Processes, c.IsUnfinished = count(timerRow), count(processRow), count(unfinishedRow) > 0
+	c.Messages = count(inboxRow) + count(outboxRow) + count(unfinishedRow)
+	c.IsDeletable = len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
+		slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
+	return c, nil
+}
+
+// CountDeadLetters returns the number of the dead letters of a stored actor.
+func CountDeadLetters(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot) (n int, err error) {
+	if n = len(rowsWith(stored.Rows, deadRow)); n < FirstRows {
+		return n, nil
+	}
+	if record := new(statev1.ActorRecord); proto.Unmarshal(stored.Record, record) == nil && record.GetDead() != nil {
+		return int(record.GetDead().GetArchived()) + len(record.GetDead().GetHeld()), nil
+	}
+	n = 0
+	for page, err := range sourceOf(store, a).pages(ctx, state.RowQuery{Spans: []state.Span{state.PrefixSpan(deadRow)}, Limit: archivePage, KeysOnly: true}) {
+		if err != nil {
+			return 0, err
+		}
+		n += len(page.Rows)
+	}
+	return n, nil
+}
+
+// TaskSort tells what a Task is. Its value is the prefix of the task's row.
+type TaskSort string
+
+// The sorts of tasks.
+const (
+	DeadLetter   TaskSort = deadRow
+	EndedProcess TaskSort = pastRow
+	Received     TaskSort = inboxRow
+	Sent         TaskSort = outboxRow
+	Process      TaskSort = processRow
+	Step         TaskSort = stepRow
+	Timer        TaskSort = timerRow
+)
+
+// Task is a stored message, timer, dead letter, process or step.
+type Task struct {
+	*statev1.StoredTask
+	Sort TaskSort
+	// Row is the name of its row.
+	Row string
+	// Number is that of the task, or of the process of a step. Timers have none. Only timers and steps have a Name.
+	Number uint64
+	Name   string
+	// Damage wraps ErrCorrupt if the row cannot be read. Then only Sort and Row are set.
+	Damage error
+}
+
+// ReadTasks returns the tasks of a stored actor in the order of their rows, from the row with this name on. It reads the archive from
+// the store if the snapshot may lack a part of it. An error ends the list.
+func ReadTasks(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, from string) iter.Seq2[Task, error] {
+	return func(yield func(Task, error) bool) {
+		for _, sort := range []TaskSort{DeadLetter, EndedProcess, Received, Sent, Process, Step, Timer} {
+			rows, span := rowsWith(stored.Rows, string(sort)), state.PrefixSpan(string(sort))
+			read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
+			if len(rows) >= FirstRows && isInArchive(string(sort)) && state.HasCollections(store) {
+				read = sourceOf(store, a)
+			}
+			span.From = max(span.From, from)
+			for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{span}, Limit: archivePage}) {
+				if err != nil {
+					yield(Task{}, err)
+					return
+				}
+				for _, row := range page.Rows {
+					if row.Name >= from && !yield(taskIn(sort, row), nil) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+func taskIn(sort TaskSort, row state.Row) Task {
+	t := Task{Sort: sort, Row: row.Name, Name: row.Name[len(sort):]}
+	var err error
+	if sort != Timer {
+		if err = checkNumbered(row, sort == Step); err == nil {
+			t.Number, t.Name = splitStep(t.Name)
+		}
+	}
+	if err == nil {
+		t.StoredTask, err = decodeTask(row)
+	}
+	if err != nil {
+		return Task{Sort: sort, Row: row.Name, Damage: fmt.Errorf("%w: the row %q cannot be read: %w", ErrCorrupt, row.Name, err)}
+	}
+	return t
+}

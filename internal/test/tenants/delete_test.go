@@ -1,0 +1,140 @@
+package tenants_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// send lets an invoice send a message.
+func (w world) send(from, to string, f tenants.Function) {
+	w.Helper()
+	w.run(from, func(ctx context.Context, i *tenants.Invoice) error {
+		return tenantsv1cajun.NewInvoicePid(i.Self, to).Tell(ctx, w.program.Request(f))
+	})
+}
+
+// slowly returns a function that adds a cent after a time.
+func slowly(d time.Duration) tenants.Function {
+	return func(ctx context.Context, i *tenants.Invoice) error {
+		time.Sleep(d)
+		return tenants.Add(1)(ctx, i)
+	}
+}
+
+// TestDeleteWaitsForMessages deletes a home whose messages create an actor later. That of another home is still delivered.
+func TestDeleteWaitsForMessages(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 2)
+		w.send("acme/sender", "other/1", slowly(8*time.Second))
+		w.send("acme/sender", "acme/failing", tenants.Fail)
+		w.send("acme/sender", "acme/a", func(ctx context.Context, i *tenants.Invoice) error {
+			time.Sleep(time.Second)
+			return tenantsv1cajun.NewInvoicePid(i.Self, "acme/b").Tell(ctx, w.program.Request(slowly(time.Second)))
+		})
+		var waited int64
+		if err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { waited = max(waited, p.Messages) }).Delete(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		delivered := sum(t, w.home("other")).GetStateBytes() > 0
+		time.Sleep(time.Minute)
+		if got := sum(t, w.home("acme")); got.GetActors() != 0 || waited == 0 || !delivered {
+			t.Errorf("the home has %v; the deletion has waited for %d messages", got, waited)
+		}
+	})
+}
+
+// afterScan calls a function after each scan of invoices.
+type afterScan struct {
+	*memstate.Store
+	f func()
+}
+
+func (s *afterScan) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
+	page, err := s.Store.Scan(ctx, shard, after, limit)
+	if shard.Kind == tenantsv1cajun.InvoiceKind && s.f != nil {
+		s.f()
+	}
+	return page, err
+}
+
+// TestDeleteSearchesAgain creates an actor behind the back of the first search, or of each one.
+func TestDeleteSearchesAgain(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		store := &afterScan{Store: memstate.New()}
+		w := newWorld(t, 1, cajun.WithState(store))
+		w.run(neighbour("a"), tenants.Add(1))
+		create := func() {
+			if _, err := w.invoice("acme").Run(t.Context(), w.program.Request(tenants.Add(1))); err != nil {
+				t.Error(err)
+			}
+		}
+		store.f = sync.OnceFunc(create)
+		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
+			t.Errorf("the home still has an actor, error %v", err)
+		}
+		store.f = func() { visit(t, w.Client(), "acme/ann") }
+		if err := w.home("acme").Delete(t.Context()); connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stop them") {
+			t.Errorf("the deletion of a home in use has the error %v", err)
+		}
+	})
+}
+
+// TestDeleteContinues deletes a home of several pages. One actor is stuck at first, a node is killed, and the caller gives up once.
+func TestDeleteContinues(t *testing.T) {
+	const actors = 1100
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 3)
+		add := w.program.Request(tenants.Add(1))
+		for i := range actors {
+			if _, err := w.invoice(fmt.Sprint("acme/", i)).Run(t.Context(), add); err != nil {
+				t.Fatal(err)
+			}
+		}
+		var stuck sync.WaitGroup
+		defer stuck.Wait()
+		stuck.Go(func() { _, _ = w.invoice("acme/0").Run(t.Context(), w.program.Request(slowly(9*time.Second))) }) // its node is killed
+		time.Sleep(time.Millisecond)
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		err := w.home("acme").WithProgress(func(cajun.HomeProgress) { cancel() }).Delete(ctx)
+		left := sum(t, w.home("acme")).GetActors()
+		if err == nil || left < 2 || left == actors {
+			t.Fatalf("%d actors are left, error %v", left, err)
+		}
+		w.Kill(w.Owner(w.invoice("acme")))
+		var done cajun.HomeProgress
+		err = w.home("acme").WithProgress(func(p cajun.HomeProgress) { done = p }).Delete(t.Context())
+		if got := sum(t, w.home("acme")); err != nil || got.GetActors() != 0 || done.Actors != int64(left) {
+			t.Errorf("%d of %d actors were deleted, and the home has %v, error %v", done.Actors, left, got, err)
+		}
+	})
+}
+
+// TestDeleteWhilePaused checks that messages which cannot be delivered are an error, because they would create actors later.
+func TestDeleteWhilePaused(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 1, cajun.WithPause())
+		w.run("acme/1", tenants.Add(1))
+		w.send("acme/1", "acme/2", tenants.Add(1))
+		err := w.home("acme").Delete(t.Context())
+		if got := sum(t, w.home("acme")); err == nil || !strings.Contains(err.Error(), "cajun resume") || got.GetStateBytes() != 0 || got.GetMessages() != 1 {
+			t.Errorf("the home has %v, error %v", got, err)
+		}
+		if export := w.export("acme"); !strings.Contains(export, `"type":"sent"`) {
+			t.Errorf("the export lacks the message:\n%s", export)
+		}
+	})
+}

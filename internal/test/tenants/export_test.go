@@ -1,0 +1,108 @@
+package tenants_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+)
+
+// TestLargeExport exports actors that span several pages, while their nodes fail, and continues after interruptions.
+func TestLargeExport(t *testing.T) {
+	const lines, dead = 1200, 300
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 3)
+		w.run("acme/a", func(_ context.Context, i *tenants.Invoice) error {
+			i.State.Scan = strings.Repeat("\x01", 750_000) // its line is larger than a frame
+			return nil
+		})
+		for range lines / 100 {
+			w.run("acme/b", func(ctx context.Context, i *tenants.Invoice) (err error) {
+				for range 100 {
+					err = errors.Join(err, i.Lines.Append(ctx, &tenantsv1.Line{Text: strings.Repeat("x", 900)}))
+				}
+				return err
+			})
+		}
+		failing := w.program.Request(tenants.Fail)
+		failing.Text = strings.Repeat("y", 4000)
+		for range dead {
+			if err := w.invoice("acme/c").Tell(t.Context(), failing); err != nil {
+				t.Fatal(err)
+			}
+		}
+		time.Sleep(time.Minute)
+		whole := w.export("acme")
+		if strings.Count(whole, `"type":"row"`) != lines || strings.Count(whole, `"type":"dead_letter"`) != dead || len(outline(t, whole)) != 3 ||
+			sum(t, w.home("acme")).GetDeadLetters() != dead {
+			t.Fatalf("the export has %d lines, and the home has %v", strings.Count(whole, "\n"), sum(t, w.home("acme")))
+		}
+
+		name, pages := filepath.Join(t.TempDir(), "acme.jsonl"), 0
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
+			switch pages++; pages {
+			case 1:
+				w.Pause(w.Owner(w.invoice("acme")))
+			case 2:
+				w.Kill(w.Owner(w.invoice("acme")))
+			case 3:
+				cancel()
+			}
+		}).ExportFile(ctx, name)
+		if _, missing := os.Stat(name); err == nil || pages != 3 || missing == nil {
+			t.Fatalf("the export has ended after %d pages with the error %v", pages, err)
+		}
+		finish := func(what string) (first cajun.HomeProgress) {
+			var last cajun.HomeProgress
+			err := w.home("acme").WithProgress(func(p cajun.HomeProgress) {
+				if last = p; first.Bytes == 0 {
+					first = p
+				}
+			}).ExportFile(t.Context(), name)
+			if text, _ := os.ReadFile(name); err != nil || string(text) != whole || last != (cajun.HomeProgress{Actors: 3, Bytes: int64(len(whole))}) {
+				t.Errorf("%s, the file has %d of %d bytes, progress %v, error %v", what, len(text), len(whole), last, err)
+			}
+			return first
+		}
+		if first := finish("after the cancellation"); first.Actors < 2 {
+			t.Errorf("the export has begun again: %v", first)
+		}
+		for _, size := range []int{10, strings.Index(whole, "\n") + 1, len(whole) - 10} {
+			if err := os.WriteFile(name+".part", []byte(whole[:size]), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			finish(fmt.Sprint("after ", size, " bytes"))
+		}
+	})
+}
+
+// TestExportKeepsOtherFiles checks that a part of another home is not continued, and that a failed export leaves nothing.
+func TestExportKeepsOtherFiles(t *testing.T) {
+	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+	if err := w.Client().Home("team", "acme").ExportFile(t.Context(), name); err == nil {
+		t.Error("a home without kinds was exported")
+	}
+	if files, _ := os.ReadDir(filepath.Dir(name)); len(files) > 0 {
+		t.Errorf("the failed export has left %v", files)
+	}
+	w.run("acme-2/1", tenants.Add(1))
+	other := w.export("acme-2")
+	if err := os.WriteFile(name+".part", []byte(other), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	err := w.home("acme").ExportFile(t.Context(), name)
+	if text, _ := os.ReadFile(name + ".part"); err == nil || string(text) != other {
+		t.Errorf("the part of another home is now %q, error %v", text, err)
+	}
+}
