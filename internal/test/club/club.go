@@ -20,6 +20,10 @@ type Club struct {
 	functions []Function
 }
 
+// firstFunction is the number of a club's first function. It is above all numbers of rows, because a preview looks for the numbers of
+// its request in the changes.
+const firstFunction = 1_000_000
+
 // Function is a handler.
 type Function func(ctx context.Context, r *Room) error
 
@@ -45,7 +49,7 @@ func (c *Club) Request(f Function) *clubv1.RunRequest {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.functions = append(c.functions, f)
-	return &clubv1.RunRequest{Function: int64(len(c.functions) - 1)}
+	return &clubv1.RunRequest{Function: firstFunction + int64(len(c.functions)-1)}
 }
 
 // Run calls f in a turn of a room.
@@ -83,7 +87,7 @@ func (r *Room) Post(ctx context.Context, m *clubv1.Message) (*clubv1.Message, er
 // Run implements the kind.
 func (r *Room) Run(ctx context.Context, request *clubv1.RunRequest) (*clubv1.RunRequest, error) {
 	r.club.mu.Lock()
-	f := r.club.functions[request.GetFunction()]
+	f := r.club.functions[request.GetFunction()-firstFunction]
 	r.club.mu.Unlock()
 	r.Argument = request.GetArgument()
 	return request, f(ctx, r)
