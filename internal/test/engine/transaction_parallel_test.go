@@ -174,7 +174,10 @@ func TestCallsMeetBelow(t *testing.T) {
 func TestCallsThatNestRunOnce(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
 		keys, transact := s.anywhere(60), func(b body) error { return s.atomically(0, b) }
-		reads := func(ctx context.Context, from cajun.Caller) error { _, err := s.read(ctx, from, keys[3], nil); return err }
+		reads := func(ctx context.Context, from cajun.Caller) error {
+			_, err := s.read(ctx, from, keys[3], nil)
+			return err
+		}
 		s.wantRounds(3, transact, s.callingAll(keys[:3], each(reads, takes(work))))
 		s.wantRuns(keys[1], 1)
 		s.wantRounds(60, transact, s.callingAll(keys, takes(work)))
