@@ -12,7 +12,7 @@ import (
 //
 //	err := node.Home("tenant", "acme").Delete(ctx)
 //
-// They work on any node or client, but not with the context of a handler. Their cost grows with the home, and not with the cluster. They
+// They work on any node or client, but Delete refuses the context of a handler. Their cost grows with the home, and not with the cluster. They
 // take the actors one by one, so stop the requests for the home first. The end of ctx ends them with an error.
 //
 // The error has the code NotFound if no kind has the option, and InvalidArgument if the name is empty or has a slash.
@@ -55,8 +55,10 @@ func (h Home) Export(ctx context.Context, w io.Writer) error {
 	return err
 }
 
-// ExportFile is [Home.Export] into a file that only its owner can read. It writes to the name with ".part" at its end, and replaces the
-// file when the export is complete. After an interruption, also of the process, the next call continues with the last actor in that part.
+// ExportFile is [Home.Export] into a new file that only its owner can read. It writes to the name with ".part" at its end, and renames
+// that when the export is complete. After an interruption, also of the process, the next call continues with the last actor in the part.
+//
+// If the file exists, the error matches [io/fs.ErrExist]. So a job that runs again during a deletion does not replace its whole export.
 func (h Home) ExportFile(ctx context.Context, name string) error {
 	_, err := h.home.ExportFile(ctx, name)
 	return err
@@ -66,7 +68,7 @@ func (h Home) ExportFile(ctx context.Context, name string) error {
 // actors of the home that they create. It returns nil when the home has no actor.
 //
 // After an error, a part of the home may be deleted, and the next call deletes the rest. The code is FailedPrecondition if an actor cannot
-// be deleted, or if actors or messages do not get fewer for more than a minute.
+// be deleted, if it has dead letters for other homes, or if actors or messages do not get fewer for more than a minute.
 func (h Home) Delete(ctx context.Context) error {
 	_, err := h.home.Delete(ctx)
 	return err

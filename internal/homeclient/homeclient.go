@@ -144,11 +144,15 @@ type exported struct {
 	kind, key string
 }
 
+// page returns a page of an export that has continued behind from.
+func (h Home) page(ctx context.Context, token string, from exported) (*adminv1.ExportHomeResponse, error) {
+	return h.Service.ExportHome(ctx, &adminv1.ExportHomeRequest{Option: h.Option, Name: h.Name, PageToken: token, FromKind: from.kind, FromKey: from.key})
+}
+
 // export continues an export.
 func (h Home) export(ctx context.Context, w io.Writer, done exported) (Progress, error) {
 	err := eachPage(ctx, func(token string) (string, error) {
-		page, err := h.Service.ExportHome(ctx,
-			&adminv1.ExportHomeRequest{Option: h.Option, Name: h.Name, PageToken: token, FromKind: done.kind, FromKey: done.key})
+		page, err := h.page(ctx, token, done)
 		if err != nil {
 			return "", err
 		}

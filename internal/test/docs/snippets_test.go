@@ -291,6 +291,7 @@ var imports = map[string]string{
 	"emptypb":          "google.golang.org/protobuf/types/known/emptypb",
 	"errgroup":         "golang.org/x/sync/errgroup",
 	"errors":           "errors",
+	"fs":               "io/fs",
 	"etcdmeta":         "github.com/cajun-go/cajun/metadata/etcdmeta",
 	"fmt":              "fmt",
 	"gateway":          "github.com/cajun-go/cajun/gateway",

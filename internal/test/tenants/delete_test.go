@@ -138,3 +138,40 @@ func TestDeleteWhilePaused(t *testing.T) {
 		}
 	})
 }
+
+// TestDeleteKeepsDebts deletes a home whose message to another home fails. Only a person may give that message up.
+func TestDeleteKeepsDebts(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 2)
+		w.send("acme/sender", "other/1", tenants.Fail)
+		w.run("acme/2", tenants.Add(1))
+		err := w.home("acme").Delete(t.Context())
+		if got := sum(t, w.home("acme")); !strings.Contains(fmt.Sprint(err), "acme/sender has dead letters") || got.GetActors() != 1 || got.GetDeadLetters() != 1 {
+			t.Fatalf("the home has %v, error %v", got, err)
+		}
+		for letter, err := range w.Node(0).DeadLetters(t.Context(), tenantsv1cajun.InvoiceKind) {
+			if err != nil || w.Node(0).Discard(t.Context(), letter) != nil {
+				t.Fatal("the dead letter cannot be discarded", err)
+			}
+		}
+		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
+			t.Errorf("the home still has an actor, error %v", err)
+		}
+	})
+}
+
+// TestDeleteIsNoPartOfTransactions checks the refusal in a handler and in Atomically.
+func TestDeleteIsNoPartOfTransactions(t *testing.T) {
+	w := newWorld(t, 1)
+	w.run("acme/1", tenants.Add(1))
+	try := func(ctx context.Context) error {
+		if err := w.Node(0).Home("tenant", "acme").Delete(ctx); !strings.Contains(fmt.Sprint(err), "nothing was deleted") {
+			t.Errorf("the error is %v", err)
+		}
+		return nil
+	}
+	w.run("other/1", func(ctx context.Context, _ *tenants.Invoice) error { return try(ctx) })
+	if err := cajun.Atomically(t.Context(), w.Node(0), try); err != nil || sum(t, w.home("acme")).GetActors() != 1 {
+		t.Errorf("the home is deleted, or there is the error %v", err)
+	}
+}

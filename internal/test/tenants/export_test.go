@@ -4,8 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -64,6 +67,7 @@ func TestLargeExport(t *testing.T) {
 			t.Fatalf("the export has ended after %d pages with the error %v", pages, err)
 		}
 		finish := func(what string) (first cajun.HomeProgress) {
+			defer os.Remove(name)
 			var last cajun.HomeProgress
 			err := w.home("acme").WithProgress(func(p cajun.HomeProgress) {
 				if last = p; first.Bytes == 0 {
@@ -104,5 +108,49 @@ func TestExportKeepsOtherFiles(t *testing.T) {
 	err := w.home("acme").ExportFile(t.Context(), name)
 	if text, _ := os.ReadFile(name + ".part"); err == nil || string(text) != other {
 		t.Errorf("the part of another home is now %q, error %v", text, err)
+	}
+}
+
+// TestExportReplacesNothing exports to a file that is complete, and to one that another export writes.
+func TestExportReplacesNothing(t *testing.T) {
+	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+	w.run("acme/1", tenants.Add(1))
+	whole := w.export("acme")
+	err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
+		if err := w.home("acme").ExportFile(t.Context(), name); runtime.GOOS != "windows" && !strings.Contains(fmt.Sprint(err), "another export") {
+			t.Errorf("a second export at the same time has the error %v", err)
+		}
+	}).ExportFile(t.Context(), name)
+	if err := errors.Join(err, w.home("acme").Delete(t.Context())); err != nil {
+		t.Fatal(err)
+	}
+	err = w.home("acme").ExportFile(t.Context(), name)
+	if text, _ := os.ReadFile(name); !errors.Is(err, fs.ErrExist) || string(text) != whole {
+		t.Errorf("the file has %q, error %v", text, err)
+	}
+}
+
+// TestExportOfChangedHome checks that the part of an export is not continued if its home was deleted meanwhile, whole or in part.
+func TestExportOfChangedHome(t *testing.T) {
+	remove := func(ctx context.Context, i *tenants.Invoice) error { return i.Self.Delete(ctx) }
+	for _, deleted := range [][]string{{"acme/1"}, {"acme/3"}, {"acme/1", "acme/2", "acme/3"}} {
+		w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+		for _, key := range []string{"acme/1", "acme/2", "acme/3"} {
+			w.run(key, func(_ context.Context, i *tenants.Invoice) error {
+				i.State.Scan = strings.Repeat("x", 600_000) // each has a page of its own
+				return nil
+			})
+		}
+		if err := os.WriteFile(name+".part", []byte(w.export("acme")), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		for _, key := range deleted {
+			w.run(key, remove)
+		}
+		w.run("acme/20", tenants.Add(1))
+		err := w.home("acme").ExportFile(t.Context(), name)
+		if text, _ := os.ReadFile(name); err != nil || !slices.Equal(outline(t, string(text)), outline(t, w.export("acme"))) {
+			t.Errorf("without %v, the file has %v, error %v", deleted, outline(t, string(text)), err)
+		}
 	}
 }

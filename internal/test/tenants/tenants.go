@@ -143,11 +143,11 @@ func (i *Invoice) Tell(ctx context.Context, r *tenantsv1.Request) error {
 
 // Collect implements the process.
 func (p *Program) Collect(process *cajun.Process[*Invoice], r *tenantsv1.Request) error {
-	_, err := cajun.Step(process, "ask", func(context.Context, string) (string, error) {
+	_, err := cajun.Step(process, "ask", func(_ context.Context, key string) (string, error) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.steps++
-		return Secret, nil
+		return Secret + key, nil
 	})
 	if err != nil {
 		return err

@@ -136,11 +136,17 @@ func (w *homeWalk) read(ctx context.Context, purpose adminv1.ReadHome_Purpose) (
 			withStore = m
 		}
 	}
+	limited, cancel := context.WithTimeout(ctx, homeReadTimeout)
+	defer cancel()
 	var fail *rpc.Failure
 	if request.GetHasNoHost() {
-		fail = ask(ctx, withStore)
+		fail = ask(limited, withStore)
 	} else {
-		fail = w.Calls.Visit(ctx, kind, w.request.GetName(), ask)
+		fail = w.Calls.Visit(limited, kind, w.request.GetName(), ask)
+	}
+	if fail != nil && limited.Err() != nil && ctx.Err() == nil {
+		fail = rpc.Refuse(connect.CodeDeadlineExceeded, "the node of the home or %s has not answered within %v: cajun status shows their "+
+			"problems; try again afterwards", w.storeOfHome(), homeReadTimeout)
 	}
 	if fail != nil {
 		return nil, fail
@@ -151,6 +157,16 @@ func (w *homeWalk) read(ctx context.Context, purpose adminv1.ReadHome_Purpose) (
 		}
 	}
 	return reply, nil
+}
+
+// storeOfHome names the state store of the home in an error.
+func (w *homeWalk) storeOfHome() string {
+	if w.State == nil || w.State.Limits().Partitions <= 1 {
+		return "its state store"
+	}
+	limits := w.State.Limits()
+	shard := state.Shard{Kind: w.kinds[0].Identity, Number: w.kinds[0].ShardOf(w.request.GetName())}
+	return fmt.Sprintf("its database (%d of %d)", limits.Partition(shard)+1, limits.Partitions)
 }
 
 // GetHome implements the API.

@@ -10,10 +10,13 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file deletes a home. The deletion of an actor leaves its messages, and these can create other actors again. So it searches the
@@ -34,6 +37,10 @@ const (
 
 // DeleteHome implements the API.
 func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*adminv1.DeleteHomeResponse, error) {
+	if turn, scope := actor.Inside(ctx); turn != nil || scope != nil {
+		return nil, rpc.FailedPrecondition("nothing was deleted, because the deletion of a home cannot be part of a handler or of " +
+			"Atomically: delete it in a step of a process of another home, or outside of actors").Err()
+	}
 	w, err := h.walk(ctx, r)
 	if err != nil {
 		return nil, err
@@ -67,6 +74,11 @@ func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (del
 		t.Failed, t.Failure = t.GetFailed()+counts.GetActors(), "no node hosts "+counts.GetKind()+": start one that does"
 		return 0
 	}
+	if owing := page.GetOwing(); len(owing) > 0 {
+		t.Failed += uint64(len(owing))
+		t.Failure = fmt.Sprintf("%s/%s has dead letters for actors outside of the home, which would be lost: resend or discard them with "+
+			"cajun dead", counts.GetKind(), owing[0])
+	}
 	ctx, cancel := context.WithTimeout(ctx, homeDeleteTimeout)
 	defer cancel()
 	var mu sync.Mutex
@@ -74,11 +86,13 @@ func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (del
 	all.SetLimit(deletedAtOnce)
 	for _, key := range page.GetKeys() {
 		all.Go(func() error {
-			err := w.deleteActor(ctx, counts.GetKind(), key, page.GetDatabases() > 0)
+			hadData, err := w.deleteActor(ctx, counts.GetKind(), key, page.GetDatabases() > 0)
 			mu.Lock()
 			defer mu.Unlock()
 			if err == nil {
-				deleted++
+				if hadData || t.GetRounds() == 0 { // a failing message brings its actor back into memory in each round
+					deleted++
+				}
 			} else if t.Failed++; t.GetFailure() == "" {
 				t.Failure = strings.ToValidUTF8(fmt.Sprintf("%s/%s: %.300s", counts.GetKind(), key, err.Error()), "?")
 			}
@@ -89,13 +103,36 @@ func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (del
 	return deleted
 }
 
-// deleteActor deletes an actor. Without a state store, it has nothing but its memory.
-func (w *homeWalk) deleteActor(ctx context.Context, kind, key string, hasStore bool) error {
+// deleteActor deletes an actor, and reports whether it had stored data. Without a state store, it has nothing but its memory.
+func (w *homeWalk) deleteActor(ctx context.Context, kind, key string, hasStore bool) (hadData bool, err error) {
 	if !hasStore {
-		return w.askOwner(ctx, kind, key, &adminv1.PassivateActorRequest{Kind: kind, Key: key}, new(adminv1.PassivateActorResponse)).Err()
+		return false, w.askOwner(ctx, kind, key, &adminv1.PassivateActorRequest{Kind: kind, Key: key}, new(adminv1.PassivateActorResponse)).Err()
 	}
-	_, err := dispatch.Change(ctx, w.Local, kind, key, link.Task{Kind: link.TaskDelete})
-	return err
+	return dispatch.Change(ctx, w.Local, kind, key, link.Task{Kind: link.TaskDelete})
+}
+
+// listForDeletion adds an actor to a page of a deletion. An actor with a dead letter for another home stays. Its change was stored, such
+// as a payment, and the other home would never get its part.
+func (p *homePage) listForDeletion(ctx context.Context, a *homeActor) error {
+	p.Counts.Actors, p.Counts.Messages = p.Counts.Actors+1, p.Counts.Messages+uint64(a.Messages)
+	own, _ := p.Table.Kind(a.id.Shard.Kind)
+	for task, err := range journal.ReadTasks(ctx, p.State, a.id, a.stored, "") {
+		if err != nil {
+			return err
+		}
+		if task.Sort != journal.DeadLetter { // they are the first tasks
+			break
+		}
+		to, _ := p.Table.Kind(task.GetMessage().GetKind())
+		if task.Damage == nil && !task.GetInbox() && (to.Home != own.Home || state.HomeOf(task.GetMessage().GetKey()) != p.request.GetName()) {
+			p.Owing = append(p.Owing, a.id.Key)
+			return nil
+		}
+	}
+	if a.inMemory || a.isDamaged || a.IsDeletable {
+		p.Keys = append(p.Keys, a.id.Key)
+	}
+	return nil
 }
 
 // endRound begins the next round, unless the home is deleted. It fails if further rounds would not help.

@@ -85,17 +85,14 @@ func (p *homePage) fill(ctx context.Context, actors iter.Seq2[*homeActor, error]
 		case p.request.GetPurpose() == adminv1.ReadHome_PURPOSE_EXPORT:
 			err = p.export(ctx, a)
 		case p.request.GetPurpose() == adminv1.ReadHome_PURPOSE_DELETE:
-			p.Counts.Actors, p.Counts.Messages = p.Counts.Actors+1, p.Counts.Messages+uint64(a.Messages)
-			if a.inMemory || a.isDamaged || a.IsDeletable {
-				p.Keys = append(p.Keys, a.id.Key)
-			}
+			err = p.listForDeletion(ctx, a)
 		default:
 			err = p.count(ctx, a)
 		}
 		if err != nil || p.Next != nil {
 			return err
 		}
-		if read++; read == maxReadActors || len(p.Keys) == maxDeleted || time.Since(p.began) > homePageTime {
+		if read++; read == maxReadActors || len(p.Keys)+len(p.Owing) == maxDeleted || time.Since(p.began) > homePageTime {
 			p.Next = &adminv1.HomePosition{Kind: a.id.Shard.Kind, Key: a.id.Key}
 			break
 		}

@@ -14,6 +14,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -52,8 +53,19 @@ func New(from dispatch.Caller, kind *rpc.Kind, x rpc.Index, equal ...any) Query 
 	var err error
 	if q.values, err = index.ValuesOf(x.Name); err != nil {
 		q.fail = rpc.FailedPrecondition("the index over %s of %s is invalid: %v", x.Fields, kind.Name, err).WithCause(err)
+	} else if len(equal) > 0 {
+		q.checkHome(equal[0])
 	}
 	return q
+}
+
+// checkHome refuses the first value of an index within homes if no home can have this name. The query would find nothing, and the caller
+// has probably passed a key.
+func (q *Query) checkHome(first any) {
+	if home, _ := first.(string); q.fail == nil && q.index.IsInHome() && (home == "" || state.HomeOf(home) != home) {
+		q.fail = rpc.Refuse(connect.CodeInvalidArgument, "the index over %s of %s needs a home, which is not empty and has no slash: pass "+
+			"the part of a key before its first slash, such as Self.Home", q.index.Fields, q.kind.Name).Exceeds(cajunv1.Limit_LIMIT_KEY)
+	}
 }
 
 // ByKey returns the query for all actors of a kind with a stored state. Their values are their keys.
@@ -79,6 +91,9 @@ func (q *Query) encode(value any) string {
 
 // Is selects the actors whose last field has a value.
 func (q Query) Is(value any) Query {
+	if len(q.equal) == 0 {
+		q.checkHome(value)
+	}
 	q.is = q.encode(value)
 	q.low, q.high = q.is, q.is+"\x00"
 	return q

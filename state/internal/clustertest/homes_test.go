@@ -169,6 +169,11 @@ func TestQueryOfHomeAsksOneDatabase(t *testing.T) {
 			page, _, err := floors.Is(1).StatesPage(ctx, "")
 			want(fmt.Sprint(len(page), err), "1 <nil>", 1)
 		}
+		for _, noHome := range []string{"", "a/1"} {
+			if _, err := staffv1cajun.EmployeesByHomeAndFloor(from, noHome).Count(ctx); !errors.Is(err, cajun.ErrInvalidKey) {
+				t.Errorf("the query of the home %q has the error %v", noHome, err)
+			}
+		}
 		want(fmt.Sprint(staffv1cajun.EmployeesByCity(from).Is("Rome").Count(ctx)), "18 <nil>", 3)
 	}
 	for query, key := range map[string]string{`"index":"home, floor","equal":["b"],"is":"2"`: "b/2", `"index":"home,floor,desk","equal":["c","0"]`: "c/0"} {

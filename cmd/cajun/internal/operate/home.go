@@ -160,8 +160,8 @@ func newHomeExport(g *globals) *cobra.Command {
 timers, messages, processes and dead letters. Fields and collections with debug_redact are left
 out. The export is not as of one moment, so stop the requests for the home first.
 
-With --file, the lines go to FILE.part, which replaces FILE at the end. After an interruption,
-the same command continues that part.
+With --file, the lines go to FILE.part, which becomes FILE at the end. After an interruption,
+the same command continues that part. It never replaces a FILE.
 
 Data that cannot be read gets a line with the field error. The command then fails at its end.`,
 		Example:           "  cajun home export tenant/acme --file acme.jsonl",
@@ -169,7 +169,7 @@ Data that cannot be read gets a line with the field error. The command then fail
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              g.runOnHome(func(s homeSession) error { return exportHome(s, file) }),
 	}
-	cmd.Flags().StringVar(&file, "file", "", "write to this `file`, and continue an interrupted export")
+	cmd.Flags().StringVar(&file, "file", "", "write to this new `file`, and continue an interrupted export")
 	return cmd
 }
 
@@ -178,7 +178,7 @@ func exportHome(s homeSession, file string) (err error) {
 	advice := "the export is incomplete: with --file, it can continue after an interruption"
 	if home := s.reporting("Exported"); s.cmd.Flags().Changed("file") {
 		if part, err := os.Stat(file + homeclient.PartSuffix); err == nil {
-			s.warn("Continuing the export of %s in %s.", part.ModTime().Format(time.DateTime), human.Clean(file+homeclient.PartSuffix))
+			s.warn("Continuing the export of %s in %s, unless the home has changed.", part.ModTime().Format(time.DateTime), human.Clean(file+homeclient.PartSuffix))
 		}
 		done, err = home.ExportFile(s.ctx, file)
 		advice = "the same command continues the export"

@@ -925,7 +925,9 @@ type ReadHomeReply struct {
 	Lines      []byte `protobuf:"bytes,5,opt,name=lines,proto3" json:"lines,omitempty"`
 	Unreadable uint64 `protobuf:"varint,6,opt,name=unreadable,proto3" json:"unreadable,omitempty"`
 	// The actors that have something to delete.
-	Keys          []string `protobuf:"bytes,7,rep,name=keys,proto3" json:"keys,omitempty"`
+	Keys []string `protobuf:"bytes,7,rep,name=keys,proto3" json:"keys,omitempty"`
+	// The actors that must not be deleted, because they have dead letters for actors outside of the home.
+	Owing         []string `protobuf:"bytes,8,rep,name=owing,proto3" json:"owing,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1005,6 +1007,13 @@ func (x *ReadHomeReply) GetUnreadable() uint64 {
 func (x *ReadHomeReply) GetKeys() []string {
 	if x != nil {
 		return x.Keys
+	}
+	return nil
+}
+
+func (x *ReadHomeReply) GetOwing() []string {
+	if x != nil {
+		return x.Owing
 	}
 	return nil
 }
@@ -1262,7 +1271,7 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\aPurpose\x12\x17\n" +
 	"\x13PURPOSE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0ePURPOSE_EXPORT\x10\x01\x12\x12\n" +
-	"\x0ePURPOSE_DELETE\x10\x02\"\xf7\x01\n" +
+	"\x0ePURPOSE_DELETE\x10\x02\"\x8d\x02\n" +
 	"\rReadHomeReply\x120\n" +
 	"\x06counts\x18\x01 \x01(\v2\x18.cajun.admin.v1.HomeKindR\x06counts\x12\x1a\n" +
 	"\bdatabase\x18\x02 \x01(\rR\bdatabase\x12\x1c\n" +
@@ -1272,7 +1281,8 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\n" +
 	"unreadable\x18\x06 \x01(\x04R\n" +
 	"unreadable\x12\x12\n" +
-	"\x04keys\x18\a \x03(\tR\x04keys\"Z\n" +
+	"\x04keys\x18\a \x03(\tR\x04keys\x12\x14\n" +
+	"\x05owing\x18\b \x03(\tR\x05owing\"Z\n" +
 	"\fHomePosition\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
