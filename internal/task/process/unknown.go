@@ -26,8 +26,8 @@ func HasStopped(row *statev1.StoredTask) bool {
 }
 
 // maxReruns is how often a process runs again to find out whether its code takes the steps in a random order. Runs with
-// several goroutines take longer to stop, and have fewer.
-const maxReruns, maxParallelReruns = 64, 3
+// several goroutines take longer to stop, and have fewer. A small map has only a few orders, so three runs are too few.
+const maxReruns, maxParallelReruns = 64, 8
 
 // maxDoubts is how many runs must miss the latest stored steps before these count as removed. A select between two ready channels
 // misses them in every second run.
