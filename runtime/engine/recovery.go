@@ -21,6 +21,9 @@ func (n *Node) bindState(ctx context.Context) error {
 	if n.config.State == nil {
 		return nil
 	}
+	if err := refuseIncompleteCopy(ctx, n.config.State); err != nil {
+		return err
+	}
 	id, err := n.clusterID(ctx)
 	if err != nil {
 		return err
@@ -30,6 +33,22 @@ func (n *Node) bindState(ctx context.Context) error {
 		return fmt.Errorf("%w; if the metadata store was lost and has got a new ID since, see docs/backup.md", err)
 	}
 	return err
+}
+
+// refuseIncompleteCopy returns an error if a store has data, and belongs to no cluster. Nodes bind a store before they write to it, and
+// a copy binds it at its end.
+func refuseIncompleteCopy(ctx context.Context, store state.Store) error {
+	if bound, err := store.Cluster(ctx); err != nil || bound != "" {
+		return err
+	}
+	if fences, err := store.Fences(ctx, state.Shard{}, 1); err != nil || len(fences) == 0 {
+		return err
+	}
+	if bound, err := store.Cluster(ctx); err != nil || bound != "" { // the first node of the cluster has started meanwhile
+		return err
+	}
+	return errors.New("the state store has data and belongs to no cluster, so a cajun state copy to it has not ended, and actors are " +
+		"missing: wait for that command, or empty the store and copy again")
 }
 
 // clusterID returns the cluster's ID. The first node creates it.

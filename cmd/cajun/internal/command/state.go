@@ -119,6 +119,9 @@ an actor has undelivered messages, or while an index or a refresh of the kind is
 			defer target.Close()
 			p := &progress{w: cmd.ErrOrStderr()}
 			sum, err := storecopy.Cluster(ctx, source, target, cluster, homes, p.show)
+			if err != nil && ctx.Err() != nil {
+				fmt.Fprintln(cmd.ErrOrStderr(), "The copy was interrupted, and no node starts on a part of it. Empty the target, and copy again.")
+			}
 			if err != nil {
 				return err
 			}

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/test/bubble"
@@ -201,4 +203,22 @@ func TestAwaitStopped(t *testing.T) {
 			t.Errorf("a running node: got %v, want ErrRunning", err)
 		}
 	})
+}
+
+// TestNodeRefusesIncompleteCopy starts a node on a copy that lacks its last step. The node would serve the missing actors as new ones.
+func TestNodeRefusesIncompleteCopy(t *testing.T) {
+	from, to := memstate.New(), memstate.New()
+	if err := from.Seal(t.Context(), []state.Seal{{Shard: state.Shard{Kind: "a"}, Fence: state.Fence{Epoch: 1, Session: "s"}}})[0]; err != nil {
+		t.Fatal(err)
+	}
+	if _, err := storecopy.State(t.Context(), from, to, func(storecopy.Sum) {}); err != nil {
+		t.Fatal(err)
+	}
+	node, err := cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(to))
+	if err == nil {
+		node.Close()
+	}
+	if bound, _ := to.Cluster(t.Context()); err == nil || !strings.Contains(err.Error(), "copy again") || bound != "" {
+		t.Errorf("the store belongs to %q, and the start has the error %v", bound, err)
+	}
 }
