@@ -35,7 +35,7 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 	case o.Task.Kind != link.TaskCall:
 		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
 			"Atomically has returned, or let a handler send it", o.Method.Path())
-	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.IsShown() && !s.contains(o.StateActor()):
+	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.IsShown() && !s.contains(o):
 		return nil, s.storeSeen()
 	}
 	o.Nested = true

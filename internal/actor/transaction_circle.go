@@ -221,6 +221,9 @@ func (w *Wait) describe() *linkv1.Wait {
 	for _, v := range s.view.Versions().All() {
 		m.Called = append(m.Called, v.Actor.Shard.Kind+"/"+v.Actor.Key)
 	}
+	if !w.isJoined && !w.followsMessages && len(s.line.running) > 0 { // the call of another goroutine may have locked the actor
+		m.Called = append(m.Called, w.to.Shard.Kind+"/"+w.to.Key)
+	}
 	return m
 }
 

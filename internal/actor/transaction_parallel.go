@@ -116,7 +116,8 @@ func (s *Scope) Begin(ctx context.Context, actor rpc.ActorID, habit *Habit) *rpc
 		l.admit()
 		s.mu.Unlock()
 		if !s.await(ctx, w) {
-			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running")
+			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running: calls of one actor, "+
+				"and of methods that have lately called other actors, run one after the other")
 		}
 	}
 	retry := s.owner.retried()
@@ -124,6 +125,21 @@ func (s *Scope) Begin(ctx context.Context, actor rpc.ActorID, habit *Habit) *rpc
 		s.end(actor)
 	}
 	return retry
+}
+
+// ContainsAfterCalls waits for the running calls of the handler, and reports whether the transaction then contains the actor of o. The scope
+// may be nil.
+func (s *Scope) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
+	if s == nil || s.Begin(ctx, o.ActorID, nil) != nil {
+		return false
+	}
+	s.end(o.ActorID)
+	return s.contains(o)
+}
+
+// ContainsAfterCalls is that of the turn's transaction, which may not exist.
+func (t *Turn) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
+	return t.call.origin != originHook && t.scope().ContainsAfterCalls(ctx, o)
 }
 
 // await waits until a call is admitted. If ctx ends first, it removes the call from the line, and returns false.
@@ -158,6 +174,11 @@ func (s *Scope) end(actor rpc.ActorID) {
 	if l.admit(); len(l.running) == 0 {
 		s.owner.admitted().Calls(-1)
 	}
+}
+
+// has reports whether a call of the actor runs or waits.
+func (l *line) has(actor rpc.ActorID) bool {
+	return slices.Contains(l.running, actor) || slices.ContainsFunc(l.waiting, func(w *waitingCall) bool { return w.actor == actor })
 }
 
 // admit lets waiting calls begin. They pass a call that must run alone only at the beginning of a period, so that this call does

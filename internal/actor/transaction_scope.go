@@ -98,11 +98,11 @@ func (s *Scope) abort(why *rpc.Failure) *rpc.Failure {
 	return why
 }
 
-// contains reports whether the transaction has called the actor.
-func (s *Scope) contains(actor state.Actor) bool {
+// contains reports whether the actor of a call is part of the transaction, or another goroutine's call of it is on its way.
+func (s *Scope) contains(o *rpc.Call) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.view.Contains(actor)
+	return s.view.Contains(o.StateActor()) || s.line.has(o.ActorID)
 }
 
 // refuseCalls keeps calls that return from now on out of the transaction, because the handler has returned.
@@ -174,7 +174,7 @@ func (t *Turn) owns(o *rpc.Call) bool {
 		return false
 	}
 	s := t.scope()
-	return o.Level > guarantee.AtMostOnce || s != nil && (s.IsShown() || s.contains(o.StateActor()))
+	return o.Level > guarantee.AtMostOnce || s != nil && (s.IsShown() || s.contains(o))
 }
 
 // enlist adds a call to the transaction of its turn, which it begins if necessary.

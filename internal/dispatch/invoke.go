@@ -178,12 +178,31 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 	case o.joined != nil:
 		r = d.sendInTransaction(ctx, o)
 	default:
-		r = d.callWithRetries(ctx, o)
+		if r = d.callWithRetries(ctx, o); r.Fail != nil && o.joinLate(ctx, r.Fail) {
+			r = d.sendInTransaction(ctx, o)
+		}
 	}
 	if r.Replayed && o.options.replayed != nil {
 		*o.options.replayed = true
 	}
 	return r.Message, r.Fail
+}
+
+// joinLate adds a refused call to the transaction of its caller, if another goroutine has added its actor meanwhile. The call has then
+// waited in a circle, because a call at AT_MOST_ONCE belongs to the transaction only if its actor does.
+func (o *outgoing) joinLate(ctx context.Context, fail *rpc.Failure) bool {
+	switch {
+	case fail.Code != connect.CodeFailedPrecondition || fail.Outcome != guarantee.NotExecuted || o.Method.OneWay || o.Task.Kind != link.TaskCall:
+	case o.turn != nil && o.turn.ContainsAfterCalls(o.withDeadline(ctx), &o.Call):
+		o.joined, _ = o.turn.Join(ctx, &o.Call) // the first failure stays
+	case o.scope.ContainsAfterCalls(o.withDeadline(ctx), &o.Call):
+		o.joined, _ = o.scope.Join(&o.Call)
+	}
+	if o.joined == nil {
+		return false
+	}
+	o.outcome, o.tries = guarantee.NotExecuted, 0
+	return true
 }
 
 // sendInTransaction is send for a call that belongs to the transaction of its caller.

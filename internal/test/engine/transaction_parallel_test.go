@@ -519,3 +519,18 @@ func TestUniqueValuesOfParallelCalls(t *testing.T) {
 		}
 	}, staffv1cajun.HostGuest(func(_ *cajun.Self, p *staffv1.Person) (guest, error) { return guest{p}, nil }))
 }
+
+// TestLevelsMeetAtOneActor lets a goroutine call an actor at AT_MOST_ONCE while another one adds it to the transaction. Both orders of
+// the calls succeed without goroutines.
+func TestLevelsMeetAtOneActor(t *testing.T) {
+	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+		keys := s.anywhere(3)
+		s.wantRounds(1, transact, beside(s.calling(keys[0], takes(work)), readingOutside(keys[0])))
+		s.allSucceed(time.Second, func() error { // this circle must be found first
+			return transact(beside(s.calling(keys[1], each(s.adding(keys[2], 1), takes(work))), each(takes(work/2), readingOutside(keys[2]))))
+		})
+		for _, key := range keys {
+			s.wantSum(key, 1)
+		}
+	})
+}

@@ -62,6 +62,8 @@ type afterScan struct {
 	f func()
 }
 
+func (*afterScan) AllowsRows() bool { return true }
+
 func (s *afterScan) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
 	page, err := s.Store.Scan(ctx, shard, after, limit)
 	if shard.Kind == tenantsv1cajun.InvoiceKind && s.f != nil {

@@ -236,6 +236,8 @@ type counting struct {
 	scanned atomic.Int64
 }
 
+func (*counting) AllowsRows() bool { return true }
+
 func (c *counting) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
 	page, err := c.Store.Scan(ctx, shard, after, limit)
 	if shard.Kind == tenantsv1cajun.InvoiceKind {
