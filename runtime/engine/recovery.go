@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/metadata"
@@ -35,13 +36,17 @@ func (n *Node) bindState(ctx context.Context) error {
 	return err
 }
 
+// schemaKind is the kind of the only shard of package stateschema. A program may use that package before its first node.
+const schemaKind = "cajun.state.v1.StateSchema"
+
 // refuseIncompleteCopy returns an error if a store has data, and belongs to no cluster. Nodes bind a store before they write to it, and
 // a copy binds it at its end.
 func refuseIncompleteCopy(ctx context.Context, store state.Store) error {
 	if bound, err := store.Cluster(ctx); err != nil || bound != "" {
 		return err
 	}
-	if fences, err := store.Fences(ctx, state.Shard{}, 1); err != nil || len(fences) == 0 {
+	hasData := func(f state.Seal) bool { return f.Shard.Kind != schemaKind }
+	if fences, err := store.Fences(ctx, state.Shard{}, 2); err != nil || !slices.ContainsFunc(fences, hasData) {
 		return err
 	}
 	if bound, err := store.Cluster(ctx); err != nil || bound != "" { // the first node of the cluster has started meanwhile
