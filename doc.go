@@ -87,6 +87,11 @@
 // its top, and skips the stored steps. [Step] calls the outside world, [Turn] changes the actor, [Wait] waits for its state,
 // and [First] waits for one of several events. [Process] has the rules.
 //
+// # Queues
+//
+// With the option queue, any number of messages or starts of processes wait at their actor. They run in strict order, at a rate, or
+// several at once. [QueueOf] describes and pauses a queue, and [RetryIn] lets a failed run name its pause.
+//
 // # Streams
 //
 // A method that returns a stream sends events to its caller, who reads them with a range loop. An actor keeps a [Topic] to

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/queuespec"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -53,7 +54,17 @@ type Kind = rpc.Kind
 //	NoSideEffects bool                     // the method changes nothing
 //	Immutable     bool                     // local calls pass pointers to requests and replies, and no copies
 //	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
+//	Queue         *QueueOptions            // the rules of the method's queue, or nil without one
 type MethodOptions = rpc.MethodOptions
+
+// QueueOptions are the rules of a method's queue in its proto file. The fields are:
+//
+//	StrictOrder bool          // no element passes one that fails
+//	AtOnce      int           // how many processes an actor has at the same time; 0 means 1
+//	Rate        int           // how many runs begin at most in each period; 0 means no limit
+//	Per         time.Duration // the length of that period
+//	MaxLength   int           // the queue refuses further elements from this length on; 0 means no limit
+type QueueOptions = queuespec.Options
 
 // Index is an index over fields of an actor's state. Programs read it with a [Query]. The fields are:
 //

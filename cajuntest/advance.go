@@ -280,13 +280,24 @@ func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 			return nil, 0, err
 		}
 		now := a.c.now()
-		if due = slices.DeleteFunc(a.c.agendas.due(now, stores), func(w journal.Work) bool { return a.left[w] }); len(due) > 0 {
+		if due = slices.DeleteFunc(append(a.c.agendas.due(now, stores), a.atWork()...), func(w journal.Work) bool { return a.left[w] }); len(due) > 0 {
 			return due, 0, nil
 		}
 		if look == maxLooks || a.c.agendas.isQuiet() {
 			return nil, a.c.agendas.next(now, stores), nil
 		}
 	}
+}
+
+// atWork returns the work that runs, although the store may not show it as due.
+func (a *advance) atWork() (running []journal.Work) {
+	for _, n := range a.c.reachable() {
+		for _, actor := range n.Runtime().Actors().QueuesAtWork() {
+			running = append(running, journal.Work{Actor: actor})
+		}
+	}
+	slices.SortFunc(running, compareWork)
+	return running
 }
 
 // stores returns the state store of each kind that a reachable node hosts.

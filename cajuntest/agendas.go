@@ -198,10 +198,13 @@ func (g *agendas) due(now int64, stores map[string]state.Store) (due []journal.W
 			due = append(due, all[i])
 		}
 	}
-	slices.SortFunc(due, func(x, y journal.Work) int {
-		return cmp.Or(cmp.Compare(x.Actor.Shard.Kind, y.Actor.Shard.Kind), cmp.Compare(x.Actor.Key, y.Actor.Key))
-	})
+	slices.SortFunc(due, compareWork)
 	return due
+}
+
+// compareWork orders work by actor.
+func compareWork(x, y journal.Work) int {
+	return cmp.Or(cmp.Compare(x.Actor.Shard.Kind, y.Actor.Shard.Kind), cmp.Compare(x.Actor.Key, y.Actor.Key))
 }
 
 // manyRetries is the number of planned retries above which they may be late. Each has a random time of its own, so they would

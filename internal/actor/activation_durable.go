@@ -41,6 +41,9 @@ type durable struct {
 	accepted atomic.Uint64
 	// hasProcesses is true while the actor has processes.
 	hasProcesses atomic.Bool
+	// hasQueues is true if the actor has the row of a queue. queueing is nil until the actor has worked on one.
+	hasQueues atomic.Bool
+	queueing  *queueing
 	// forgetsPast is true while the commit of forgetPast is on its way.
 	forgetsPast atomic.Bool
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
@@ -119,6 +122,7 @@ func (d *durable) updateFlags() {
 	d.sends.Store(d.journal.Counts().Outbox > 0)
 	d.accepted.Store(d.journal.Unhandled())
 	d.hasProcesses.Store(d.journal.Counts().Processes > 0)
+	d.hasQueues.Store(len(d.journal.Queues()) > 0)
 	d.planSweep()
 }
 

@@ -114,6 +114,8 @@ type callExtras struct {
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
 	storedTask storedtask.Run
+	// isElement is true if that message is in the front of a queue.
+	isElement bool
 	// unfinished is set if the call runs again after an update from release v0.1.0.
 	unfinished *unfinishedTurn
 

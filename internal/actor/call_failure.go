@@ -138,7 +138,9 @@ func isTransient(f *rpc.Failure) bool {
 // storedFailure returns the part of a failure that is stored with a message. timeout is the longest time that the
 // handler can have run.
 func storedFailure(f *rpc.Failure, timeout time.Duration) *outbox.FailedAttempt {
-	return &outbox.FailedAttempt{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout}
+	attempt := &outbox.FailedAttempt{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout, Waits: f.IsQueueFull()}
+	attempt.Pause, attempt.PausesQueue = f.NamedPause()
+	return attempt
 }
 
 // noRoomBeside refuses a stored task if the actor's state leaves no room for it in a commit. There may be

@@ -57,6 +57,12 @@
 //
 // A task or process that may have killed a node stores a mark before it runs (task_crash.go).
 //
+// # An element of a queue
+//
+//  1. durable.enqueue adds a message to the queue of its method instead of running it (task_queue.go).
+//  2. durable.keepUpQueues moves it from the backlog to the front (task_queue_run.go).
+//  3. durable.nextInQueues makes its call, and durable.runElement runs it like an accepted message if the rate allows that.
+//
 // # A process
 //
 //  1. It begins as a message, whose handler call.startProcess only stores it (task_process.go).

@@ -195,7 +195,7 @@ func (k *Hosted) methodFor(kind, name string, want rpc.Shape, task link.TaskKind
 	case task == link.TaskCall:
 		return k.method(kind, name, want)
 	case task == link.TaskUnschedule, task == link.TaskStore, task == link.TaskDelete, task.IsAboutDeadLetters(),
-		task.ChangesTimer(), task.ChangesProcess():
+		task.ChangesTimer(), task.ChangesProcess(), task.IsAboutQueue():
 		return k.taskMethod, nil
 	case !task.NamesMethod():
 		return nil, rpc.Refuse(connect.CodeUnimplemented,

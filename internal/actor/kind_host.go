@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
@@ -25,6 +26,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 // Host describes how a node hosts the actors of a kind.
@@ -81,8 +83,8 @@ func (h *Host) Check(hasState bool) error {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
 		}
 	}
-	if hasState {
-		return nil
+	if err := h.checkQueues(hasState); err != nil || hasState {
+		return err
 	}
 	if h.State != nil {
 		return fmt.Errorf("cajun: %s has durable state, and the node has no state store: add cajunpg.With or "+
@@ -144,9 +146,10 @@ func NewHosted(host Host, identity string) *Hosted {
 		methods:    make(map[string]*hostedMethod, len(host.Handlers)),
 		taskMethod: &hostedMethod{Handler: Handler{spec: rpc.TaskMethod(host.Kind)}}, capacity: host.Kind.Mailbox(),
 		processes: host.Processes, shards: make([]atomic.Pointer[Shard], host.Kind.ShardCount())}
+	k.rows.writer = make(slots.Slots, 1)
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
-		k.aliases, k.rows.writer = host.Aliases, make(slots.Slots, 1)
+		k.aliases = host.Aliases
 		k.index = indexEntries(host.Kind.Indexes)
 		for _, x := range host.Kind.Indexes {
 			if x.IsUnique() {
@@ -167,6 +170,9 @@ func NewHosted(host Host, identity string) *Hosted {
 	for _, handler := range host.Handlers {
 		m := newHostedMethod(handler)
 		k.methods[handler.spec.Name], m.hasRows = m, len(k.collections) > 0
+		if m.spec.OneWay {
+			m.queueRules = storedtask.QueueRules(m.spec.Options.Queue, m.process != nil)
+		}
 	}
 	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
 		k.numberReads()
@@ -225,6 +231,10 @@ type hostedMethod struct {
 	hasRows bool
 	// read is the bit of a method whose turns need not compare a large state, or 0.
 	read methodSet
+	// queueRules is set for each one-way method, because an earlier program may have left a queue. queueRuns counts the runs that its
+	// queues have begun.
+	queueRules *statev1.QueueRules
+	queueRuns  atomic.Uint64
 }
 
 func (m *hostedMethod) newRequest() proto.Message { return m.spec.Request().New().Interface() }

@@ -57,6 +57,7 @@ type Shard struct {
 	outbox    *outbox.Outbox
 	agenda    *agenda.Agenda
 	failing   storedtask.Failing
+	queues    storedtask.Board
 	processes *process.Processes
 
 	mu     sync.Mutex

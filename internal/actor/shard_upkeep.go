@@ -130,7 +130,7 @@ func (a *activation) keepUp() {
 	case lifetime == journal.Outdated:
 		a.stageUpdate(outbox.Update{Changes: old})
 	case lifetime == journal.Removable:
-		if !d.dropHistory() {
+		if !d.dropBuiltIn() {
 			a.removeStored()
 		}
 	case lifetime == journal.Expired && !a.isUsed():

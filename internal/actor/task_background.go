@@ -139,6 +139,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	nextForRows := d.keepUpRows()
 	d.sweepKeys()
 	nextForPast := d.forgetPast()
+	nextForQueues := d.keepUpQueues()
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {
@@ -157,8 +158,10 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		c.entry = *entry
 		switch a.screenTask(c, false) {
 		case taskChanged:
-			a.wakeBackground()
-			return
+			// A queue of messages may never be empty, so the processes do not wait for that.
+			if a.wakeBackground(); !c.isElement || c.method.process != nil || a.durable != d {
+				return
+			}
 		case taskDelayed:
 			a.retryBackground()
 			return
@@ -166,11 +169,15 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		}
 	}
 	now := a.shard.node.Clock.Now() // a suspect that became due between the two would wait for its mark for ever
-	d.screenProcesses(now)
+	if d.screenProcesses(now); !d.grantProcesses(now) {
+		a.retryBackground()
+		return
+	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, nextForPast, d.startProcesses(now)))
+	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, nextForPast, nextForQueues, d.startProcesses(now)))
+	d.postQueues(now, c != nil)
 	d.planSweep()
 }
 

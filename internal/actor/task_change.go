@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file answers requests about the messages, timers, dead letters and processes of an actor.
+// This file answers requests about the messages, timers, dead letters, processes and queues of an actor.
 
 // changeTasks answers a request about the actor's stored tasks. The actor itself is not needed. The changes and the
 // reply are stored together.
@@ -23,28 +23,40 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	if c.task.Kind == link.TaskListDead {
 		return d.listDead()
 	}
+	if c.task.Kind == link.TaskReadQueue {
+		return d.readQueue(c.task.Name)
+	}
 	if c.stores != nil {
 		return c.storeTransaction()
 	}
-	turn := journal.Delta{State: d.latestState(), UseReserve: c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesProcess()}
-	c.addReply(&turn, rpc.Result{})
+	kind := c.task.Kind
+	isOfOperator := kind.IsAboutDeadLetters() || kind.ChangesTimer() || kind.ChangesProcess() || kind.IsAboutQueue()
+	turn := journal.Delta{State: d.latestState(), UseReserve: isOfOperator && !kind.ChangesTimer()}
+	if c.isDeduplicated || kind != link.TaskCall { // nobody repeats a one-way call at AT_MOST_ONCE
+		c.addReply(&turn, rpc.Result{})
+	}
 	if c.task.Kind == link.TaskDelete {
 		return d.deleteFor(c, turn)
 	}
 	var after func(error)
 	var fail *rpc.Failure
-	if c.task.Kind.IsAboutDeadLetters() {
+	switch {
+	case kind.IsAboutDeadLetters():
 		after, fail = d.changeDead(c, &turn)
-	} else {
+	case kind.IsAboutQueue():
+		after, fail = d.changeQueue(c, &turn)
+	case kind.RunsMethod() || kind == link.TaskAccept && d.isQueued(c.method):
+		fail = d.enqueueRequested(c, &turn)
+	default:
 		turn.Changes, after, fail = d.requestedChanges(c)
 	}
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
-	if c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess() {
+	if isOfOperator && !kind.IsAboutDeadLetters() {
 		turn.Reply.Payload = foundReply(len(turn.Changes) > 0)
 	}
-	if len(turn.Changes) > 0 && (c.task.Kind.IsAboutDeadLetters() || c.task.Kind.ChangesTimer() || c.task.Kind.ChangesProcess()) {
+	if len(turn.Changes) > 0 && isOfOperator {
 		fail = d.recordRequest(&turn, c)
 	}
 	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
@@ -53,7 +65,7 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 		}
 		return rpc.Failed(noRoomBeside(fail))
 	}
-	if c.task.Kind == link.TaskAccept && c.method.process != nil {
+	if kind.NamesMethod() && !kind.SetsTimer() && c.method.process != nil {
 		defer a.wakeBackground() // the handler only stores the start, so both turns can share a commit
 	}
 	return d.stageResult(turn, storedResult(turn.Reply), func(err error) {
@@ -64,11 +76,14 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	}, nil, nil)
 }
 
-// deleteFor deletes the actor for an operator. The turn contains the reply.
+// deleteFor deletes the actor for an operator, with the elements of all its queues. The turn contains the reply.
 func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	e := &effects{deletion: deletion{wanted: true}}
 	d.clearActor(&turn, &e.deletion)
-	turn.Reply.Payload = foundReply(d.hasStoredState() || turn.Clear || turn.Rows != nil || d.keepsValues())
+	d.participant.Lock()
+	d.tasks().DropQueues(&turn, func(_ string, row *statev1.Queue) bool { row.Paused = false; return true })
+	d.participant.Unlock()
+	turn.Reply.Payload = foundReply(d.hasStoredState() || len(turn.Changes) > 0 || turn.Clear || turn.Rows != nil || d.keepsValues())
 	fail := d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
 	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
 		return rpc.Failed(fail)
@@ -120,19 +135,37 @@ func (d *durable) requestedChanges(c *call) (changes []journal.Change, after fun
 
 // addRequested returns the change that stores the message or the timer of a request. The caller holds d.participant.
 func (d *durable) addRequested(c *call) ([]journal.Change, *rpc.Failure) {
-	a, spec, e := d.activation, c.method.spec, c.Envelope
-	e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
-	m, err := storedtask.NewMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: a.self.key}, spec, link.TaskAccept, e, c.req)
-	if err != nil {
-		return nil, rpc.Unreadable(err)
+	m, from, fail := c.ownMessage()
+	if fail != nil {
+		return nil, fail
 	}
 	if c.task.Kind != link.TaskAccept {
-		timer.Describe(m, c.task, a.shard.node.Clock.Now())
+		timer.Describe(m, c.task, d.activation.shard.node.Clock.Now())
 	}
-	id := c.idString()
-	change, fail := d.tasks().AddOwn(c.task.Kind, m, storedtask.Origin{Sender: cmp.Or(c.CallID.Session, id), CallID: id})
+	change, fail := d.tasks().AddOwn(c.task.Kind, m, from)
 	if fail != nil {
 		return nil, fail
 	}
 	return []journal.Change{change}, nil
+}
+
+// enqueueRequested adds the message of a call to the queue of its method.
+func (d *durable) enqueueRequested(c *call, turn *journal.Delta) *rpc.Failure {
+	m, from, fail := c.ownMessage()
+	if fail != nil {
+		return fail
+	}
+	return d.withRows(turn, func(t *storedtask.Turn) *rpc.Failure { return d.enqueue(t, c.method, m, from) })
+}
+
+// ownMessage returns the call as a message that its actor stores, with its origin.
+func (c *call) ownMessage() (*statev1.Message, storedtask.Origin, *rpc.Failure) {
+	spec, e, id := c.method.spec, c.Envelope, c.idString()
+	from := storedtask.Origin{Sender: cmp.Or(c.CallID.Session, id), CallID: id}
+	e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
+	m, err := storedtask.NewMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: c.activation.self.key}, spec, link.TaskAccept, e, c.req)
+	if err != nil {
+		return nil, from, rpc.Unreadable(err)
+	}
+	return m, from, nil
 }

@@ -33,7 +33,7 @@ func (s *Shard) findSuspects(j *journal.Actor) *suspects {
 	}
 	found := &suspects{processes: make(map[uint64]bool)}
 	for number, row := range j.NextProcesses {
-		if s.outbox.MayHaveRun(number, journal.ProcessDue(row)) {
+		if s.outbox.MayHaveRun(number, j.ProcessDue(row)) {
 			found.processes[number] = true
 		}
 	}
@@ -75,6 +75,8 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	t := row.GetRetry()
 	switch {
 	case c.unfinished != nil || c.loadFailure != nil:
+	case !c.isElement && d.isQueued(c.method):
+		return d.moveToQueue(c)
 	case out.HasCrashed(t):
 		a.logCrash(row)
 		a.stageUpdate(outbox.Update{Changes: d.changesAfterFailure(c, outbox.Crash(t))})
@@ -100,7 +102,11 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 		}
 		c.turn.deadline = time.Now().Add(storedtask.Timeout(row.GetMessage(), a.shard.node.CallTimeout))
 	}
-	if a.markFirstMessages(); a.durable == d && a.runTask(c) {
+	switch a.markFirstMessages(); {
+	case a.durable != d:
+	case c.isElement:
+		return d.runElement(c)
+	case a.runTask(c):
 		return taskChanged
 	}
 	return taskDelayed
@@ -157,7 +163,7 @@ func (d *durable) screenProcesses(now int64) {
 	d.participant.Lock()
 	for number, row := range d.journal.NextProcesses {
 		isSuspect := row.GetRetry().GetCrashes() > 0 || d.suspects != nil && d.suspects.processes[number]
-		if isSuspect && journal.ProcessDue(row) <= now && a.shard.kind.process(row.GetMessage().GetMethod()) != nil {
+		if isSuspect && d.journal.ProcessDue(row) <= now && a.shard.kind.process(row.GetMessage().GetMethod()) != nil {
 			due[number] = row
 		}
 	}
@@ -189,7 +195,7 @@ func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 	if out.HasCrashed(t) {
 		a.logCrash(row)
 		a.shard.kind.process(row.GetMessage().GetMethod()).Metrics.Failed()
-		next := outbox.AddTaskFailure(out.Clock, row, outbox.Crash(t))
+		next, _ := (&processActor{durable: d}).AddFailure(row, outbox.Crash(t))
 		next.WaitsNanos = 0
 		changes := []journal.Change{journal.PutProcess(number, next)}
 		if outbox.IsGivenUp(next.GetRetry()) {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -17,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
@@ -44,7 +46,7 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if err != nil {
 		return rpc.Unreadable(err)
 	}
-	row := &statev1.StoredTask{Message: m, CallId: c.idString(), StartedNanos: a.shard.node.Clock.Now()}
+	row := &statev1.StoredTask{Message: m, CallId: c.idString(), StartedNanos: a.shard.node.Clock.Now(), AddedNanos: c.storedTask.Added}
 	if c.origin == originTimer {
 		m.Timer, row.StartedNanos = c.storedTask.Timer, c.storedTask.Due
 	}
@@ -132,10 +134,20 @@ func (a *processActor) Room(size int) error {
 	return a.tasks().RoomFor(size).Err()
 }
 
+// AddFailure implements process.Actor.
+func (a *processActor) AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (*statev1.StoredTask, []journal.Change) {
+	a.participant.Lock()
+	defer a.participant.Unlock()
+	return a.tasks().AddFailure(row, fail)
+}
+
 // Store implements process.Actor.
 func (a *processActor) Store(changes ...journal.Change) error {
 	if len(changes) == 0 {
 		return nil
+	}
+	if a.hasQueues.Load() && slices.ContainsFunc(changes, journal.Change.EndsProcess) {
+		a.activation.wakeBackground() // the start of the next element can share the commit
 	}
 	return a.turn.withEffects(func(e *effects) *rpc.Failure {
 		e.changes = append(e.changes, changes...)
@@ -143,9 +155,8 @@ func (a *processActor) Store(changes ...journal.Change) error {
 	}).Err()
 }
 
-// checkWaits returns the changes of the actor's processes that wait for its state. The turn of c has changed it to this
-// encoded state.
-func (d *durable) checkWaits(c *call, encoded []byte) []journal.Change {
+// checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which has changed it.
+func (d *durable) checkWaits(c *call, turn *journal.Delta) {
 	a := d.activation
 	var next []uint64
 	d.participant.Lock()
@@ -153,13 +164,17 @@ func (d *durable) checkWaits(c *call, encoded []byte) []journal.Change {
 		next = append(next, number)
 	}
 	d.participant.Unlock()
-	changes := a.shard.processes.Changed(a.self.key, &processActor{durable: d, before: encoded}, next)
-	if len(changes) > 0 {
-		c.turn.mu.Lock()
-		c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
-		c.turn.mu.Unlock()
+	room := a.shard.node.State.Limits().Rows/2 - len(turn.Changes)
+	changes, woken := a.shard.processes.Changed(a.self.key, &processActor{durable: d, before: turn.State}, next, room)
+	if len(changes)+len(woken) == 0 {
+		return
 	}
-	return changes
+	d.participant.Lock()
+	turn.Changes, turn.UseReserve = d.tasks().Wake(append(turn.Changes, changes...), woken), true
+	d.participant.Unlock()
+	c.turn.mu.Lock()
+	defer c.turn.mu.Unlock()
+	c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
 }
 
 // startProcesses starts the actor's processes that are due, and returns the time of the next one, or 0. The caller holds
@@ -169,7 +184,7 @@ func (d *durable) startProcesses(now int64) (next int64) {
 		return 0
 	}
 	d.mayFail = true
-	next, begin := d.activation.shard.processes.Start(d.activation.self.key, d.journal, now)
+	next, begin := d.activation.shard.processes.Start(d.activation.self.key, d.journal, now, d.admitProcess)
 	if begin != nil && !d.participant.After(begin) {
 		begin(nil)
 	}

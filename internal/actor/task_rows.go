@@ -43,7 +43,7 @@ func (d *durable) keepUpRows() (next int64) {
 func (d *durable) dropRows() *collection.Changes {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return collection.DropAll(d.journal.Headers())
+	return collection.DropAll(d.journal.Headers(), nil)
 }
 
 // hasState reports whether the actor has a state before the present turn. Collections count as one.

@@ -39,6 +39,16 @@ func (d *durable) nextTask() (c *call, next int64) {
 	number, dead, nextRetry := d.journal.Retry(now, true)
 	sequence, inbox, nextMessage := d.journal.Accepted(now)
 	name, tick, nextTimer := d.journal.Timer(now)
+	var nextQueued int64
+	if d.hasQueues.Load() {
+		qs := d.queues() // its queues and its other tasks take turns
+		if !qs.wasLatest || dead == nil && inbox == nil && tick == nil {
+			c, nextQueued = d.nextInQueues(now)
+		}
+		if qs.wasLatest = c != nil; c != nil {
+			return c, 0
+		}
+	}
 	switch {
 	case dead != nil && (!a.ranDeadLetter || inbox == nil && tick == nil):
 		a.ranDeadLetter = true
@@ -50,7 +60,7 @@ func (d *durable) nextTask() (c *call, next int64) {
 		a.ranDeadLetter = false
 		return d.tickCall(name, tick, now), 0
 	}
-	return nil, storedtask.Earliest(nextSent, nextRetry, nextMessage, nextTimer)
+	return nil, storedtask.Earliest(nextSent, nextRetry, nextMessage, nextTimer, nextQueued)
 }
 
 // tickCall returns the call of a timer that is due.
@@ -165,7 +175,9 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if a.loadAgain() != nil {
 		return false
 	}
-	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, storedFailure(fail, 0))})
+	attempt := storedFailure(fail, 0)
+	attempt.IsFinal = c.isElement && isFinal(fail.Cause)
+	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, attempt)})
 	return true
 }
 

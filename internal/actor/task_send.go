@@ -51,6 +51,10 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	tasks, out := d.tasks(), a.shard.outbox
 	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
 	if o.ActorID == a.id() && !isEndless {
+		// A hook cannot change rows, so its messages take the way through the inbox.
+		if method := a.shard.kind.methods[m.GetMethod()]; method != nil && o.Task.Kind == link.TaskAccept && c.origin != originHook && d.isQueued(method) {
+			return e.enqueue(c, method, m, storedtask.Origin{})
+		}
 		d.participant.Lock()
 		defer d.participant.Unlock()
 		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Run: c.storedTask, Pending: len(e.changes)})

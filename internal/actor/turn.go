@@ -37,8 +37,9 @@ func (c *call) runStages() rpc.Result {
 			return r
 		}
 	}
-	// 4. A request about messages, timers or processes needs no handler. A preview runs none that it cannot undo.
-	if c.skipsHandler {
+	// 4. A request about messages, timers or processes needs no handler, nor does a message for a queue. A preview runs none that it
+	// cannot undo.
+	if c.skipsHandler || c.transaction == nil && c.entersQueue() {
 		return a.durable.changeTasks(c)
 	}
 	if c.transaction != nil && c.cannotUndo() {
@@ -171,7 +172,7 @@ func (c *call) loadActor() *rpc.Failure {
 // first.
 func (c *call) needsStore() bool {
 	a := c.activation
-	return c.isDeduplicated || c.skipsHandler ||
+	return c.isDeduplicated || c.skipsHandler || c.method.hasQueue() ||
 		a.shard.node.journal != nil && (a.shard.kind.newState != nil || a.needsLoad || !a.shard.outbox.Started())
 }
 
@@ -190,7 +191,9 @@ func (c *call) handle() (r rpc.Result) {
 		}
 	}
 	if c.transaction != nil {
-		c.turn.effects().scope.Store(c.joinedScope())
+		if c.turn.effects().scope.Store(c.joinedScope()); c.entersQueue() {
+			return rpc.Failed(c.enqueueInTransaction())
+		}
 	}
 	ctx := context.Context(&c.turn)
 	var events *stream.Producer

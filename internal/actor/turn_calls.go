@@ -25,9 +25,9 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if t.IsOver() {
 		return nil, turnHasEnded()
 	}
-	if o.Task.Kind.IsAboutDeadLetters() || o.Task.Kind == link.TaskDelete {
-		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters, or delete other actors: use another " +
-			"context than the handler's")
+	if o.Task.Kind.IsAboutDeadLetters() || o.Task.Kind.IsAboutQueue() || o.Task.Kind == link.TaskDelete {
+		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters or queues, or delete other actors: use another " +
+			"context than the handler's, such as that of a step")
 	}
 	if t.call.isShown() {
 		if fail := t.scope().joinShown(o); fail != nil {

@@ -145,10 +145,11 @@ func (d *durable) keepsValues() bool {
 	return d.journal.Headers().KeepValues()
 }
 
-// dropHistory deletes the rest of the history of an actor that is to be removed. It returns false if there is none.
-func (d *durable) dropHistory() bool {
+// dropBuiltIn deletes the rest of the history and the empty backlogs of an actor that is to be removed. It returns false if there are none.
+func (d *durable) dropBuiltIn() bool {
 	d.participant.Lock()
-	changes := (*collection.Changes)(nil).WithoutHistory(d.journal.Headers())
+	hs := d.journal.Headers()
+	changes := (*collection.Changes)(nil).WithoutHistory(hs).Without(hs, collection.Header.IsBacklog)
 	d.participant.Unlock()
 	if changes != nil {
 		d.stageDelta(journal.Delta{Rows: changes, Unused: true}, d.activation.whenStored(d.activation.wakeBackground))
@@ -174,12 +175,13 @@ func requestName(t link.Task) string {
 		link.TaskDelete: "delete", link.TaskResend: "resend dead letter", link.TaskDiscard: "discard dead letter",
 		link.TaskPauseTimer: "pause timer", link.TaskResumeTimer: "resume timer", link.TaskSkipTimer: "skip timer", link.TaskRunTimer: "run timer",
 		link.TaskCancelProcess: "cancel process", link.TaskRetryProcess: "retry process", link.TaskSkipWait: "skip wait of process",
-		link.TaskAllowSteps: "allow steps of process",
+		link.TaskAllowSteps: "allow steps of process", link.TaskPauseQueue: "pause queue", link.TaskResumeQueue: "resume queue",
+		link.TaskRetryQueue: "retry in queue", link.TaskSkipInQueue: "skip in queue", link.TaskClearQueue: "clear queue",
 	}[t.Kind]
 	switch {
 	case t.Kind == link.TaskDelete:
 		return "(" + what + ")"
-	case t.Kind.ChangesTimer():
+	case t.Kind.ChangesTimer(), t.Kind.IsAboutQueue():
 		return fmt.Sprintf("(%s %q)", what, t.Name)
 	}
 	return fmt.Sprintf("(%s %d)", what, t.Sequence)

@@ -7,6 +7,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -161,8 +162,7 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 			return delta, false, unstorable
 		}
 		if changes && d.hasProcesses.Load() {
-			ended := d.checkWaits(c, delta.State)
-			delta.Changes, delta.UseReserve = append(delta.Changes, ended...), delta.UseReserve || len(ended) > 0
+			d.checkWaits(c, &delta)
 		}
 	}
 	if c.isRemembered() {
@@ -204,12 +204,14 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 	return d.base, false, nil
 }
 
-// clearActor makes a turn remove what is stored for the actor besides its state. The messages of the turn stay.
+// clearActor makes a turn remove what is stored for the actor besides its state. Messages stay, also in queues. The starts in queues
+// end like the processes.
 func (d *durable) clearActor(turn *journal.Delta, del *deletion) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	turn.State, turn.Rows, turn.Clear = nil, collection.DropAll(d.journal.Headers()), !d.journal.IsClear()
+	turn.State, turn.Rows, turn.Clear = nil, collection.DropAll(d.journal.Headers(), turn.Rows), !d.journal.IsClear()
 	turn.Changes = slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared)
+	d.tasks().DropQueues(turn, func(_ string, row *statev1.Queue) bool { return row.GetRules().GetIsProcess() })
 	del.numbers, del.processes = nil, nil
 	for number := range d.journal.Processes {
 		del.processes = append(del.processes, number)

@@ -8,6 +8,7 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/queuespec"
 )
 
 // DescribeKind returns the options that callers of a service need, from its descriptor. name is the
@@ -28,7 +29,7 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 	options, _ := proto.GetExtension(native, cajunv1.E_Method).(*cajunv1.Method)
 	retry := options.GetRetry()
 	spec := Method{Kind: kind, Name: string(method.Name())}
-	spec.OneWay, spec.Streams = options.GetOneWay() || options.GetProcess(), method.IsStreamingServer()
+	spec.OneWay, spec.Streams = options.GetOneWay() || options.GetProcess() || options.GetQueue() != nil, method.IsStreamingServer()
 	spec.Options = MethodOptions{
 		Delivery: levelOf(options.GetDelivery()),
 		Timeout:  options.GetTimeout().AsDuration(),
@@ -38,8 +39,9 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 		},
 		NoSideEffects: native.GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS,
 		Immutable:     options.GetImmutable(),
+		Queue:         queuespec.Of(options.GetQueue()),
 	}
-	if options.GetProcess() {
+	if options.GetProcess() || options.GetQueue() != nil && spec.Declared(guarantee.Unspecified) < guarantee.AtLeastOnce {
 		spec.Options.Delivery = guarantee.ExactlyOnce
 	}
 	if field := KeyFieldOf(method.Input()); field != nil {

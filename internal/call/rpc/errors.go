@@ -190,7 +190,7 @@ func HandlerError(err error) *Failure {
 			f.Message = CleanText(whole)
 		}
 		f.addDetails(e.Details())
-		return f
+		return f.addPause(err)
 	}
 	f.Message = CleanText(err.Error())
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -198,7 +198,7 @@ func HandlerError(err error) *Failure {
 	} else if errors.Is(err, context.Canceled) {
 		f.Code = connect.CodeCanceled
 	}
-	return f
+	return f.addPause(err)
 }
 
 // isInternalText reports whether the text of an error with this status is not meant for callers

@@ -10,6 +10,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/queuespec"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -99,6 +100,8 @@ type MethodOptions struct {
 	Immutable bool
 	// KeyField is the number of the request field with the actor's key, or 0 without such a field.
 	KeyField protoreflect.FieldNumber
+	// Queue is nil unless the method has a queue.
+	Queue *queuespec.Options
 }
 
 // Method describes a method to its callers and to its host.

@@ -88,12 +88,7 @@ func (c *Changes) WithEntry(hs Headers, s *rowspec.Spec, sort EntrySort, now tim
 
 // WithoutHistory returns c with the deletion of the whole history. If c is nil, hs has the headers of the actor.
 func (c *Changes) WithoutHistory(hs Headers) *Changes {
-	h, exists := hs.Live(rowspec.HistoryNumber)
-	if exists {
-		c = c.continued(hs)
-		c.drop(h.ID)
-	}
-	return c
+	return c.Without(hs, func(h Header) bool { return h.Number() == rowspec.HistoryNumber })
 }
 
 // Reserve keeps room for rows that the engine adds to the turn.

@@ -106,7 +106,7 @@ func (a *Actor) UsedCollections() (numbers []uint32) {
 		return nil
 	}
 	for _, h := range a.collections.headers {
-		if !h.IsDropped {
+		if !h.IsDropped && !h.IsBacklog() {
 			numbers = append(numbers, h.Number())
 		}
 	}

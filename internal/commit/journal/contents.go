@@ -22,6 +22,8 @@ type Contents struct {
 	Headers collection.Headers
 	// Messages counts the accepted ones, and those to other actors. A deletion leaves both.
 	Timers, Messages, Processes int
+	// Queued is the number of the elements that wait in queues.
+	Queued uint64
 	// IsUnfinished is true if release v0.1.0 has left a turn that must run again. It counts as a message.
 	IsUnfinished bool
 	// IsDeletable is true if a deletion of the actor removes anything.
@@ -42,7 +44,16 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 	count := func(prefix string) int { return len(rowsWith(stored.Rows, prefix)) }
 	c.Timers, c.Processes, c.IsUnfinished = count(timerRow), count(processRow), count(unfinishedRow) > 0
 	c.Messages = count(inboxRow) + count(outboxRow) + count(unfinishedRow)
-	c.IsDeletable = len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
+	var queued items
+	for _, row := range slices.Concat(rowsWith(stored.Rows, queueRow), rowsWith(stored.Rows, frontRow)) {
+		if _, err := queued.load(row); err != nil {
+			return c, fmt.Errorf("%w: the row %q cannot be read: %w", ErrCorrupt, row.Name, err)
+		}
+	}
+	for _, q := range queued.Queues() {
+		c.Queued += q.Waiting()
+	}
+	c.IsDeletable = c.Queued > 0 || slices.ContainsFunc(queued.Queues(), (*Queue).GetPaused) || len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
 		slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
 	return c, nil
 }
@@ -77,6 +88,8 @@ const (
 	Process      TaskSort = processRow
 	Step         TaskSort = stepRow
 	Timer        TaskSort = timerRow
+	// Queued is an element in the front of a queue. The others are in backlogs, see Contents.Headers.
+	Queued TaskSort = frontRow
 )
 
 // Task is a stored message, timer, dead letter, process or step.
@@ -96,7 +109,7 @@ type Task struct {
 // the store if the snapshot may lack a part of it. An error ends the list.
 func ReadTasks(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, from string) iter.Seq2[Task, error] {
 	return func(yield func(Task, error) bool) {
-		for _, sort := range []TaskSort{DeadLetter, EndedProcess, Received, Sent, Process, Step, Timer} {
+		for _, sort := range []TaskSort{DeadLetter, EndedProcess, Received, Sent, Process, Step, Timer, Queued} {
 			rows, span := rowsWith(stored.Rows, string(sort)), state.PrefixSpan(string(sort))
 			read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
 			if len(rows) >= FirstRows && isInArchive(string(sort)) && state.HasCollections(store) {

@@ -23,9 +23,9 @@ func KeepsNumber(row *statev1.StoredTask) bool {
 func isRetried(row *statev1.StoredTask) bool { return row.GetRetry().GetRetryNanos() != 0 }
 
 // isHeld reports whether an actor needs a dead letter in memory. That is so if it is retried, if the watermark must not pass its number,
-// or if it is a process, whose steps are loaded with the actor.
+// if it is a process, whose steps are loaded with the actor, or if it blocks a queue.
 func isHeld(row *statev1.StoredTask) bool {
-	return isRetried(row) || KeepsNumber(row) || row.GetStartedNanos() != 0
+	return isRetried(row) || KeepsNumber(row) || row.GetStartedNanos() != 0 || row.GetRetry().GetBlocks()
 }
 
 // RemoveArchived removes a dead letter that ReadArchived has returned in the same turn.

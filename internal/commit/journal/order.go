@@ -59,18 +59,27 @@ func (p *processes) lineUp(sequence uint64, old, row *statev1.StoredTask) {
 	}
 }
 
-// NextProcesses calls yield for the first process of each method, ordered by start. The processes of one method take turns.
-func (p *processes) NextProcesses(yield func(sequence uint64, row *statev1.StoredTask) bool) {
-	if len(p.lines) == 0 {
+// Line returns the numbers of the processes of a method, ordered by start. The caller must not modify the list.
+func (p *processes) Line(method string) []uint64 {
+	if l := p.lines[method]; l != nil {
+		return l.sequences
+	}
+	return nil
+}
+
+// NextProcesses calls yield for the processes whose turn it is, ordered by start: the first one of each method, or as many as its
+// queue has at once.
+func (it *items) NextProcesses(yield func(sequence uint64, row *statev1.StoredTask) bool) {
+	if len(it.lines) == 0 {
 		return
 	}
 	firsts := make([]uint64, 0, 8)
-	for _, l := range p.lines {
-		firsts = append(firsts, l.sequences[0])
+	for method, l := range it.lines {
+		firsts = append(firsts, l.sequences[:min(len(l.sequences), it.Queue(method).AtOnce())]...)
 	}
 	slices.Sort(firsts)
 	for _, sequence := range firsts {
-		if !yield(sequence, p.bySequence[sequence]) {
+		if !yield(sequence, it.bySequence[sequence]) {
 			return
 		}
 	}
@@ -93,8 +102,11 @@ func (it *items) reorder(c Change) {
 		it.received.set(numberInName(rest), c.row != nil)
 	case processRow:
 		it.lineUp(numberInName(rest), it.bySequence[numberInName(rest)], c.row)
+	case frontRow:
+		it.replaceFront(numberInName(rest), it.front[numberInName(rest)], c.row)
 	case timerRow:
 	case deadRow:
+		it.replaceBlocking(numberInName(rest), it.dead[numberInName(rest)], c.row)
 		it.deadLetters.replace(numberInName(rest), it.dead[numberInName(rest)], c.row)
 		return
 	default:
@@ -110,7 +122,7 @@ func (it *items) reorder(c Change) {
 	it.failing[c.name] = c.row
 }
 
-// Failing calls yield for each accepted message, process and timer that has failed and is retried, in this order.
+// Failing calls yield for each accepted message, process, timer and element of a queue that has failed and is retried, in this order.
 func (it *items) Failing(yield func(*statev1.StoredTask) bool) {
 	for _, name := range slices.Sorted(maps.Keys(it.failing)) {
 		if !yield(it.failing[name]) {

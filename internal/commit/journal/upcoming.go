@@ -153,8 +153,9 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 		}
 	}
 	for _, row := range it.NextProcesses {
-		f(ProcessDue(row), row)
+		f(it.ProcessDue(row), row)
 	}
+	it.eachQueued(f)
 }
 
 // PlansRetry reports whether a commit stores the time of a retry.

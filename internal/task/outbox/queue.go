@@ -159,13 +159,17 @@ func (q *queue) conclude(first *entry, failure *FailedAttempt) {
 	first.marking = false
 	if failure != nil {
 		first.noteOutcome(failure.Outcome)
+		if failure.Waits {
+			failure.Pause = deliveryBackoff.Pause(q.failures)
+			q.failed(first, failure.Reason, true) // calls do not wait for the elements of a queue
+		}
 	}
 	switch {
 	case q.id.deadLetter != 0:
 		q.finishRetry(first, failure)
 	case failure == nil:
 		q.finish(first, nil)
-	case failure.Timeout == 0:
+	case failure.Timeout == 0 && !failure.Waits:
 		o.Logger.Log(context.Background(), logLevel(q.failures), "a message cannot be delivered; trying again",
 			o.about(first.message, o.callID(first.sequence), "attempts", q.failures, "error", failure.Reason)...)
 		q.unmark(first)

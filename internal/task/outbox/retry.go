@@ -53,6 +53,15 @@ type FailedAttempt struct {
 	Unmarked bool
 	// AtFront is true if the message has got to the front of another node's Line. The next attempt needs its whole time.
 	AtFront bool
+	// Pause is the pause before the next attempt that the handler has named, or 0. PausesQueue extends it to the whole queue.
+	Pause       time.Duration
+	PausesQueue bool
+	// Waits is true if the receiver's queue is full. The message is tried again after Pause, and has not failed.
+	Waits bool
+	// The following fields are only for the elements of queues. IsFinal gives the element up. Blocks is true for strict order,
+	// which has no RetryPeriod. Resumed is the time of Clock.Elapsed before which that period does not begin.
+	IsFinal, Blocks bool
+	Resumed         int64
 }
 
 // RetryPolicy returns the retry policy that is stored with a message.
@@ -73,6 +82,11 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
 func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *FailedAttempt) *statev1.RetryState {
+	if f.Waits {
+		next := Unmarked(t)
+		next.Reason, next.RetryNanos = shortened(f.Reason), clock.Now()+int64(f.Pause)
+		return next
+	}
 	if f.Crashed && t.GetCrashes() == 0 { // the first crash only makes a suspect
 		next := Unmarked(t)
 		next.Crashes, next.Maybe, next.RetryNanos = 1, true, clock.Now()
@@ -81,7 +95,7 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 	next := &statev1.RetryState{
 		Attempts: t.GetAttempts(), Reason: shortened(f.Reason), Maybe: t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted,
 		FirstNanos: cmp.Or(t.GetFirstNanos(), clock.Elapsed()), HeldNanos: t.GetHeldNanos(),
-		Crashes: t.GetCrashes(), Outlasted: t.GetOutlasted(),
+		Crashes: t.GetCrashes(), Outlasted: t.GetOutlasted(), Blocks: f.Blocks,
 	}
 	if f.Crashed {
 		next.Crashes++
@@ -92,9 +106,9 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 	if due := t.GetRetryNanos(); due != 0 {
 		next.HeldNanos += int64(min(max(0, -clock.Until(due)), f.Timeout))
 	}
-	policy, left := RetryPolicy(m), RetryPeriod-clock.Since(next.GetFirstNanos())
-	limited := policy.MaxAttempts > 0
-	isOver := limited && !policy.Allows(int(next.GetAttempts())+1) || !limited && left <= 0
+	policy, left := RetryPolicy(m), RetryPeriod-clock.Since(max(next.GetFirstNanos(), f.Resumed))
+	hasPeriod := policy.MaxAttempts == 0 && !f.Blocks
+	isOver := f.IsFinal || policy.MaxAttempts > 0 && !policy.Allows(int(next.GetAttempts())+1) || hasPeriod && left <= 0
 	if f.Crashed {
 		isOver = isOver && next.GetCrashes() >= MinCrashes || next.GetCrashes() >= MaxCrashes
 	}
@@ -102,9 +116,10 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 		return next
 	}
 	pause := policy.Pause(int(max(next.GetAttempts(), 1)), rand.Float64())
-	if !limited && left > 0 {
+	if hasPeriod && left > 0 {
 		pause = min(pause, left) // the last run is at the end of the period
 	}
+	pause = cmp.Or(f.Pause, pause)
 	next.RetryNanos = clock.Now() + int64(pause)
 	next.HeldNanos += int64(pause)
 	return next
@@ -122,7 +137,7 @@ func IsGivenUp(t *statev1.RetryState) bool { return t.GetRetryNanos() == 0 }
 
 // LeavesQueue reports whether a failing message stops blocking the messages behind it.
 func LeavesQueue(t *statev1.RetryState) bool {
-	return t.GetAttempts() >= maxQueuedRuns || time.Duration(t.GetHeldNanos()) > maxQueuedTime
+	return !t.GetBlocks() && (t.GetAttempts() >= maxQueuedRuns || time.Duration(t.GetHeldNanos()) > maxQueuedTime)
 }
 
 // NewDeadLetter returns the row of a message that leaves its queue.

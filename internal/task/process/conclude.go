@@ -96,7 +96,7 @@ func (r *Run) conclude(end error) error {
 			case errWaits:
 				changes, err = r.sleepChanges(a, row, true)
 			default:
-				changes, dead = r.failureChanges(row, end)
+				changes, dead = r.failureChanges(a, row, end)
 			}
 			return changes, err
 		})
@@ -131,10 +131,12 @@ const roomPause = 5 * time.Second
 
 // failureChanges returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
 // too. The steps of a dead letter stay, so that it can continue.
-func (r *Run) failureChanges(row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
+func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
 	p := r.process
 	r.method.Metrics.Failed()
-	next := outbox.AddTaskFailure(p.Clock, row, &outbox.FailedAttempt{Reason: cause.Error(), Timeout: time.Second})
+	fail := &outbox.FailedAttempt{Reason: cause.Error(), Timeout: time.Second}
+	fail.Pause, fail.PausesQueue = rpc.HandlerError(cause).NamedPause()
+	next, changes := a.AddFailure(row, fail)
 	next.WaitsNanos = 0
 	if final := new(Final); errors.As(cause, &final) {
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step
@@ -149,8 +151,8 @@ func (r *Run) failureChanges(row *statev1.StoredTask, cause error) (changes []jo
 		if due := r.nextDue(); due > p.Clock.Now() { // a wait beside the step that fails must end in time
 			next.Retry.RetryNanos = min(next.Retry.RetryNanos, due)
 		}
-		return []journal.Change{journal.PutProcess(p.number, next)}, nil
+		return append(changes, journal.PutProcess(p.number, next)), nil
 	}
 	next.Since, next.Inbox = p.Clock.Now()/1e6, true
-	return []journal.Change{journal.RemoveProcess(p.number), journal.PutDead(p.number, next)}, next
+	return append(changes, journal.RemoveProcess(p.number), journal.PutDead(p.number, next)), next
 }

@@ -96,8 +96,11 @@ func (p *process) keepOnly(waits map[string]bool) (isSeen bool) {
 }
 
 // Changed returns the changes of the processes that a turn of an actor causes with its change of the state. The turn must
-// store them, and call Start afterwards. next lists the first process of each method.
-func (s *Processes) Changed(key string, a Actor, next []uint64) (changes []journal.Change) {
+// store them, and call Start afterwards. next lists the processes whose turn it is.
+//
+// The turn has room for about this many changes, and a queue may have more processes than that. The others are returned as woken: they
+// have to look at their waits themselves.
+func (s *Processes) Changed(key string, a Actor, next []uint64, room int) (changes []journal.Change, woken []uint64) {
 	now, size := s.Clock.Now(), 0
 	for _, number := range next {
 		p, row := s.present(key, number, a), a.Process(number)
@@ -105,11 +108,12 @@ func (s *Processes) Changed(key string, a Actor, next []uint64) (changes []journ
 		names := slices.Collect(maps.Keys(p.conditions))
 		s.mu.Unlock()
 		wakes, hasEnded := false, false
+		isFull := len(changes) >= room && row.GetAddedNanos() != 0
 		for _, name := range names {
 			ended, ok := p.check(name, a, now)
 			if ended != nil {
 				// The turn of a caller must not fail because of large results.
-				if size += proto.Size(ended); size > MaxResult || a.Room(size) != nil {
+				if size += proto.Size(ended); isFull || size > MaxResult || a.Room(size) != nil {
 					ended, ok = nil, false
 				}
 			}
@@ -119,7 +123,9 @@ func (s *Processes) Changed(key string, a Actor, next []uint64) (changes []journ
 				wakes = p.markUnseen(name) || wakes
 			}
 		}
-		if retries := hasEnded && row.GetRetry().GetRetryNanos() > now; wakes || retries || hasEnded && row.GetWaitsNanos() != 0 {
+		if wakes && isFull {
+			woken = append(woken, number)
+		} else if retries := hasEnded && row.GetRetry().GetRetryNanos() > now; wakes || retries || hasEnded && row.GetWaitsNanos() != 0 {
 			row = proto.CloneOf(row)
 			if row.WaitsNanos = 0; retries { // the wait is beside a step that fails
 				row.Retry.RetryNanos = now
@@ -127,7 +133,7 @@ func (s *Processes) Changed(key string, a Actor, next []uint64) (changes []journ
 			changes = append(changes, journal.PutProcess(number, row))
 		}
 	}
-	return changes
+	return changes, woken
 }
 
 // markUnseen notes that the process has to look at a wait itself. It returns false if the wait has ended meanwhile.

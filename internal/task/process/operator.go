@@ -70,7 +70,8 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 
 // restartedRow returns the row of a process without its failures. New steps may run before the places up to allowed.
 func restartedRow(row *statev1.StoredTask, allowed int64) *statev1.StoredTask {
-	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(), AllowedNanos: allowed}
+	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
+		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

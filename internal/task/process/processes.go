@@ -85,22 +85,29 @@ type process struct {
 // update.
 const lookAgain = time.Minute
 
-// Start starts the processes of an actor that are due. Of each method, one runs at a time. It returns the time at which the
-// next one is due, or 0. The caller holds the lock of j. If begin is not nil, the caller must call it when everything in j
-// is stored, or with the error if that fails. A process must not begin before its start is stored.
-func (s *Processes) Start(key string, j *journal.Actor, now int64) (next int64, begin func(error)) {
+// Start starts the processes of an actor that are due. Of each method, one runs at a time, or as many as its queue has at once.
+// It returns the time at which the next one is due, or 0. The caller holds the lock of j. If begin is not nil, the caller must call it
+// when everything in j is stored, or with the error if that fails. A process must not begin before its start is stored.
+//
+// admit is asked right before a run begins. If it refuses, the process stays due.
+func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(method string, number uint64) bool) (next int64, begin func(error)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var ready []func(error)
+	running := s.countRuns(key, j)
 	for number, row := range j.NextProcesses {
-		p, at := s.byKey[key][number], journal.ProcessDue(row)
+		p, at, method := s.byKey[key][number], j.ProcessDue(row), row.GetMessage().GetMethod()
 		switch {
 		case p != nil && p.run != nil:
-			run := p.run // it may have ended when everything is stored
-			ready = append(ready, func(error) { run.wakeWaits() })
+			if run := p.run; run.hasWaited.Load() { // it may have ended when everything is stored
+				ready = append(ready, func(error) { run.wakeWaits() })
+			}
 		case s.isDraining():
 		case at <= now && outbox.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
-		case at <= now && (s.Method(row.GetMessage().GetMethod()) == nil || !s.takePlace(key)):
+		case at <= now && running[method] >= j.Queue(method).AtOnce(): // a dead letter has come back, and the end of a run wakes the actor
+		case at <= now && s.Method(method) != nil && !s.queued[key] && !admit(method, number):
+			next = now
+		case at <= now && (s.Method(method) == nil || !s.takePlace(key)):
 			at = now + int64(lookAgain)
 			fallthrough
 		case at > now:
@@ -108,6 +115,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64) (next int64, 
 				next = at
 			}
 		default:
+			running[method]++
 			ready = append(ready, s.prepare(key, number, row, j))
 		}
 	}
@@ -124,6 +132,37 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64) (next int64, 
 			f(err)
 		}
 	}
+}
+
+// countRuns returns how many stored processes of an actor run, by method. s.mu is held.
+func (s *Processes) countRuns(key string, j *journal.Actor) map[string]int {
+	running := make(map[string]int)
+	for number, p := range s.byKey[key] {
+		if row := j.Process(number); p.run != nil && row != nil {
+			running[row.GetMessage().GetMethod()]++
+		}
+	}
+	return running
+}
+
+// Runs reports whether a process runs.
+func (s *Processes) Runs(key string, number uint64) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p := s.byKey[key][number]
+	return p != nil && p.run != nil
+}
+
+// AtWork returns the keys of the actors with a process of a queue that runs, and does not only wait.
+func (s *Processes) AtWork() (keys []string) {
+	s.eachRun(func(r *Run) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.method.Spec.Options.Queue != nil && !r.isAsleep {
+			keys = append(keys, r.process.key)
+		}
+	})
+	return keys
 }
 
 // takePlace returns false if too many processes run on the node. The actor is woken when one of them has ended. s.mu is held.

@@ -41,6 +41,8 @@ type Run struct {
 	cancel context.CancelCauseFunc
 	// search is set in a run that only finds the conditions of waits. It runs no step, and stores nothing.
 	search *search
+	// hasWaited is true after a wait has begun. Until then, nobody needs to call wakeWaits.
+	hasWaited atomic.Bool
 	// nudged makes watch look at the run again.
 	nudged chan struct{}
 	// conditions is held while another turn calls a condition of this run. They are outdated when the code has gone on

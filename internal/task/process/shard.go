@@ -6,6 +6,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // Shard is the shard whose actors have the processes. Package actor implements it.
@@ -44,6 +45,8 @@ type Actor interface {
 	ForgetPast() []journal.Change
 	// Room returns an error if the actor has no room for another result with this size.
 	Room(size int) error
+	// AddFailure returns the row of a process after one more failure, and the change of its queue if there is one.
+	AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (next *statev1.StoredTask, changes []journal.Change)
 	// Store adds changes to the commit of the turn.
 	Store(changes ...journal.Change) error
 }

@@ -50,6 +50,7 @@ func (s *step) wait(limit Limit, check Check) bool {
 		r.reportCondition(c)
 		return false
 	}
+	r.hasWaited.Store(true)
 	for {
 		changed := r.changes()
 		if ended, err := s.look(c); ended || err != nil {

@@ -92,6 +92,8 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 	case kind == link.TaskDiscard:
 	case row.GetStartedNanos() != 0:
 		d.Changes = append(d.Changes, process.Continue(number, row, r.Journal)...)
+	case row.GetRetry().GetBlocks(): // it keeps its place in its queue
+		d.Changes = append(d.Changes, r.backToFront(number, row))
 	case row.GetInbox():
 		d.Changes = append(d.Changes, journal.PutInbox(r.nextNumber(),
 			&statev1.StoredTask{Message: m, Sender: row.GetSender(), CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),

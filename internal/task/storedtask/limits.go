@@ -23,11 +23,8 @@ const (
 
 // RoomFor refuses a row of this size that is too large, or would make too much of what the actor has to be loaded with.
 func (r Rules) RoomFor(size int) *rpc.Failure {
-	if size > journal.MaxItem {
-		f := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
-			"a message that is to be stored has %d bytes, at most %d are taken: store the bulk elsewhere and send where it is", size, journal.MaxItem)
-		f.Final = true
-		return f
+	if fail := checkItem(size); fail != nil {
+		return fail
 	}
 	if have := r.Journal.Counts().Bytes; have+size > MaxPending {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
@@ -35,6 +32,17 @@ func (r Rules) RoomFor(size int) *rpc.Failure {
 				"DeadLetters for what fails", r.Kind, have, MaxPending)
 	}
 	return nil
+}
+
+// checkItem refuses a row that is too large.
+func checkItem(size int) *rpc.Failure {
+	if size <= journal.MaxItem {
+		return nil
+	}
+	f := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
+		"a message that is to be stored has %d bytes, at most %d are taken: store the bulk elsewhere and send where it is", size, journal.MaxItem)
+	f.Final = true
+	return f
 }
 
 // roomForTimer and roomInInbox refuse one more than an actor may have. pending is the number of those that the

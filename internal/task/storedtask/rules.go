@@ -4,6 +4,7 @@
 //   - add.go adds a message or a timer that is for the actor itself, within the limits of limits.go.
 //   - run.go removes a task after its run, plans a retry, or makes it a dead letter.
 //   - operator.go pauses and cancels, and dead.go resends and discards.
+//   - queue.go adds elements to queues and moves them to the front. queue_operator.go and queue_status.go are for operators.
 package storedtask
 
 import (

@@ -14,8 +14,9 @@ import (
 // Run names the stored task that a turn runs: a message that the actor has accepted, a dead letter of such a message, a tick of
 // a timer, or a step of a process. No caller waits for the turn.
 type Run struct {
-	// Inbox is the number of the message or dead letter, or 0.
+	// Inbox is the number of the message, dead letter or element of a queue, or 0. Added is the time at which an element was added.
 	Inbox uint64
+	Added int64
 	// Timer is the name of the timer, and Due is the time of the tick. The call stands for this number of Ticks, and Next
 	// is the time of the tick after them. See timer.Ticks.
 	Timer            string
@@ -28,7 +29,7 @@ type Run struct {
 
 // RunOf names the run of a message or dead letter with this number. A timer may have made it.
 func RunOf(number uint64, row *statev1.StoredTask) Run {
-	return Run{Inbox: number, CallID: row.GetCallId(), Due: row.GetDueNanos(), Ticks: row.GetTicks()}
+	return Run{Inbox: number, Added: row.GetAddedNanos(), CallID: row.GetCallId(), Due: row.GetDueNanos(), Ticks: row.GetTicks()}
 }
 
 // Row returns the row of a run with its number, and a function that replaces the row.
@@ -39,6 +40,9 @@ func (r Rules) Row(run Run) (row *statev1.StoredTask, number uint64, put func(*s
 	if row := r.Journal.InboxRow(run.Inbox); row != nil {
 		return row, run.Inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutInbox(run.Inbox, next) }
 	}
+	if row := r.Journal.Front(run.Inbox); row != nil {
+		return row, run.Inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutFront(run.Inbox, next) }
+	}
 	row = r.Journal.TimerNamed(run.Timer)
 	return row, row.GetSequence(), func(next *statev1.StoredTask) journal.Change { return journal.PutTimer(run.Timer, next) }
 }
@@ -47,6 +51,9 @@ func (r Rules) Row(run Run) (row *statev1.StoredTask, number uint64, put func(*s
 func (r Rules) AfterMessage(run Run) []journal.Change {
 	if r.Journal.Dead(run.Inbox) != nil {
 		return []journal.Change{journal.RemoveDead(run.Inbox)}
+	}
+	if r.Journal.Front(run.Inbox) != nil {
+		return []journal.Change{journal.RemoveFront(run.Inbox)}
 	}
 	return []journal.Change{journal.RemoveInbox(run.Inbox)}
 }
@@ -66,12 +73,16 @@ func (r Rules) AfterTick(run Run) []journal.Change {
 func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Change {
 	j := r.Journal
 	dead, inbox, tick := j.Dead(run.Inbox), j.InboxRow(run.Inbox), j.TimerNamed(run.Timer)
-	row := cmp.Or(dead, inbox, tick)
+	front := j.Front(run.Inbox)
+	row := cmp.Or(dead, inbox, front, tick)
 	if row == nil || row == tick && row.GetDueNanos() != run.Due {
 		return nil
 	}
 	m, hasRoom := row.GetMessage(), j.Counts().DeadInInbox < MaxInbox
 	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
+	if row == front {
+		return r.afterFailureInFront(run.Inbox, row, fail)
+	}
 	next := outbox.AddTaskFailure(r.Outbox.Clock, row, fail)
 	t := next.GetRetry()
 	switch row {

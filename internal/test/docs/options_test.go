@@ -39,7 +39,7 @@ func TestOptionsAreAllDescribed(t *testing.T) {
 	example := blocks(t, document)[0].text
 	var want []string
 	file := cajunv1.File_cajun_v1_options_proto
-	for _, message := range []protoreflect.Name{"Actor", "Method", "Retry", "Rows"} {
+	for _, message := range []protoreflect.Name{"Actor", "Method", "Queue", "Retry", "Rows"} {
 		fields := file.Messages().ByName(message).Fields()
 		for i := range fields.Len() {
 			name := string(fields.Get(i).Name())

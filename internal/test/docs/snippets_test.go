@@ -142,6 +142,19 @@ var (
 	stores cajun.Option
 )
 `,
+	"queues.md": `
+var (
+	ctx      context.Context
+	node     *cajun.Node
+	self     *cajun.Self
+	customer string
+	webhook  *hookv1.Webhook
+)
+
+type endpoint struct{}
+
+type sender struct{ client *http.Client }
+`,
 	"processes.md": `
 const day = 24 * time.Hour
 
@@ -298,6 +311,9 @@ var imports = map[string]string{
 	"greeterv1":        "github.com/cajun-go/cajun/examples/gen/greeter/v1",
 	"greeterv1cajun":   "github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun",
 	"greeterv1connect": "example.com/bank/gen/greeter/v1/greeterv1connect",
+	"bytes":            "bytes",
+	"hookv1":           "example.com/bank/gen/hook/v1",
+	"hookv1cajun":      "example.com/bank/gen/hook/v1/hookv1cajun",
 	"http":             "net/http",
 	"httptest":         "net/http/httptest",
 	"iter":             "iter",
@@ -349,6 +365,11 @@ func TestSnippets(t *testing.T) {
 	for _, b := range blocks(t, read(t, "queries.md")) {
 		if b.language == "proto" {
 			f.Write("proto/auction/v1/auction.proto", b.text)
+		}
+	}
+	for _, b := range blocks(t, read(t, "queues.md")) {
+		if b.language == "proto" {
+			f.Write("proto/hook/v1/hook.proto", b.text)
 		}
 	}
 	for _, b := range blocks(t, read(t, "processes.md")) {

@@ -11,6 +11,8 @@ import (
 func deliveryComment(a *schema.Actor, m *schema.Method) string {
 	level := a.EffectiveDelivery(m)
 	switch {
+	case m.Queue != nil:
+		return queueComment(m)
 	case m.Process:
 		return "The method starts a process, which runs beside the actor. The call returns when the start is stored."
 	case m.OneWay:
@@ -34,6 +36,22 @@ func deliveryComment(a *schema.Actor, m *schema.Method) string {
 	}
 	return "Delivery: at most once, unless the node sets another level with [cajun.WithDelivery]." + sideEffects(m) +
 		outsideTransaction(a, m, "At most once, a")
+}
+
+// queueComment returns the text about a method with a queue.
+func queueComment(m *schema.Method) string {
+	text := "The call returns when its message is stored. The message waits in a queue of the actor; see [cajun.QueueOf]. " +
+		"The handler may run several times."
+	if m.Process {
+		text = "The call returns when the start of a process is stored. The start waits in a queue of the actor; see [cajun.QueueOf]."
+	}
+	if m.Queue.StrictOrder {
+		text += " No element passes one that fails."
+	}
+	if m.Queue.Rate > 0 {
+		text += " The rate limits the runs that begin to " + strconv.Itoa(m.Queue.Rate) + " in " + m.Queue.Per.String() + "."
+	}
+	return text
 }
 
 // outsideTransaction describes what an at-most-once call costs a handler that makes it. begin begins the sentence.

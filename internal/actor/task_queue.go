@@ -1,0 +1,202 @@
+package actor
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"connectrpc.com/connect/v2"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file puts the messages of methods with a queue into that queue, and answers operators. task_queue_run.go runs the elements.
+//
+// A handler of such a method only runs for an element of the queue, whichever way its message has come. So no way passes the rules.
+
+// checkQueues returns an error if a node cannot host the queues of the kind.
+func (h *Host) checkQueues(hasState bool) error {
+	backlogs := make(map[uint32]string)
+	for _, handler := range h.Handlers {
+		m := handler.spec
+		if m.Options.Queue == nil {
+			continue
+		}
+		if err := m.Options.Queue.Check(handler.process != nil); err != nil {
+			return fmt.Errorf("cajun: the queue of %s is invalid: %w", m.Path(), err)
+		}
+		switch other := backlogs[collection.BacklogOf(m.Name)]; {
+		case !m.OneWay:
+			return fmt.Errorf("cajun: %s has a queue, and must be one-way", m.Path())
+		case !hasState:
+			return fmt.Errorf("cajun: %s has a queue, and the node has no state store: add cajunpg.With, cajunetcd.With or WithState", m.Path())
+		case other != "":
+			return fmt.Errorf("cajun: the names of the queues %s and %s have the same hash: rename the new one", m.Path(), other)
+		}
+		backlogs[collection.BacklogOf(m.Name)] = m.Name
+	}
+	return nil
+}
+
+// HasQueues reports whether a method of the kind has a queue.
+func (k *Hosted) HasQueues() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(k.methods)), (*hostedMethod).hasQueue)
+}
+
+// hasQueue reports whether the method declares a queue.
+func (m *hostedMethod) hasQueue() bool { return m.spec.Options.Queue != nil }
+
+// isQueued reports whether the messages of a method enter a queue. If an earlier program has left elements in one, new messages
+// follow them until it is empty. d may be nil.
+func (d *durable) isQueued(m *hostedMethod) bool {
+	if m.queueRules == nil || m.hasQueue() || d == nil || !d.hasQueues.Load() {
+		return m.hasQueue()
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	q := d.journal.Queue(m.spec.Name)
+	return q != nil && !q.IsAtRest()
+}
+
+// entersQueue reports whether the call of a caller or a sender is added to a queue, instead of running its handler.
+func (c *call) entersQueue() bool {
+	return c.method.queueRules != nil && c.origin == originCaller && c.task.Kind.RunsMethod() && c.activation.durable.isQueued(c.method)
+}
+
+// enqueue adds a message for the actor itself to a turn. It may wait for the stores.
+func (d *durable) enqueue(t *storedtask.Turn, method *hostedMethod, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
+	if fail := d.activation.admitRows(); fail != nil {
+		return fail
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	tasks := d.tasks()
+	if !tasks.HasAccepted(t.Changes, m.GetMethod()) {
+		return tasks.Enqueue(t, method.queueRules, m, from)
+	}
+	from.Pending = len(t.Changes)
+	change, fail := tasks.AddOwn(link.TaskAccept, m, from)
+	if fail == nil {
+		t.Changes = append(t.Changes, change)
+	}
+	return fail
+}
+
+// withRows calls f with a new turn for the elements of queues, and adds its changes to a delta.
+func (d *durable) withRows(delta *journal.Delta, f func(*storedtask.Turn) *rpc.Failure) *rpc.Failure {
+	var rows *collection.Turn
+	t := &storedtask.Turn{Rows: func() *collection.Turn {
+		rows = d.journal.BeginRows(nil) // an addition reads nothing
+		return rows
+	}}
+	fail := f(t)
+	delta.Changes, delta.Rows = t.Changes, rows.Changes()
+	return fail
+}
+
+// enqueue adds a message for the actor itself to the effects of a turn. e.mu is held.
+func (e *effects) enqueue(c *call, method *hostedMethod, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
+	d := e.durable
+	rows := e.collections()
+	t := &storedtask.Turn{Changes: e.changes, Rows: func() *collection.Turn { return rows }}
+	fail := d.enqueue(t, method, m, from)
+	if e.changes = t.Changes; fail != nil && fail.RetryTransaction {
+		c.turn.retry(fail) // the refusal must not become a stored reply
+	}
+	return fail
+}
+
+// enqueueInTransaction takes the place of the handler for a call that enters a queue as a part of a transaction. Only previews and
+// approvals make such calls.
+func (c *call) enqueueInTransaction() *rpc.Failure {
+	m, from, fail := c.ownMessage()
+	if fail != nil {
+		return fail
+	}
+	return c.turn.change("an element of a queue", func(e *effects) *rpc.Failure {
+		c.noteTask(e, m, link.Task{})
+		return e.enqueue(c, c.method, m, from)
+	})
+}
+
+// moveToQueue puts a timer, an accepted message or a dead letter into the queue of its method.
+func (d *durable) moveToQueue(c *call) taskResult {
+	a := d.activation
+	if a.admitRows() != nil {
+		return taskDelayed
+	}
+	var delta journal.Delta
+	d.participant.Lock()
+	fail := d.withRows(&delta, func(t *storedtask.Turn) *rpc.Failure {
+		return d.tasks().MoveToQueue(t, c.method.queueRules, c.storedTask)
+	})
+	d.participant.Unlock()
+	if fail != nil {
+		return taskDelayed
+	}
+	d.stageUpkeep(delta, a.whenStored(nil))
+	return taskChanged
+}
+
+// rulesOfQueue returns the rules of the queue that a request names.
+func (d *durable) rulesOfQueue(method string) (*statev1.QueueRules, *rpc.Failure) {
+	a := d.activation
+	if m := a.shard.kind.methods[method]; m != nil && m.hasQueue() {
+		return m.queueRules, nil
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if q := d.journal.Queue(method); q != nil && !q.IsAtRest() {
+		return q.GetRules(), nil
+	}
+	return nil, rpc.Refuse(connect.CodeNotFound, "nothing was done, because %s has no method %.100q with the option queue", a.self.Kind(), method)
+}
+
+// readQueue answers a request for the status of a queue.
+func (d *durable) readQueue(method string) rpc.Result {
+	rules, fail := d.rulesOfQueue(method)
+	if fail != nil {
+		return rpc.Failed(fail)
+	}
+	a := d.activation
+	now := a.shard.node.Clock.Now()
+	status := &statev1.QueueStatus{Method: method, Rules: rules, NowNanos: now}
+	d.participant.Lock()
+	if q := d.journal.Queue(method); q != nil {
+		status = storedtask.StatusOf(d.journal, q, now)
+	}
+	d.participant.Unlock()
+	status.RunsPerSecond = a.shard.queues.RunsPerSecond(a.self.key, method, now)
+	return rpc.Result{Message: &statev1.DeadList{Queue: status}}
+}
+
+// changeQueue adds what an operator asks for to a turn. after is nil, or gets the result of the commit.
+func (d *durable) changeQueue(c *call, turn *journal.Delta) (after func(error), fail *rpc.Failure) {
+	rules, fail := d.rulesOfQueue(c.task.Name)
+	if fail == nil {
+		fail = d.activation.admitRows()
+	}
+	if fail != nil {
+		return nil, fail
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return d.tasks().ChangeQueue(turn, rules, c.task)
+}
+
+// Queues calls yield for each queue of the node's actors that has elements, or is paused or blocked, in no particular order. kind is
+// the identity of the actor's kind.
+func (in Inspector) Queues(yield func(kind string, queue storedtask.Posted) bool) {
+	for s := range in.shards {
+		for _, q := range s.queues.All(in.Clock.Now()) {
+			if !yield(s.id.Kind, q) {
+				return
+			}
+		}
+	}
+}

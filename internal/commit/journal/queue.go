@@ -1,0 +1,315 @@
+package journal
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file has the queues of an actor, and tells which of their elements is next. A queue has three parts:
+//
+//   - Its row has its rules and positions. It stays as long as the actor is stored.
+//   - Its front has the first elements, as rows that are loaded with the actor. Only these run.
+//   - Its backlog has the others, in a collection.
+//
+// Package storedtask moves elements between them.
+
+// Prefixes of the names of rows that store queues. Releases before protocol 4 do not load actors with such rows.
+const (
+	queueRow = "q/" // + method
+	frontRow = "w/" // + sequence: an element in the front
+)
+
+// MaxQueuedProcesses is the number of an actor's processes, with those that are dead letters, at which its queues start no further
+// ones. The rest of the actor's room is for its other methods.
+const MaxQueuedProcesses = 768
+
+// queues holds the queues of an actor.
+type queues struct {
+	// byMethod is ordered by method. front has the elements of all fronts.
+	byMethod []*Queue
+	front    map[uint64]*statev1.StoredTask
+}
+
+// Queue is the queue of one method. It changes with the actor.
+type Queue struct {
+	// Queue is nil while a load has not reached the row. Nobody modifies it.
+	*statev1.Queue
+	Method string
+	// front has the numbers of the first elements, and bytes is their size. passed counts those that block no others any more.
+	front         sequences
+	bytes, passed int
+	// blocking has the numbers of the dead letters that nothing may pass.
+	blocking sequences
+}
+
+// PutQueue stores the row of a queue.
+func PutQueue(method string, q *statev1.Queue) Change {
+	return Change{name: queueRow + method, row: &statev1.StoredTask{Queue: q}}
+}
+
+// PutFront stores an element in the front of the queue that its message names.
+func PutFront(sequence uint64, row *statev1.StoredTask) Change {
+	return Change{name: numberedName(frontRow, sequence), row: row}
+}
+
+// RemoveFront removes an element that was handled or has become a dead letter.
+func RemoveFront(sequence uint64) Change { return Change{name: numberedName(frontRow, sequence)} }
+
+// Pending is the changes of a turn that the journal does not know yet.
+type Pending []Change
+
+// Queue returns the row of a queue in the changes, or nil.
+func (p Pending) Queue(method string) *statev1.Queue {
+	if i := p.indexOfQueue(method); i >= 0 {
+		return p[i].row.GetQueue()
+	}
+	return nil
+}
+
+// Queues returns the methods whose queues have a row in the changes.
+func (p Pending) Queues() (methods []string) {
+	for _, c := range p {
+		if method, ok := strings.CutPrefix(c.name, queueRow); ok {
+			methods = append(methods, method)
+		}
+	}
+	return methods
+}
+
+func (p Pending) indexOfQueue(method string) int {
+	for i, c := range slices.Backward(p) {
+		if c.name[:2] == queueRow && c.name[2:] == method {
+			return i
+		}
+	}
+	return -1
+}
+
+// WithQueue returns the changes with this row of a queue. It may modify p.
+func (p Pending) WithQueue(method string, q *statev1.Queue) Pending {
+	if i := p.indexOfQueue(method); i >= 0 {
+		p[i] = PutQueue(method, q)
+		return p
+	}
+	return append(p, PutQueue(method, q))
+}
+
+// Count returns how many messages of a method the changes put into the front of its queue, and into the inbox.
+func (p Pending) Count(method string) (front, inbox int) {
+	for _, c := range p {
+		switch {
+		case c.row.GetMessage().GetMethod() != method:
+		case c.name[:2] == frontRow:
+			front++
+		case c.name[:2] == inboxRow:
+			inbox++
+		}
+	}
+	return front, inbox
+}
+
+// Queues returns the queues of the actor, ordered by method. The caller must not modify the list.
+func (qs *queues) Queues() []*Queue { return qs.byMethod }
+
+func (qs *queues) find(method string) (i int, exists bool) {
+	return slices.BinarySearchFunc(qs.byMethod, method, func(q *Queue, method string) int { return strings.Compare(q.Method, method) })
+}
+
+// Queue returns the queue of a method, or nil.
+func (qs *queues) Queue(method string) *Queue {
+	if i, exists := qs.find(method); exists {
+		return qs.byMethod[i]
+	}
+	return nil
+}
+
+// Front returns the element of a front with this sequence, or nil.
+func (qs *queues) Front(sequence uint64) *statev1.StoredTask { return qs.front[sequence] }
+
+// update calls change with the queue of a method, which exists as long as it has any row.
+func (qs *queues) update(method string, change func(*Queue)) {
+	i, exists := qs.find(method)
+	if !exists {
+		qs.byMethod = slices.Insert(qs.byMethod, i, &Queue{Method: method})
+	}
+	q := qs.byMethod[i]
+	if change(q); q.Queue == nil && len(q.front)+len(q.blocking) == 0 {
+		qs.byMethod = slices.Delete(qs.byMethod, i, i+1)
+	}
+}
+
+// replaceFront notes that an element of a front changes. Both rows can be nil.
+func (qs *queues) replaceFront(sequence uint64, old, row *statev1.StoredTask) {
+	if old == nil && row == nil {
+		return
+	}
+	qs.update(cmp.Or(old, row).GetMessage().GetMethod(), func(q *Queue) {
+		q.front.set(sequence, row != nil)
+		q.bytes += len(row.GetMessage().GetPayload()) - len(old.GetMessage().GetPayload())
+		if isPassed(old) {
+			q.passed--
+		}
+		if isPassed(row) {
+			q.passed++
+		}
+	})
+}
+
+// replaceBlocking notes that a dead letter in memory changes. Both rows can be nil.
+func (qs *queues) replaceBlocking(sequence uint64, old, row *statev1.StoredTask) {
+	if blocks := row.GetRetry().GetBlocks(); blocks || old.GetRetry().GetBlocks() {
+		qs.update(cmp.Or(old, row).GetMessage().GetMethod(), func(q *Queue) { q.blocking.set(sequence, blocks) })
+	}
+}
+
+// isPassed reports whether an element has failed for so long that the later ones of its sender do not wait for it.
+func isPassed(row *statev1.StoredTask) bool { return row.GetSince() != 0 }
+
+// Edit returns a copy of the queue's row for a change. q may be nil.
+func (q *Queue) Edit() *statev1.Queue {
+	if q == nil || q.Queue == nil {
+		return new(statev1.Queue)
+	}
+	return proto.CloneOf(q.Queue)
+}
+
+// Dropped returns the numbers in the front whose elements are deleted.
+func (q *Queue) Dropped() []uint64 {
+	n, _ := slices.BinarySearch(q.front, q.GetDroppedBelow())
+	return q.front[:n]
+}
+
+// First returns the other numbers in the front.
+func (q *Queue) First() []uint64 { return q.front[len(q.Dropped()):] }
+
+// Backlog returns the number of the elements behind the front.
+func (q *Queue) Backlog() uint64 { return q.GetAdded() - q.GetTaken() }
+
+// Waiting returns the number of the elements in the front and in the backlog. q may be nil.
+func (q *Queue) Waiting() uint64 {
+	if q == nil {
+		return 0
+	}
+	return uint64(len(q.First())) + q.Backlog()
+}
+
+const (
+	// FrontStep and FrontStepBytes limit what one turn moves from a backlog to the front. That happens when the front has no more than
+	// this, so the next elements are stored before the last ones have run.
+	FrontStep, FrontStepBytes = 64, 256 << 10
+	// maxFront and maxFrontBytes bound a front with many elements that fail.
+	maxFront, maxFrontBytes = 1024, 4 << 20
+)
+
+// HasRoom reports whether the front takes further elements. q may be nil.
+func (q *Queue) HasRoom() bool {
+	return q == nil || len(q.front)-q.passed <= FrontStep && q.bytes <= FrontStepBytes+min(q.passed*MaxItem, maxFrontBytes) && len(q.front) < maxFront
+}
+
+// NeedsUpkeep reports whether rows of the queue have to change, also if no element may run.
+func (q *Queue) NeedsUpkeep() bool {
+	return len(q.Dropped())+len(q.GetWoken()) > 0 || q.Backlog() > 0 && q.HasRoom()
+}
+
+// Blocker returns the number of the dead letter that blocks the queue, or 0.
+func (q *Queue) Blocker() uint64 {
+	if len(q.blocking) == 0 || !q.GetRules().GetStrictOrder() {
+		return 0
+	}
+	return q.blocking[0]
+}
+
+// Opens returns the time before which no run of the queue begins, or UntilResumed. q may be nil.
+func (q *Queue) Opens() int64 {
+	switch {
+	case q == nil:
+		return 0
+	case q.GetPaused() || q.Blocker() != 0:
+		return UntilResumed
+	}
+	return max(q.GetRatedNanos(), q.GetHeldNanos())
+}
+
+// AtOnce returns how many processes of the method take their turns at the same time. q may be nil.
+func (q *Queue) AtOnce() int {
+	if q == nil {
+		return 1
+	}
+	return max(int(q.GetRules().GetAtOnce()), 1)
+}
+
+// IsAtRest reports whether the queue has nothing to do, and nothing that an operator has to know of.
+func (q *Queue) IsAtRest() bool {
+	return len(q.front)+len(q.GetWoken()) == 0 && q.Backlog() == 0 && q.Opens() != UntilResumed
+}
+
+// areAtRest reports whether all queues are.
+func (qs *queues) areAtRest() bool {
+	return !slices.ContainsFunc(qs.byMethod, func(q *Queue) bool { return !q.IsAtRest() })
+}
+
+// isRemembering reports whether a queue has to remember earlier runs at this time.
+func (qs *queues) isRemembering(now int64) bool {
+	return slices.ContainsFunc(qs.byMethod, func(q *Queue) bool {
+		runs := q.GetRuns()
+		return q.GetHeldNanos() > now || len(runs) > 0 && runs[len(runs)-1].GetAtNanos()+q.GetRules().GetRatePerNanos() >= now
+	})
+}
+
+// LacksRoomForProcess reports whether queues wait, because the actor has too many processes.
+func (it *items) LacksRoomForProcess() bool {
+	return len(it.bySequence)+it.stopped >= MaxQueuedProcesses
+}
+
+// NextInQueue returns the element of a queue that is handled next: the first one that is due, and has no failing one of the same
+// sender before it. With strict order, all elements have the same sender in this sense. If there is none, wait is the time at which
+// that changes in Unix nanoseconds, or 0 for never.
+func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
+	opens := q.Opens()
+	if opens == UntilResumed || q.GetRules().GetIsProcess() && (len(it.Line(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess()) {
+		return 0, nil, 0
+	}
+	var blocked map[string]bool // senders
+	wait = math.MaxInt64
+	for _, sequence := range q.First() {
+		row := it.front[sequence]
+		if blocked[row.GetSender()] {
+			continue
+		}
+		retry := row.GetRetry().GetRetryNanos()
+		if max(retry, opens) <= now {
+			return sequence, row, 0
+		}
+		if wait = min(wait, max(retry, opens)); retry <= opens || q.GetRules().GetStrictOrder() {
+			break
+		}
+		if !isPassed(row) {
+			if blocked == nil {
+				blocked = make(map[string]bool)
+			}
+			blocked[row.GetSender()] = true
+		}
+	}
+	if wait == math.MaxInt64 {
+		wait = 0
+	}
+	return 0, nil, wait
+}
+
+// eachQueued is eachPlanned for the elements of queues.
+func (it *items) eachQueued(f func(at int64, row *statev1.StoredTask)) {
+	for _, q := range it.byMethod {
+		if _, row, wait := it.NextInQueue(q, 0); row != nil || q.NeedsUpkeep() {
+			f(0, nil)
+		} else if wait != 0 {
+			_, row, _ = it.NextInQueue(q, wait)
+			f(wait, row)
+		}
+	}
+}

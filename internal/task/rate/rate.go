@@ -1,0 +1,145 @@
+// Package rate limits how many runs of a queue begin in a time, also across crashes and moves of its actor.
+//
+// The owner of the actor counts the runs in memory. The next owner must not know fewer, so no run begins without a grant: a stored
+// record that counts some runs as begun at a time in the near future. A grant ends before that time, also for an owner that was only
+// paused. So the next owner may wait a little too long, and never too short.
+//
+// A run reaches an outside service a little after its begin, and this delay varies. The service would then see more runs in a period
+// than have begun in one. So a run counts as begun when it ends, if that is within a margin.
+package rate
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+const (
+	// slots is the number of times in a period that a meter keeps apart. Runs within one slot count as begun with the last of them.
+	slots = 32
+	// maxMargin bounds the margin. maxShare is the number of runs at once from which it does not shrink any more.
+	maxMargin, maxShare = time.Second, 8
+	// minLease is the time for which a grant holds, unless commits take longer.
+	minLease = time.Second
+)
+
+// Meter counts the runs of one queue. All times are nanoseconds of the cluster's time. Its methods must not be called concurrently.
+type Meter struct {
+	count       int
+	per, margin int64
+	// ended has the runs that have ended, in the order of their times. running has the latest times of the others, by their numbers.
+	ended   []runs
+	running map[uint64]int64
+	// The grant allows left more runs until a time. used is how many have begun with it.
+	left, used int
+	until      int64
+	lease      time.Duration
+}
+
+// runs are some runs that count as begun at a time.
+type runs struct {
+	at    int64
+	count int
+}
+
+// New returns the meter of a queue with a rate, and with these stored runs.
+func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
+	m := &Meter{count: int(rules.GetRateCount()), per: rules.GetRatePerNanos(), running: make(map[uint64]int64), lease: minLease}
+	m.margin = min(m.per/int64(min(max(rules.GetAtOnce(), 1), maxShare)), int64(maxMargin))
+	for _, r := range stored {
+		m.ended = m.with(m.ended, runs{r.GetAtNanos(), int(r.GetCount())})
+	}
+	return m
+}
+
+// with adds runs to a list. Their time may become later.
+func (m *Meter) with(list []runs, r runs) []runs {
+	slot := max(m.per/slots, 1)
+	if n := len(list); n > 0 && r.at/slot <= list[n-1].at/slot {
+		list[n-1] = runs{max(list[n-1].at, r.at), list[n-1].count + r.count}
+		return list
+	}
+	return append(list, r)
+}
+
+// counted returns the runs that count now, in the order of their times.
+func (m *Meter) counted(now int64) []runs {
+	isOld := func(r runs) bool { return r.at+m.per < now }
+	m.ended = slices.DeleteFunc(m.ended, isOld)
+	all := slices.Clone(m.ended)
+	for _, at := range m.running {
+		if r := (runs{at, 1}); !isOld(r) {
+			all = append(all, r)
+		}
+	}
+	slices.SortFunc(all, func(a, b runs) int { return cmp.Compare(a.at, b.at) })
+	return all
+}
+
+// Granted returns how many runs can begin now without another grant.
+func (m *Meter) Granted(now int64) int {
+	if now > m.until {
+		return 0
+	}
+	return m.left
+}
+
+// Grant replaces the grant by one for some runs that are due now, and for some of those that wait. It sets the fields of a row, which
+// must be stored before Begin. If the rate allows no run now, the row says when it does, and Grant returns false.
+func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bool {
+	all, free := m.counted(now), m.count
+	for _, r := range all {
+		free -= r.count
+	}
+	row.RatedNanos = 0
+	for i, excess := 0, -free; excess >= 0; i++ {
+		row.RatedNanos, excess = all[i].at+m.per+1, excess-all[i].count
+	}
+	// Runs that are granted and never begin count after a crash. So a grant grows only with the use of the one before.
+	m.left, m.used = max(0, min(free, max(due, int(min(uint64(2*m.used), waiting))))), 0
+	m.until = now + int64(m.lease)
+	if m.left > 0 {
+		all = append(all, runs{m.until + m.margin, m.left})
+	}
+	var stored []runs
+	for _, r := range all {
+		stored = m.with(stored, r)
+	}
+	row.Runs = make([]*statev1.Runs, len(stored))
+	for i, r := range stored {
+		row.Runs[i] = &statev1.Runs{AtNanos: r.at, Count: uint32(r.count)}
+	}
+	return m.left > 0
+}
+
+// Stored notes how long the commit of a grant has taken, because the next grant has to outlast its own.
+func (m *Meter) Stored(took time.Duration) { m.lease = max(minLease, 2*took) }
+
+// Begin counts a run with this number, and reports whether it may begin.
+func (m *Meter) Begin(number uint64, now int64) bool {
+	if m.Granted(now) == 0 {
+		return false
+	}
+	m.End(number, now)
+	m.left, m.used, m.running[number] = m.left-1, m.used+1, now+m.margin
+	return true
+}
+
+// End notes that a run has ended, if it has begun.
+func (m *Meter) End(number uint64, now int64) {
+	if at, hasBegun := m.running[number]; hasBegun {
+		delete(m.running, number)
+		m.ended = m.with(m.ended, runs{min(at, now), 1})
+	}
+}
+
+// EndUnless is End for all runs that do not go on.
+func (m *Meter) EndUnless(goesOn func(number uint64) bool, now int64) {
+	for number := range m.running {
+		if !goesOn(number) {
+			m.End(number, now)
+		}
+	}
+}

@@ -1,0 +1,134 @@
+package storedtask
+
+import (
+	"cmp"
+	"fmt"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file describes queues to operators.
+
+// StatusOf describes a queue of an actor, without its runs per second.
+func StatusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
+	line := j.Line(q.Method)
+	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(line)),
+		Started: uint32(min(len(line), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
+	if len(line) > 0 {
+		row := j.Process(line[0])
+		s.OldestNanos = cmp.Or(row.GetAddedNanos(), row.GetStartedNanos())
+	} else if first := q.First(); len(first) > 0 {
+		s.OldestNanos = j.Front(first[0]).GetAddedNanos()
+	}
+	number, failing := firstFailing(j, q)
+	s.Failing, s.Attempts, s.Reason = number, failing.GetRetry().GetAttempts(), failing.GetRetry().GetReason()
+	if !s.Blocked && q.GetRules().GetIsProcess() && len(line) == 0 && q.Waiting() > 0 && j.LacksRoomForProcess() {
+		s.Blocked, s.Reason = true, fmt.Sprintf("the actor has %d processes, and %d more as dead letters: resend or discard these",
+			j.Counts().Processes, j.StoppedProcesses())
+	}
+	next := q.Opens()
+	if _, row, wait := j.NextInQueue(q, now); row == nil && len(line) == 0 {
+		next = max(next, wait)
+	} else if len(line) == 1 && q.AtOnce() == 1 {
+		next = max(next, failing.GetRetry().GetRetryNanos())
+	}
+	if next > now && next != journal.UntilResumed && s.GetLength() > 0 {
+		s.NextNanos = next
+	}
+	return s
+}
+
+// Board has the latest status of each queue of a shard that has elements, or is paused or blocked. It keeps them while their actors
+// are not in memory. A new owner loads all these actors.
+type Board struct {
+	mu    sync.Mutex
+	byKey map[string]map[string]*posted
+}
+
+// posted is a queue on the board.
+type posted struct {
+	status *statev1.QueueStatus
+	// Runs are counted in two spans of time, so that old ones stop counting.
+	before, latest span
+}
+
+// span has the runs since a time.
+type span struct {
+	since int64
+	runs  int
+}
+
+// rateSpan is the shortest time over which the runs per second are averaged, unless the queue is newer.
+const rateSpan = 10 * time.Second
+
+// Post replaces the status of a queue. runs is how many have begun since the call before.
+func (b *Board) Post(key string, s *statev1.QueueStatus, runs int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	method, now := s.GetMethod(), s.GetNowNanos()
+	if s.GetLength() == 0 && !s.GetPaused() && !s.GetBlocked() {
+		if delete(b.byKey[key], method); len(b.byKey[key]) == 0 {
+			delete(b.byKey, key)
+		}
+		return
+	}
+	p := b.byKey[key][method]
+	if p == nil {
+		if b.byKey == nil {
+			b.byKey = make(map[string]map[string]*posted)
+		}
+		if b.byKey[key] == nil {
+			b.byKey[key] = make(map[string]*posted)
+		}
+		p = &posted{before: span{since: now}, latest: span{since: now}}
+		b.byKey[key][method] = p
+	}
+	if now-p.latest.since > max(int64(rateSpan), s.GetRules().GetRatePerNanos()) {
+		p.before, p.latest = p.latest, span{since: now}
+	}
+	p.status, p.latest.runs = s, p.latest.runs+runs
+}
+
+// perSecond returns how many runs have begun per second lately. p may be nil.
+func (p *posted) perSecond(now int64) float64 {
+	if p == nil {
+		return 0
+	}
+	shortest := max(int64(time.Second), p.status.GetRules().GetRatePerNanos())
+	if now-p.status.GetNowNanos() > 2*max(int64(rateSpan), shortest) {
+		return 0
+	}
+	return float64(p.before.runs+p.latest.runs) / time.Duration(max(now-p.before.since, shortest)).Seconds()
+}
+
+// RunsPerSecond returns how many runs of a queue have begun per second lately.
+func (b *Board) RunsPerSecond(key, method string, now int64) float64 {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.byKey[key][method].perSecond(now)
+}
+
+// Posted is the status of a queue with the key of its actor.
+type Posted struct {
+	Key string
+	*statev1.QueueStatus
+}
+
+// All returns the queues on the board, in no particular order.
+func (b *Board) All(now int64) (all []Posted) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for key, queues := range b.byKey {
+		for _, p := range queues {
+			s := proto.CloneOf(p.status)
+			s.NowNanos, s.RunsPerSecond = now, p.perSecond(now)
+			all = append(all, Posted{key, s})
+		}
+	}
+	return all
+}

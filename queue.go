@@ -1,0 +1,115 @@
+package cajun
+
+import (
+	"context"
+	"errors"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/link"
+)
+
+// Queue is the queue of one method of one actor. Its methods are for programs, tests and the steps of processes. A handler cannot call
+// them. To add an element, call the method of the actor.
+type Queue struct{ queue dispatch.Queue }
+
+// QueueOf returns the queue of a method with the option queue. Pass the method of a Pid, such as endpoint.Deliver.
+func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
+	if method == nil {
+		return Queue{}
+	}
+	var none Req
+	return Queue{dispatch.QueueOf(func(ctx context.Context) error { return method(ctx, none) })}
+}
+
+// QueueStatus describes a queue at one moment.
+type QueueStatus struct {
+	// Length is the number of the elements that are neither finished nor dead letters. Started is how many of them are processes now.
+	Length, Started int
+	// Age is the time since the oldest of them was added.
+	Age time.Duration
+	// RunsPerSecond is how many runs have begun per second lately. It is 0 for an empty queue.
+	RunsPerSecond float64
+	// Paused is true between Pause and Resume.
+	Paused bool
+	// Blocked is true if the queue goes on only after somebody has acted, usually with Retry or Skip. Reason says why.
+	Blocked bool
+	// Attempts is the number of the failed runs of the first element that fails, and Reason is its latest error.
+	Attempts int
+	Reason   string
+	// NextRun is the cluster's time before which no run begins, because of the rate or of a failure. Otherwise it is zero.
+	NextRun time.Time
+}
+
+// Status describes the queue.
+func (q Queue) Status(ctx context.Context) (QueueStatus, error) {
+	s, err := q.queue.Status(ctx)
+	status := QueueStatus{Length: int(min(s.GetLength(), math.MaxInt)), Started: int(s.GetStarted()), RunsPerSecond: s.GetRunsPerSecond(),
+		Paused: s.GetPaused(), Blocked: s.GetBlocked(), Attempts: int(s.GetAttempts()), Reason: s.GetReason()}
+	if oldest := s.GetOldestNanos(); oldest != 0 {
+		status.Age = time.Duration(max(0, s.GetNowNanos()-oldest))
+	}
+	if next := s.GetNextNanos(); next != 0 {
+		status.NextRun = time.Unix(0, next)
+	}
+	return status, err
+}
+
+// Pause lets no further run begin until Resume. Runs that have begun go on, and the queue still takes elements.
+func (q Queue) Pause(ctx context.Context) error {
+	_, err := q.queue.Change(ctx, link.TaskPauseQueue, 0)
+	return err
+}
+
+// Resume ends a pause.
+func (q Queue) Resume(ctx context.Context) error {
+	_, err := q.queue.Change(ctx, link.TaskResumeQueue, 0)
+	return err
+}
+
+// Retry lets the first failing element run again as soon as the rate allows it, and ends the pause of [RetryAllIn]. It returns false if
+// there is neither.
+func (q Queue) Retry(ctx context.Context) (found bool, err error) {
+	return q.queue.Change(ctx, link.TaskRetryQueue, 0)
+}
+
+// Skip makes the first failing element a [DeadLetter] that blocks nothing. It returns false if no element fails.
+func (q Queue) Skip(ctx context.Context) (found bool, err error) {
+	return q.queue.Change(ctx, link.TaskSkipInQueue, 0)
+}
+
+// Clear deletes all elements that wait. Processes that have started and dead letters stay.
+func (q Queue) Clear(ctx context.Context) error {
+	_, err := q.queue.Change(ctx, link.TaskClearQueue, 0)
+	return err
+}
+
+// RetryIn returns err with the pause before the next run. Return it from a step, or from the handler of a message or a timer. The pause
+// replaces that of the option retry, and is at most 24 hours. The run still counts as failed. RetryIn returns err itself if that is nil,
+// or if the pause is not positive.
+func RetryIn(err error, pause time.Duration) error { return rpc.WithPause(err, pause, false) }
+
+// RetryAllIn is [RetryIn], and no other run of the same queue begins during the pause, either. Use it when a service refuses all
+// requests for a while. Without a queue, it is the same as RetryIn.
+func RetryAllIn(err error, pause time.Duration) error { return rpc.WithPause(err, pause, true) }
+
+// ParseRetryAfter returns the pause that the value of an HTTP header Retry-After asks for: seconds, or a date. It returns 0 for an
+// empty or invalid value, so that [RetryIn] keeps the usual pause.
+func ParseRetryAfter(value string) time.Duration {
+	value = strings.TrimSpace(value)
+	if seconds, err := strconv.ParseFloat(value, 64); (err == nil || errors.Is(err, strconv.ErrRange)) && seconds > 0 {
+		return time.Duration(min(seconds, rpc.MaxNamedPause.Seconds()) * float64(time.Second))
+	}
+	for _, layout := range []string{time.RFC1123, time.RFC850, time.ANSIC} {
+		if at, err := time.Parse(layout, value); err == nil {
+			return min(max(time.Until(at), 0), rpc.MaxNamedPause)
+		}
+	}
+	return 0
+}
