@@ -31,6 +31,9 @@ func TestHandOverModel(t *testing.T) {
 		"timers":                               {calls: "0,1/>1/2,1"},
 		"deletion":                             {calls: "0,d1/2,1"},
 		"idempotency keys":                     {calls: "0,k1/2,k1"},
+		"refused statements":                   {calls: "0,1/2,1", refusals: true},
+		"refused statements, reads":            {calls: "0,1/2,r1", refusals: true, reader: true},
+		"refused statements, a called actor's node stores":  {calls: "0,2/1,2", away: true, storer: true, refusals: true},
 		"a remote actor is locked until the decision":       {calls: "0,2,2/1,2", away: true},
 		"it is locked, Atomically":                          {calls: "*0,2/1,2", away: true},
 		"remote reads":                                      {calls: "0,r1,r2/2,1", away: true},
@@ -81,6 +84,7 @@ func TestHandOverNeedsEachRule(t *testing.T) {
 	payers := scene{calls: "0,1/2,1"}
 	remote := scene{calls: "0,2/1,2", away: true}
 	storer := scene{calls: "0,2/1,2", away: true, storer: true}
+	refusals := scene{calls: "0,1/2,1", refusals: true}
 	with := func(s scene, crashes, takes uint8) scene { s.crashes, s.takes = crashes, takes; return s }
 	cases := []struct {
 		name    string
@@ -114,6 +118,9 @@ func TestHandOverNeedsEachRule(t *testing.T) {
 		{"a call with a key finds unstored replies", keysFindStaged, scene{calls: "0,k1/2,k1"}, keyUsedTwice},
 		{"messages leave after the commit", messagesWait, scene{calls: "0,1/>2"}, sentTooEarly},
 		{"an actor with unstored changes stays in memory", actorsStayUntilStored, scene{calls: "0,d1/2,1"}, storedPartly},
+		{"a refused statement undoes the transactions that have seen its changes", dependentsAreCut, refusals, seesUnstored},
+		{"an actor that loses turns is loaded again", cutActorsReload, refusals, seesUnstored},
+		{"a refusal waits for what its transaction has seen", refusalsWait, refusals, seesUnstored},
 	}
 	if len(cases) != int(countOfRules)-1 {
 		t.Errorf("%d of %d rules are tested", len(cases), countOfRules-1)

@@ -46,6 +46,9 @@ const (
 	keysFindStaged                    // a call with an idempotency key finds replies that are not stored yet
 	messagesWait                      // messages and timers begin after the commit
 	actorsStayUntilStored             // an actor with unstored changes does not leave the memory
+	dependentsAreCut                  // a refused statement also undoes the transactions of its write that have seen its changes
+	cutActorsReload                   // an actor that loses turns in this way is loaded again, and its later turns are undone
+	refusalsWait                      // a caller gets a refusal only when all that its transaction has seen is stored
 	countOfRules
 )
 
@@ -58,7 +61,9 @@ type scene struct {
 	// storer makes the node of a busy actor store the transaction. Otherwise, the root's node does.
 	storer bool
 	// reader adds a reader of actor 1 who takes no part in a transaction.
-	reader         bool
+	reader bool
+	// refusals lets the store refuse the statements of any transaction in a write.
+	refusals       bool
 	crashes, takes uint8
 }
 
@@ -149,6 +154,8 @@ type write struct {
 	reads          set
 	saw            [transactions][actors]set
 	before         [transactions]set
+	// refusedSaw has the transactions that a refused one has seen, if its caller gets the refusal after this write.
+	refusedSaw set
 }
 
 // reader is a call that only reads, and whose reply waits.
@@ -166,7 +173,8 @@ type state struct {
 	attempts       [transactions]attempt
 	writes         [writes]write
 	reader         reader
-	sent           set // transactions whose message has left
+	sent           set  // transactions whose message has left
+	misjudged      bool // a caller has got a refusal that depends on a transaction which is not stored
 	crashes, takes uint8
 }
 
@@ -258,7 +266,7 @@ func (m *model) wrong(s *state) string {
 			}
 		}
 	}
-	if s.reader.wrong {
+	if s.reader.wrong || s.misjudged {
 		return seesUnstored
 	}
 	for t := range m.plans {

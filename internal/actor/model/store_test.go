@@ -166,6 +166,11 @@ func (m *model) decides(s *state, try try) {
 			if first < 0 {
 				continue
 			}
+			for t := range m.plans {
+				if m.refusals && x.underway && !x.refuse && x.transactions.has(t) {
+					try(func(u *state) { m.cut(u, n, w, t) }, "the store refuses a statement of T%d, and node %d writes the rest of write %d", t, n, w)
+				}
+			}
 			if !x.underway {
 				try(func(u *state) { m.end(u, n, w, x.stored, false) }, "node %d hears the result of write %d", n, w)
 			}
@@ -249,6 +254,9 @@ func (m *model) apply(s *state, w int) {
 // end is what a node does when it knows the result of the write of a group.
 func (m *model) end(s *state, n, w int, stored, unknown bool) {
 	x := s.writes[w]
+	if stored {
+		m.tellRefusal(s, x.refusedSaw)
+	}
 	for a := range actors {
 		e := &s.memory[n][a]
 		if int(e.write) != w+1 {
