@@ -10,6 +10,10 @@ type Statement struct {
 	SQL string
 	// Args has the values of the parameters $1, $2 and so on, in the text format of the database. A nil value is NULL.
 	Args [][]byte
+	// Transaction tells the transactions of actors apart that share one call of Commit. See Limits.SharesStatements.
+	Transaction uint64
+	// NoWait is true if the next turn of the actor that has added the statement may begin before the commit. Stores ignore it.
+	NoWait bool
 }
 
 // Size returns the size of the statement and its values in bytes.
@@ -48,6 +52,10 @@ type StatementError struct {
 	// Actor is the actor whose commit has the statement. It is empty if several have statements, and a deferred constraint has
 	// refused all of them.
 	Actor Actor
+	// Transaction is that of the statement.
+	Transaction uint64
+	// Shared is true if the transaction may succeed without the others in the call. That is never so for the first one.
+	Shared bool
 	// Code is the SQLSTATE of the refusal, such as 23505 for a unique constraint.
 	Code string
 	// Constraint is the name of the constraint that has refused the statement, or "".

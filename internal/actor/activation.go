@@ -48,10 +48,13 @@ type recovering struct {
 	inBackground bool
 	// ranDeadLetter is true if the latest stored task was a dead letter. Other tasks are next.
 	ranDeadLetter bool
+	// awaitsCommit is true if the next turn has to wait until the earlier ones are stored. See awaitStatements.
+	awaitsCommit bool
 	// failures counts the failures since the latest successful commit. See retryBackground.
 	failures atomic.Int32
 	// unsharedTurns is the number of the next turns that must not share a commit. See commitFailure.
 	unsharedTurns atomic.Int32
+	pace          pace
 	// deferredMessage is the number of the accepted message whose handler has failed last. Calls do
 	// not wait for it until its retry. The field is not part of durable, because that is dropped after
 	// a failure.
@@ -168,6 +171,7 @@ func (a *activation) runTurns() {
 	for {
 		switch c, next := a.nextWork(); next {
 		case nextTurn:
+			a.awaitStatements()
 			if refusal := c.entry.Refusal(); refusal != nil && c.isNew {
 				c.refuse(refusal)
 			} else if a.needsRoom(!c.skipsHandler) {
@@ -176,12 +180,14 @@ func (a *activation) runTurns() {
 				a.runAfter(a.messageBefore(c), c)
 			}
 		case nextBackground:
+			a.awaitStatements()
 			a.runBackground()
 		case nextClose:
 			if !a.durable.gatherCalls() {
 				a.durable.closeGroup()
 			}
 		case nextPassivation:
+			a.awaitStatements()
 			a.deactivate()
 			if a.leaveMemory() {
 				return

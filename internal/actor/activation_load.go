@@ -124,7 +124,11 @@ func (a *activation) dropInstance() {
 // are the reason, or what the turn wanted to store, unless a turn has deleted the actor. Then the instance began with an empty state.
 func (a *activation) dropFailed() {
 	d := a.durable
-	if err := d.participant.Settle(); (isOutdated(err) || isRefused(err)) && !d.deletes {
+	err := d.participant.Settle()
+	if group.IsCut(err) {
+		a.pace.refused()
+	}
+	if (isOutdated(err) || isRefused(err)) && !d.deletes {
 		a.reload()
 	} else {
 		a.dropMemory()

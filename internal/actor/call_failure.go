@@ -198,13 +198,17 @@ func refusedStatement(err error) *state.StatementError {
 // isRefused reports whether the store has refused a turn because of its contents: a statement, or the value of a unique field.
 func isRefused(err error) bool {
 	taken, of := new(journal.TakenError), new(journal.Error)
-	return refusedStatement(err) != nil || errors.As(err, &taken) && !(errors.As(err, &of) && of.Outdated)
+	return refusedStatement(err) != nil || errors.As(err, new(refusedAtStorer)) || errors.As(err, &taken) && !(errors.As(err, &of) && of.Outdated)
 }
 
 // describeRefusal sets the code and the text of the failure of a turn for which isRefused is true.
 func describeRefusal(f *rpc.Failure, err error) {
 	if refused := refusedStatement(err); refused != nil {
 		describeStatement(f, refused)
+		return
+	}
+	if told, ok := errors.AsType[refusedAtStorer](err); ok {
+		f.Code, f.Retryable, f.Message, f.InternalText = told.fail.Code, false, told.fail.Message, told.fail.InternalText
 		return
 	}
 	taken := new(journal.TakenError)

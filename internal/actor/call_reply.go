@@ -122,6 +122,7 @@ func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) *rp
 	case !s.Alone && !isRefused(s.Err):
 		d.activation.unsharedTurns.Store(maxUnsharedTurns)
 		return earlierTurnFailed()
+	case c.CallID.Key != "" && isRefused(s.Err): // the data can change, so a repeat with the key runs again
 	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
 		c.rememberRefusal(f)
 		f.Retryable = true

@@ -20,8 +20,13 @@ func (c *call) join() *rpc.Failure {
 	if fail := a.follow(c.transaction.Place, relied.Commit); fail != nil {
 		return fail
 	}
-	if c.isStorer = c.becomesStorer(); !c.isStorer && !c.isLocal() && a.durable.flush() != nil {
-		return rpc.Unavailable("an earlier turn of the actor could not be stored")
+	if c.isStorer = c.becomesStorer(); !c.isStorer && !c.isLocal() {
+		switch err := a.durable.flush(); {
+		case isOutdated(err):
+			return earlierTurnConflicted()
+		case err != nil:
+			return rpc.Unavailable("an earlier turn of the actor could not be stored")
+		}
 	}
 	if isKnown && relied.Commit == (transaction.CommitID{}) && !a.durable.hasStill(relied) {
 		return retryTransaction("%s was changed after the transaction had read it", a.self.Kind())

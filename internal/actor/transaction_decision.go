@@ -132,6 +132,9 @@ func (l *actorLock) settle() error {
 	}
 	d.updateFlags()
 	d.participant.Unlock()
+	if l.isStaged {
+		a.noteStatements(l.statements())
+	}
 	inMemory := stored
 	if l.isStaged && l.writes[stored-1].of != d {
 		inMemory = 0 // the actor was loaded after the hand-over, so it has what has become of the write

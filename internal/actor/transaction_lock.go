@@ -7,6 +7,7 @@ import (
 	"time"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -228,13 +229,19 @@ func (l *actorLock) afterStored() func(error) {
 type remoteRoot struct {
 	call   *call
 	answer func(group.CommitResult)
+	// refusal is set before the decision if the store has refused a statement of the transaction.
+	refusal atomic.Pointer[rpc.Failure]
 }
 
 // end sends the result, or runs the root again.
 func (r *remoteRoot) end(err error) {
-	if r != nil {
-		r.answer(group.CommitResult{Err: err})
+	if r == nil {
+		return
 	}
+	if fail := r.refusal.Load(); fail != nil {
+		err = &journal.Error{Outcome: guarantee.NotCommitted, Err: refusedAtStorer{fail}}
+	}
+	r.answer(group.CommitResult{Err: err})
 }
 
 // woundYounger lets a new call of an older transaction run first. A younger transaction that has

@@ -110,7 +110,7 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 		a.undoTurn(e)
 		return rpc.Failed(why)
 	}
-	if r.Fail != nil || e.deletion.wanted || len(e.statements) > 0 || s.root.isTooOld() {
+	if r.Fail != nil || e.deletion.wanted || s.root.isTooOld() {
 		return undo(s.retryWithoutStorer("only the node of its first actor can store this result"))
 	}
 	delta, _, unstorable := d.encodeTurn(c, r, e)
@@ -131,7 +131,7 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	s.isStaged, s.root.running = true, nil
 	d.participant.Unlock()
 	l.isSent, l.root = true, &remoteRoot{call: c}
-	a.shard.node.workers.Run(&storerRequest{scope: s, parts: append(parts, own)})
+	a.shard.node.workers.Run(&storerRequest{scope: s, parts: append(parts, own), statements: e.statements, root: l.root})
 	return r
 }
 
@@ -139,8 +139,10 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 // the busy actor is locked meanwhile, and a new goroutine would first have to grow its stack.
 type storerRequest struct {
 	workers.Link
-	scope *Scope
-	parts []transaction.Part
+	scope      *Scope
+	parts      []transaction.Part
+	statements []state.Statement
+	root       *remoteRoot
 }
 
 // Run asks the storer to store the transaction, and tells everybody the decision.
@@ -149,17 +151,31 @@ func (st *storerRequest) Run() {
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
 	end := transaction.Decision{}
-	switch fail := s.storeParts(ctx, guarantee.AtMostOnce, parts); {
+	switch fail := s.storeParts(ctx, guarantee.AtMostOnce, parts, st.statements...); {
 	case fail == nil:
 		end = decisionOf(parts)
 		n.transactions.RemoveCalled(s.ID, parts[0].Commit.Fence.Session)
 	case fail.Outcome == guarantee.MaybeExecuted:
 		end.Unknown = true
+	case len(st.statements) > 0 && isRefusal(fail):
+		st.root.refusal.Store(fail)
 	case fail.Code != connect.CodeAborted: // for example, the transaction is too large
 		_ = s.retryWithoutStorer(fail.Message)
 	}
 	n.Decide(s.ID, end)
 }
+
+// isRefusal reports whether the storer has answered that the store refuses the contents of the transaction. After other failures,
+// the transaction runs again, because the root's node may be able to store it.
+func isRefusal(f *rpc.Failure) bool {
+	return f.Outcome == guarantee.NotCommitted && !f.Retryable &&
+		(f.Code == connect.CodeAlreadyExists || f.Code == connect.CodeFailedPrecondition || f.Code == connect.CodeInvalidArgument)
+}
+
+// refusedAtStorer is the error of the commit of a root after such an answer.
+type refusedAtStorer struct{ fail *rpc.Failure }
+
+func (e refusedAtStorer) Error() string { return e.fail.Message }
 
 // storeTimeout is how long the node of a root waits for the node that stores its transaction. After that, it finds out the
 // result in the state store.

@@ -159,7 +159,9 @@ func (c *call) loadActor() *rpc.Failure {
 	a := c.activation
 	if d := a.durable; d != nil {
 		if d.reply = nil; d.err() != nil {
-			a.dropFailed()
+			if a.dropFailed(); c.isStoredTask() {
+				return earlierTurnFailed() // an earlier task may be undone, and has to run first
+			}
 		}
 	}
 	if c.loadFailure == nil && a.durable == nil && c.needsStore() {

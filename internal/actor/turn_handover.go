@@ -43,6 +43,9 @@ func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), 
 			}
 		}
 	}
+	if s != nil && len(t.Statements) > 0 {
+		s.root.isNeeded.Store(true) // a later turn that shared the transaction would be refused with it
+	}
 	reply := new(group.HeldReply)
 	if fail := d.handOver(t, after, s, parts, reply); fail != nil {
 		return rpc.Failed(fail)
@@ -175,7 +178,8 @@ func (d *durable) afterTurn(c *call, delta journal.Delta, e *effects, succeeded 
 }
 
 // mayBeRefused reports whether the store may refuse a turn with these parts because of its contents. The store may
-// refuse statements and new values of unique fields. It may also refuse a turn again after it has refused a shared commit.
+// refuse new values of unique fields. It may also refuse a turn again after it has refused a shared commit. Statements count only
+// if the store cannot tell whose statement it has refused.
 func (d *durable) mayBeRefused(t journal.Delta, parts []transaction.Part) bool {
 	takes := func(of *durable, isTaken func(*journal.Actor) bool) bool {
 		if of.activation.shard.kind.unique == 0 {
@@ -185,7 +189,8 @@ func (d *durable) mayBeRefused(t journal.Delta, parts []transaction.Part) bool {
 		defer of.participant.Unlock()
 		return isTaken(of.journal)
 	}
-	return len(t.Statements) > 0 || d.activation.unsharedTurns.Load() > 0 || takes(d, func(j *journal.Actor) bool { return j.Takes(t.State) }) ||
+	return len(t.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements ||
+		d.activation.unsharedTurns.Load() > 0 || takes(d, func(j *journal.Actor) bool { return j.Takes(t.State) }) ||
 		slices.ContainsFunc(parts, func(p transaction.Part) bool {
 			if c, ok := p.Local.(*calledActor); ok {
 				return p.Writes() && takes(c.durable, (*journal.Actor).TakesPrepared)

@@ -136,6 +136,7 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		d.base = before
 		a.undoTurn(nil)
 	}
+	a.noteStatements(delta.Statements)
 	return r
 }
 

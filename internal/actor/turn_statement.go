@@ -14,10 +14,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file contains the statements of handlers on the program's own tables, and other turns that the store may refuse because of
-// their contents. Statements travel with the replies of called actors to the root, in the order in which they were added. The
-// root stores them with its turn. Before that, all earlier turns of its actors are stored, because a refusal would undo them too.
-// So it undoes only its own transaction.
+// This file contains the statements of handlers on the program's own tables. Statements travel with the replies of called actors to
+// the root, in the order in which they were added. The root or the storer hands them over with its turn. If the store refuses one,
+// package group stores the transactions that do not depend on it.
 
 const (
 	// MaxStatements limits the statements of one transaction, and MaxStatementBytes their size.
@@ -61,14 +60,60 @@ func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]an
 	if unfit, ok := errors.AsType[*state.ArgError](err); ok {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the statement was not run, because %s", unfit.Reason).WithCause(err).Err()
 	}
-	fail = rpc.Unavailable("the turn is undone, because the database does not answer now: %v", err).WithCause(err)
+	fail = databaseFailure(err)
+	err = fail.Err()
+	t.retry(fail)
+	return nil, err
+}
+
+// databaseFailure returns the failure of a turn whose request the database has refused, or has not answered.
+func databaseFailure(err error) *rpc.Failure {
+	fail := rpc.Unavailable("the turn is undone, because the database does not answer now: %v", err).WithCause(err)
 	fail.InternalText, fail.Outcome = true, guarantee.NotCommitted
 	if refused, ok := errors.AsType[*state.StatementError](err); ok {
 		describeStatement(fail, refused)
 	}
+	return fail
+}
+
+// TableRead is what a handler needs to read the program's tables.
+type TableRead struct {
+	// Encoder is that of the state store. Earlier has the statements that the handler has added.
+	Encoder state.ArgEncoder
+	Earlier []state.Statement
+	turn    *Turn
+}
+
+// BeginTableRead stores the earlier turns of the actor whose handler or hook has ctx.
+func BeginTableRead(ctx context.Context) (*TableRead, error) {
+	t := TurnFrom(ctx)
+	if t == nil {
+		return nil, rpc.FailedPrecondition("the query was not run, because it needs the connections of a node: use the context " +
+			"that a handler gets, or a connection of your own").Err()
+	}
+	r, n := &TableRead{turn: t}, t.call.activation.shard.node
+	if n.journal != nil && n.State.Limits().Partitions <= 1 {
+		r.Encoder = n.State.Limits().Encoder
+	}
+	if fail := t.BeforeQuery(); fail != nil {
+		return nil, fail.Err()
+	}
+	_ = t.withEffects(func(e *effects) *rpc.Failure { r.Earlier = slices.Clone(e.statements); return nil })
+	n.workers.Yield(t.call.activation)
+	return r, nil
+}
+
+// Failed returns the error for the handler after the database has refused the query, or has not answered. If that may pass, the turn
+// is undone whatever the handler returns, as in EncodeArgs.
+func (r *TableRead) Failed(err error) error {
+	fail := databaseFailure(err)
+	if refused, ok := errors.AsType[*state.StatementError](err); ok && !fail.Retryable {
+		fail.Message = rpc.CleanText("the database has refused the query: " + refused.Err.Error())
+		return fail.Err()
+	}
 	err = fail.Err()
-	t.retry(fail)
-	return nil, err
+	r.turn.retry(fail)
+	return err
 }
 
 // Execute adds a statement to the commit of the handler that ctx belongs to.

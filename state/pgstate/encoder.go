@@ -27,10 +27,13 @@ type encoder struct {
 	connections *pgclient.Connections
 	// asking has a token for each request. A request waits if its table is locked, and must leave connections for commits.
 	asking chan struct{}
+	// reading has a further token for each query of the program, so that these leave room for the requests about types.
+	reading chan struct{}
 }
 
 func newEncoder(cs *pgclient.Connections, maxConns int32) *encoder {
-	return &encoder{connections: cs, asking: make(chan struct{}, max(1, maxConns/2))}
+	return &encoder{connections: cs, asking: make(chan struct{}, max(1, maxConns/2)),
+		reading: make(chan struct{}, max(1, maxConns/3))}
 }
 
 // EncodeArgs implements state.ArgEncoder.

@@ -74,6 +74,9 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	if err = tables(o.schema).Prepare(ctx, conns); err == nil {
 		err = s.findCollections(ctx)
 	}
+	if err == nil {
+		err = s.hooks.observe(ctx, conns)
+	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("state: %w", err), s.Close())
 	}

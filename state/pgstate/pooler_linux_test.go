@@ -81,3 +81,11 @@ func TestHomeIndexBehindPooler(t *testing.T) {
 	s.showHomes(withHomes(declare(t, "a.Player", "int64 n = 1;")))
 	s.want(s.db, "select indisvalid::text from pg_index where indexrelid = 'cajun.actors_by_home'::regclass", "true")
 }
+
+func TestSharedTransactionsBehindPooler(t *testing.T) {
+	s := newSharing(t, pgtest.NewPooler(t))
+	s.checkApart()
+	if e := s.commit([]string{"select 1"}, []string{"select 1/0"}); e == nil || e.Transaction != 2 || e.Shared {
+		t.Errorf("a refusal: %+v", e)
+	}
+}

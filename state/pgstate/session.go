@@ -1,11 +1,15 @@
 package pgstate
 
 import (
+	"bytes"
 	"context"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgproto3"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/internal/pgclient"
 )
 
 // This file removes what the program's statements have left in the session of their connection. The functions and triggers that
@@ -38,7 +42,11 @@ begin
       perform pg_catalog.set_config(setting ->> 0, setting ->> 1, false);
     end if;
   end loop;
+  perform pg_catalog.set_config('cajun.settings', noted::pg_catalog.text, true);
 end $$`
+
+// resetPlainly is resetSession for a session without noted settings. These commands cost less than the block.
+const resetPlainly = "reset session authorization;reset role;reset all;close all;unlisten *;discard temp"
 
 // releaseSession runs after the commit or the rollback, because neither removes these things. It keeps the values of currval if
 // a sequence has a cache, because each commit would then use up the numbers of a whole cache.
@@ -64,10 +72,13 @@ const countPrepared = `select count(*) from pg_catalog.pg_prepared_statements wh
 type hooks struct {
 	first  pgconn.AfterConnectFunc
 	second func(context.Context, *pgx.Conn) error
+	// useSession is true if they send something to the server. Then transactions of the program share no commit, because the hooks
+	// cannot run between them. It does not change after Open.
+	useSession bool
 }
 
 func hooksOf(cfg *pgxpool.Config) *hooks {
-	return &hooks{cfg.ConnConfig.AfterConnect, cfg.AfterConnect}
+	return &hooks{first: cfg.ConnConfig.AfterConnect, second: cfg.AfterConnect}
 }
 
 func (h *hooks) exist() bool { return h.first != nil || h.second != nil }
@@ -82,11 +93,26 @@ func (h *hooks) run(ctx context.Context, c *pgx.Conn) (err error) {
 	return err
 }
 
+// observe sets useSession. It runs the hooks once more, on a connection that it closes afterwards.
+func (h *hooks) observe(ctx context.Context, cs *pgclient.Connections) error {
+	if !h.exist() {
+		return nil
+	}
+	return cs.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
+		var sent bytes.Buffer
+		c.Conn().PgConn().Frontend().Trace(&sent, pgproto3.TracerOptions{})
+		err := h.run(ctx, c.Conn())
+		h.useSession = err != nil || sent.Len() > 0
+		_ = c.Conn().Close(ctx) // the pool opens another one
+		return nil
+	})
+}
+
 // renewSession makes a connection ready for other commits, or closes it. before and after are the results of countPrepared, and
 // after is empty if the batch has not reached its end.
 func renewSession(ctx context.Context, s *Store, c *pgx.Conn, before, after string) {
-	if c.PgConn().TxStatus() == 'E' {
-		// The server has released the locks of the transaction. A pooler keeps this session for the client until the rollback.
+	if c.PgConn().TxStatus() != 'I' {
+		// After an error, the server has released the locks of the transaction. A pooler keeps this session for the client until the rollback.
 		if results, err := c.PgConn().Exec(ctx, "rollback;"+releaseSession+";"+countPrepared).ReadAll(); err == nil {
 			after = string(results[len(results)-1].Rows[0][0])
 		}

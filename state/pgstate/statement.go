@@ -42,19 +42,27 @@ const noteRefusal = ", set_config('cajun.refused', 'yes', true) from "
 // for this program while it holds locks.
 func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit) error {
 	var b *statementBatch
+	var later *state.StatementError
+	all := transactionsOf(commits)
 	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) (err error) {
-		if b, err = newStatementBatch(s, c.Conn(), commits); err != nil {
+		if b, err = newStatementBatch(ctx, s, c.Conn(), commits, all); err != nil {
 			return err
 		}
-		err = b.run(ctx, c.Conn().PgConn())
-		if b.hasBegun() {
-			renewSession(ctx, s, c.Conn(), b.preparedBefore, b.preparedAfter)
+		if err = b.run(ctx, c.Conn().PgConn()); !b.hasBegun() {
+			return err
 		}
+		if n := b.current(); n > 0 && pgclient.Code(err) != "" {
+			later = b.statementError(err, all)
+			later.Shared, err = !isRefusedAlone(ctx, c.Conn().PgConn(), all[n], later), nil
+		}
+		renewSession(ctx, s, c.Conn(), b.preparedBefore, b.preparedAfter)
 		return err
 	})
 	switch {
+	case later != nil:
+		return later
 	case pgclient.Code(err) != "" && b != nil && b.hasBegun():
-		return statementError(err, commits, (b.done-b.first)/2)
+		return b.statementError(err, all)
 	case err != nil:
 		return commitError(err)
 	case b.refused != nil:
@@ -64,12 +72,16 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 }
 
 // statementBatch is the message with the call of commit_v4 and the statements, and what the server has answered. The connection
-// prepares none of its parts, so they also work behind a pooler, and after a change of the program's tables.
+// keeps no plan of the program's statements, so they also work behind a pooler, and after a change of the program's tables.
 type statementBatch struct {
 	parts pgconn.Batch
-	// size is the number of parts. The statements begin at the position first, and have two parts each. commit is the position
-	// of the commit.
-	size, first, commit int
+	// size is the number of parts. begins has the position of the first part of each transaction, and commit that of the commit.
+	size, commit int
+	begins       []int
+	// prepared has the store's own statements that the connection has prepared, by their text.
+	prepared map[string]string
+	// unnamed is the text of the latest part that was parsed.
+	unnamed string
 
 	done    int // the number of parts that have succeeded
 	refused *refusal
@@ -77,29 +89,40 @@ type statementBatch struct {
 	preparedBefore, preparedAfter string
 }
 
-func newStatementBatch(s *Store, c *pgx.Conn, commits []state.Commit) (*statementBatch, error) {
+func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []state.Commit, all []transaction) (*statementBatch, error) {
 	sql, args := s.commitCall(commits)
 	var values pgx.ExtendedQueryBuilder
 	if err := values.Build(c.TypeMap(), nil, args); err != nil {
 		return nil, err
 	}
 	b := &statementBatch{size: 1}
-	b.parts.ExecParams(strings.Replace(sql, " from ", noteRefusal, 1), values.ParamValues, nil, values.ParamFormats, refusalFormats)
-	b.add(beginStatements)
-	if s.connections.Pooled || s.hooks.exist() {
-		b.add(noteSettings)
-	}
-	b.add("begin") // includes the earlier parts. After an error, the session then waits for renewSession.
-	b.first = b.size
-	for i := range commits {
-		for _, st := range commits[i].Statements {
-			b.add(limitStatement)
-			b.add(st.SQL, st.Args...)
+	var between boundary
+	if len(all) > 1 {
+		var err error
+		if between, err = b.findBoundary(ctx, s, c); err != nil {
+			return nil, err
 		}
 	}
-	b.add(limitStatement)
+	b.parts.ExecParams(strings.Replace(sql, " from ", noteRefusal, 1), values.ParamValues, nil, values.ParamFormats, refusalFormats)
+	b.add(beginStatements)
+	reset := strings.Split(resetPlainly, ";")
+	if s.connections.Pooled || s.hooks.useSession {
+		b.add(noteSettings)
+		reset = []string{resetSession}
+	}
+	b.add("begin") // includes the earlier parts. After an error, the session then waits for renewSession.
+	b.begins = append(b.begins, b.size)
+	b.addFirst(all[0])
+	limit := limitStatement
+	for n := 1; n < len(all); n++ {
+		b.addLater(all[n], all[n-1], between, limit, reset)
+		limit = limitLater
+	}
+	b.add(limit)
 	b.add(runDeferred)
-	b.add(resetSession)
+	for _, sql := range reset {
+		b.add(sql)
+	}
 	b.commit = b.size
 	b.add("commit")
 	b.add(releaseSession)
@@ -107,13 +130,27 @@ func newStatementBatch(s *Store, c *pgx.Conn, commits []state.Commit) (*statemen
 	return b, nil
 }
 
+// addFirst adds the statements of the first transaction.
+func (b *statementBatch) addFirst(t transaction) {
+	for _, st := range t {
+		b.add(limitStatement)
+		b.add(st.SQL, st.Args...)
+	}
+}
+
 func (b *statementBatch) add(sql string, args ...[]byte) {
 	b.parts.ExecParams(sql, args, nil, nil, nil)
-	b.size++
+	b.size, b.unnamed = b.size+1, sql
 }
 
 // hasBegun reports whether the server has reached the statements of the program.
-func (b *statementBatch) hasBegun() bool { return b.done >= b.first }
+func (b *statementBatch) hasBegun() bool { return b.done >= b.begins[0] }
+
+// current returns the number of the transaction with the first part that is not done.
+func (b *statementBatch) current() int {
+	n, _ := slices.BinarySearch(b.begins, b.done+1)
+	return n - 1
+}
 
 // run sends the batch. It returns nil if the transaction is committed, or if commit_v4 has refused it.
 func (b *statementBatch) run(ctx context.Context, c *pgconn.PgConn) (unreadable error) {
@@ -141,19 +178,18 @@ func (b *statementBatch) run(ctx context.Context, c *pgconn.PgConn) (unreadable 
 	return err
 }
 
-// statementError returns the error of the first statement that is not done. If all are done, the database has refused the
-// end of the transaction.
-func statementError(err error, commits []state.Commit, done int) error {
+// statementError returns the error of the first part that is not done. If all statements of its transaction are done, the database
+// has refused its end.
+func (b *statementBatch) statementError(err error, all []transaction) *state.StatementError {
 	refusal := new(pgconn.PgError)
 	errors.As(err, &refusal)
-	e := &state.StatementError{Code: refusal.Code, Constraint: refusal.ConstraintName, Err: err}
-	with := slices.DeleteFunc(slices.Clone(commits), func(c state.Commit) bool { return len(c.Statements) == 0 })
-	for _, c := range with {
-		if len(with) == 1 || done < len(c.Statements) {
-			e.Actor = c.Actor
-			break
-		}
-		done -= len(c.Statements)
+	n := b.current()
+	t := all[n]
+	e := &state.StatementError{Transaction: t[0].Transaction, Code: refusal.Code, Constraint: refusal.ConstraintName, Err: err}
+	if i := (b.done - b.begins[n]) / 2; n == 0 && i < len(t) {
+		e.Actor = t[i].actor
+	} else if t[0].actor == t[len(t)-1].actor {
+		e.Actor = t[0].actor
 	}
 	return e
 }

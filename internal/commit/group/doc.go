@@ -11,5 +11,6 @@
 //  5. The flight lands: functions that wait for the commit run, and then replies leave.
 //
 // If the store refuses a group, its turns run again, and so do those of the groups that have seen its changes. The
-// actors are loaded again, but only when no flight has them on board.
+// actors are loaded again, but only when no flight has them on board. If it refuses a statement of the program, the
+// group is written again without that transaction and those that have seen its changes (refusal.go).
 package group

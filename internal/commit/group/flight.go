@@ -21,7 +21,9 @@ type flight struct {
 	size  journal.Size
 	timer *time.Timer
 	// waiting has what waits for the commit, in the order of participants.
-	waiting  []*waiting
+	waiting []*waiting
+	// steps has the hand-overs since the first one with statements, see refusal.go.
+	steps    []step
 	launched *journal.Launched
 	err      error
 	alone    bool
@@ -55,20 +57,28 @@ func (g *group) launch() *flight {
 
 // run stores the commit, and launches what the participants have staged meanwhile.
 func (f *flight) run() {
+	var cut *cuts
 	if f.err == nil {
 		contexts := make([]context.Context, len(f.participants))
 		for i, m := range f.participants {
 			contexts[i] = m.owner.Context()
 		}
-		f.err = f.launched.Write(contexts)
-	}
-	for i, m := range f.participants {
-		if f.err == nil {
-			f.land(i, m)
-		} else {
-			f.crash(i, m)
+		if f.err = f.launched.Write(contexts); f.err != nil && len(f.steps) > 0 {
+			cut = f.writeRest(contexts)
 		}
 	}
+	for i, m := range f.participants {
+		switch {
+		case f.err != nil:
+			f.crash(i, m)
+		case cut.has(i):
+			f.waiting[i].tell(CommitResult{})
+			m.disembark()
+		default:
+			f.land(i, m)
+		}
+	}
+	cut.tellRefusals(f.err)
 	close(f.done)
 	if slices.ContainsFunc(f.participants, (*Participant).IsPending) {
 		for range CallerSwitches {
@@ -109,22 +119,32 @@ var errLost = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 
 // crash undoes the turns of a participant, and those of its present group, which have seen them.
 func (f *flight) crash(i int, m *Participant) {
+	reason, lost := f.abandon(m, f.err)
+	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.launched.IsAlone(i)})
+	for _, w := range lost {
+		w.tell(CommitResult{Err: errLost})
+	}
+	m.disembark()
+}
+
+// abandon makes a participant load again because of err, and the others in its present group. It returns the error of the
+// participant, and what has waited for that group.
+func (f *flight) abandon(m *Participant, err error) (reason error, lost []*waiting) {
 	g := m.lock()
-	participants := m.companions()
-	lost := make([]*waiting, len(participants))
-	reason := m.Journal.Failure(f.err)
+	defer g.mu.Unlock()
+	reason = m.Journal.Failure(err)
 	m.fail(reason, f)
-	for n, x := range participants {
-		lost[n] = x.take()
+	for _, x := range m.companions() {
+		lost = append(lost, x.take())
 		x.fail(errLost, f)
 	}
 	g.sendHome()
-	g.mu.Unlock()
-	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.launched.IsAlone(i)})
-	for n := range lost {
-		lost[n].tell(CommitResult{Err: errLost})
-	}
+	return reason, lost
+}
+
+// disembark ends the flight of a participant that has failed.
+func (m *Participant) disembark() {
 	m.Lock()
+	defer m.Unlock()
 	m.flight = nil
-	m.Unlock()
 }

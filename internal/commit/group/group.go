@@ -57,7 +57,7 @@ func mergeGroups(joined []*Participant, more journal.Size) {
 		if other := m.in.Load(); other != g {
 			moving := m.companions()
 			if other.next != nil {
-				f.size = f.size.Plus(other.next.size)
+				f.size, f.steps = f.size.Plus(other.next.size), append(f.steps, other.next.steps...)
 			}
 			other.disband()
 			for _, x := range moving {

@@ -44,13 +44,7 @@ var ErrOutdated = errors.New("an actor was changed after the transaction had cal
 func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
 	for {
 		groups := lockGroups(make([]*group, 0, 4), m, called)
-		ahead, err := m.handOver(t, called, shared)
-		if ahead == nil && err == nil {
-			m.staged(after)
-			if reply != nil {
-				m.addReply(reply.tell)
-			}
-		}
+		ahead, err := m.handOver(t, called, shared, after, reply)
 		for _, g := range groups {
 			g.mu.Unlock()
 		}
@@ -62,7 +56,9 @@ func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, 
 }
 
 // handOver is HandOver for a caller that has locked all groups. It returns the flight to wait for if there is no room.
-func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) (ahead *flight, err error) {
+func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner, after func(error), reply *HeldReply) (
+	ahead *flight, err error,
+) {
 	if m.failed != nil {
 		return nil, m.failed.err
 	}
@@ -94,8 +90,16 @@ func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) 
 			size, hasRoom = size.Plus(more), hasRoom && p.Journal.HasRoom(more)
 		}
 	}
+	mayBeCut := len(t.Statements) > 0 || slices.ContainsFunc(joined, (*Participant).hasSteps)
+	if mayBeCut && t.With != nil && m.owner.LocksOthers() {
+		hasRoom = false // the turn shares the transaction of earlier ones, so it could not be undone without them
+	}
 	if ahead := makeRoom(joined, size, hasRoom); ahead != nil {
 		return ahead, nil
+	}
+	var s step
+	if mayBeCut {
+		s = newStep(m.Journal.NumberStatements(&t), joined, called)
 	}
 	for _, p := range called {
 		if p.Commit != nil {
@@ -108,7 +112,14 @@ func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner) 
 	if shared != nil {
 		shared.Staged()
 	}
-	mergeGroups(joined, size)
+	if m.staged(after); reply != nil {
+		m.addReply(reply.tell)
+	}
+	if mergeGroups(joined, size); mayBeCut {
+		f := m.in.Load().next
+		s.end = m.waiting.mark()
+		f.steps = append(f.steps, s)
+	}
 	return nil, nil
 }
 

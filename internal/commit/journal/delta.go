@@ -49,7 +49,7 @@ type Delta struct {
 	// Reads contains checks of unchanged actors of the same journal, from Check. The store applies the turn only if they
 	// have not changed. A turn that has read an actor comes before a later turn of this actor, also in the same commit.
 	Reads []state.Commit
-	// Statements run on the program's tables in the same transaction of the store. Their commit shares it with no other one.
+	// Statements run on the program's tables in the same transaction of the store. See NumberStatements.
 	Statements []state.Statement
 	// Alone is set for a turn that the store may refuse because of its contents. It should share its commit with no other one.
 	Alone bool
@@ -72,6 +72,8 @@ type Size struct {
 	own int
 	// collectionRows counts against state.Limits.CollectionRows.
 	collectionRows int
+	// statements and statementBytes are the number and the size of the program's statements.
+	statements, statementBytes int
 }
 
 // sizeOf returns the size of the commits of other actors, times sign.
@@ -79,6 +81,7 @@ func sizeOf(others []state.Commit, sign int) (s Size) {
 	for i := range others {
 		s.Commits, s.Rows, s.Bytes = s.Commits+sign, s.Rows+sign*others[i].RowCount(), s.Bytes+sign*others[i].Size()
 		s.collectionRows += sign * others[i].CollectionRowCount()
+		s.addStatements(others[i].Statements, sign)
 	}
 	return s
 }
@@ -86,7 +89,14 @@ func sizeOf(others []state.Commit, sign int) (s Size) {
 // Plus returns the sum of two sizes.
 func (s Size) Plus(o Size) Size {
 	return Size{s.Turns + o.Turns, s.Commits + o.Commits, s.Rows + o.Rows, s.Bytes + o.Bytes, s.Awaited + o.Awaited, s.own + o.own,
-		s.collectionRows + o.collectionRows}
+		s.collectionRows + o.collectionRows, s.statements + o.statements, s.statementBytes + o.statementBytes}
+}
+
+// addStatements adds the size of statements, times sign.
+func (s *Size) addStatements(statements []state.Statement, sign int) {
+	for _, st := range statements {
+		s.statements, s.statementBytes = s.statements+sign, s.statementBytes+sign*st.Size()
+	}
 }
 
 // Fits reports whether one store transaction can contain this much, and delete some obsolete rows.
@@ -97,7 +107,8 @@ func (s Size) Fits(limits state.Limits) bool {
 
 // isWithin reports whether one store transaction can contain this much.
 func (s Size) isWithin(limits state.Limits) bool {
-	return s.Commits <= limits.Commits && s.Rows <= limits.Rows && s.Bytes <= limits.Bytes && s.collectionRows <= limits.CollectionRows
+	return s.Commits <= limits.Commits && s.Rows <= limits.Rows && s.Bytes <= limits.Bytes && s.collectionRows <= limits.CollectionRows &&
+		s.statements <= limits.Statements && s.statementBytes <= limits.Bytes
 }
 
 // sizeOfRows returns what changes of collections add to a store transaction. c may be nil.

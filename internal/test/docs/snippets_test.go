@@ -201,7 +201,7 @@ var (
 	node *cajun.Node
 )
 `,
-	"tables.md": "\nvar ctx context.Context\n", // see also TestTables
+	"tables.md": "\nvar ctx context.Context\nvar t *testing.T\n", // see also TestTables
 	"telemetry.md": `
 var (
 	ctx    context.Context
@@ -285,6 +285,7 @@ var imports = map[string]string{
 	"billingv1cajun":   "example.com/bank/gen/billing/v1/billingv1cajun",
 	"cajun":            "github.com/cajun-go/cajun",
 	"cajunpg":          "github.com/cajun-go/cajun/cajunpg",
+	"cajunpgtest":      "github.com/cajun-go/cajun/cajunpg/cajunpgtest",
 	"cajunetcd":        "github.com/cajun-go/cajun/cajunetcd",
 	"cajuntest":        "github.com/cajun-go/cajun/cajuntest",
 	"certificates":     "github.com/cajun-go/cajun/examples/certificates",

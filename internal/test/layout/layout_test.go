@@ -66,6 +66,7 @@ var groups = []group{
 	{"old names", []string{"runtime"}, []string{"cajun", "link", "metadata", "state"}},
 	{"stores", []string{"cajunetcd", "cajunpg"}, []string{"cajun", "actor", "clients", "metadata", "state"}},
 	{"cajuntest", []string{"cajuntest"}, []string{"cajun", "engine", "commit", "link", "metadata", "state"}},
+	{"cajunpgtest", []string{"cajunpg/cajunpgtest"}, []string{"cajuntest", "stores", "cajun", "clients", "test basics"}},
 	{"gateway", []string{"gateway"}, []string{"cajun", "engine", "view", "dispatch", "call"}},
 	{"approval", []string{"internal/approval"}, []string{"cajun", "view", "call", "state"}},
 	{"mcp", []string{"mcp"}, []string{"approval", "gateway", "cajun", "view"}},

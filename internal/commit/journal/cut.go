@@ -1,0 +1,88 @@
+package journal
+
+import (
+	"slices"
+
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file removes turns from a commit whose statement the store has refused. Package group decides which ones.
+
+// NumberStatements marks the statements of a turn as one transaction, which runs after all that were marked before. It returns
+// the number of this transaction, or 0 without statements.
+func (a *Actor) NumberStatements(t *Delta) uint64 {
+	if len(t.Statements) == 0 {
+		return 0
+	}
+	number := a.shard.Journal.serial.Add(1)
+	t.Statements = slices.Clone(t.Statements)
+	for i := range t.Statements {
+		t.Statements[i].Transaction = number
+	}
+	return number
+}
+
+// Checkpoint is the commit of the first turns of an actor, which can take the place of its whole commit. The nil Checkpoint has no
+// turns.
+type Checkpoint struct {
+	commit state.Commit
+	id     []byte
+	ofOthers
+	err error
+}
+
+// ofOthers has the commits and the checks of other actors that the turns of one actor need.
+type ofOthers struct{ with, reads []state.Commit }
+
+func (s *stage) ofOthers() ofOthers {
+	if len(s.with) == 0 {
+		return ofOthers{s.others, s.reads}
+	}
+	return ofOthers{slices.Concat(s.with, s.others), s.reads}
+}
+
+func othersOf(actors []*Actor) []ofOthers {
+	all := make([]ofOthers, len(actors))
+	for i, a := range actors {
+		if a.draft != nil {
+			all[i] = a.staged.ofOthers()
+		}
+	}
+	return all
+}
+
+// Checkpoint returns the commit of the turns that are staged now. It has to be encoded now, because later turns change the actor.
+func (a *Actor) Checkpoint() *Checkpoint {
+	if a.Waiting() == 0 {
+		return nil
+	}
+	if len(a.prepared.steps) > 0 {
+		defer a.showPrepared(a.hidePrepared())
+	}
+	p := &Checkpoint{ofOthers: a.staged.ofOthers()}
+	p.commit, p.id, p.err = a.encode(&a.staged)
+	return p
+}
+
+// Cut takes actors back to their checkpoints, after Write has returned a *state.StatementError. The keys are the numbers of the
+// actors. They must not be used any more, and get no Land. Call Write again if hasTurns is true.
+func (l *Launched) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
+	l.commits = slices.Clone(l.commits[:len(l.actors)])
+	var with, reads []state.Commit
+	for i := range l.actors {
+		c, b := &l.commits[i], &l.before[i]
+		switch p, isCut := back[i]; {
+		case !isCut:
+		case p == nil:
+			*c, b.id, l.others[i] = state.Commit{Actor: c.Actor, Fence: c.Fence, Version: b.version, Check: true}, nil, ofOthers{}
+		case p.err != nil:
+			return false, &launchError{l.actors[i], p.err}
+		default:
+			*c, b.id, l.others[i] = p.commit, p.id, p.ofOthers
+			c.Version = b.version // an earlier commit may have raised it after the checkpoint
+		}
+		with, reads = append(with, l.others[i].with...), append(reads, l.others[i].reads...)
+		hasTurns = hasTurns || b.id != nil
+	}
+	return hasTurns, l.complete(with, reads)
+}
