@@ -184,13 +184,16 @@ func (o *office) issueMany(ways []func(*office, order) (uint64, error), calls in
 					r.ref, want = stored, connect.CodeAlreadyExists
 				}
 				n, err := ways[random.IntN(len(ways))](o, r)
+				if r.level == guarantee.AtLeastOnce && want == 0 && connect.CodeOf(err) == connect.CodeAlreadyExists && cajun.OutcomeOf(err) == guarantee.MaybeExecuted {
+					err = o.db.QueryRow(o.t.Context(), "select number from invoices where ref = $1", r.ref).Scan(&n) // a slow call was sent again
+				}
 				switch code := connect.CodeOf(err); {
 				case err == nil && want == 0:
 					mu.Lock()
 					answered[r.ref], stored = n, r.ref
 					mu.Unlock()
 				case withKills && err != nil && (code == connect.CodeUnavailable || code == connect.CodeDeadlineExceeded):
-				case err == nil || code != want || !withKills && cajun.OutcomeOf(err) != guarantee.NotCommitted:
+				case err == nil || code != want || !withKills && r.level != guarantee.AtLeastOnce && cajun.OutcomeOf(err) != guarantee.NotCommitted:
 					o.t.Errorf("%+v returned %v (%v), want the code %v", r, err, cajun.OutcomeOf(err), want)
 				}
 			}
