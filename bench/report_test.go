@@ -21,6 +21,8 @@ func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
+	flag.Int("receivers", 5000, "the number of counters that BenchmarkMany raises")
+	flag.Int("timers", 1_000_000, "the number of timers in BenchmarkMidnight")
 	flag.Int("divisor", 20, "BenchmarkTPCC divides the items and customers of the specification by this number, from 1 to 100")
 	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC")
 	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")

@@ -107,6 +107,8 @@ type callExtras struct {
 	task link.Task
 	// skipsHandler is true if the task runs no handler. isMessage is true if it is a stored message of another actor.
 	skipsHandler, isMessage bool
+	// broadcast is set if that message is for many actors. Their calls share these extras.
+	broadcast *broadcast
 
 	// awaited is true if a turn waits until this message is handled. A draining shard then admits the
 	// message like a nested call.
@@ -241,7 +243,7 @@ func (c *call) idString() string {
 	if c.transaction != nil {
 		return c.transaction.CallID
 	}
-	if c.CallID.Key != "" {
+	if c.CallID.Key != "" || c.broadcast != nil {
 		return c.activation.path() + "/" + c.method.spec.Name + "/" + c.CallID.String()
 	}
 	return c.CallID.String()

@@ -70,7 +70,11 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
 	}
 	c.isNew = c.isNewWork()
-	if c.Level == guarantee.ExactlyOnce {
+	if c.broadcast != nil {
+		if fail := c.broadcast.decode(key, c); fail != nil {
+			return fail
+		}
+	} else if c.Level == guarantee.ExactlyOnce {
 		var err error
 		if c.extras().hash, err = journal.RequestHash(c.hashedName(), c.req); err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
@@ -394,6 +398,6 @@ func (c *call) hashedName() string {
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The
 // handler may change the request, call other actors or read rows, and then have to run again.
 func (c *call) needsRequestCopy() bool {
-	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && !c.method.spec.Options.Immutable &&
+	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && c.broadcast == nil && !c.method.spec.Options.Immutable &&
 		(c.method.inline.excluded.Load() || !c.storesNothing || c.method.hasRows)
 }

@@ -26,6 +26,9 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	if fail := d.admitCaller(c); fail != nil {
 		return rpc.Failed(fail), true
 	}
+	if c.broadcast != nil {
+		return d.recallBroadcast(c)
+	}
 	d.participant.Lock()
 	reply, verdict := d.journal.Look(c.CallID, c.method.spec.Name, c.watermark, c.open...)
 	d.participant.Unlock()

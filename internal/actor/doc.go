@@ -48,6 +48,12 @@
 //  3. A caller that is no actor has no commit, so durable.changeTasks stores its message with the receiver (task_change.go). The
 //     message then runs like a timer that is due.
 //
+// # A broadcast
+//
+//  1. Turn.Broadcast adds the message of SendAll to the commit of its sender, as one row (task_broadcast.go).
+//  2. Package outbox reads the receivers page by page, and package dispatch sends one request to each of their nodes.
+//  3. System.Receive makes a call for each receiver (task_broadcast_receive.go). If its handler fails, the receiver stores the message.
+//
 // # A timer
 //
 //  1. Turn.Store or durable.changeTasks stores it, and the agenda of the shard gets its due time.

@@ -88,6 +88,8 @@ type Network interface {
 	// numbers the messages of the sender. The result latest is the outcome of the last attempt.
 	Deliver(ctx context.Context, c *rpc.Call, from *outbox.Sequencer, watch Attempts) (
 		latest guarantee.Outcome, fail *rpc.Failure)
+	// Broadcast makes one attempt to bring a message to many actors, and returns the failures.
+	Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) []*linkv1.BroadcastFailure
 	// StoreTransaction asks an actor to store a transaction. The level is EXACTLY_ONCE or AT_MOST_ONCE.
 	StoreTransaction(ctx context.Context, s *Scope, actor state.Actor, level guarantee.Level, payload []byte) *rpc.Failure
 	// Decide sends the decision about a transaction to another node. It does not block.
@@ -144,6 +146,8 @@ type node struct {
 	coarseClock atomic.Int64
 	// streams counts the streams that the node's actors send. See maxStreams.
 	streams atomic.Int64
+	// receiving counts the calls of broadcasts. See maxReceiving.
+	receiving atomic.Int64
 }
 
 // Streams returns the number of streams that the actors send.

@@ -142,7 +142,7 @@ func (a *activation) markFirstMessages() {
 	d.participant.Unlock()
 	seen := make(map[[2]string]bool) // receivers
 	for _, m := range messages {
-		if to := [2]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}; !seen[to] {
+		if to := [2]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}; !seen[to] && !journal.IsBroadcast(m.Row.GetMessage()) {
 			seen[to] = true
 			if row := a.shard.outbox.MarkedForCall(m); row != nil {
 				a.stageChange(journal.PutOutbox(m.Sequence, row), nil)

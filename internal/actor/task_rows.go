@@ -10,6 +10,9 @@ import (
 
 // This file removes deleted and old rows from the store, between the calls of their actor.
 
+// keptRest is the time between two looks at deleted rows that a broadcast has yet to read.
+const keptRest = 50 * time.Millisecond
+
 // keepUpRows makes one step of the work on the actor's collections, if that is due. It returns when the actor has to look again, or 0.
 // Each step is followed by a rest that is as long, because calls come first.
 func (d *durable) keepUpRows() (next int64) {
@@ -29,6 +32,10 @@ func (d *durable) keepUpRows() (next int64) {
 	if err != nil {
 		a.unreadRows(err)
 		rest.Store(n.Clock.Now() + int64(recoveryBackoff.Pause(int(a.failures.Add(1)))))
+		return rest.Load()
+	}
+	if changes == nil && d.sends.Load() { // a broadcast keeps the rows
+		rest.Store(now + int64(keptRest))
 		return rest.Load()
 	}
 	rest.Store(math.MaxInt64)

@@ -33,9 +33,8 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.Now())
 	}
 	return t.change("a message that is stored", func(e *effects) *rpc.Failure {
-		if len(e.changes) >= storedtask.MaxSends {
-			return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
-				"the turn has sent %d messages, and no more are taken: let an actor send the rest", storedtask.MaxSends)
+		if fail := e.roomToSend(); fail != nil {
+			return fail
 		}
 		fail := e.add(t.call, o, m)
 		if fail == nil {
@@ -43,6 +42,15 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 		}
 		return fail
 	})
+}
+
+// roomToSend refuses one more message of the turn. e.mu is held.
+func (e *effects) roomToSend() *rpc.Failure {
+	if len(e.changes) < storedtask.MaxSends {
+		return nil
+	}
+	return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
+		"the turn has sent %d messages, and no more are taken: use cajun.SendAll, or let an actor send the rest", storedtask.MaxSends)
 }
 
 // add puts a message among what the turn's commit stores. e.mu is held.
@@ -75,12 +83,17 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	case tooMany != nil:
 		return tooMany
 	default:
-		reserved, row := out.Sequencer.Reserve(o.ActorID), &statev1.StoredTask{Message: m}
-		e.reserved = append(e.reserved, reserved)
-		e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})
-		e.changes = append(e.changes, journal.PutOutbox(reserved.Sequence, row))
+		e.send(out, o.ActorID, m)
 	}
 	return nil
+}
+
+// send numbers a message for the outbox, and adds its row. e.mu is held.
+func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
+	reserved, row := out.Sequencer.Reserve(to), &statev1.StoredTask{Message: m}
+	e.reserved = append(e.reserved, reserved)
+	e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})
+	e.changes = append(e.changes, journal.PutOutbox(reserved.Sequence, row))
 }
 
 const (
@@ -241,7 +254,7 @@ func (a *activation) stageUpdate(u outbox.Update) {
 	}
 	d.participant.Lock()
 	isGone := u.DeadLetter != 0 && d.journal.Dead(u.DeadLetter) == nil
-	if u.Replaces != 0 && d.journal.Sending(u.Replaces) == nil {
+	if row := d.journal.Sending(u.Replaces); u.Replaces != 0 && row == nil || u.Passed != 0 && u.Passed <= row.GetMessage().GetAudience().GetPassed() {
 		u.Changes = nil
 	}
 	d.participant.Unlock()

@@ -124,7 +124,9 @@ func (e *effects) collections() *collection.Turn {
 func (d *durable) beginRows() *collection.Turn {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.journal.BeginRows(func() { d.activation.shard.node.workers.Yield(d.activation) })
+	rows := d.journal.BeginRows(func() { d.activation.shard.node.workers.Yield(d.activation) })
+	rows.IsKept = d.journal.KeepsRows(d.participant)
+	return rows
 }
 
 // rowsInterrupted returns the failure of an operation whose context has ended. If the turn's own context has ended, the turn fails

@@ -41,26 +41,38 @@ type rowAdmission struct {
 	writer slots.Slots
 }
 
+// novelty names something that older nodes do not know, and what is stored for it.
+type novelty struct{ name, stored string }
+
+// broadcasts need the same rules as rows, for the kinds of their senders and of their receivers. Older nodes refuse a sender, and would
+// drop the receipts of a receiver.
+var broadcasts = novelty{"SendAll", "messages of SendAll"}
+
 // admitRows returns the reason why a turn that changes rows has to run again later, or nil. It may wait for the stores.
 func (a *activation) admitRows() *rpc.Failure {
-	n, k := a.shard.node, a.shard.kind
+	n := a.shard.node
+	return a.shard.kind.admitNew(a.shard.ctx, n, novelty{"collections", "rows"}, func() { n.workers.Yield(a) })
+}
+
+// admitNew is admitRows for any novelty. It calls beforeWait before it waits.
+func (k *Hosted) admitNew(ctx context.Context, n *node, what novelty, beforeWait func()) *rpc.Failure {
 	members := n.View.Snapshot()
 	if k.rows.admitted.Load() == members.Generation()+1 {
 		return nil
 	}
 	if members.Protocol() >= protocol.V4 {
-		if err := a.excludeOlderHosts(); err != nil {
-			return waitForUpdate("rows of %s cannot be stored now, because the record of the kind cannot be written: %v", a.self.Kind(), err)
+		if err := k.excludeOlderHosts(ctx, n, beforeWait); err != nil {
+			return waitForUpdate("%s of %s cannot be stored now, because the record of the kind cannot be written: %v", what.stored, k.spec.Name, err)
 		}
 		members = n.View.Snapshot()
 	}
 	if old := olderMember(members); old != nil {
 		if at := members.Generation() + 1; k.rows.warned.Swap(at) != at {
-			n.Logger.Warn("turns that change rows wait, because a node of an older release is a member: update or stop it",
-				"kind", a.self.Kind(), "member", old.Name, "release", old.Protocol.String())
+			n.Logger.Warn("turns that change "+what.stored+" wait, because a node of an older release is a member: update or stop it",
+				"kind", k.spec.Name, "member", old.Name, "release", old.Protocol.String())
 		}
-		return waitForUpdate("rows of %s cannot be stored while node %s runs %s, which does not know collections: update or stop that node",
-			a.self.Kind(), old.Name, old.Protocol)
+		return waitForUpdate("%s of %s cannot be stored while node %s runs %s, which does not know %s: update or stop that node",
+			what.stored, k.spec.Name, old.Name, old.Protocol, what.name)
 	}
 	k.rows.admitted.Store(members.Generation() + 1)
 	return nil
@@ -77,8 +89,7 @@ func olderMember(members *member.Snapshot) *member.Member {
 }
 
 // excludeOlderHosts writes into the record of the kind that older nodes must not host it, unless it says so.
-func (a *activation) excludeOlderHosts() error {
-	n, k := a.shard.node, a.shard.kind
+func (k *Hosted) excludeOlderHosts(ctx context.Context, n *node, beforeWait func()) error {
 	isDone := func() bool {
 		info, _ := n.Table.Kind(k.identity)
 		return info.OldestHost >= protocol.V4
@@ -86,8 +97,8 @@ func (a *activation) excludeOlderHosts() error {
 	if isDone() {
 		return nil
 	}
-	n.workers.Yield(a)
-	ctx, cancel := context.WithTimeout(a.shard.ctx, excludeTimeout)
+	beforeWait()
+	ctx, cancel := context.WithTimeout(ctx, excludeTimeout)
 	defer cancel()
 	if !k.rows.writer.Take(ctx) {
 		return ctx.Err()

@@ -48,7 +48,7 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 		return rpc.Refuse(connect.CodeInternal,
 			"an outbound interceptor passed on no request of %s: pass on a message of the same type", o.Method.Path())
 	}
-	if fail := rpc.CheckKeyField(o.Method, o.Key, req); fail != nil {
+	if fail := rpc.CheckKeyField(o.Method, o.Key, req); fail != nil && o.audience == nil {
 		return fail
 	}
 	o.Request, o.HasWaited = req, true

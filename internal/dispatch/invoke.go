@@ -91,10 +91,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.Request == nil || !o.Request.ProtoReflect().IsValid() {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s is nil: pass an empty message instead", spec.Path())
 	}
-	fail := rpc.CheckKey(spec.Kind.Name, o.Key)
-	if fail == nil && (spec.Options.KeyField != 0 || spec.RawKey != nil) {
-		fail = o.BindKey()
-	}
+	fail := o.checkKey()
 	if fail == nil {
 		fail = d.resolve(o)
 	}
@@ -171,6 +168,8 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc.Failure) {
 	var r rpc.Result
 	switch o.passedOn = true; {
+	case o.audience != nil:
+		r.Fail = o.turn.Broadcast(&o.Call, o.audience)
 	case o.isStored():
 		r.Fail = o.turn.Store(&o.Call)
 	case o.Method.Streams:

@@ -30,6 +30,8 @@ const (
 type outgoing struct {
 	rpc.Call
 	target *target // nil for a message that was stored
+	// audience is nil unless the call is a broadcast, which has no key.
+	audience *actor.Audience
 	// sequencer numbers the calls of the caller, which is the node, or a shard for a stored message.
 	sequencer *outbox.Sequencer
 	options   callOptions

@@ -204,7 +204,7 @@ func (rt *router) resolve(o *outgoing) *rpc.Failure {
 // address sets what resolve has found.
 func (o *outgoing) address(kind *placement.KindInfo, level guarantee.Level) *rpc.Failure {
 	o.Kind, o.Shard, o.Level = kind.Identity, kind.ShardOf(o.Key), level
-	if kind.Home == "" {
+	if kind.Home == "" || o.audience != nil {
 		return nil
 	}
 	return rpc.CheckHome(o.Method.Kind.Name, kind.Home, o.Key)

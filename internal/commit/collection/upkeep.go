@@ -116,6 +116,9 @@ func (t *Turn) sweepBudget() budget {
 
 // sweepGaps removes the first gaps of a collection. A gap without rows costs nothing in the commit.
 func (t *Turn) sweepGaps(ctx context.Context, h Header, b *budget) error {
+	if t.keeps(h.ID, h.Gaps...) {
+		return nil
+	}
 	keys := t.unstoredKeys(h.ID) // before the read, which may miss them
 	spans := h.Gaps[:min(len(h.Gaps), state.MaxSpans)]
 	stored, err := t.rows.read(ctx, state.RowQuery{Collection: h.ID, Spans: spans, Limit: b.rows, KeysOnly: true}, t.beforeWait)

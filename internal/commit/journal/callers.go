@@ -26,6 +26,8 @@ type callers struct {
 type caller struct {
 	session string
 	guarantee.Window[[]byte]
+	// isRecorded is true if they are stored in the actor's record, and not in a row. See maxRecorded.
+	isRecorded bool
 }
 
 // decodeReply returns the reply that this process has encoded.
@@ -36,12 +38,14 @@ func decodeReply(encoded []byte) *statev1.Reply {
 }
 
 // load reads the stored row of a session.
-func (c *callers) load(session string, value []byte) error {
+func (c *callers) load(session string, value []byte, isRecorded bool) error {
 	stored := new(statev1.CallerRow)
 	if err := proto.Unmarshal(value, stored); err != nil {
 		return err
 	}
 	w := c.window(session)
+	i, _ := c.find(session)
+	c.sessions[i].isRecorded = isRecorded
 	w.Advance(stored.GetWatermark(), stored.GetOpen()...)
 	for _, r := range stored.GetReplies() {
 		encoded, err := proto.Marshal(r)
@@ -63,7 +67,7 @@ func (c *callers) find(session string) (i int, found bool) {
 func (c *callers) window(session string) *guarantee.Window[[]byte] {
 	i, found := c.find(session)
 	if !found {
-		c.sessions = slices.Insert(c.sessions, i, caller{session: session})
+		c.sessions = slices.Insert(c.sessions, i, caller{session: session, isRecorded: isBroadcastCaller(session) && c.recorded() < maxRecorded})
 	}
 	return &c.sessions[i].Window
 }

@@ -2,6 +2,7 @@ package journal
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -26,6 +27,8 @@ type receivers struct {
 	keys map[string]struct{}
 	// tooMany is true if the shard has more such messages than this node reads, or if it may have missed one.
 	tooMany bool
+	// hasBroadcasts is true if the shard has a broadcast, which may be for any key.
+	hasBroadcasts bool
 }
 
 const (
@@ -49,14 +52,14 @@ func (s *senders) mayRepeat(ctx context.Context, key string, callers []caller, u
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range callers {
-		kind, number, ok := guarantee.ParseShardCaller(c.session)
+		kind, number, ok := guarantee.ParseShardCaller(strings.TrimSuffix(c.session, broadcastSuffix))
 		if !ok || c.Len() == 0 {
 			continue
 		}
 		shard := state.Shard{Kind: kind, Number: number}
 		r := s.shards[shard]
 		lastUse := used*int64(time.Second) + int64(retentionStep)
-		if r == nil || r.at <= lastUse || r.has(key) && s.clock.Since(r.at) > sendersAge {
+		if r == nil || r.at <= lastUse || r.has(key, c.session) && s.clock.Since(r.at) > sendersAge {
 			ctx, cancel := context.WithTimeout(ctx, sendersTimeout)
 			var err error
 			r, err = s.read(ctx, shard)
@@ -69,16 +72,16 @@ func (s *senders) mayRepeat(ctx context.Context, key string, callers []caller, u
 			}
 			s.shards[shard] = r
 		}
-		if r.has(key) {
+		if r.has(key, c.session) {
 			return true, nil
 		}
 	}
 	return false, nil
 }
 
-func (r *receivers) has(key string) bool {
+func (r *receivers) has(key, caller string) bool {
 	_, found := r.keys[key]
-	return found || r.tooMany
+	return found || r.tooMany || r.hasBroadcasts && isBroadcastCaller(caller)
 }
 
 // read reads the receivers of the messages that a shard has stored.
@@ -126,6 +129,7 @@ func (r *receivers) add(rows []state.Row) error {
 		}
 	}
 	for _, row := range sent.outbox {
+		r.hasBroadcasts = r.hasBroadcasts || IsBroadcast(row.GetMessage())
 		r.keys[row.GetMessage().GetKey()] = struct{}{}
 	}
 	for _, row := range sent.dead {

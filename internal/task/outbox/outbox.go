@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -35,6 +36,10 @@ type Shard interface {
 	IsGone() bool
 	// Send makes one attempt to deliver a message. It returns nil after the receiver has handled the message.
 	Send(d *Delivery) *FailedAttempt
+	// Broadcast makes one attempt to bring a message to many actors, and returns the failures.
+	Broadcast(r *linkv1.BroadcastRequest) []*linkv1.BroadcastFailure
+	// ReadRows reads stored rows of an actor.
+	ReadRows(key string, q state.RowQuery) (state.RowPage, error)
 	// Timeout returns how long the handler of a message may run.
 	Timeout(m *statev1.Message) time.Duration
 	// Store stores an update together with the sending actor.
@@ -78,6 +83,8 @@ type Update struct {
 	// Replaces is the number of the message that the update makes a dead letter, or 0. The changes are dropped if this message is not
 	// stored any more, because an update can arrive twice.
 	Replaces uint64
+	// Passed is set if that message is a broadcast, which stays. The changes are dropped if it has passed so many receivers already.
+	Passed uint64
 	// Stored is called after the update is stored. It may be nil.
 	Stored func()
 }
@@ -117,6 +124,8 @@ type Outbox struct {
 
 	mu     sync.Mutex
 	queues map[queueID]*queue
+	// broadcasting counts the broadcasts that are not delivered yet.
+	broadcasting int
 	// retrying counts, per sender, the dead letters that are being sent again.
 	retrying map[string]int
 	// unconfirmed has, per sender, the reservations whose commit may or may not be stored.
@@ -236,7 +245,9 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		e.mayHaveRun = repeat && o.MayHaveRun(m.Sequence, e.retry.GetRetryNanos())
 		q.stored[m.Sequence] = e
 		q.waiting = append(q.waiting, e)
-		o.undelivered.Add(1)
+		if o.undelivered.Add(1); q.isBroadcast() {
+			o.broadcasting++
+		}
 		o.Sequencer.track(to, m.Sequence)
 		q.schedule(0)
 	}

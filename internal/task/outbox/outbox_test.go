@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -174,3 +175,10 @@ func TestFirstBackoff(t *testing.T) {
 		}
 	})
 }
+
+// Package crowd tests broadcasts.
+func (*fakeShard) Broadcast(*linkv1.BroadcastRequest) []*linkv1.BroadcastFailure {
+	panic("no broadcast")
+}
+
+func (*fakeShard) ReadRows(string, state.RowQuery) (state.RowPage, error) { panic("no broadcast") }

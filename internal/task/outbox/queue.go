@@ -54,6 +54,9 @@ type queue struct {
 	// waits counts the calls that wait for messages of this queue. changed is nil, or closed after the next attempt.
 	waits   int
 	changed chan struct{}
+	// held has the queues that wait for this one, and heldBy is the queue that this one waits for. See isHeld.
+	held   []*queue
+	heldBy *queue
 }
 
 // entry is a message in a queue.
@@ -74,13 +77,15 @@ type entry struct {
 	whereabouts    Whereabouts
 	// removal removes the row of a message that is delivered or given up. It is nil before.
 	removal *Update
+	// progress is nil unless the message is a broadcast that has begun.
+	*progress
 }
 
 // schedule gives the queue to a worker after a pause, unless it is busy or empty. The pause is longer if the
 // handler of the first message has failed and its next run is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
 	o := q.outbox
-	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.waits > 0) {
+	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.waits > 0) || q.isHeld() {
 		return
 	}
 	q.busy = true
@@ -110,8 +115,8 @@ func (q *queue) rearm() {
 	}
 }
 
-// start gives the queue to a worker. Queues whose latest attempt has failed wait behind the others.
-func (q *queue) start() { q.outbox.Workers.add(q.deliver, q.failures > 0) }
+// start gives the queue to a worker. Broadcasts, and queues whose latest attempt has failed, wait behind the others.
+func (q *queue) start() { q.outbox.Workers.add(q.deliver, q.failures > 0 || q.isBroadcast()) }
 
 // deliver makes one attempt to deliver the first message.
 func (q *queue) deliver() {
@@ -121,6 +126,10 @@ func (q *queue) deliver() {
 	o.mu.Unlock()
 	if !o.Shard.Delivers(awaited) {
 		q.release(0)
+		return
+	}
+	if q.isBroadcast() {
+		q.broadcast(first)
 		return
 	}
 	if o.HasCrashed(first.retry) {
@@ -238,7 +247,10 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 		removal.Changes, removal.Replaces = append(removal.Changes, journal.PutDead(first.sequence, deadLetter)), first.sequence
 	}
 	o.mu.Lock()
-	first.removal = removal
+	if first.removal = removal; q.isBroadcast() {
+		removal.Changes[0] = journal.RemoveBroadcast(first.sequence)
+		o.broadcasting--
+	}
 	q.waiting = q.waiting[1:]
 	q.failures, q.reason = 0, ""
 	o.undelivered.Add(-1)
@@ -274,6 +286,7 @@ func (q *queue) release(pause time.Duration) {
 	defer q.outbox.mu.Unlock()
 	q.busy = false
 	q.wakeCalls()
+	q.wakeHeld()
 	q.schedule(pause)
 	q.removeIfEmpty()
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/difference"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/link"
 )
@@ -222,6 +223,13 @@ func describeTask(w *difference.Writer, shown *linkv1.ShownTask, to receiver, se
 		return describeStatement(w, shown.GetStatement(), secrets)
 	}
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
+	if t.Receivers = outbox.DescribeAudience(m.GetAudience()); len(m.GetAudience().GetKeys()) > 0 {
+		keys := slices.Clone(m.GetAudience().GetKeys())
+		for i, key := range keys {
+			keys[i] = strconv.Quote(key)
+		}
+		t.Receivers = "the keys " + strings.Join(keys, ", ")
+	}
 	if link.TaskKind(m.GetTask()) == link.TaskUnschedule {
 		t.Type = effectv1.Task_TYPE_REMOVE_TIMER
 		return t

@@ -79,6 +79,9 @@ func actorLines(a *effectv1.Actor) (all []string) {
 
 func taskLine(t *effectv1.Task) string {
 	call := strings.TrimSpace(ActorName(t.GetKind(), t.GetKey()) + " " + t.GetMethod() + " " + t.GetRequest())
+	if t.GetReceivers() != "" {
+		call = t.GetKind() + " " + strings.TrimSpace(t.GetMethod()+" "+t.GetRequest()) + " to " + t.GetReceivers()
+	}
 	switch t.GetType() {
 	case effectv1.Task_TYPE_MESSAGE:
 		return "sends " + call
@@ -133,7 +136,7 @@ func ForClient(e *effectv1.Effect, access func(kind, key string) Access) *effect
 			}
 			switch access(t.GetKind(), t.GetKey()) {
 			case Nothing:
-				t.Kind, t.Key, t.Method, t.Request = "", "", "", ""
+				t.Kind, t.Key, t.Method, t.Request, t.Receivers = "", "", "", "", ""
 			case Name:
 				t.Request = ""
 			}

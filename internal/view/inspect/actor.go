@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // getActor returns everything about an actor whose shard this node serves.
@@ -84,7 +85,8 @@ func describeTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Tim
 func describeMessage(row *statev1.StoredTask) *adminv1.StoredMessage {
 	m, retry := row.GetMessage(), row.GetRetry()
 	return &adminv1.StoredMessage{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Attempts: retry.GetAttempts(),
-		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos())}
+		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos()),
+		Receivers: outbox.DescribeAudience(m.GetAudience()), Passed: m.GetAudience().GetPassed()}
 }
 
 // timestampOf returns a time, or nil for the zero time.

@@ -143,7 +143,11 @@ func callTable(calls []*adminv1.RecentCall) *human.Table {
 func messageTable(messages []*adminv1.StoredMessage) *human.Table {
 	t := human.NewTable("TO", "METHOD", "ATTEMPTS", "NEXT ATTEMPT", "ERROR")
 	for _, m := range messages {
-		t.Row(actorName(m.GetKind(), m.GetKey()), m.GetMethod(), fmt.Sprint(m.GetAttempts()),
+		to := actorName(m.GetKind(), m.GetKey())
+		if m.GetReceivers() != "" {
+			to = fmt.Sprintf("%s: %s, %d done", m.GetKind(), m.GetReceivers(), m.GetPassed())
+		}
+		t.Row(to, m.GetMethod(), fmt.Sprint(m.GetAttempts()),
 			strings.Replace(until(moment(m.GetNextAttempt())), "overdue for", "since", 1), m.GetError())
 	}
 	return t

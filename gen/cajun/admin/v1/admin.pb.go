@@ -2634,12 +2634,15 @@ func (x *ProcessStep) GetError() string {
 type StoredMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The receiver. The sender of a received message is not stored.
-	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Method        string                 `protobuf:"bytes,3,opt,name=method,proto3" json:"method,omitempty"`
-	Attempts      uint32                 `protobuf:"varint,4,opt,name=attempts,proto3" json:"attempts,omitempty"`
-	Error         string                 `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`
-	NextAttempt   *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=next_attempt,json=nextAttempt,proto3" json:"next_attempt,omitempty"`
+	Kind        string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key         string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Method      string                 `protobuf:"bytes,3,opt,name=method,proto3" json:"method,omitempty"`
+	Attempts    uint32                 `protobuf:"varint,4,opt,name=attempts,proto3" json:"attempts,omitempty"`
+	Error       string                 `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`
+	NextAttempt *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=next_attempt,json=nextAttempt,proto3" json:"next_attempt,omitempty"`
+	// The receivers of cajun.SendAll, such as "the keys in members", and how many of them it has passed. Then key is empty.
+	Receivers     string `protobuf:"bytes,20,opt,name=receivers,proto3" json:"receivers,omitempty"`
+	Passed        uint64 `protobuf:"varint,21,opt,name=passed,proto3" json:"passed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2714,6 +2717,20 @@ func (x *StoredMessage) GetNextAttempt() *timestamppb.Timestamp {
 		return x.NextAttempt
 	}
 	return nil
+}
+
+func (x *StoredMessage) GetReceivers() string {
+	if x != nil {
+		return x.Receivers
+	}
+	return ""
+}
+
+func (x *StoredMessage) GetPassed() uint64 {
+	if x != nil {
+		return x.Passed
+	}
+	return 0
 }
 
 type RecentCall struct {
@@ -6866,14 +6883,16 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05ended\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05ended\x12,\n" +
 	"\x03due\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\x03due\x12\x18\n" +
 	"\aelapsed\x18\x05 \x01(\bR\aelapsed\x12\x19\n" +
-	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xc8\x01\n" +
+	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xfe\x01\n" +
 	"\rStoredMessage\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
 	"\x06method\x18\x03 \x01(\tR\x06method\x12\x1a\n" +
 	"\battempts\x18\x04 \x01(\rR\battempts\x12\x19\n" +
 	"\x05error\x18\x05 \x01(\tB\x03\x80\x01\x01R\x05error\x12=\n" +
-	"\fnext_attempt\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\"\x98\x02\n" +
+	"\fnext_attempt\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12\x1c\n" +
+	"\treceivers\x18\x14 \x01(\tR\treceivers\x12\x16\n" +
+	"\x06passed\x18\x15 \x01(\x04R\x06passed\"\x98\x02\n" +
 	"\n" +
 	"RecentCall\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x120\n" +

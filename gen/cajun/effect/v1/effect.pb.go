@@ -343,10 +343,12 @@ type Task struct {
 	Method  string `protobuf:"bytes,4,opt,name=method,proto3" json:"method,omitempty"`
 	Request string `protobuf:"bytes,5,opt,name=request,proto3" json:"request,omitempty"`
 	// The name of a timer, and its due times, such as "in 1h, every 24h".
-	Timer         string   `protobuf:"bytes,6,opt,name=timer,proto3" json:"timer,omitempty"`
-	Due           string   `protobuf:"bytes,7,opt,name=due,proto3" json:"due,omitempty"`
-	Sql           string   `protobuf:"bytes,8,opt,name=sql,proto3" json:"sql,omitempty"`
-	Arguments     []string `protobuf:"bytes,9,rep,name=arguments,proto3" json:"arguments,omitempty"`
+	Timer     string   `protobuf:"bytes,6,opt,name=timer,proto3" json:"timer,omitempty"`
+	Due       string   `protobuf:"bytes,7,opt,name=due,proto3" json:"due,omitempty"`
+	Sql       string   `protobuf:"bytes,8,opt,name=sql,proto3" json:"sql,omitempty"`
+	Arguments []string `protobuf:"bytes,9,rep,name=arguments,proto3" json:"arguments,omitempty"`
+	// The receivers of cajun.SendAll, such as ["ann", "bob"] or members[from "m"]. Then key is empty.
+	Receivers     string `protobuf:"bytes,10,opt,name=receivers,proto3" json:"receivers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -444,6 +446,13 @@ func (x *Task) GetArguments() []string {
 	return nil
 }
 
+func (x *Task) GetReceivers() string {
+	if x != nil {
+		return x.Receivers
+	}
+	return ""
+}
+
 var File_cajun_effect_v1_effect_proto protoreflect.FileDescriptor
 
 const file_cajun_effect_v1_effect_proto_rawDesc = "" +
@@ -469,7 +478,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x06Change\x12\x14\n" +
 	"\x05field\x18\x01 \x01(\tR\x05field\x12\x16\n" +
 	"\x06before\x18\x02 \x01(\tR\x06before\x12\x14\n" +
-	"\x05after\x18\x03 \x01(\tR\x05after\"\xe7\x02\n" +
+	"\x05after\x18\x03 \x01(\tR\x05after\"\x85\x03\n" +
 	"\x04Task\x12.\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1a.cajun.effect.v1.Task.TypeR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
@@ -479,7 +488,9 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x05timer\x18\x06 \x01(\tR\x05timer\x12\x10\n" +
 	"\x03due\x18\a \x01(\tR\x03due\x12\x10\n" +
 	"\x03sql\x18\b \x01(\tR\x03sql\x12\x1c\n" +
-	"\targuments\x18\t \x03(\tR\targuments\"\x7f\n" +
+	"\targuments\x18\t \x03(\tR\targuments\x12\x1c\n" +
+	"\treceivers\x18\n" +
+	" \x01(\tR\treceivers\"\x7f\n" +
 	"\x04Type\x12\x14\n" +
 	"\x10TYPE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fTYPE_MESSAGE\x10\x01\x12\x10\n" +

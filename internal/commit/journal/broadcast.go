@@ -1,0 +1,165 @@
+package journal
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file stores broadcasts, which are messages to many actors: at the sender as one message, and at each receiver as a receipt.
+//
+// The receiver sees a shard as the caller, as for other messages. A receipt is a stored reply with the number of the broadcast, and with
+// a hash of the sending actor. It also stands for all earlier broadcasts of this actor, because they arrive in order. The watermark
+// passes a broadcast when its row is removed, and then the receipt is forgotten.
+
+// broadcastSuffix ends the name of a broadcast's row, and of a shard as the caller of broadcasts. Releases before protocol 4 refuse to
+// load an actor with such a row, so they cannot misread it.
+const broadcastSuffix = "*"
+
+// maxRecorded is the number of callers whose receipts are in the record. A row beside the record would double what the store writes for a
+// small actor. But each commit writes the record, so it must not grow.
+const maxRecorded = 4
+
+// IsBroadcast reports whether a message is for many actors.
+func IsBroadcast(m *statev1.Message) bool { return m.GetAudience() != nil }
+
+// RemoveBroadcast removes a broadcast that has passed all its receivers.
+func RemoveBroadcast(sequence uint64) Change {
+	return Change{name: numberedName(outboxRow, sequence) + broadcastSuffix}
+}
+
+func isBroadcastRow(name string) bool {
+	return len(name) == len(outboxRow)+8+len(broadcastSuffix) && strings.HasPrefix(name, outboxRow) && strings.HasSuffix(name, broadcastSuffix)
+}
+
+// BroadcastCaller returns the name of a shard as the caller of broadcasts.
+func BroadcastCaller(s state.Shard) string {
+	return guarantee.ShardCaller(s.Kind, s.Number) + broadcastSuffix
+}
+
+func isBroadcastCaller(session string) bool {
+	return strings.HasSuffix(session, broadcastSuffix) && guarantee.IsShardCaller(session)
+}
+
+// HasReceived reports whether the actor has got a broadcast of the sender with this hash. It forgets the receipts that it does not need.
+// The actor must have no prepared turns.
+func (a *Actor) HasReceived(call guarantee.CallID, sender []byte, watermark uint64) bool {
+	w := a.callers.window(call.Session)
+	if w.Advance(watermark); call.Sequence < w.Watermark() {
+		return true
+	}
+	var receipts []uint64
+	for encoded := range w.Answers {
+		if r := decodeReply(encoded); bytes.Equal(r.GetRequestHash(), sender) {
+			receipts = append(receipts, r.GetSequence())
+		}
+	}
+	if len(receipts) == 0 {
+		return false
+	}
+	for _, earlier := range receipts[:len(receipts)-1] {
+		w.Drop(earlier)
+	}
+	return call.Sequence <= receipts[len(receipts)-1]
+}
+
+// recorded returns the number of callers in the record.
+func (c *callers) recorded() (n int) {
+	for i := range c.sessions {
+		if c.sessions[i].isRecorded {
+			n++
+		}
+	}
+	return n
+}
+
+// isRecorded reports whether the calls of a session are stored in the record.
+func (c *callers) isRecorded(session string) bool {
+	i, found := c.find(session)
+	return found && c.sessions[i].isRecorded
+}
+
+// loadRecorded reads the callers in a record.
+func (c *callers) loadRecorded(record *statev1.ActorRecord) error {
+	for _, r := range record.GetCallers() {
+		if err := c.load(r.GetSession(), r.GetRow(), true); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// The numbers of the field statev1.ActorRecord.callers, and of its fields.
+const callersField, rowField, sessionField = 50, 1, 2
+
+// appendRecorded adds the callers to an encoded record.
+func (c *callers) appendRecorded(record []byte) []byte {
+	for i := range c.sessions {
+		if x := &c.sessions[i]; x.isRecorded {
+			row := c.row(x.session)
+			size := 2 + protowire.SizeBytes(len(row)) + protowire.SizeBytes(len(x.session))
+			record = protowire.AppendTag(slices.Grow(record, size+8), callersField, protowire.BytesType)
+			record = protowire.AppendVarint(record, uint64(size))
+			record = protowire.AppendBytes(protowire.AppendTag(record, rowField, protowire.BytesType), row)
+			record = protowire.AppendString(protowire.AppendTag(record, sessionField, protowire.BytesType), x.session)
+		}
+	}
+	return record
+}
+
+// withStoredCallers adds the callers of the stored record to the record of a probe. Those in memory may have receipts that are not
+// stored. If the stored record has another version than the probe requires, the store refuses the probe anyway.
+func (a *Actor) withStoredCallers(ctx context.Context, probe []byte) ([]byte, error) {
+	j := a.shard.Journal
+	for n := 1; ; n++ {
+		loading, cancel := context.WithTimeout(ctx, writeTimeout)
+		snapshot, err := j.store.Load(WithFirstRows(loading, j.store), a.id(), a.shard.Fence)
+		if cancel(); err == nil {
+			stored := new(statev1.ActorRecord)
+			if err := proto.Unmarshal(snapshot.Record, stored); err != nil {
+				return nil, a.corrupt("record", err)
+			}
+			return proto.MarshalOptions{}.MarshalAppend(probe, &statev1.ActorRecord{Callers: stored.GetCallers()})
+		}
+		if notWritten(err) || !resolvePause.Wait(ctx, n) {
+			return nil, err
+		}
+	}
+}
+
+// hasBroadcastTo reports whether a broadcast of the actor has yet to read rows in a span of a collection.
+func (it *items) hasBroadcastTo(id uint64, span state.Span) bool {
+	for _, row := range it.outbox {
+		if to := row.GetMessage().GetAudience(); to.GetCollection() == id && slices.ContainsFunc(collection.DecodeSpans(to.GetSpans()), span.Overlaps) {
+			return true
+		}
+	}
+	return false
+}
+
+// KeepsRows returns a function for collection.Turn.IsKept, which takes the lock of the actor. It returns nil if no rows are kept.
+func (a *Actor) KeepsRows(lock sync.Locker) func(id uint64, span state.Span) bool {
+	if len(a.outbox) == 0 {
+		return nil
+	}
+	return func(id uint64, span state.Span) bool {
+		lock.Lock()
+		defer lock.Unlock()
+		return a.hasBroadcastTo(id, span)
+	}
+}
+
+// ReadRows reads stored rows of an actor that need not be in memory.
+func (s *Shard) ReadRows(ctx context.Context, key string, q state.RowQuery) (state.RowPage, error) {
+	return (&Actor{shard: s, key: key}).ReadRows(ctx, q)
+}

@@ -1,0 +1,200 @@
+package dispatch
+
+import (
+	"cmp"
+	"context"
+	"reflect"
+	"runtime"
+	"strings"
+	"sync"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/actor/slots"
+	"github.com/cajun-go/cajun/internal/call/peer"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/placement"
+)
+
+// This file stores a broadcast with the turn of a handler, and later brings it to the nodes of its receivers.
+
+// SendAll stores a broadcast. method is a one-way method of the generated Pid type P.
+func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, context.Context, Req) error, req Req, to *actor.Audience) error {
+	c, options := new(capture), callOptionsFrom(ctx)
+	if options.isCaptured = true; method != nil && isMethodOf(reflect.TypeFor[P](), reflect.ValueOf(method)) {
+		var none P
+		_ = method(none, context.WithValue(options.in(ctx), captureKey{}, c), req) // the error only ends the captured call
+	}
+	if c.spec == nil || !c.spec.OneWay || c.req != proto.Message(req) {
+		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+
+			"pass a one-way method of a generated Pid type, such as chatv1cajun.UserPid.Notify").Err()
+	}
+	turn := actor.TurnFrom(ctx)
+	if turn == nil {
+		return rpc.FailedPrecondition("nothing is sent, because the message of SendAll is stored with the actor that sends it: " +
+			"call SendAll in a handler, or in a turn of a process, with the context that it gets").Err()
+	}
+	d := turn.Network().(Caller).Dispatcher()
+	o := d.calls.Get().(*outgoing)
+	defer d.recycle(o)
+	o.Method, o.Request, o.options, o.audience = c.spec, req, callOptionsFrom(ctx), to
+	o.Task.Kind = link.TaskAccept
+	_, err := d.call(ctx, o)
+	return err
+}
+
+// isMethodOf reports whether a function is a method expression of a type. Go has no type for that, so only the name tells it.
+func isMethodOf(t reflect.Type, f reflect.Value) bool {
+	name := runtime.FuncForPC(f.Pointer()).Name()
+	name = name[strings.LastIndexByte(name, '/')+1:]
+	parts := strings.Split(name, ".") // the package, the type and the method
+	return len(parts) == 3 && parts[1] == t.Name()
+}
+
+// checkKey refuses a call whose key is invalid, or differs from the key field of its request.
+func (o *outgoing) checkKey() *rpc.Failure {
+	if o.audience != nil {
+		return nil // see Turn.Broadcast
+	}
+	fail := rpc.CheckKey(o.Method.Kind.Name, o.Key)
+	if fail == nil && (o.Method.Options.KeyField != 0 || o.Method.RawKey != nil) {
+		fail = o.BindKey()
+	}
+	return fail
+}
+
+const (
+	// maxSearches bounds how many owners one attempt of a broadcast looks for at the same time, and searchTimeout all its searches.
+	maxSearches, searchTimeout = 64, 5 * time.Second
+	// broadcastGrace is how much longer than the timeout of a request its sender waits for the response.
+	broadcastGrace = time.Second
+)
+
+// owner is the node of a shard, or the reason why there is none.
+type owner struct {
+	member *member.Member
+	fail   *rpc.Failure
+}
+
+// Broadcast makes one attempt to deliver a broadcast, with one request for each node. It returns the failures in no particular order.
+func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) (failures []*linkv1.BroadcastFailure) {
+	name := r.GetMessage().GetKind()
+	kind, _ := d.Table.Kind(name) // the outbox has found it
+	shards, owners := make([]uint32, len(r.GetKeys())), make(map[uint32]*owner)
+	var searches sync.WaitGroup
+	searching, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	places := make(slots.Slots, maxSearches)
+	for i, key := range r.GetKeys() {
+		if fail := cmp.Or(rpc.CheckKey(name, key), rpc.CheckHome(name, kind.Home, key)); fail != nil {
+			failures = append(failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: fail.Message, IsFinal: true})
+			shards[i] = noShard
+		} else if shards[i] = kind.ShardOf(key); owners[shards[i]] == nil {
+			o := &owner{member: d.knownOwner(kind.Identity, shards[i])}
+			if owners[shards[i]] = o; o.member == nil {
+				places <- struct{}{} // each search ends with its context
+				searches.Go(func() {
+					defer places.Release()
+					o.fail = d.Visit(searching, name, key, func(_ context.Context, m *member.Member) *rpc.Failure { o.member = m; return nil })
+				})
+			}
+		}
+	}
+	searches.Wait()
+	parts := make(map[string][]uint32) // positions of keys by session
+	for i, shard := range shards {
+		switch o := owners[shard]; {
+		case o == nil:
+		case o.member == nil:
+			reason := cmp.Or(o.fail, rpc.Unavailable("this node is not a member of the cluster now")).Message
+			failures = append(failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: reason})
+		default:
+			parts[o.member.Session] = append(parts[o.member.Session], uint32(i))
+		}
+	}
+	var sending sync.WaitGroup
+	var mu sync.Mutex
+	for session, part := range parts {
+		sending.Go(func() {
+			failed := d.broadcastPart(ctx, session, r, part)
+			mu.Lock()
+			defer mu.Unlock()
+			failures = append(failures, failed...)
+		})
+	}
+	sending.Wait()
+	return failures
+}
+
+// noShard stands for the shard of an invalid key.
+const noShard = ^uint32(0)
+
+// knownOwner returns the member that serves a shard as far as this node knows, or nil.
+func (d *Dispatcher) knownOwner(kind string, shard uint32) *member.Member {
+	rec, found := d.Table.Lookup(kind, shard)
+	if !found || rec.Phase == placement.Released {
+		return nil
+	}
+	if k := d.Actors.Hosted(kind); rec.Owner == d.session && (k == nil || k.Shard(shard) == nil) {
+		return nil // it has to be claimed again
+	}
+	return d.View.Find(rec.Owner)
+}
+
+// broadcastPart brings a broadcast to the keys at some positions, which the node with this session owns.
+func (d *Dispatcher) broadcastPart(ctx context.Context, session string, all *linkv1.BroadcastRequest, part []uint32) []*linkv1.BroadcastFailure {
+	r := &linkv1.BroadcastRequest{Message: all.Message, CallSession: all.CallSession, CallSequence: all.CallSequence, Watermark: all.Watermark,
+		Sender: all.Sender, Repeat: all.Repeat, Accepts: all.Accepts, TimeoutNanos: all.TimeoutNanos, Keys: make([]string, len(part))}
+	for i, at := range part {
+		r.Keys[i] = all.Keys[at]
+	}
+	response, fail := d.askToBroadcast(ctx, session, r)
+	failures := response.GetFailures()
+	for _, f := range failures {
+		if int(f.GetIndex()) >= len(part) {
+			fail = rpc.Lost("the answer of a node to a message of SendAll cannot be read")
+			break
+		}
+		f.Index = part[f.GetIndex()]
+	}
+	if fail == nil {
+		return failures
+	}
+	failures = make([]*linkv1.BroadcastFailure, len(part))
+	mayHaveRun := fail.Outcome != guarantee.NotExecuted
+	for i, at := range part {
+		failures[i] = &linkv1.BroadcastFailure{Index: at, Reason: fail.Message, IsFinal: fail.Final && !mayHaveRun, MayHaveRun: mayHaveRun}
+	}
+	return failures
+}
+
+// askToBroadcast sends a request to the node with this session, which may be this one.
+func (d *Dispatcher) askToBroadcast(ctx context.Context, session string, r *linkv1.BroadcastRequest) (*linkv1.BroadcastResponse, *rpc.Failure) {
+	if session == d.session {
+		run, fail := d.Actors.Receive(session, r)
+		if fail != nil {
+			return nil, fail
+		}
+		result := run(ctx)
+		return result.Message.(*linkv1.BroadcastResponse), nil
+	}
+	switch to := d.View.Find(session); {
+	case to == nil:
+		return nil, rpc.Unavailable("the node of the receivers has left the cluster")
+	case to.Protocol < protocol.V4:
+		return nil, rpc.Unavailable("node %s runs %s, which does not know SendAll: update or stop that node", to.Name, to.Protocol)
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(r.GetTimeoutNanos())+broadcastGrace)
+	defer cancel()
+	result := peer.Call(ctx, d.Peers.Peer(session), rpc.NodeCall(ctx, link.TaskBroadcast, r, rpc.TypeOf[*linkv1.BroadcastResponse]()), nil)
+	response, _ := result.Message.(*linkv1.BroadcastResponse)
+	return response, result.Fail
+}

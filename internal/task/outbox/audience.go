@@ -1,0 +1,115 @@
+package outbox
+
+import (
+	"encoding/binary"
+	"strconv"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file divides the receivers of a broadcast into pages.
+
+// pageKeys and pageBytes bound the keys of a page.
+const pageKeys, pageBytes = 1024, 64 << 10
+
+// page is the first receivers of an audience.
+type page struct {
+	// of is the broadcast at the beginning of the page.
+	of   *statev1.Message
+	keys []string
+	// rows has the row of each key, unless the audience is a list. spans is the number of spans that have no rows behind the page.
+	rows  []state.Row
+	spans int
+	// open has the positions of the keys that need another attempt.
+	open []int
+	// refused has the reasons of those that will never get the message, by position.
+	refused map[int]string
+}
+
+// readPage returns the first receivers of a broadcast. It may have none, although more follow.
+func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
+	to := m.GetAudience()
+	p := &page{of: m, keys: to.GetKeys()[:min(len(to.GetKeys()), pageKeys)]}
+	if spans := collection.DecodeSpans(to.GetSpans()); len(spans) > 0 {
+		spans = spans[:min(len(spans), state.MaxSpans)]
+		stored, err := o.Shard.ReadRows(sender, state.RowQuery{Collection: to.GetCollection(), Spans: spans, Limit: pageKeys, KeysOnly: true})
+		if err != nil {
+			return nil, err
+		}
+		if p.rows, p.keys = stored.Rows, make([]string, len(stored.Rows)); !stored.More {
+			p.spans = len(spans)
+		}
+		for i, row := range p.rows {
+			p.keys[i] = keyIn(row.Name, to)
+		}
+	}
+	p.open = make([]int, 0, len(p.keys))
+	for i, bytes := 0, 0; i < len(p.keys); i++ {
+		if bytes += len(p.keys[i]); bytes > pageBytes {
+			p.keys, p.spans = p.keys[:i], 0
+			break
+		}
+		p.open = append(p.open, i)
+	}
+	return p, nil
+}
+
+// keyIn returns the receiver in the key of a row. See package rowspec for the encoding.
+func keyIn(row string, to *statev1.Audience) string {
+	field := row[min(len(row), int(to.GetOffset())):]
+	if to.GetEncoding() == statev1.Audience_ENCODING_STRING {
+		if field, _, _ = strings.Cut(field, "\x00"); !strings.Contains(field, "\x01") {
+			return field
+		}
+		return strings.NewReplacer("\x01\x01", "\x00", "\x01\x02", "\x01").Replace(field)
+	}
+	var b [8]byte
+	copy(b[:], field)
+	n := binary.BigEndian.Uint64(b[:])
+	if to.GetEncoding() == statev1.Audience_ENCODING_UNSIGNED {
+		return strconv.FormatUint(n, 10)
+	}
+	return strconv.FormatInt(int64(n^1<<63), 10)
+}
+
+// behind returns the broadcast without the first n receivers of the page.
+func (p *page) behind(n int) *statev1.Message {
+	m := proto.CloneOf(p.of)
+	to := m.GetAudience()
+	to.Passed += uint64(n)
+	switch spans := collection.DecodeSpans(to.GetSpans()); {
+	case len(spans) == 0:
+		to.Keys = to.Keys[n:]
+	case n == len(p.keys) && p.spans > 0:
+		to.Spans = collection.EncodeSpans(spans[p.spans:])
+	case n > 0:
+		next := state.KeySpan(p.rows[n-1].Name).To
+		for len(spans) > 0 && spans[0].To <= next {
+			spans = spans[1:]
+		}
+		if len(spans) > 0 {
+			spans[0].From = max(spans[0].From, next)
+		}
+		to.Spans = collection.EncodeSpans(spans)
+	}
+	return m
+}
+
+// isEmpty reports whether a broadcast has passed all its receivers.
+func isEmpty(to *statev1.Audience) bool { return len(to.GetKeys())+len(to.GetSpans()) == 0 }
+
+// DescribeAudience returns the receivers of a broadcast for people, without their keys. It is empty for other messages.
+func DescribeAudience(to *statev1.Audience) string {
+	switch {
+	case to == nil:
+		return ""
+	case to.GetName() != "":
+		return "the keys in " + to.GetName()
+	}
+	return "a list of " + strconv.FormatUint(to.GetPassed()+uint64(len(to.GetKeys())), 10) + " keys"
+}

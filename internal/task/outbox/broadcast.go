@@ -1,0 +1,237 @@
+package outbox
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file delivers broadcasts, which are messages to many actors of one kind.
+//
+//  1. The broadcasts of one sender to one kind share a queue, whose receiver is Everybody. So they are delivered one at a time.
+//  2. An attempt brings the message to one page of receivers. The page is done when each of them has stored the effect, or the message
+//     itself after a failure of its handler. So no handler stops the broadcast.
+//  3. The row then gets the position behind the page. A new owner continues there, and the receivers recognize repeats.
+//  4. The other messages of the sender to this kind keep their places before and behind the broadcast.
+
+// Everybody is the key of the receiver of broadcasts. No actor has it, because it is not UTF-8.
+const Everybody = "\xff"
+
+// maxRefused is how many receivers one commit makes dead letters.
+const maxRefused = 60
+
+// broadcastBackoff is the backoff of a page with receivers that cannot be reached. All other receivers wait, so it is short.
+var broadcastBackoff = sleep.Backoff{First: 10 * time.Millisecond, Longest: time.Second, Jitter: sleep.BelowStep}
+
+// progress is what the outbox knows about a broadcast under way. It belongs to the worker of the queue.
+type progress struct {
+	// page is nil before it is read. isInDoubt is true if an attempt of it has no result.
+	page      *page
+	isInDoubt bool
+	// letters stores dead letters, or is nil. Outbox.mu guards it.
+	letters *Update
+}
+
+func (q *queue) isBroadcast() bool { return q.id.receiver.Key == Everybody }
+
+// broadcasts returns the queue of the broadcasts that have an order with the messages of q, or nil. o.mu is held.
+func (q *queue) broadcasts() *queue {
+	if q.outbox.broadcasting == 0 || q.id.deadLetter != 0 || q.isBroadcast() {
+		return nil
+	}
+	return q.outbox.queues[queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: q.id.receiver.Kind, Key: Everybody}}]
+}
+
+// isHeld reports whether the first message waits for an earlier one in another queue. A broadcast waits as long as a call would, so not
+// for a handler that has failed. The other queue wakes this one. o.mu is held.
+func (q *queue) isHeld() bool {
+	first := q.waiting[0]
+	if !q.isBroadcast() {
+		b := q.broadcasts()
+		if b == nil || len(b.waiting) == 0 || b.waiting[0].sequence > first.sequence {
+			return false
+		}
+		b.hold(q)
+		return true
+	}
+	if first.progress != nil {
+		return false
+	}
+	for _, other := range q.outbox.queues {
+		if other.id.sender == q.id.sender && other.broadcasts() == q && other.blocksCalls() && other.waiting[0].sequence < first.sequence {
+			other.hold(q)
+			return true
+		}
+	}
+	first.progress = new(progress)
+	return false
+}
+
+// hold makes another queue wait for a change of this one. o.mu is held.
+func (q *queue) hold(other *queue) {
+	if other.heldBy != q {
+		other.heldBy, q.held = q, append(q.held, other)
+	}
+}
+
+// wakeHeld schedules the queues that wait for this one. o.mu is held.
+func (q *queue) wakeHeld() {
+	if len(q.held) == 0 || q.isBroadcast() && len(q.waiting) > 0 && q.waiting[0].progress != nil {
+		return
+	}
+	held := q.held
+	q.held = nil
+	for _, other := range held {
+		if other.heldBy == q {
+			other.heldBy = nil
+		}
+		other.schedule(0)
+	}
+}
+
+// broadcast makes one attempt for the first broadcast, and ends the work of the worker.
+func (q *queue) broadcast(e *entry) {
+	o := q.outbox
+	o.mu.Lock()
+	letters := e.letters
+	o.mu.Unlock()
+	if letters != nil { // its commit may have failed
+		o.Shard.Store(q.id.sender, *letters)
+		q.release(markTime)
+		return
+	}
+	if e.page == nil {
+		var err error
+		if e.page, err = o.readPage(q.id.sender, e.message); err != nil {
+			q.postpone(e, "the keys of the receivers cannot be read now: "+err.Error())
+			return
+		}
+	}
+	if reason := q.sendPage(e); reason != "" {
+		q.postpone(e, reason)
+		return
+	}
+	if len(e.page.refused) > 0 {
+		q.storeRefused(e)
+		return
+	}
+	rest := e.page.behind(len(e.page.keys))
+	if e.page, e.isInDoubt = nil, false; isEmpty(rest.GetAudience()) {
+		q.finish(e, nil)
+		return
+	}
+	o.mu.Lock()
+	e.message, q.failures, q.reason = rest, 0, ""
+	o.mu.Unlock()
+	o.Shard.Store(q.id.sender, progressTo(e.sequence, rest))
+	q.release(0)
+}
+
+// progressTo returns the update that replaces a broadcast by its rest.
+func progressTo(sequence uint64, rest *statev1.Message) Update {
+	return Update{Changes: []journal.Change{journal.PutOutbox(sequence, &statev1.StoredTask{Message: rest})}, Replaces: sequence,
+		Passed: rest.GetAudience().GetPassed()}
+}
+
+// sendPage brings a broadcast to the open receivers of its page. It returns the reason if some need another attempt.
+//
+// After a crash, the receivers only store the message, because its handler may be the cause. They then count the crashes, as for a
+// message from outside. The same holds after an attempt without a result, so that a handler which hangs does not stop the others.
+func (q *queue) sendPage(e *entry) (reason string) {
+	o, p := q.outbox, e.page
+	if len(p.open) == 0 {
+		return ""
+	}
+	sender := sha256.Sum256([]byte(q.id.sender))
+	r := &linkv1.BroadcastRequest{Message: single(p.of, ""), Keys: make([]string, len(p.open)), CallSession: journal.BroadcastCaller(o.ID),
+		CallSequence: e.sequence, Sender: sender[:8], Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
+		TimeoutNanos: int64(o.Shard.Timeout(p.of))}
+	r.Watermark, _ = o.Sequencer.Watermark(q.id.receiver)
+	for i, at := range p.open {
+		r.Keys[i] = p.keys[at]
+	}
+	var open []int
+	for _, f := range o.Shard.Broadcast(r) {
+		at := p.open[f.GetIndex()]
+		if !f.GetIsFinal() {
+			open, reason, e.isInDoubt = append(open, at), f.GetReason(), e.isInDoubt || f.GetMayHaveRun()
+			continue
+		}
+		if p.refused == nil {
+			p.refused = make(map[int]string)
+		}
+		p.refused[at] = f.GetReason()
+	}
+	if p.open = open; len(open) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("SendAll waits for %d of its receivers: %s", len(open), reason)
+}
+
+// single returns a broadcast as a message to one actor.
+func single(m *statev1.Message, key string) *statev1.Message {
+	m = proto.CloneOf(m)
+	m.Key, m.Audience = key, nil
+	return m
+}
+
+// postpone plans another attempt of a broadcast, and shows the reason to operators.
+func (q *queue) postpone(e *entry, reason string) {
+	o := q.outbox
+	if o.Shard.IsGone() {
+		return // the next owner continues
+	}
+	if q.failures++; q.failures >= quietFailures {
+		o.Logger.Log(context.Background(), logLevel(q.failures), "a message of SendAll cannot be delivered; trying again",
+			o.about(e.message, o.callID(e.sequence), "attempts", q.failures, "error", reason)...)
+	}
+	q.failed(e, reason, false)
+	q.release(broadcastBackoff.Pause(q.failures))
+}
+
+// quietFailures is the first failed attempt of a page that is logged. Each move of a shard makes a few fail.
+const quietFailures = 8
+
+// storeRefused makes dead letters for the first receivers of a page that cannot get the message. They are stored together with the
+// position behind them, and the broadcast waits for that. So each is stored once.
+func (q *queue) storeRefused(e *entry) {
+	o, p := q.outbox, e.page
+	refused := slices.Sorted(maps.Keys(p.refused))
+	refused = refused[:min(len(refused), maxRefused, max(1, journal.MaxItem/(proto.Size(single(p.of, ""))+2*maxReason)))]
+	u := progressTo(e.sequence, p.behind(refused[len(refused)-1]+1))
+	for _, at := range refused {
+		row := NewDeadLetter(o.Clock, single(p.of, strings.ToValidUTF8(p.keys[at], "\uFFFD")),
+			&statev1.RetryState{Attempts: 1, Reason: shortened(p.refused[at]), FirstNanos: o.Clock.Elapsed()})
+		number := o.Sequencer.Next()
+		o.logDeadLetter(row, o.callID(number), 1)
+		u.Changes = append(u.Changes, journal.PutDead(number, row))
+		delete(p.refused, at)
+	}
+	u.Stored = func() {
+		o.mu.Lock()
+		isAwaited := e.letters == &u
+		if isAwaited {
+			e.letters = nil
+		}
+		if o.mu.Unlock(); isAwaited {
+			q.resume()
+		}
+	}
+	o.mu.Lock()
+	e.letters = &u
+	o.mu.Unlock()
+	o.Shard.Store(q.id.sender, u)
+	q.release(markTime)
+}

@@ -1,0 +1,41 @@
+package storedtask
+
+import (
+	"cmp"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+)
+
+// AcceptBroadcast returns the change that stores the message of a broadcast with its receiver. failed is the first run of its handler, or
+// nil.
+//
+// An actor without room lets the broadcast wait while it works its messages off. If they fail, that may take a day, and all other
+// receivers would wait, too. So this message is given up at once then.
+func (r Rules) AcceptBroadcast(row *statev1.StoredTask, failed *outbox.FailedAttempt) (none journal.Change, _ *rpc.Failure) {
+	if failed != nil {
+		row.Retry = outbox.AddFailure(r.Outbox.Clock, row.GetMessage(), nil, failed)
+		if outbox.IsGivenUp(row.GetRetry()) {
+			return r.NewDeadLetter(r.nextNumber(), row), nil
+		}
+	}
+	full := cmp.Or(r.roomInInbox(0), r.RoomFor(proto.Size(row.GetMessage())))
+	if full == nil {
+		return journal.PutInbox(r.nextNumber(), row), nil
+	}
+	have := r.Journal.Counts()
+	isStuck := failed != nil || have.DeadInInbox > 0 || have.Inbox == 0
+	for _, waiting := range r.Journal.Received {
+		isStuck = isStuck || journal.HasFailed(waiting.GetRetry())
+	}
+	if !isStuck {
+		return none, rpc.Unavailable("%s", full.Message)
+	}
+	row.Retry = &statev1.RetryState{Attempts: row.GetRetry().GetAttempts(), FirstNanos: r.Outbox.Clock.Elapsed(),
+		Reason: "the message of SendAll is given up, so that its other receivers do not wait: " + full.Message}
+	return r.NewDeadLetter(r.nextNumber(), row), nil
+}

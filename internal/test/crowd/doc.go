@@ -1,0 +1,2 @@
+// Package crowd tests messages to many actors, and many timers that are due at one time.
+package crowd

@@ -1,0 +1,142 @@
+package crowd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/pgstate"
+)
+
+// shakyStore takes time, and leaves the result of some commits open.
+type shakyStore struct {
+	*memstate.Store
+	mu     sync.Mutex
+	random *rand.Rand
+	// lossRate is the share of commits without an answer. Half of them are stored.
+	lossRate float64
+}
+
+func (s *shakyStore) AllowsRows(outer state.Store) bool { return outer == s }
+
+func (s *shakyStore) setLossRate(rate float64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.lossRate = rate
+}
+
+func (s *shakyStore) Commit(ctx context.Context, commits []state.Commit) error {
+	s.mu.Lock()
+	delay, dice, rate := time.Duration(s.random.IntN(3000))*time.Microsecond, s.random.Float64(), s.lossRate
+	s.mu.Unlock()
+	if pass(delay); dice < rate/2 {
+		return errors.New("the commit is lost")
+	}
+	err := s.Store.Commit(ctx, commits)
+	if err == nil && dice < rate {
+		return errors.New("the answer is lost")
+	}
+	return err
+}
+
+// TestFaults lets stages sing to the same fans while nodes die and join, frames get lost, commits have no result, and handlers fail. Each
+// fan must hear each song once, and those of one stage in their order.
+func TestFaults(t *testing.T) {
+	for seed := range uint64(thorough.Rounds(4, 40)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { inBubble(t, func(t *testing.T) { singThroughFaults(t, seed) }) })
+	}
+}
+
+func singThroughFaults(t *testing.T, seed uint64) {
+	const stages, fans, songs, perStage = 3, 40, 12, 1000
+	random := rand.New(rand.NewPCG(seed, 1))
+	store := &shakyStore{Store: memstate.New(), random: rand.New(rand.NewPCG(seed, 2))}
+	c := start(t, 3, cajun.WithState(store))
+	var failed sync.Map
+	c.whenHeard(func(ctx context.Context, f *fan, song int64) error {
+		// Only the last fan fails, because an ordinary message passes a failed one.
+		if _, again := failed.LoadOrStore(fmt.Sprint(f.self.Key(), song), true); !again && f.self.Key() == fanKey(fans-1) && song%5 == 0 {
+			return errors.New("not now")
+		}
+		if f.self.Key() != fanKey(1) {
+			return nil
+		}
+		return crowdv1cajun.NewFanPid(f.self, "echo").Hear(ctx, &crowdv1.Song{Number: song})
+	})
+	for i := range stages {
+		c.sell(fmt.Sprint(i), fans)
+		c.run(fmt.Sprint(i), func(_ context.Context, s *stage) error { s.state.Songs = int64(i * perStage); return nil })
+	}
+	c.Faults(link.Faults{Seed: seed, Loss: 0.02, Duplicate: 0.05, Reorder: 0.05, Delay: 2 * time.Millisecond})
+	kills := 0
+	for range songs {
+		store.setLossRate(0.1)
+		for i := range stages {
+			c.run(fmt.Sprint(i), func(ctx context.Context, s *stage) error {
+				return errors.Join(singToAll(ctx, s), crowdv1cajun.NewFanPid(s.self, fanKey(0)).Hear(ctx, &crowdv1.Song{Number: -s.state.Songs}))
+			})
+		}
+		pass(time.Duration(random.IntN(8000)) * time.Microsecond)
+		store.setLossRate(0) // a node does not start otherwise
+		if node := random.IntN(3); random.IntN(3) == 0 && kills < 3 { // further crashes may make dead letters
+			kills++
+			c.Kill(node)
+			c.Restart(node)
+		} else if random.IntN(12) == 0 {
+			c.Add()
+		}
+	}
+	c.Faults(link.Faults{})
+	c.Advance(time.Hour)
+	for n := range fans + 1 {
+		key := fanKey(n)
+		if n == fans {
+			key = "echo"
+		}
+		heard := c.heard(key)
+		for i := range int64(stages) {
+			var want []int64
+			for _, song := range upTo(songs) {
+				if want = append(want, i*perStage+song); n == 0 {
+					want = append(want, -i*perStage-song)
+				}
+			}
+			if got := slices.DeleteFunc(slices.Clone(heard), func(song int64) bool { return max(song, -song)/perStage != i }); !slices.Equal(got, want) {
+				t.Fatalf("%s has heard %v from stage %d", key, got, i)
+			}
+		}
+	}
+}
+
+// TestPostgres kills the sender's node in the second page.
+func TestPostgres(t *testing.T) {
+	t.Parallel()
+	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { store.Close() })
+	c := start(t, 2, cajun.WithState(store))
+	c.sell("a", twoPages)
+	g := c.hold(fanKey(twoPages-1), 1)
+	c.run("a", singToAll)
+	c.run("a", singToAll)
+	<-g.reached
+	c.Kill(c.Owner(crowdv1cajun.NewStagePid(c.Client(), "a")))
+	close(g.opened)
+	c.Advance(time.Minute)
+	c.wantAll(twoPages, 1, 2)
+}
