@@ -26,6 +26,7 @@ func report(m *testing.M) (code int) {
 	flag.Int("divisor", 20, "BenchmarkTPCC divides the items and customers of the specification by this number, from 1 to 100")
 	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC")
 	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")
+	queueFlags()
 	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -66,6 +67,7 @@ func conclude(f figures, publish bool) error {
 		{"overload", overloadTable(f), "overload.svg", overloadPlot},
 		{"tpcc", tpccTable(f), "tpcc.svg", tpccPlot},
 		{"processes", processTable(f), "", nil},
+		{"queues", queueTables(f), "", nil},
 		{"collections", collectionTable(f), "", nil},
 	} {
 		if part.text == "" { // the run contained no benchmark of the table
@@ -264,7 +266,7 @@ func environment() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, path := range []string{"google.golang.org/grpc", "github.com/asynkron/protoactor-go", "connectrpc.com/connect/v2", "go.etcd.io/etcd/server/v3", "github.com/dbos-inc/dbos-transact-golang"} {
+	for _, path := range []string{"google.golang.org/grpc", "github.com/asynkron/protoactor-go", "connectrpc.com/connect/v2", "go.etcd.io/etcd/server/v3", "github.com/dbos-inc/dbos-transact-golang", "github.com/riverqueue/river"} {
 		if _, rest, found := strings.Cut(string(mod), path+" "); found {
 			text += ", " + path + " " + strings.Fields(rest)[0]
 		}

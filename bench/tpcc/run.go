@@ -60,7 +60,7 @@ func Measure(ctx context.Context, server string, of Case, rounds ...Round) (cost
 
 func (c *cluster) measure(run command) (Cost, tally, error) {
 	backend := int(c.server.PgConn().PID())
-	before, err := serverCPU(backend)
+	before, err := ServerCPU(backend)
 	if err != nil {
 		return Cost{}, tally{}, err
 	}
@@ -70,14 +70,14 @@ func (c *cluster) measure(run command) (Cost, tally, error) {
 		return Cost{}, tally{}, err
 	}
 	took, n := time.Since(began), max(sum.Tally.Transactions, 1)
-	after, err := serverCPU(backend)
+	after, err := ServerCPU(backend)
 	return Cost{Program: sum.CPU / time.Duration(n), Database: (after - before) / time.Duration(n), Messages: float64(sum.Messages) / float64(n),
 		RoundTrips: float64(sum.RoundTrips) / float64(n), Allocations: float64(sum.Allocations) / float64(n),
 		PerSecond: float64(n) / took.Seconds()}, sum.Tally, err
 }
 
-// serverCPU returns the CPU time of all processes of a PostgreSQL on Linux, also of those that have ended. backend is one of them.
-func serverCPU(backend int) (sum time.Duration, err error) {
+// ServerCPU returns the CPU time of all processes of a PostgreSQL on Linux, also of those that have ended. backend is one of them.
+func ServerCPU(backend int) (sum time.Duration, err error) {
 	server, _, err := statOf(backend)
 	if err != nil {
 		return 0, fmt.Errorf("the processes of PostgreSQL cannot be measured: %w", err)
