@@ -99,6 +99,7 @@ func (s *server) handler() http.Handler {
 		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
 	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
 	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
+	adminv1connect.RegisterQueueServiceHandler(api, s.node.Runtime().Queues())
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

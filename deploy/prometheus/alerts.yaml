@@ -78,6 +78,13 @@ groups:
         annotations:
           summary: "Messages or timers of {{ $labels.cajun_kind }} fail again and again."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajundeadletters
+      - alert: CajunQueueBlocked
+        expr: sum by (job, rpc_method) (cajun_queue_blocked) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} queues of {{ $labels.rpc_method }} are blocked, and wait for an operator."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunqueueblocked
       - alert: CajunTimersLate
         expr: cajun_agenda_delay_seconds > 60
         for: 5m

@@ -50,11 +50,13 @@ type order struct{}
 var (
 	orders = &cajun.Kind{Name: "shop.v1.Order", Delivery: guarantee.ExactlyOnce}
 	fulfil = cajun.NewOneWay[*greeterv1.WaveRequest](orders, "Fulfil", cajun.MethodOptions{})
+	notify = cajun.NewOneWay[*greeterv1.WaveRequest](orders, "Notify", cajun.MethodOptions{Queue: &cajun.QueueOptions{StrictOrder: true}})
 )
 
-// hostOrders hosts orders whose process has a step, and then fails.
+// hostOrders hosts orders whose process has a step, and then fails. The first notification blocks its queue.
 func hostOrders() cajun.Option {
 	return cajun.HostWithState(orders, func(*cajun.Self, *greeterv1.GreeterState) (*order, error) { return new(order), nil },
+		cajun.HandleProcess(notify, func(*cajun.Process[*order], *greeterv1.WaveRequest) error { return cajun.Final(errors.New("gone")) }),
 		cajun.HandleProcess(fulfil, func(p *cajun.Process[*order], _ *greeterv1.WaveRequest) error {
 			if err := p.Step("pack", func(context.Context, string) error { return nil }); err != nil {
 				return err
@@ -104,7 +106,8 @@ func load(t *testing.T, nodes []*cajun.Node) {
 	})
 	for n, node := range nodes {
 		callers.Go(func() {
-			if err := fulfil.Send(ctx, cajun.NewPid(node, orders, fmt.Sprint(n)), &greeterv1.WaveRequest{}); err != nil {
+			own, request := cajun.NewPid(node, orders, fmt.Sprint(n)), new(greeterv1.WaveRequest)
+			if err := errors.Join(fulfil.Send(ctx, own, request), notify.Send(ctx, own, request), notify.Send(ctx, own, request)); err != nil && ctx.Err() == nil {
 				t.Error(err)
 			}
 			pause := time.NewTicker(5 * time.Millisecond)

@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -10,12 +11,14 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/encoding/protojson"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -163,6 +166,8 @@ type Inspection struct {
 	Stored *journal.Actor
 	// Steps has the begins of the steps that run now, by the number of their process and their name.
 	Steps map[uint64]map[string]int64
+	// Queues describes the stored queues, and the empty ones that the kind declares. It is ordered by method.
+	Queues []*statev1.QueueStatus
 	// SkipsWaits is true if operators may end the waits of processes.
 	SkipsWaits bool
 	// State is the stored state as JSON, or nil if the kind has no state.
@@ -190,7 +195,7 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	if found.Stored, err = s.stored.Load(ctx, id.Key); err != nil {
 		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
 	}
-	if s.kind.newState == nil {
+	if found.Queues = s.queuesOf(id.Key, found.Stored); s.kind.newState == nil {
 		return found, nil
 	}
 	m, err := s.kind.decodeState(found.Stored.State())
@@ -201,6 +206,28 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 		return found, rpc.Unreadable(err)
 	}
 	return found, nil
+}
+
+// queuesOf describes the queues of a stored actor.
+func (s *Shard) queuesOf(key string, stored *journal.Actor) (all []*statev1.QueueStatus) {
+	now := s.node.Clock.Now()
+	for _, q := range stored.Queues() {
+		status, m := storedtask.StatusOf(stored, q, now), s.kind.methods[q.Method]
+		if m != nil && m.hasQueue() {
+			status.Rules = m.queueRules
+		} else if q.IsAtRest() { // an earlier program has left it
+			continue
+		}
+		status.RunsPerSecond = s.queues.RunsPerSecond(key, q.Method, now)
+		all = append(all, status)
+	}
+	for name, m := range s.kind.methods {
+		if m.hasQueue() && stored.Queue(name) == nil {
+			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.queueRules, NowNanos: now})
+		}
+	}
+	slices.SortFunc(all, func(a, b *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), b.GetMethod()) })
+	return all
 }
 
 // Headers reads the stored headers of the collections of an actor whose shard this node serves. It does not activate the actor.

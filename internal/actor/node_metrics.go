@@ -131,6 +131,7 @@ var (
 
 // observeGauges registers the values that are read from the actors.
 func (n *node) observeGauges() {
+	n.observeQueues()
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
 		&scheduled, &overdue, &streamsSent, &memoryLimit, &memoryUsed, &rowCache, &rowReads}, func(yield func(telemetry.Sample)) {
 		for _, h := range n.Kinds {

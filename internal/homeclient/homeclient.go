@@ -112,6 +112,7 @@ func Add(sum, k *adminv1.HomeKind) {
 	sum.StateBytes += k.GetStateBytes()
 	sum.Timers += k.GetTimers()
 	sum.Messages += k.GetMessages()
+	sum.Queued += k.GetQueued()
 	sum.Processes += k.GetProcesses()
 	sum.DeadLetters += k.GetDeadLetters()
 	sum.Traces += k.GetTraces()

@@ -122,6 +122,9 @@ func (n *Node) Collections() adminv1connect.CollectionServiceHandler {
 // Homes returns the part of the API for operators that works on whole homes. It does not check the caller.
 func (n *Node) Homes() adminv1connect.HomeServiceHandler { return inspect.NewHomes(n.inspector) }
 
+// Queues returns the part of the API for operators that works on the queues of methods. It does not check the caller.
+func (n *Node) Queues() adminv1connect.QueueServiceHandler { return inspect.Queues{Local: n.inspector} }
+
 // Announce adds an event about an operator to the events of all nodes.
 func (n *Node) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
 

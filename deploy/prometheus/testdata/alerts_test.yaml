@@ -15,6 +15,8 @@ tests:
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '60x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
+      - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '1x27 0x13'}
+      - {series: 'cajun_queue_blocked{job="c",instance="b",rpc_method="k/M"}', values: '0x27 1x13'} # the actor moves
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '120x40'}
       - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_memory_losses_total{job="c",instance="a",cajun_kind="l"}', values: '0+1x40'}
@@ -47,6 +49,7 @@ tests:
           - {labels: '{alertname="CajunActorBlocked"}', value: 1}
           - {labels: '{alertname="CajunHandlerPanics"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
+          - {labels: '{alertname="CajunQueueBlocked"}', value: 1}
           - {labels: '{alertname="CajunTimersLate"}', value: 1}
           - {labels: '{alertname="CajunMemoryFull"}', value: 2}
           - {labels: '{alertname="CajunCommitsFail"}', value: 1}
@@ -65,6 +68,8 @@ tests:
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
+      - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '0x40'}
+      - {series: 'cajun_queue_paused{job="c",instance="a",rpc_method="k/M"}', values: '1x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_memory_evictions_total{job="c",instance="a",cajun_kind="k"}', values: '0+1000x40'}

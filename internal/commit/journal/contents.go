@@ -122,13 +122,30 @@ func ReadTasks(ctx context.Context, store state.Store, a state.Actor, stored sta
 					return
 				}
 				for _, row := range page.Rows {
-					if row.Name >= from && !yield(taskIn(sort, row), nil) {
+					if row.Name < from {
+						continue
+					}
+					if t := taskIn(sort, row); !isDropped(stored, t) && !yield(t, nil) {
 						return
 					}
 				}
 			}
 		}
 	}
+}
+
+// isDropped reports whether a task is an element that was deleted from its queue, and is still stored.
+func isDropped(stored state.Snapshot, t Task) bool {
+	if t.Sort != Queued || t.Damage != nil {
+		return false
+	}
+	for _, row := range rowsWith(stored.Rows, queueRow) {
+		if row.Name[len(queueRow):] == t.GetMessage().GetMethod() {
+			q, err := decodeTask(row)
+			return err == nil && t.Number < q.GetQueue().GetDroppedBelow()
+		}
+	}
+	return false
 }
 
 func taskIn(sort TaskSort, row state.Row) Task {

@@ -36,6 +36,9 @@ func (l *Local) getActor(ctx context.Context, r *adminv1.GetActorRequest) (*admi
 			return nil, fail
 		}
 	}
+	for _, q := range found.Queues {
+		reply.Queues = append(reply.Queues, describeQueue(id.Shard.Kind, id.Key, l.Node, q))
+	}
 	for _, c := range l.Actors.Calls(id) {
 		reply.RecentCalls = append(reply.RecentCalls, l.pastCall(c))
 	}
@@ -85,7 +88,7 @@ func describeTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Tim
 func describeMessage(row *statev1.StoredTask) *adminv1.StoredMessage {
 	m, retry := row.GetMessage(), row.GetRetry()
 	return &adminv1.StoredMessage{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Attempts: retry.GetAttempts(),
-		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos()),
+		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos()), Added: timestampOfNanos(row.GetAddedNanos()),
 		Receivers: outbox.DescribeAudience(m.GetAudience()), Passed: m.GetAudience().GetPassed()}
 }
 

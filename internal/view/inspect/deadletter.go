@@ -171,7 +171,7 @@ func describeDeadLetter(of state.Actor, row *statev1.StoredTask) *adminv1.DeadLe
 	return &adminv1.DeadLetter{
 		Kind: of.Shard.Kind, Key: of.Key, Id: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
 		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
-		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: retry.GetMaybe(),
+		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: retry.GetMaybe(), BlocksQueue: retry.GetBlocks(),
 	}
 }
 

@@ -132,13 +132,17 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 			case isHistory:
 				line.Type = "history"
 				line.Value, line.Error = toJSON(new(historyv1.Entry), row.Value, protoregistry.GlobalTypes)
+			case h.IsBacklog():
+				element := journal.Task{Sort: journal.Queued, StoredTask: new(statev1.StoredTask)}
+				element.Damage = proto.Unmarshal(row.Value, element.StoredTask)
+				line = p.taskLine(ctx, a.id, element)
 			case spec == nil:
 				line.Error = fmt.Sprintf("the actor has rows in the collection with the number %d, which its node does not know", h.Number())
 			default:
 				line.Name = spec.Name
 				line.Value, line.Error = toJSON(dynamicpb.NewMessage(spec.Row), row.Value, protoregistry.GlobalTypes)
 			}
-			if !p.add(a, part, row.Name, line) || spec == nil && !isHistory {
+			if !p.add(a, part, row.Name, line) || spec == nil && !isHistory && !h.IsBacklog() {
 				return nil
 			}
 			from = state.KeySpan(row.Name).To
@@ -157,6 +161,8 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 		line.Type, value = "timer", describeTimer("", "", t.Name, t.StoredTask)
 	case journal.Received:
 		line.Type, value = "received", describeMessage(t.StoredTask)
+	case journal.Queued:
+		line.Type, value = "queued", describeMessage(t.StoredTask)
 	case journal.Sent:
 		line.Type, value = "sent", describeMessage(t.StoredTask)
 	case journal.DeadLetter:

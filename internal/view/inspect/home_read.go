@@ -117,6 +117,7 @@ func (p *homePage) count(ctx context.Context, a *homeActor) error {
 	c.StateBytes += uint64(len(a.State))
 	c.Timers += uint64(a.Timers)
 	c.Messages += uint64(a.Messages)
+	c.Queued += a.Queued
 	c.Processes += uint64(a.Processes)
 	c.DeadLetters += uint64(dead)
 	return err

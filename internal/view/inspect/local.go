@@ -153,6 +153,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return &adminv1.GetStatisticsResponse{Methods: l.Metrics.Statistics(l.Node)}, nil
 	case *adminv1.ListFailingMessagesRequest:
 		return l.failing(), nil
+	case *adminv1.ListQueuesRequest:
+		return l.listQueues(r), nil
 	case *adminv1.TakeTraffic:
 		return l.takeTraffic(), nil
 	case *adminv1.FindActors:

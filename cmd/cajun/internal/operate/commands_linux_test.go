@@ -21,12 +21,12 @@ import (
 
 // counting is a cluster that counts the requests for changes.
 type counting struct {
-	*adminfake.Service
+	adminfake.Queues
 	changes atomic.Int32
 }
 
 func startCounting(t *testing.T) *counting {
-	c := &counting{Service: adminfake.New()}
+	c := &counting{Queues: adminfake.Queues{Service: adminfake.New()}}
 	start(t, c, func(next connect.ServerFunc) connect.ServerFunc {
 		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
 			if spec.IdempotencyLevel != connect.IdempotencyNoSideEffects && !strings.HasSuffix(spec.Procedure, "/CallActor") {
@@ -39,7 +39,7 @@ func startCounting(t *testing.T) *counting {
 }
 
 func (*counting) ListMethods(context.Context, *adminv1.ListMethodsRequest) (*adminv1.ListMethodsResponse, error) {
-	return &adminv1.ListMethodsResponse{Methods: []*adminv1.MethodDescription{{Name: "Pay"}}}, nil
+	return &adminv1.ListMethodsResponse{Methods: []*adminv1.MethodDescription{{Name: "Pay"}, {Name: "Notify"}}}, nil
 }
 
 func (c *counting) CallActor(_ context.Context, r *adminv1.CallActorRequest) (*adminv1.CallActorResponse, error) {
@@ -69,7 +69,7 @@ func (*counting) ReadHistory(context.Context, *adminv1.ReadHistoryRequest) (*adm
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
 	values := strings.NewReplacer("KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
-		"METHOD|ID", "Remind", "METHOD", "Pay", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
+		"METHOD|ID", "Remind", "METHOD", "Notify", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
 		"check URL", "check none --pause",
 		"[", "", "]", "")
 	lines := make(map[*cobra.Command]string)

@@ -30,7 +30,8 @@ func newDead(g *globals) *cobra.Command {
 		Short: "List, resend or discard stored messages whose handlers fail",
 		Long: `List dead letters: stored messages whose handlers have failed again and again. The node
 still tries them from time to time. Resend them after you have solved the cause, or
-discard them.`,
+discard them. Both also let a queue go on that the dead letter blocks. To keep the dead letter
+and let the queue go on, use cajun queues skip.`,
 		Example: `  cajun dead
   cajun dead resend Account --method Refund
   cajun dead discard Account/acc-1 --id 8`,
@@ -93,6 +94,9 @@ func deadTable(all []*adminv1.DeadLetter) *human.Table {
 		text := l.GetError()
 		if l.GetMaybeExecuted() {
 			text = "(may have run) " + text
+		}
+		if l.GetBlocksQueue() {
+			text = "(blocks its queue) " + text
 		}
 		t.Row(actorName(l.GetKind(), l.GetKey()), fmt.Sprint(l.GetId()), actorName(l.GetToKind(), l.GetToKey()),
 			l.GetMethod(), age(l.GetSince()), fmt.Sprint(l.GetAttempts()), until(moment(l.GetNextAttempt())), text)

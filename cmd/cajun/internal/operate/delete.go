@@ -15,10 +15,10 @@ func newDelete(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete KIND/KEY",
 		Short: "Delete the state of an actor",
-		Long: `Delete the state, the rows, the timers and the dead letters of an actor, after the call that runs.
-This cannot be undone. Messages that the actor has sent are still delivered. The next call finds
-an actor with an empty state. The store keeps the key for about a day, because calls may be
-repeated. docs/data.md describes what else may contain the key.
+		Long: `Delete the state, the rows, the timers, the queues and the dead letters of an actor, after the
+call that runs. This cannot be undone. Messages that the actor has sent are still delivered. The
+next call finds an actor with an empty state. The store keeps the key for about a day, because
+calls may be repeated. docs/data.md describes what else may contain the key.
 
 The command also succeeds if there is nothing to delete, and says so. With -o json, the
 field found is false then.`,
@@ -55,6 +55,11 @@ func whatToDelete(s *session, kind, key string) (string, error) {
 	for _, c := range a.GetCollections() {
 		if c.GetIsUsed() {
 			rows += ", all rows of " + c.GetName()
+		}
+	}
+	for _, q := range a.GetQueues() {
+		if q.GetLength() > 0 {
+			rows += ", " + elements(q) + " of the queue " + q.GetMethod()
 		}
 	}
 	return fmt.Sprintf("Delete %s with %d bytes of state (JSON)%s, %s and %s?", actorName(kind, key), len(a.GetStateJson()), rows,

@@ -11,10 +11,10 @@ import (
 
 var update = flag.Bool("update", false, "write the present output into the examples")
 
-// TestDocumentation checks that the commands in docs/operations.md and in testdata/examples.md have the output that the
-// page shows, except for numbers.
+// TestDocumentation checks that the commands in the manual and in testdata/examples.md have the output that the page
+// shows, except for numbers.
 func TestDocumentation(t *testing.T) {
-	for page, least := range map[string]int{"../../../../docs/operations.md": 1, "testdata/examples.md": 10} {
+	for page, least := range map[string]int{"../../../../docs/operations.md": 1, "../../../../docs/queues.md": 1, "testdata/examples.md": 10} {
 		if found := checkExamples(t, page); found < least {
 			t.Errorf("%s has only %d examples", page, found)
 		}
@@ -34,7 +34,7 @@ func checkExamples(t *testing.T, page string) (found int) {
 	written := example.ReplaceAllStringFunc(string(text), func(block string) string {
 		found++
 		part := example.FindStringSubmatch(block)
-		start(t, adminfake.New())
+		start(t, adminfake.Queues{Service: adminfake.New()})
 		code, stdout, stderr := cajun(t, part[1])
 		if output := stdout + stderr; code != 0 || !*update && same(output) != same(part[2]) {
 			t.Errorf("cajun %s: exit code %d\n%s\nThe page shows\n%s\nRun the test with -update", part[1], code, output, part[2])

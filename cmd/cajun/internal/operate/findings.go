@@ -13,7 +13,8 @@ import (
 
 // finding is one thing that stops or delays calls.
 type finding struct {
-	// Type is overload, pause, node, link, shards, actor, slow_step, failing_messages, dead_letters or paused_timers. The summary also has effects.
+	// Type is overload, pause, node, link, shards, actor, slow_step, queue, queues, failing_messages, dead_letters or paused_timers. The
+	// summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
 	// name is What for people, or empty if it is the same. Keys in it have escapes, see actorName.
@@ -34,6 +35,10 @@ type finding struct {
 	blocksSince *time.Time
 	// Others is the number of further actors that the finding stands for.
 	Others int `json:"others,omitempty"`
+	// Status and RunsPerSecond are those of a queue. Command is what an operator can type next.
+	Status        string  `json:"status,omitempty"`
+	RunsPerSecond float64 `json:"runsPerSecond,omitempty"`
+	Command       string  `json:"command,omitempty"`
 	// alike is equal for findings that may share a line. errorSort tells their errors apart.
 	alike, errorSort string
 }

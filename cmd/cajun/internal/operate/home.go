@@ -128,11 +128,12 @@ func printHome(s homeSession) error {
 		database = fmt.Sprintf(", database %d of %d", home.GetDatabase(), home.GetDatabases())
 	}
 	fmt.Fprintf(s.out, "Home %s: %s, shard %d%s\n\n", s.title, plural(int(sum.GetActors()), "actor", "actors"), home.GetShard(), database)
-	kinds := human.NewTable("KIND", "NODE", "ACTORS", "IN MEMORY", "STATES", "WITH ROWS", "WITH HISTORY", "TIMERS", "MESSAGES", "PROCESSES", "DEAD")
+	kinds := human.NewTable("KIND", "NODE", "ACTORS", "IN MEMORY", "STATES", "WITH ROWS", "WITH HISTORY", "TIMERS", "MESSAGES", "QUEUED",
+		"PROCESSES", "DEAD")
 	for _, k := range home.GetKinds() {
 		kinds.Row(k.GetKind(), cmp.Or(k.GetNode(), "(no host)"), count(k.GetActors()), count(k.GetInMemory()), humanize.IBytes(k.GetStateBytes()),
-			count(k.GetWithRows()), count(k.GetWithHistory()), count(k.GetTimers()), count(k.GetMessages()), count(k.GetProcesses()),
-			count(k.GetDeadLetters()))
+			count(k.GetWithRows()), count(k.GetWithHistory()), count(k.GetTimers()), count(k.GetMessages()), count(k.GetQueued()),
+			count(k.GetProcesses()), count(k.GetDeadLetters()))
 	}
 	if err := kinds.Print(s.out, ""); err != nil || sum.GetTraces() == 0 {
 		return err
@@ -157,8 +158,9 @@ func newHomeExport(g *globals) *cobra.Command {
 		Use:   "export OPTION/NAME",
 		Short: "Write all data of a home as lines of JSON",
 		Long: `Write a line of JSON for each actor of a home, and for each of its rows, entries of the history,
-timers, messages, processes and dead letters. Fields and collections with debug_redact are left
-out. The export is not as of one moment, so stop the requests for the home first.
+timers, messages, elements of queues, processes and dead letters. Fields and collections with
+debug_redact are left out. The export is not as of one moment, so stop the requests for the home
+first, and pause its queues.
 
 With --file, the lines go to FILE.part, which becomes FILE at the end. After an interruption,
 the same command continues that part. It never replaces a FILE.
@@ -215,8 +217,9 @@ func deleteHome(s homeSession) error {
 	err := consent.Ask(s.cmd, func() (string, error) {
 		home, err := s.reporting("Counted").Show(s.ctx)
 		sum := sumOf(home)
-		return fmt.Sprintf("Delete %s of %s with their states and rows, %s, %s and %s? This cannot be undone.",
+		return fmt.Sprintf("Delete %s of %s with their states and rows, %s, %s, %s and %s? This cannot be undone.",
 			plural(int(sum.GetActors()), "actor", "actors"), s.title, plural(int(sum.GetTimers()), "timer", "timers"),
+			plural(sum.GetQueued(), "element of a queue", "elements of queues"),
 			plural(int(sum.GetProcesses()), "process", "processes"), plural(int(sum.GetDeadLetters()), "dead letter", "dead letters")), err
 	})
 	if err != nil {

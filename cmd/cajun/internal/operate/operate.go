@@ -18,9 +18,9 @@ func Add(root *cobra.Command, group string) Connector {
 	formats := cobra.FixedCompletions([]string{string(asTable), string(asJSON), string(asCSV)}, cobra.ShellCompDirectiveNoFileComp)
 	_ = root.RegisterFlagCompletionFunc("output", formats) // fails only for an unknown flag
 	for _, cmd := range []*cobra.Command{
-		newStatus(g), newWaiting(g), newActors(g), newShow(g), newHistory(g), newDead(g), newTimers(g), newProcesses(g), newEvents(g),
-		newCall(g), newApprovals(g), newPassivate(g), newDelete(g), newHome(g), newDrain(g), newIndexes(g), newRefresh(g), newResetSchema(g),
-		newResume(g),
+		newStatus(g), newWaiting(g), newActors(g), newShow(g), newHistory(g), newDead(g), newTimers(g), newProcesses(g), newQueues(g),
+		newEvents(g), newCall(g), newApprovals(g), newPassivate(g), newDelete(g), newHome(g), newDrain(g), newIndexes(g), newRefresh(g),
+		newResetSchema(g), newResume(g),
 	} {
 		cmd.GroupID = group
 		root.AddCommand(cmd)

@@ -31,6 +31,9 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	if homes, ok := api.(adminv1connect.HomeServiceHandler); ok {
 		adminv1connect.RegisterHomeServiceHandler(server, homes)
 	}
+	if queues, ok := api.(adminv1connect.QueueServiceHandler); ok {
+		adminv1connect.RegisterQueueServiceHandler(server, queues)
+	}
 	connecthttp.Mount(mux, server)
 	console := httptest.NewServer(mux)
 	t.Cleanup(console.Close)

@@ -21,7 +21,7 @@ func newShow(g *globals) *cobra.Command {
 		Use:   "show KIND/KEY [COLLECTION]",
 		Short: "Show an actor: its state, rows, calls, messages and timers",
 		Long: `Show everything about one actor: its state, what it does now, its latest calls, its
-processes, its stored messages and timers, and the first rows of its collections. The actor
+queues, processes, stored messages and timers, and the first rows of its collections. The actor
 need not be in memory, and the command does not load it.
 
 With the name of a collection, the command shows only rows, in the order of their keys. They
@@ -95,6 +95,7 @@ func printActor(out io.Writer, r *adminv1.GetActorResponse, key string) error {
 		rows  *human.Table
 	}{
 		{"Latest calls", callTable(r.GetRecentCalls())},
+		{"Queues", queueTable(r.GetQueues()).WithoutFirst()},
 		{"Processes", processTable(r.GetProcesses())},
 		{"Timers", timerTable(r.GetTimers()).WithoutFirst()},
 		{"Received messages that are not handled", messageTable(r.GetReceived()).WithoutFirst()},

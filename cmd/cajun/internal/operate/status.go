@@ -3,7 +3,6 @@ package operate
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -21,7 +20,7 @@ func newStatus(g *globals) *cobra.Command {
 		Short: "Show the nodes with their load, the kinds, and problems",
 		Long: `Show the nodes with their load, the kinds with their actors, and the busiest homes.
 Below them are problems: overloaded nodes, paused timers and stored messages, nodes that
-do not answer, nodes that cannot reach each other, and shards that move to another node.`,
+do not answer, nodes that cannot reach each other, shards that move, and blocked queues.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -66,7 +65,7 @@ func printStatus(s *session) error {
 			return err
 		}
 	}
-	problems := inCluster(c, longWait)
+	problems := append(inCluster(c, longWait), queueLines(readQueues(s).findings(c, queueBlocked, 0))...)
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
 		return err
@@ -93,11 +92,7 @@ func busiestHomes(c *adminv1.GetClusterResponse) *human.Table {
 	slices.SortStableFunc(all, func(a, b onNode) int { return cmp.Compare(b.GetCallsPerSecond(), a.GetCallsPerSecond()) })
 	homes := human.NewTable("BUSIEST HOMES", "NODE", "CALLS/S")
 	for _, h := range all[:min(len(all), shownHomes)] {
-		rate := count(uint64(math.Round(h.GetCallsPerSecond())))
-		if h.GetCallsPerSecond() < 10 {
-			rate = fmt.Sprintf("%.2f", h.GetCallsPerSecond())
-		}
-		homes.Row(actorName(h.GetOption(), h.GetHome()), h.node, rate)
+		homes.Row(actorName(h.GetOption(), h.GetHome()), h.node, perSecond(h.GetCallsPerSecond()))
 	}
 	return homes
 }

@@ -131,7 +131,7 @@ func summarize(all []finding) []finding {
 func join(group []finding) finding {
 	sum, others := group[0], map[string]bool{}
 	for _, f := range group[1:] {
-		sum.Waiting, sum.Blocks = sum.Waiting+f.Waiting, sum.Blocks+f.Blocks
+		sum.Waiting, sum.Blocks, sum.RunsPerSecond = sum.Waiting+f.Waiting, sum.Blocks+f.Blocks, sum.RunsPerSecond+f.RunsPerSecond
 		sum.Since, sum.blocksSince = earliest(sum.Since, f.Since), earliest(sum.blocksSince, f.blocksSince)
 		if f.Node != sum.Node {
 			sum.Node = ""

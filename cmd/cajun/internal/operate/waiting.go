@@ -33,9 +33,10 @@ func newWaiting(g *globals) *cobra.Command {
   2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
      others waiting is first, and one line below it stands for all of them
   3. steps of processes that have run for more than a minute
-  4. stored messages and processes that have failed, and which are tried again
-  5. dead letters: those that fail again and again (see cajun dead)
-  6. timers that an operator has paused (see cajun timers)
+  4. queues that are blocked, paused or failing, or whose elements wait (see cajun queues)
+  5. stored messages and processes that have failed, and which are tried again
+  6. dead letters: those that fail again and again (see cajun dead)
+  7. timers that an operator has paused (see cajun timers)
 
 Many findings with one reason share a line. With -o json, summary has these lines, and findings
 has each actor.`,
@@ -71,6 +72,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
+	queues := readQueues(s)
 	dead, unreadable := readDead(s)
 	var paused *adminv1.ListTimersResponse
 	if unreadable == nil { // otherwise this request would fail in the same way, perhaps after a long time
@@ -90,10 +92,13 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 			causes = slices.Insert(causes, 0, f)
 		}
 	}
-	found := slices.Concat(causes, slow, slowSteps(failing.GetSlowSteps()), failingMessages(failing.GetMessages(), atLeast),
-		deadLetters(dead.GetDeadLetters()), pausedTimers(paused.GetTimers()))
-	return &report{Summary: summarize(found), Findings: append([]finding{}, found...),
-		More: len(slow) == maxPage || failing.GetMore() || dead.GetNextPageToken() != "" || paused.GetNextPageToken() != "", Unknown: unknown}, nil
+	first := slices.Concat(causes, slow, slowSteps(failing.GetSlowSteps()))
+	queued := queues.findings(cluster, queueRunning, atLeast)
+	last := slices.Concat(failingMessages(queues.otherFailing(failing.GetMessages()), atLeast), deadLetters(queues.otherDead(dead.GetDeadLetters())),
+		pausedTimers(paused.GetTimers()))
+	return &report{Summary: append(summarize(first), slices.Concat(queueLines(queued), summarize(last))...),
+		Findings: append([]finding{}, slices.Concat(first, queued, last)...),
+		More:     len(slow) == maxPage || failing.GetMore() || dead.GetNextPageToken() != "" || paused.GetNextPageToken() != "", Unknown: unknown}, nil
 }
 
 // deadTime is how long the command goes on reading further pages of dead letters, to find each of their reasons.

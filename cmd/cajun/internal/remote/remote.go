@@ -52,6 +52,7 @@ type Client struct {
 	adminv1connect.AdminServiceClient
 	adminv1connect.CollectionServiceClient
 	adminv1connect.HomeServiceClient
+	adminv1connect.QueueServiceClient
 	url     *url.URL
 	timeout time.Duration
 	http    *http.Transport
@@ -82,7 +83,7 @@ func New(c Config) (*Client, error) {
 	}
 	calls := connect.NewClient(connecthttp.NewTransport(client, to.String(), connecthttp.WithReadMaxBytes(maxReply)))
 	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), adminv1connect.NewHomeServiceClient(calls),
-		to, c.Timeout, transport}, nil
+		adminv1connect.NewQueueServiceClient(calls), to, c.Timeout, transport}, nil
 }
 
 // dialTimeout is shorter than the timeout of a call, so that the error tells an unreachable host from a slow answer.

@@ -347,6 +347,8 @@ const (
 	Process_STATUS_CANCELLED Process_Status = 6
 	// The process has failed again and again, or with a final error. It is a dead letter with the same ID.
 	Process_STATUS_DEAD Process_Status = 7
+	// The queue of the method lets no run begin now.
+	Process_STATUS_HELD Process_Status = 8
 )
 
 // Enum value maps for Process_Status.
@@ -360,6 +362,7 @@ var (
 		5: "STATUS_ENDED",
 		6: "STATUS_CANCELLED",
 		7: "STATUS_DEAD",
+		8: "STATUS_HELD",
 	}
 	Process_Status_value = map[string]int32{
 		"STATUS_UNSPECIFIED": 0,
@@ -370,6 +373,7 @@ var (
 		"STATUS_ENDED":       5,
 		"STATUS_CANCELLED":   6,
 		"STATUS_DEAD":        7,
+		"STATUS_HELD":        8,
 	}
 )
 
@@ -1792,7 +1796,9 @@ type GetActorResponse struct {
 	// The collections that the kind declares, ordered by number.
 	Collections []*Collection `protobuf:"bytes,21,rep,name=collections,proto3" json:"collections,omitempty"`
 	// The kind has the option history, see ReadHistory.
-	HasHistory    bool `protobuf:"varint,60,opt,name=has_history,json=hasHistory,proto3" json:"has_history,omitempty"`
+	HasHistory bool `protobuf:"varint,60,opt,name=has_history,json=hasHistory,proto3" json:"has_history,omitempty"`
+	// The queues of the actor, also the empty ones, ordered by method.
+	Queues        []*Queue `protobuf:"bytes,70,rep,name=queues,proto3" json:"queues,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1930,6 +1936,13 @@ func (x *GetActorResponse) GetHasHistory() bool {
 		return x.HasHistory
 	}
 	return false
+}
+
+func (x *GetActorResponse) GetQueues() []*Queue {
+	if x != nil {
+		return x.Queues
+	}
+	return nil
 }
 
 type ReadHistoryRequest struct {
@@ -2424,6 +2437,8 @@ type Process struct {
 	CanSkipWait bool `protobuf:"varint,11,opt,name=can_skip_wait,json=canSkipWait,proto3" json:"can_skip_wait,omitempty"`
 	// True if the process has stopped before an unknown step, so that PROCESS_CHANGE_ALLOW_STEPS is possible.
 	CanAllowSteps bool `protobuf:"varint,20,opt,name=can_allow_steps,json=canAllowSteps,proto3" json:"can_allow_steps,omitempty"`
+	// With STATUS_HELD, what the queue waits for.
+	HeldBy        QueueStatus `protobuf:"varint,30,opt,name=held_by,json=heldBy,proto3,enum=cajun.admin.v1.QueueStatus" json:"held_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2542,6 +2557,13 @@ func (x *Process) GetCanAllowSteps() bool {
 	return false
 }
 
+func (x *Process) GetHeldBy() QueueStatus {
+	if x != nil {
+		return x.HeldBy
+	}
+	return QueueStatus_QUEUE_STATUS_UNSPECIFIED
+}
+
 // ProcessStep is a step of a process.
 type ProcessStep struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2640,6 +2662,8 @@ type StoredMessage struct {
 	Attempts    uint32                 `protobuf:"varint,4,opt,name=attempts,proto3" json:"attempts,omitempty"`
 	Error       string                 `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`
 	NextAttempt *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=next_attempt,json=nextAttempt,proto3" json:"next_attempt,omitempty"`
+	// Only for an element of a queue: when it was added.
+	Added *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=added,proto3" json:"added,omitempty"`
 	// The receivers of cajun.SendAll, such as "the keys in members", and how many of them it has passed. Then key is empty.
 	Receivers     string `protobuf:"bytes,20,opt,name=receivers,proto3" json:"receivers,omitempty"`
 	Passed        uint64 `protobuf:"varint,21,opt,name=passed,proto3" json:"passed,omitempty"`
@@ -2715,6 +2739,13 @@ func (x *StoredMessage) GetError() string {
 func (x *StoredMessage) GetNextAttempt() *timestamppb.Timestamp {
 	if x != nil {
 		return x.NextAttempt
+	}
+	return nil
+}
+
+func (x *StoredMessage) GetAdded() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Added
 	}
 	return nil
 }
@@ -3076,6 +3107,8 @@ type DeadLetter struct {
 	NextAttempt *timestamppb.Timestamp `protobuf:"bytes,10,opt,name=next_attempt,json=nextAttempt,proto3" json:"next_attempt,omitempty"`
 	// True if a handler may have run although the sender got no answer.
 	MaybeExecuted bool `protobuf:"varint,11,opt,name=maybe_executed,json=maybeExecuted,proto3" json:"maybe_executed,omitempty"`
+	// It is an element of a queue with strict order, and nothing passes it.
+	BlocksQueue   bool `protobuf:"varint,12,opt,name=blocks_queue,json=blocksQueue,proto3" json:"blocks_queue,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3183,6 +3216,13 @@ func (x *DeadLetter) GetNextAttempt() *timestamppb.Timestamp {
 func (x *DeadLetter) GetMaybeExecuted() bool {
 	if x != nil {
 		return x.MaybeExecuted
+	}
+	return false
+}
+
+func (x *DeadLetter) GetBlocksQueue() bool {
+	if x != nil {
+		return x.BlocksQueue
 	}
 	return false
 }
@@ -6657,7 +6697,7 @@ var File_cajun_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1ecajun/history/v1/history.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
+	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/queue.proto\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1ecajun/history/v1/history.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
 	"\x11GetClusterRequest\x12\x1f\n" +
 	"\vwith_shards\x18\x01 \x01(\bR\n" +
 	"withShards\"\x88\x02\n" +
@@ -6786,7 +6826,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fGetActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12+\n" +
-	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\xde\x05\n" +
+	"\x11earlier_processes\x18\x1e \x01(\tR\x10earlierProcesses\"\x8d\x06\n" +
 	"\x10GetActorResponse\x12+\n" +
 	"\x05actor\x18\x01 \x01(\v2\x15.cajun.admin.v1.ActorR\x05actor\x12\"\n" +
 	"\n" +
@@ -6804,7 +6844,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x11earlier_processes\x18\x1f \x01(\tR\x10earlierProcesses\x12<\n" +
 	"\vcollections\x18\x15 \x03(\v2\x1a.cajun.admin.v1.CollectionR\vcollections\x12\x1f\n" +
 	"\vhas_history\x18< \x01(\bR\n" +
-	"hasHistory\"\x96\x01\n" +
+	"hasHistory\x12-\n" +
+	"\x06queues\x18F \x03(\v2\x15.cajun.admin.v1.QueueR\x06queues\"\x96\x01\n" +
 	"\x12ReadHistoryRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x19\n" +
@@ -6853,7 +6894,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\rCollectionRow\x12\x14\n" +
 	"\x05cells\x18\x01 \x03(\tR\x05cells\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\tR\x04json\x12\x14\n" +
-	"\x05error\x18\x03 \x01(\tR\x05error\"\x8e\x05\n" +
+	"\x05error\x18\x03 \x01(\tR\x05error\"\xd5\x05\n" +
 	"\aProcess\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x124\n" +
 	"\astarted\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x126\n" +
@@ -6867,7 +6908,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x02id\x18\n" +
 	" \x01(\x04R\x02id\x12\"\n" +
 	"\rcan_skip_wait\x18\v \x01(\bR\vcanSkipWait\x12&\n" +
-	"\x0fcan_allow_steps\x18\x14 \x01(\bR\rcanAllowSteps\"\xa8\x01\n" +
+	"\x0fcan_allow_steps\x18\x14 \x01(\bR\rcanAllowSteps\x124\n" +
+	"\aheld_by\x18\x1e \x01(\x0e2\x1b.cajun.admin.v1.QueueStatusR\x06heldBy\"\xb9\x01\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_QUEUED\x10\x01\x12\x12\n" +
@@ -6876,21 +6918,23 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x0eSTATUS_FAILING\x10\x04\x12\x10\n" +
 	"\fSTATUS_ENDED\x10\x05\x12\x14\n" +
 	"\x10STATUS_CANCELLED\x10\x06\x12\x0f\n" +
-	"\vSTATUS_DEAD\x10\a\"\xe8\x01\n" +
+	"\vSTATUS_DEAD\x10\a\x12\x0f\n" +
+	"\vSTATUS_HELD\x10\b\"\xe8\x01\n" +
 	"\vProcessStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x120\n" +
 	"\x05began\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05began\x120\n" +
 	"\x05ended\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05ended\x12,\n" +
 	"\x03due\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\x03due\x12\x18\n" +
 	"\aelapsed\x18\x05 \x01(\bR\aelapsed\x12\x19\n" +
-	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xfe\x01\n" +
+	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xb0\x02\n" +
 	"\rStoredMessage\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
 	"\x06method\x18\x03 \x01(\tR\x06method\x12\x1a\n" +
 	"\battempts\x18\x04 \x01(\rR\battempts\x12\x19\n" +
 	"\x05error\x18\x05 \x01(\tB\x03\x80\x01\x01R\x05error\x12=\n" +
-	"\fnext_attempt\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12\x1c\n" +
+	"\fnext_attempt\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x120\n" +
+	"\x05added\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\x05added\x12\x1c\n" +
 	"\treceivers\x18\x14 \x01(\tR\treceivers\x12\x16\n" +
 	"\x06passed\x18\x15 \x01(\x04R\x06passed\"\x98\x02\n" +
 	"\n" +
@@ -6920,7 +6964,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06paused\x18\x04 \x01(\bR\x06paused\"p\n" +
 	"\x12ListTimersResponse\x12-\n" +
 	"\x06timers\x18\x01 \x03(\v2\x15.cajun.admin.v1.TimerR\x06timers\x12+\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\xe3\x02\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\x86\x03\n" +
 	"\n" +
 	"DeadLetter\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
@@ -6934,7 +6978,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05since\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12=\n" +
 	"\fnext_attempt\x18\n" +
 	" \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12%\n" +
-	"\x0emaybe_executed\x18\v \x01(\bR\rmaybeExecuted\"\xb2\x01\n" +
+	"\x0emaybe_executed\x18\v \x01(\bR\rmaybeExecuted\x12!\n" +
+	"\fblocks_queue\x18\f \x01(\bR\vblocksQueue\"\xb2\x01\n" +
 	"\x16ListDeadLettersRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x1b\n" +
@@ -7364,8 +7409,10 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	nil,                                 // 91: cajun.admin.v1.MethodStatistics.CallsEntry
 	(*timestamppb.Timestamp)(nil),       // 92: google.protobuf.Timestamp
 	(*durationpb.Duration)(nil),         // 93: google.protobuf.Duration
-	(*v1.Entry)(nil),                    // 94: cajun.history.v1.Entry
-	(*v11.Effect)(nil),                  // 95: cajun.effect.v1.Effect
+	(*Queue)(nil),                       // 94: cajun.admin.v1.Queue
+	(*v1.Entry)(nil),                    // 95: cajun.history.v1.Entry
+	(QueueStatus)(0),                    // 96: cajun.admin.v1.QueueStatus
+	(*v11.Effect)(nil),                  // 97: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	8,   // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
@@ -7398,118 +7445,121 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	31,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
 	28,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
 	24,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	94,  // 30: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
-	4,   // 31: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	79,  // 32: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	27,  // 33: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	92,  // 34: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
-	5,   // 35: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	92,  // 36: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	92,  // 37: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	29,  // 38: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	92,  // 39: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	92,  // 40: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	92,  // 41: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	92,  // 42: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	92,  // 43: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	93,  // 44: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	93,  // 45: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	92,  // 46: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	93,  // 47: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	32,  // 48: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	92,  // 49: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	92,  // 50: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	35,  // 51: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	41,  // 52: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	40,  // 53: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	92,  // 54: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	92,  // 55: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	92,  // 56: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	42,  // 57: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	42,  // 58: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	92,  // 59: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	59,  // 60: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	91,  // 61: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	60,  // 62: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	60,  // 63: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	63,  // 64: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	92,  // 65: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 66: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	66,  // 67: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	67,  // 68: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	92,  // 69: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	92,  // 70: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	68,  // 71: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 72: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 73: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	79,  // 74: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	80,  // 75: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	83,  // 76: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	95,  // 77: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	88,  // 78: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	92,  // 79: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	95,  // 80: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	92,  // 81: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	88,  // 82: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	6,   // 83: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	15,  // 84: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	77,  // 85: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	20,  // 86: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	33,  // 87: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	36,  // 88: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	38,  // 89: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	43,  // 90: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	45,  // 91: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	47,  // 92: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	49,  // 93: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	51,  // 94: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	53,  // 95: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	55,  // 96: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	64,  // 97: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	69,  // 98: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	71,  // 99: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	57,  // 100: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	61,  // 101: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	73,  // 102: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	75,  // 103: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	81,  // 104: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	84,  // 105: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	86,  // 106: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	89,  // 107: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	25,  // 108: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	22,  // 109: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	7,   // 110: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	16,  // 111: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	78,  // 112: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	21,  // 113: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	34,  // 114: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	37,  // 115: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	39,  // 116: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	44,  // 117: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	46,  // 118: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	48,  // 119: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	50,  // 120: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	52,  // 121: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	54,  // 122: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	56,  // 123: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	65,  // 124: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	70,  // 125: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	72,  // 126: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	58,  // 127: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	62,  // 128: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	74,  // 129: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	76,  // 130: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	82,  // 131: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	85,  // 132: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	87,  // 133: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	90,  // 134: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	26,  // 135: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	23,  // 136: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	110, // [110:137] is the sub-list for method output_type
-	83,  // [83:110] is the sub-list for method input_type
-	83,  // [83:83] is the sub-list for extension type_name
-	83,  // [83:83] is the sub-list for extension extendee
-	0,   // [0:83] is the sub-list for field type_name
+	94,  // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
+	95,  // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	4,   // 32: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
+	79,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	27,  // 34: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
+	92,  // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	5,   // 36: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
+	92,  // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	92,  // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	29,  // 39: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	96,  // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
+	92,  // 41: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	92,  // 42: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	92,  // 43: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	92,  // 44: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	92,  // 45: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
+	92,  // 46: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	93,  // 47: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	93,  // 48: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	92,  // 49: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	93,  // 50: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	32,  // 51: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	92,  // 52: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	92,  // 53: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	35,  // 54: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	41,  // 55: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	40,  // 56: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	92,  // 57: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	92,  // 58: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	92,  // 59: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	42,  // 60: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	42,  // 61: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	92,  // 62: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	59,  // 63: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	91,  // 64: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	60,  // 65: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	60,  // 66: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	63,  // 67: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	92,  // 68: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 69: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	66,  // 70: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	67,  // 71: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	92,  // 72: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	92,  // 73: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	68,  // 74: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 75: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 76: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	79,  // 77: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	80,  // 78: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	83,  // 79: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	97,  // 80: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	88,  // 81: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	92,  // 82: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	97,  // 83: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	92,  // 84: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	88,  // 85: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	6,   // 86: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	15,  // 87: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	77,  // 88: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	20,  // 89: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	33,  // 90: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	36,  // 91: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	38,  // 92: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	43,  // 93: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	45,  // 94: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	47,  // 95: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	49,  // 96: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	51,  // 97: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	53,  // 98: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	55,  // 99: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	64,  // 100: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	69,  // 101: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	71,  // 102: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	57,  // 103: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	61,  // 104: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	73,  // 105: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	75,  // 106: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	81,  // 107: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	84,  // 108: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	86,  // 109: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	89,  // 110: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	25,  // 111: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	22,  // 112: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	7,   // 113: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	16,  // 114: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	78,  // 115: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	21,  // 116: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	34,  // 117: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	37,  // 118: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	39,  // 119: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	44,  // 120: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	46,  // 121: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	48,  // 122: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	50,  // 123: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	52,  // 124: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	54,  // 125: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	56,  // 126: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	65,  // 127: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	70,  // 128: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	72,  // 129: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	58,  // 130: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	62,  // 131: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	74,  // 132: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	76,  // 133: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	82,  // 134: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	85,  // 135: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	87,  // 136: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	90,  // 137: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	26,  // 138: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	23,  // 139: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	113, // [113:140] is the sub-list for method output_type
+	86,  // [86:113] is the sub-list for method input_type
+	86,  // [86:86] is the sub-list for extension type_name
+	86,  // [86:86] is the sub-list for extension extendee
+	0,   // [0:86] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -7517,6 +7567,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 	if File_cajun_admin_v1_admin_proto != nil {
 		return
 	}
+	file_cajun_admin_v1_queue_proto_init()
 	file_cajun_admin_v1_admin_proto_msgTypes[31].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[48].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[50].OneofWrappers = []any{}

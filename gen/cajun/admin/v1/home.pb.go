@@ -185,7 +185,9 @@ type HomeKind struct {
 	Processes   uint64 `protobuf:"varint,10,opt,name=processes,proto3" json:"processes,omitempty"`
 	DeadLetters uint64 `protobuf:"varint,11,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	// The keys that the store keeps only because calls may be repeated, for example those of deleted actors. They do not count as actors.
-	Traces        uint64 `protobuf:"varint,12,opt,name=traces,proto3" json:"traces,omitempty"`
+	Traces uint64 `protobuf:"varint,12,opt,name=traces,proto3" json:"traces,omitempty"`
+	// The elements that wait in queues.
+	Queued        uint64 `protobuf:"varint,13,opt,name=queued,proto3" json:"queued,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -300,6 +302,13 @@ func (x *HomeKind) GetDeadLetters() uint64 {
 func (x *HomeKind) GetTraces() uint64 {
 	if x != nil {
 		return x.Traces
+	}
+	return 0
+}
+
+func (x *HomeKind) GetQueued() uint64 {
+	if x != nil {
+		return x.Queued
 	}
 	return 0
 }
@@ -589,7 +598,7 @@ const file_cajun_admin_v1_home_proto_rawDesc = "" +
 	"\x05shard\x18\x02 \x01(\rR\x05shard\x12\x1a\n" +
 	"\bdatabase\x18\x03 \x01(\rR\bdatabase\x12\x1c\n" +
 	"\tdatabases\x18\x04 \x01(\rR\tdatabases\x12+\n" +
-	"\x0fnext_page_token\x18\x05 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\xd5\x02\n" +
+	"\x0fnext_page_token\x18\x05 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\xed\x02\n" +
 	"\bHomeKind\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\tR\x04node\x12\x16\n" +
@@ -604,7 +613,8 @@ const file_cajun_admin_v1_home_proto_rawDesc = "" +
 	"\tprocesses\x18\n" +
 	" \x01(\x04R\tprocesses\x12!\n" +
 	"\fdead_letters\x18\v \x01(\x04R\vdeadLetters\x12\x16\n" +
-	"\x06traces\x18\f \x01(\x04R\x06traces\"\xa5\x01\n" +
+	"\x06traces\x18\f \x01(\x04R\x06traces\x12\x16\n" +
+	"\x06queued\x18\r \x01(\x04R\x06queued\"\xa5\x01\n" +
 	"\x11ExportHomeRequest\x12\x16\n" +
 	"\x06option\x18\x01 \x01(\tR\x06option\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tB\x03\x80\x01\x01R\x04name\x12\"\n" +

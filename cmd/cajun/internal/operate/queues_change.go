@@ -1,0 +1,149 @@
+package operate
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// queueChange describes a command that changes one queue.
+type queueChange struct {
+	use, short, long string
+	change           adminv1.QueueChange
+	// In these sentences, %s stands for the queue.
+	question, done, unchanged string
+}
+
+func queueChanges() []queueChange {
+	return []queueChange{
+		{
+			use: "pause", short: "Let no further run of a queue begin", change: adminv1.QueueChange_QUEUE_CHANGE_PAUSE,
+			long: `Let no further run of a queue begin until you resume it. Runs that have begun go on, and the queue
+still takes elements.`,
+			question: "Pause %s?", done: "Paused %s.", unchanged: "Nothing was changed, because %s is paused already.",
+		},
+		{
+			use: "resume", short: "Let a paused queue go on", change: adminv1.QueueChange_QUEUE_CHANGE_RESUME,
+			long:     "Let a paused queue go on. A blocked queue needs retry or skip.",
+			question: "Resume %s?", done: "Resumed %s.", unchanged: "Nothing was changed, because %s is not paused.",
+		},
+		{
+			use: "retry", short: "Run the first failing element of a queue again now", change: adminv1.QueueChange_QUEUE_CHANGE_RETRY,
+			long: `Run the first failing element of a queue again, as soon as the rate allows it. This is also
+possible if it is a dead letter that blocks the queue. It ends a pause of cajun.RetryAllIn, too.`,
+			question: "Retry %s now?", done: "Retried %s.", unchanged: "Nothing was changed, because %s does not fail.",
+		},
+		{
+			use: "skip", short: "Let a queue go on without its first failing element", change: adminv1.QueueChange_QUEUE_CHANGE_SKIP,
+			long: `Make the first failing element of a queue a dead letter that blocks nothing. Later elements pass
+it. cajun dead lists it, and can resend or discard it.
+
+A repeated command skips the next element that fails. So write --element in scripts.`,
+			question: "Skip %s? Later elements pass it.", done: "Skipped %s. It is a dead letter: cajun dead lists it.",
+			unchanged: "Nothing was changed, because %s does not fail.",
+		},
+		{
+			use: "clear", short: "Delete all elements that wait in a queue", change: adminv1.QueueChange_QUEUE_CHANGE_CLEAR,
+			long: `Delete all elements that wait in a queue. This cannot be undone. Processes that have started and
+dead letters stay, also one that blocks the queue.`,
+			question: "Delete all elements that wait in %s? This cannot be undone.", done: "Deleted all elements that waited in %s.",
+			unchanged: "Nothing was changed, because no element waits in %s.",
+		},
+	}
+}
+
+func (c queueChange) isForElement() bool {
+	return c.change == adminv1.QueueChange_QUEUE_CHANGE_RETRY || c.change == adminv1.QueueChange_QUEUE_CHANGE_SKIP
+}
+
+func (c queueChange) command(g *globals) *cobra.Command {
+	r := &adminv1.ChangeQueueRequest{Change: c.change}
+	cmd := &cobra.Command{
+		Use:               c.use + " KIND/KEY METHOD",
+		Short:             c.short,
+		Long:              c.long,
+		Example:           "  cajun queues " + c.use + " Endpoint/acme Deliver",
+		Args:              actorAndPart("name one actor and the method of its queue, such as Endpoint/acme Deliver: cajun queues lists them"),
+		ValidArgsFunction: g.complete(suggestActors, suggestQueues),
+		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
+			r.Kind, r.Key, r.Method = kind, key, args[1]
+			return c.run(s, r)
+		}),
+	}
+	if c.isForElement() {
+		cmd.Flags().Uint64Var(&r.Element, "element", 0, "change nothing unless the first failing element has this `number`")
+	} else if c.change == adminv1.QueueChange_QUEUE_CHANGE_PAUSE {
+		cmd.Flags().BoolVar(&r.AllowNew, "new", false, "also for an actor that has never stored anything")
+	}
+	return consent.Require(cmd)
+}
+
+func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
+	if r.GetElement() == 0 && s.cmd.Flags().Changed("element") {
+		return errors.New("no element has the number 0: cajun queues shows the one that fails")
+	}
+	q, err := c.find(s, r)
+	if err != nil {
+		return err
+	}
+	what := human.Clean(fmt.Sprintf("the queue %s of %s", r.GetMethod(), actorName(r.GetKind(), r.GetKey())))
+	if c.isForElement() && r.GetElement() == 0 {
+		r.Element = q.GetFailingElement() // so that the change is for the element that the operator has seen
+	}
+	if r.GetElement() != 0 {
+		what = fmt.Sprintf("element %d of %s", r.GetElement(), what)
+	}
+	reply := &adminv1.ChangeQueueResponse{Queue: q}
+	if r.GetElement() != 0 || c.change != adminv1.QueueChange_QUEUE_CHANGE_SKIP {
+		if reply, err = change(s, consent.Text("%s"+c.question, queueSentence(q), what), s.ChangeQueue, r); err != nil {
+			return err
+		}
+	}
+	result := c.unchanged
+	if reply.GetChanged() {
+		result = c.done
+	}
+	if err := s.print(reply, result+"\n", what); err != nil || s.output == asJSON || reply.GetQueue() == nil {
+		return err
+	}
+	_, err = fmt.Fprintln(s.out, human.Clean(withError(fmt.Sprintf("Now: %s; %s", elements(reply.GetQueue()), queueState(reply.GetQueue())), reply.GetQueue())))
+	return err
+}
+
+// find returns the queue of a request. It returns nil for an actor that has never stored anything, if the request allows that.
+func (c queueChange) find(s *session, r *adminv1.ChangeQueueRequest) (*adminv1.Queue, error) {
+	actor, err := s.actor(r.GetKind(), r.GetKey())
+	switch {
+	case err != nil:
+		return nil, err
+	case actor.GetVersion() > 0:
+		return queueOf(actor, r.GetMethod())
+	case r.GetAllowNew():
+		return nil, nil
+	}
+	advice := "check its key with cajun queues"
+	if c.change == adminv1.QueueChange_QUEUE_CHANGE_PAUSE {
+		advice += ", or add --new to pause the queue before its first element"
+	}
+	return nil, fmt.Errorf("nothing was changed, because %s has never stored anything: %s", actorName(r.GetKind(), r.GetKey()), advice)
+}
+
+func elements(q *adminv1.Queue) string {
+	if q.GetLength() == 1 {
+		return "1 element"
+	}
+	return count(q.GetLength()) + " elements"
+}
+
+// queueSentence describes a queue before a question. q may be nil.
+func queueSentence(q *adminv1.Queue) string {
+	if q == nil {
+		return ""
+	}
+	return fmt.Sprintf("The queue has %s (%s). ", elements(q), withError(queueState(q), q))
+}
