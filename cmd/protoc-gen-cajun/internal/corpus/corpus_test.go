@@ -42,6 +42,7 @@ var corpus = []struct {
 	big bool
 }{
 	{name: "services"},
+	{name: "queues"},
 	{name: "taken", together: []string{"taken/taken.proto:10:9: Greeter: its Go code would declare Greeter,"}},
 	{name: "methods"},
 	{name: "keywords"},
