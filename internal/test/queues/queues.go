@@ -20,6 +20,8 @@ type Run struct {
 	Key, Method string
 	Number      int64
 	At          time.Time
+	// StepKey is the key of the step of a process.
+	StepKey string
 }
 
 // Code is what a test lets the program do. Each function may be nil.
@@ -66,9 +68,9 @@ func (p *Program) Host() cajun.Option {
 		queuesv1cajun.HostRelay(func(self *cajun.Self) (relay, error) { return relay{p, self.Key()}, nil }))
 }
 
-func (p *Program) run(ctx context.Context, key, method string, job *queuesv1.Job) error {
+func (p *Program) run(ctx context.Context, key, method, stepKey string, job *queuesv1.Job) error {
 	p.mu.Lock()
-	r := Run{key, method, job.GetNumber(), cajun.Now(ctx)}
+	r := Run{key, method, job.GetNumber(), cajun.Now(ctx), stepKey}
 	p.runs = append(p.runs, r)
 	code := p.code.Job
 	p.mu.Unlock()
@@ -101,7 +103,7 @@ func (w *Worker) OnActivate(ctx context.Context) error {
 
 func (w *Worker) handle(ctx context.Context, method string, job *queuesv1.Job) error {
 	w.State.Numbers = append(w.State.Numbers, job.GetNumber())
-	return w.program.run(ctx, w.Key(), method, job)
+	return w.program.run(ctx, w.Key(), method, "", job)
 }
 
 // Loose handles a job.
@@ -145,7 +147,7 @@ func (p *Program) process(process *cajun.Process[*Worker], method string, job *q
 			return err
 		}
 	}
-	if err := process.Step("job", func(ctx context.Context, _ string) error { return p.run(ctx, process.Key(), method, job) }); err != nil {
+	if err := process.Step("job", func(ctx context.Context, key string) error { return p.run(ctx, process.Key(), method, key, job) }); err != nil {
 		return err
 	}
 	return process.Turn("done", func(_ context.Context, w *Worker) error {
@@ -180,5 +182,5 @@ type relay struct {
 }
 
 func (r relay) Pass(ctx context.Context, job *queuesv1.Job) error {
-	return r.program.run(ctx, r.key, "Pass", job)
+	return r.program.run(ctx, r.key, "Pass", "", job)
 }
