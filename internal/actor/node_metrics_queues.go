@@ -61,17 +61,15 @@ func (h *Hosted) countQueues() map[string]queueLoad {
 	}
 	for s := range h.served {
 		for _, q := range s.queues.All(s.node.Clock.Now()) {
-			l := loads[q.GetMethod()]
-			if l.length += q.GetLength(); q.GetOldestNanos() != 0 {
-				l.oldest = max(l.oldest, time.Duration(q.GetNowNanos()-q.GetOldestNanos()))
-			}
-			if q.GetBlocked() {
+			l := loads[q.Latest.GetMethod()]
+			l.length, l.oldest = l.length+q.Latest.GetLength(), max(l.oldest, q.Age())
+			if q.Latest.GetBlocked() {
 				l.blocked++
 			}
-			if q.GetPaused() {
+			if q.Latest.GetPaused() {
 				l.paused++
 			}
-			loads[q.GetMethod()] = l
+			loads[q.Latest.GetMethod()] = l
 		}
 	}
 	return loads

@@ -6,8 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
@@ -113,21 +111,29 @@ func (b *Board) RunsPerSecond(key, method string, now int64) float64 {
 	return b.byKey[key][method].perSecond(now)
 }
 
-// Posted is the status of a queue with the key of its actor.
+// Posted is a queue on the board.
 type Posted struct {
 	Key string
-	*statev1.QueueStatus
+	// Latest is the status at the time of its post, without the runs per second. Nobody modifies it.
+	Latest *statev1.QueueStatus
+	// Now is the time of the list, and RunsPerSecond the value then.
+	Now           int64
+	RunsPerSecond float64
 }
 
-// All returns the queues on the board, in no particular order.
-func (b *Board) All(now int64) (all []Posted) {
+// Age returns the age of the oldest element, or 0.
+func (p Posted) Age() time.Duration {
+	return time.Duration(max(0, p.Now-cmp.Or(p.Latest.GetOldestNanos(), p.Now)))
+}
+
+// All returns the queues on the board, in no particular order. It copies no status, because a node may have a million.
+func (b *Board) All(now int64) []Posted {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	all := make([]Posted, 0, len(b.byKey))
 	for key, queues := range b.byKey {
 		for _, p := range queues {
-			s := proto.CloneOf(p.status)
-			s.NowNanos, s.RunsPerSecond = now, p.perSecond(now)
-			all = append(all, Posted{key, s})
+			all = append(all, Posted{key, p.status, now, p.perSecond(now)})
 		}
 	}
 	return all

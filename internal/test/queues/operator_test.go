@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -155,7 +158,7 @@ func TestQueuesOfHome(t *testing.T) {
 	})
 }
 
-// TestUrgentQueues lists more queues than a reply has, also after a crash of their node.
+// TestUrgentQueues lists and counts more queues than a reply has, also after a crash of their node.
 func TestUrgentQueues(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.failing(cajun.Final(errAway), 1)
@@ -167,7 +170,7 @@ func TestUrgentQueues(t *testing.T) {
 			w.send(strict, 1, 2)
 			w.Advance(time.Hour)
 		}
-		for range 2 {
+		for crashes := range 2 {
 			list, err := w.client.Runtime().Queues().ListQueues(w.t.Context(), &adminv1.ListQueuesRequest{Limit: 3})
 			w.check(err)
 			keys, totals := "", list.GetTotals()
@@ -177,6 +180,21 @@ func TestUrgentQueues(t *testing.T) {
 			if keys != "azy" || len(totals) != 2 || totals[1].GetQueues() != 25 || totals[1].GetLength() != 50 ||
 				totals[1].GetAge().AsDuration().Truncate(time.Hour) != 26*time.Hour {
 				w.t.Fatalf("the list is %v", list)
+			}
+			var metrics strings.Builder
+			w.check(errors.Join(w.Node(0).WriteMetrics(&metrics), w.Node(1).WriteMetrics(&metrics)))
+			sums := make(map[string]float64)
+			for _, m := range regexp.MustCompile(`(?m)^cajun_queue_(\w+)\{.*Worker/Strict".* (\S+)$`).FindAllStringSubmatch(metrics.String(), -1) {
+				value, err := strconv.ParseFloat(m[2], 64)
+				if w.check(err); m[1] == "oldest_seconds" {
+					sums[m[1]] = max(sums[m[1]], value)
+				} else {
+					sums[m[1]] += value
+				}
+			}
+			if sums["length"] != 51 || sums["blocked"] != 1 || sums["paused"] != 25 || int(sums["oldest_seconds"]/3600) != 26 ||
+				crashes == 0 && sums["runs_total"] != 1 {
+				w.t.Fatalf("the metrics are %v", sums)
 			}
 			w.crash()
 			w.Advance(time.Minute)

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -59,13 +60,14 @@ func (c Queues) ListQueues(ctx context.Context, r *adminv1.ListQueuesRequest) (*
 func (l *Local) listQueues(r *adminv1.ListQueuesRequest) *adminv1.ListQueuesResponse {
 	list := newQueueList(r.GetLimit())
 	for kind, q := range l.Actors.Queues {
-		if cmp.Or(r.GetKind(), kind) != kind || cmp.Or(r.GetMethod(), q.GetMethod()) != q.GetMethod() {
+		s := q.Latest
+		if cmp.Or(r.GetKind(), kind) != kind || cmp.Or(r.GetMethod(), s.GetMethod()) != s.GetMethod() {
 			continue
 		}
-		status, age := urgency(queueStatus(q.QueueStatus)), queueAge(q.QueueStatus)
-		list.count(queueGroup{status, kind, q.GetMethod()}, queueSum{1, q.GetLength(), uint64(q.GetStarted()), q.GetRunsPerSecond(), age})
-		if list.mayTake(status, age) {
-			list.add(describeQueue(kind, q.Key, l.Node, q.QueueStatus))
+		status := urgency(queueStatus(q))
+		list.count(queueGroup{status, kind, s.GetMethod()}, queueSum{1, s.GetLength(), uint64(s.GetStarted()), q.RunsPerSecond, q.Age()})
+		if list.mayTake(status, q.Age()) {
+			list.add(describePosted(kind, l.Node, q))
 		}
 	}
 	return list.reply()
@@ -143,8 +145,8 @@ func urgency(s adminv1.QueueStatus) adminv1.QueueStatus {
 	return s
 }
 
-func queueStatus(s *statev1.QueueStatus) adminv1.QueueStatus {
-	switch {
+func queueStatus(q storedtask.Posted) adminv1.QueueStatus {
+	switch s := q.Latest; {
 	case s.GetBlocked():
 		return adminv1.QueueStatus_QUEUE_STATUS_BLOCKED
 	case s.GetPaused():
@@ -153,18 +155,10 @@ func queueStatus(s *statev1.QueueStatus) adminv1.QueueStatus {
 		return adminv1.QueueStatus_QUEUE_STATUS_FAILING
 	case s.GetLength() == 0:
 		return adminv1.QueueStatus_QUEUE_STATUS_EMPTY
-	case s.GetNextNanos() > s.GetNowNanos():
+	case s.GetNextNanos() > q.Now:
 		return adminv1.QueueStatus_QUEUE_STATUS_THROTTLED
 	}
 	return adminv1.QueueStatus_QUEUE_STATUS_RUNNING
-}
-
-// queueAge returns the age of the oldest element in the cluster's time, or 0.
-func queueAge(s *statev1.QueueStatus) time.Duration {
-	if s.GetOldestNanos() == 0 {
-		return 0
-	}
-	return time.Duration(max(0, s.GetNowNanos()-s.GetOldestNanos()))
 }
 
 // durationOf returns a duration, or nil unless it is positive.
@@ -176,11 +170,15 @@ func durationOf(d time.Duration) *durationpb.Duration {
 }
 
 func describeQueue(kind, key, node string, s *statev1.QueueStatus) *adminv1.Queue {
-	r := s.GetRules()
-	return &adminv1.Queue{Kind: kind, Key: key, Method: s.GetMethod(), Node: node, Status: queueStatus(s), Paused: s.GetPaused(),
-		Length: s.GetLength(), Started: s.GetStarted(), Age: durationOf(queueAge(s)), RunsPerSecond: s.GetRunsPerSecond(),
+	return describePosted(kind, node, storedtask.Posted{Key: key, Latest: s, Now: s.GetNowNanos(), RunsPerSecond: s.GetRunsPerSecond()})
+}
+
+func describePosted(kind, node string, q storedtask.Posted) *adminv1.Queue {
+	s, r := q.Latest, q.Latest.GetRules()
+	return &adminv1.Queue{Kind: kind, Key: q.Key, Method: s.GetMethod(), Node: node, Status: queueStatus(q), Paused: s.GetPaused(),
+		Length: s.GetLength(), Started: s.GetStarted(), Age: durationOf(q.Age()), RunsPerSecond: q.RunsPerSecond,
 		FailingElement: s.GetFailing(), Attempts: s.GetAttempts(), Error: s.GetReason(),
-		NextRunIn: durationOf(time.Duration(s.GetNextNanos() - s.GetNowNanos())),
+		NextRunIn: durationOf(time.Duration(s.GetNextNanos() - q.Now)),
 		Rules: &adminv1.QueueRules{IsProcess: r.GetIsProcess(), StrictOrder: r.GetStrictOrder(), AtOnce: r.GetAtOnce(), RateCount: r.GetRateCount(),
 			RatePer: durationOf(time.Duration(r.GetRatePerNanos())), MaxLength: r.GetMaxLength()}}
 }
