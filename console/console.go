@@ -120,6 +120,9 @@ func (s *server) check(next http.Handler) http.Handler {
 				"IP address, or add the name with console.WithHosts", r.Host))
 			return
 		}
+		if now, isKnown := s.node.Runtime().ClusterTime(); isKnown {
+			w.Header().Set("Cajun-Time", now.UTC().Format(time.RFC3339Nano)) // for the ages of stored tasks
+		}
 		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), admissionKey{}, s.config.authorize.admit(w, r))))
 	})
 	return http.NewCrossOriginProtection().Handler(checked)

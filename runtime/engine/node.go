@@ -125,6 +125,14 @@ func (n *Node) Homes() adminv1connect.HomeServiceHandler { return inspect.NewHom
 // Queues returns the part of the API for operators that works on the queues of methods. It does not check the caller.
 func (n *Node) Queues() adminv1connect.QueueServiceHandler { return inspect.Queues{Local: n.inspector} }
 
+// ClusterTime returns the cluster's time. It returns false for a node that cannot host actors, because that has no such clock.
+func (n *Node) ClusterTime() (now time.Time, isKnown bool) {
+	if n.clock == nil {
+		return now, false
+	}
+	return time.Unix(0, n.clock.Now()), true
+}
+
 // Announce adds an event about an operator to the events of all nodes.
 func (n *Node) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
 

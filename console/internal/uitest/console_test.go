@@ -31,6 +31,7 @@ func TestPage(t *testing.T) {
 		"Table":       testTable,
 		"History":     testHistory,
 		"Rows":        testRows,
+		"Queues":      testQueues,
 		"Pause":       testPause,
 		"Overload":    testOverload,
 		"HostileKey":  testHostileKey,

@@ -101,8 +101,8 @@ func TestSize(t *testing.T) {
 	for _, path := range []string{"/", "/assets/app.js", "/assets/style.css", "/assets/icon.svg"} {
 		size += len(text(t, get(t, path).Body))
 	}
-	if size > 150_000 {
-		t.Errorf("the page has %d bytes, and at most 150,000 are good", size)
+	if size > 160_000 {
+		t.Errorf("the page has %d bytes, and at most 160,000 are good", size)
 	}
 }
 

@@ -199,7 +199,7 @@ func (s *Service) GetActor(_ context.Context, r *adminv1.GetActorRequest) (*admi
 		}
 		reply.RecentCalls = append(reply.RecentCalls, call)
 	}
-	reply.Processes, reply.Queues = s.processes(), []*adminv1.Queue{queue(r.GetKind(), r.GetKey())}
+	reply.Processes = s.processes()
 	return reply, nil
 }
 

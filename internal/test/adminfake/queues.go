@@ -21,6 +21,13 @@ func queue(kind, key string) *adminv1.Queue {
 // Queues implements the API for queues. It is not a part of Service, so that tests also have a console without it.
 type Queues struct{ *Service }
 
+// GetActor implements the API.
+func (q Queues) GetActor(ctx context.Context, r *adminv1.GetActorRequest) (*adminv1.GetActorResponse, error) {
+	reply, err := q.Service.GetActor(ctx, r)
+	reply.Queues = []*adminv1.Queue{queue(r.GetKind(), r.GetKey())}
+	return reply, err
+}
+
 // ListQueues implements the API.
 func (Queues) ListQueues(context.Context, *adminv1.ListQueuesRequest) (*adminv1.ListQueuesResponse, error) {
 	q := queue(Account, "acc-005")

@@ -46,7 +46,7 @@ and let the queue go on, use cajun queues skip.`,
 			if list.GetTotal() > 0 {
 				what += fmt.Sprintf(": %d in all", list.GetTotal())
 			}
-			return printPage(s, list, deadTable(list.GetDeadLetters()), most, what, "There are no dead letters.")
+			return printPage(s, list, s.clock().deadTable(list.GetDeadLetters()), most, what, "There are no dead letters.")
 		}),
 	}
 	most.add(cmd)
@@ -88,7 +88,7 @@ func deadCount(a *adminv1.GetActorResponse) uint64 {
 	return max(a.GetDeadLetterCount(), uint64(len(a.GetDeadLetters())))
 }
 
-func deadTable(all []*adminv1.DeadLetter) *human.Table {
+func (c clock) deadTable(all []*adminv1.DeadLetter) *human.Table {
 	t := human.NewTable("STORED BY", "ID", "TO", "METHOD", "AGE", "ATTEMPTS", "NEXT ATTEMPT", "ERROR").WithReasons()
 	for _, l := range all {
 		text := l.GetError()
@@ -99,7 +99,7 @@ func deadTable(all []*adminv1.DeadLetter) *human.Table {
 			text = "(blocks its queue) " + text
 		}
 		t.Row(actorName(l.GetKind(), l.GetKey()), fmt.Sprint(l.GetId()), actorName(l.GetToKind(), l.GetToKey()),
-			l.GetMethod(), age(l.GetSince()), fmt.Sprint(l.GetAttempts()), until(moment(l.GetNextAttempt())), text)
+			l.GetMethod(), c.age(l.GetSince()), fmt.Sprint(l.GetAttempts()), c.until(l.GetNextAttempt()), text)
 	}
 	return t
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
@@ -159,15 +158,4 @@ func latestError(a *adminv1.Actor) string {
 		return ""
 	}
 	return fmt.Sprintf("%s, %s ago: %s", e.GetMethod(), age(e.GetTime()), e.GetText())
-}
-
-// until returns the distance to a time in the future. A time in the past is overdue.
-func until(at *time.Time) string {
-	if at == nil {
-		return ""
-	}
-	if left := time.Until(*at); left > 0 {
-		return "in " + human.Duration(left)
-	}
-	return "overdue for " + human.Duration(time.Since(*at))
 }

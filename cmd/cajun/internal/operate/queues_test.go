@@ -113,7 +113,8 @@ func TestBlockedQueue(t *testing.T) {
 	c.want(0, "status", finding)
 	c.want(0, "waiting -o json", `"status": "blocked"`, `"command": "cajun queues retry queues.v1.Worker/w StrictProcess"`)
 	c.want(0, "waiting --token changes", `Worker/\(hidden\) StrictProcess`, "!410", "!next:")
-	c.want(0, "dead", " "+first+` .*\(blocks its queue\)`)
+	c.want(0, "dead", " "+first+` .* 3d 1 - \(blocks its queue\)`)
+	c.want(0, "processes Worker/w", "StrictProcess 3d ago dead letter")
 	c.want(0, "show Worker/w", `\n StrictProcess 3 3d 0 10/1s `+blocked, `\n Loose 0 - 0 - empty\n`)
 	c.want(0, "queues Worker/w --method StrictProcess -o json", `"length": "3"`, `"age": "2592\d\d`, "!Loose")
 	c.want(0, "queues Relay", "No queue has elements")
@@ -131,7 +132,7 @@ func TestBlockedQueue(t *testing.T) {
 	isMended.Store(true)
 	c.want(0, "queues retry Worker/w StrictProcess --yes", "Retried element")
 	c.wantDone("w", 2, 3, 4)
-	c.want(0, "waiting", "dead letters: .*410 Gone", "!queue ")
+	c.want(0, "waiting", " 3d 1 dead letters: .*410 Gone", "!queue ")
 	c.want(0, "dead", "410 Gone", "!blocks")
 	c.want(0, "events", `Worker/w: olga asks to change queue \(method StrictProcess, skip, element `+first)
 }
@@ -192,6 +193,7 @@ func TestQueuesThatWait(t *testing.T) {
 	c.want(0, "queues", `(?s)Worker/full .*Worker/failing .*Worker/rated `)
 	c.want(0, "queues -L 1", "Worker/full", "!Worker/failing", "These are 1 of 3 queues", `Worker RatedProcess running 1 7 `)
 	c.want(0, "processes Worker/rated", "waits, because its queue is throttled", "!running")
+	c.want(0, "processes Worker/failing", "next run in 59m")
 	c.want(0, "queues pause Worker/failing StrictProcess --yes")
 	c.want(0, "processes Worker/failing", "waits, because its queue is paused, after 1 failed run", "!running")
 }

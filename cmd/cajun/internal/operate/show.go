@@ -50,7 +50,7 @@ page, so it is not as of one moment.`,
 			if s.output == asJSON {
 				return printJSON(s.out, actor)
 			}
-			if err := printActor(s.out, actor, key); err != nil {
+			if err := printActor(s.out, s.clock(), actor, key); err != nil {
 				return err
 			}
 			return printCollections(s, kind, key, actor.GetCollections())
@@ -60,7 +60,7 @@ page, so it is not as of one moment.`,
 	return cmd
 }
 
-func printActor(out io.Writer, r *adminv1.GetActorResponse, key string) error {
+func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key string) error {
 	a := r.GetActor()
 	now := "not in memory"
 	if a.GetInMemory() {
@@ -96,11 +96,11 @@ func printActor(out io.Writer, r *adminv1.GetActorResponse, key string) error {
 	}{
 		{"Latest calls", callTable(r.GetRecentCalls())},
 		{"Queues", queueTable(r.GetQueues()).WithoutFirst()},
-		{"Processes", processTable(r.GetProcesses())},
-		{"Timers", timerTable(r.GetTimers()).WithoutFirst()},
-		{"Received messages that are not handled", messageTable(r.GetReceived()).WithoutFirst()},
-		{"Sent messages that are not delivered", messageTable(r.GetSent())},
-		{"Dead letters", deadTable(r.GetDeadLetters()).WithoutFirst()},
+		{"Processes", c.processTable(r.GetProcesses())},
+		{"Timers", c.timerTable(r.GetTimers()).WithoutFirst()},
+		{"Received messages that are not handled", c.messageTable(r.GetReceived()).WithoutFirst()},
+		{"Sent messages that are not delivered", c.messageTable(r.GetSent())},
+		{"Dead letters", c.deadTable(r.GetDeadLetters()).WithoutFirst()},
 	} {
 		if part.rows.Len() == 0 {
 			continue
@@ -141,7 +141,7 @@ func callTable(calls []*adminv1.RecentCall) *human.Table {
 	return t
 }
 
-func messageTable(messages []*adminv1.StoredMessage) *human.Table {
+func (c clock) messageTable(messages []*adminv1.StoredMessage) *human.Table {
 	t := human.NewTable("TO", "METHOD", "ATTEMPTS", "NEXT ATTEMPT", "ERROR")
 	for _, m := range messages {
 		to := actorName(m.GetKind(), m.GetKey())
@@ -149,7 +149,7 @@ func messageTable(messages []*adminv1.StoredMessage) *human.Table {
 			to = fmt.Sprintf("%s: %s, %d done", m.GetKind(), m.GetReceivers(), m.GetPassed())
 		}
 		t.Row(to, m.GetMethod(), fmt.Sprint(m.GetAttempts()),
-			strings.Replace(until(moment(m.GetNextAttempt())), "overdue for", "since", 1), m.GetError())
+			strings.Replace(c.until(m.GetNextAttempt()), "overdue for", "since", 1), m.GetError())
 	}
 	return t
 }

@@ -94,10 +94,10 @@ func reason(a *adminv1.Actor, c *adminv1.GetClusterResponse) string {
 }
 
 // slowSteps returns the steps of processes that have run for long.
-func slowSteps(steps []*adminv1.SlowStep) (all []finding) {
+func (c clock) slowSteps(steps []*adminv1.SlowStep) (all []finding) {
 	for _, s := range steps {
 		f := about("slow_step", s.GetKind(), s.GetKey(), s.GetMethod())
-		f.Node, f.Since, f.Why = s.GetNode(), moment(s.GetSince()), fmt.Sprintf("the step %q runs", s.GetStep())
+		f.Node, f.Since, f.Why = s.GetNode(), c.moment(s.GetSince()), fmt.Sprintf("the step %q runs", s.GetStep())
 		f.alike = "step " + s.GetKind() + " " + s.GetMethod() + " " + errorsort.Of(s.GetStep(), s.GetKey())
 		all = append(all, f)
 	}
@@ -166,7 +166,7 @@ func byReason(all []finding) (joined []finding) {
 
 // failingMessages returns the messages and processes that are tried again, because their handler has failed. Messages that could
 // not be delivered for at least some time follow, because a failing receiver with a full inbox causes that.
-func failingMessages(messages []*adminv1.FailingMessages, atLeast time.Duration) []finding {
+func (c clock) failingMessages(messages []*adminv1.FailingMessages, atLeast time.Duration) []finding {
 	var failed, undelivered []finding
 	for _, m := range messages {
 		f := about("failing_messages", m.GetKind(), m.GetKey(), m.GetMethod())
@@ -174,7 +174,7 @@ func failingMessages(messages []*adminv1.FailingMessages, atLeast time.Duration)
 		f.alike, f.errorSort = m.GetKind()+" "+m.GetMethod(), errorsort.Of(m.GetError(), m.GetKey())
 		if m.GetAttempts() > 0 {
 			next := ""
-			if left := time.Until(m.GetNextAttempt().AsTime()); left > 0 {
+			if left := time.Until(m.GetNextAttempt().AsTime()) - time.Duration(c); left > 0 {
 				next = " in " + human.Duration(left)
 			}
 			f.Why = fmt.Sprintf("has failed %s, and runs again%s: %s", plural(m.GetAttempts(), "time", "times"), next, m.GetError())
@@ -188,10 +188,10 @@ func failingMessages(messages []*adminv1.FailingMessages, atLeast time.Duration)
 }
 
 // deadLetters returns the methods and reasons of dead letters.
-func deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
+func (c clock) deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
 	for _, l := range letters {
 		f := about("dead_letters", l.GetToKind(), l.GetToKey(), l.GetMethod())
-		f.What, f.Since, f.Waiting, f.Why = l.GetToKind()+" "+l.GetMethod(), moment(l.GetSince()), 1, "dead letters: "+l.GetError()
+		f.What, f.Since, f.Waiting, f.Why = l.GetToKind()+" "+l.GetMethod(), c.moment(l.GetSince()), 1, "dead letters: "+l.GetError()
 		f.alike, f.errorSort = f.What, errorsort.Of(l.GetError(), l.GetToKey())
 		all = append(all, f)
 	}

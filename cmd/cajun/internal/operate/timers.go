@@ -29,7 +29,7 @@ Programs that set their timers at each start do not undo these changes.`,
 			if err != nil {
 				return err
 			}
-			return printPage(s, list, timerTable(list.GetTimers()), most, "timers", "There are no timers.")
+			return printPage(s, list, s.clock().timerTable(list.GetTimers()), most, "timers", "There are no timers.")
 		}),
 	}
 	most.add(cmd)
@@ -84,14 +84,14 @@ func listTimers(s *session, name string, most limit) (*adminv1.ListTimersRespons
 	return &adminv1.ListTimersResponse{Timers: all, NextPageToken: next}, err
 }
 
-func timerTable(all []*adminv1.Timer) *human.Table {
+func (c clock) timerTable(all []*adminv1.Timer) *human.Table {
 	t := human.NewTable("ACTOR", "TIMER", "METHOD", "DUE", "REPEATS")
 	for _, timer := range all {
 		every := "once"
 		if timer.GetInterval() != nil {
 			every = "every " + human.Duration(timer.GetInterval().AsDuration())
 		}
-		due := until(moment(timer.GetDue()))
+		due := c.until(timer.GetDue())
 		if timer.GetPaused() {
 			due = "paused, " + due
 		}

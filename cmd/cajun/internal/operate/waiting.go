@@ -92,9 +92,10 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 			causes = slices.Insert(causes, 0, f)
 		}
 	}
-	first := slices.Concat(causes, slow, slowSteps(failing.GetSlowSteps()))
+	c := s.clock()
+	first := slices.Concat(causes, slow, c.slowSteps(failing.GetSlowSteps()))
 	queued := queues.findings(cluster, queueRunning, atLeast)
-	last := slices.Concat(failingMessages(queues.otherFailing(failing.GetMessages()), atLeast), deadLetters(queues.otherDead(dead.GetDeadLetters())),
+	last := slices.Concat(c.failingMessages(queues.otherFailing(failing.GetMessages()), atLeast), c.deadLetters(queues.otherDead(dead.GetDeadLetters())),
 		pausedTimers(paused.GetTimers()))
 	return &report{Summary: append(summarize(first), slices.Concat(queueLines(queued), summarize(last))...),
 		Findings: append([]finding{}, slices.Concat(first, queued, last)...),

@@ -11,7 +11,9 @@ import (
 	"net"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"syscall"
+	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -33,6 +35,8 @@ func (e *foreignError) Error() string { return fmt.Sprintf("HTTP status %d", e.s
 type checked struct {
 	next                http.RoundTripper
 	authorization, user string
+	// ahead is how far the cluster's time is ahead of this machine's at least, or behind it.
+	ahead atomic.Int64
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -44,9 +48,13 @@ func (c *checked) RoundTrip(r *http.Request) (*http.Response, error) {
 	if c.authorization != "" {
 		r.Header.Set("Authorization", c.authorization)
 	}
+	sent := time.Now()
 	response, err := c.next.RoundTrip(r)
 	if err != nil {
 		return nil, err
+	}
+	if at, err := time.Parse(time.RFC3339Nano, response.Header.Get("Cajun-Time")); err == nil { // the node has read it during the request
+		c.ahead.Store(int64(max(time.Until(at), 0) + min(at.Sub(sent), 0)))
 	}
 	content := response.Header.Get("Content-Type")
 	for _, ours := range []string{"application/proto", "application/json", "application/connect+"} {

@@ -56,6 +56,7 @@ type Client struct {
 	url     *url.URL
 	timeout time.Duration
 	http    *http.Transport
+	checked *checked
 }
 
 // New returns a client. It does not connect.
@@ -76,18 +77,22 @@ func New(c Config) (*Client, error) {
 			return nil, err
 		}
 	}
+	check := &checked{next: transport, authorization: authorization(c.Token), user: url.PathEscape(c.User)}
 	client := &http.Client{
-		Transport: &checked{next: transport, authorization: authorization(c.Token), user: url.PathEscape(c.User)},
+		Transport: check,
 		// A redirect leads to a login page, and never to a console.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	calls := connect.NewClient(connecthttp.NewTransport(client, to.String(), connecthttp.WithReadMaxBytes(maxReply)))
 	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), adminv1connect.NewHomeServiceClient(calls),
-		adminv1connect.NewQueueServiceClient(calls), to, c.Timeout, transport}, nil
+		adminv1connect.NewQueueServiceClient(calls), to, c.Timeout, transport, check}, nil
 }
 
 // dialTimeout is shorter than the timeout of a call, so that the error tells an unreachable host from a slow answer.
 func dialTimeout(call time.Duration) time.Duration { return call / 2 }
+
+// Ahead returns how far the cluster's time was ahead of this machine's in the latest reply. It is 0 if the node does not tell its time.
+func (c *Client) Ahead() time.Duration { return time.Duration(c.checked.ahead.Load()) }
 
 // Close closes the connections.
 func (c *Client) Close() { c.http.CloseIdleConnections() }

@@ -1,20 +1,32 @@
 // The client of the services of cajun.admin.v1. It speaks Connect's protocol with JSON.
 
 // services has the methods that do not belong to AdminService.
-const services = { ReadRows: "CollectionService", ReadHistory: "CollectionService" }
+const services = {
+  ReadRows: "CollectionService",
+  ReadHistory: "CollectionService",
+  ListQueues: "QueueService",
+  ChangeQueue: "QueueService",
+}
 const answerWithin = 10_000 // ms
 const largestEvent = 1 << 20 // bytes
 
-// skew is the difference between the clocks of the cluster and of this computer in ms.
+// skew is the difference between the clocks of the node and of this computer in ms. ahead is the same for the cluster's time.
 let skew = 0
+let ahead = 0
 
-// now returns the time of the cluster in ms.
+// now returns the time of the node in ms.
 export const now = () => Date.now() + skew
+
+// clusterNow returns the cluster's time in ms. Timers, messages, processes and dead letters have this time.
+export const clusterNow = () => Date.now() + ahead
 
 function readClock(response) {
   const difference = Date.parse(response.headers.get("Date")) - Date.now()
   // The header contains only whole seconds.
   skew = Math.abs(difference) > 2000 ? difference : 0
+  // A slow answer makes the cluster's time look old.
+  const lead = Date.parse(response.headers.get("Cajun-Time")) - now()
+  ahead = skew + (lead > 2000 || lead < -answerWithin ? lead : 0)
 }
 
 // Failure is an answer with an error, or no answer.

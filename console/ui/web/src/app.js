@@ -13,6 +13,7 @@ import { Events } from "./views/events.js"
 import { Methods } from "./views/methods.js"
 import { Nodes } from "./views/nodes.js"
 import { Overview } from "./views/overview.js"
+import { Queues } from "./views/queues.js"
 import { Tables } from "./views/table.js"
 import { Timers } from "./views/timers.js"
 
@@ -23,6 +24,7 @@ const views = [
   ["actors", "Actors", Actors],
   ["tables", "Tables", Tables],
   ["approvals", "Approvals", Approvals],
+  ["queues", "Queues", Queues],
   ["dead-letters", "Dead letters", DeadLetters],
   ["timers", "Timers", Timers],
   ["events", "Events", Events],

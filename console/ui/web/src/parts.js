@@ -2,7 +2,7 @@
 import { html } from "htm/preact"
 import { createContext } from "preact"
 import { useContext, useEffect, useRef, useState } from "preact/hooks"
-import { call, now } from "./api.js"
+import { call, clusterNow, now } from "./api.js"
 import { date, keyText, number, span, split } from "./format.js"
 import { actorLink, link } from "./route.js"
 
@@ -29,15 +29,16 @@ export function ActorName({ kind, actorKey, short }) {
 
 export const NodeName = ({ name }) => html`<a href=${link(["nodes"], { node: name })}>${name}</a>`
 
-// since returns the seconds that have passed since a time of the cluster.
-export const since = text => (text ? (now() - Date.parse(text)) / 1000 : 0)
+// since returns the seconds that have passed since a time of a node, or of another clock.
+export const since = (text, clock = now) => (text ? (clock() - Date.parse(text)) / 1000 : 0)
 
-// Ago shows how long ago something happened, and Until how long it takes until something happens.
-export const Ago = ({ time }) =>
-  time ? html`<time datetime=${time} title=${date(time)}>${span(since(time))} ago</time>` : "–"
+// Ago shows how long ago something happened, and Until how long it takes until something happens. The times
+// of stored tasks are the cluster's.
+export const Ago = ({ time, stored }) =>
+  time ? html`<time datetime=${time} title=${date(time)}>${span(since(time, stored ? clusterNow : now))} ago</time>` : "–"
 export const Until = ({ time }) => {
   if (!time) return "–"
-  const left = -since(time)
+  const left = -since(time, clusterNow)
   return html`<time datetime=${time} title=${date(time)}>${left > 0 ? `in ${span(left)}` : "now"}</time>`
 }
 

@@ -8,6 +8,7 @@ import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
 import { History } from "./history.js"
 import { isStuck } from "./busy.js"
+import { queueColumns, queueStatus } from "./queues.js"
 import { Collections } from "./rows.js"
 import { timerColumns } from "./timers.js"
 
@@ -121,6 +122,7 @@ const processStatus = {
   STATUS_QUEUED: ["", "waits for an earlier one"],
   STATUS_RUNNING: ["good", "running"],
   STATUS_WAITING: ["", "waiting"],
+  STATUS_HELD: ["warn", "held"],
   STATUS_FAILING: ["bad", "failing"],
   STATUS_DEAD: ["bad", "dead letter"],
   STATUS_ENDED: ["", "ended"],
@@ -130,14 +132,15 @@ const processStatus = {
 function ProcessNow({ of: p }) {
   const [tone, text] = processStatus[p.status] ?? ["", p.status]
   return html`<${Badge} tone=${tone}>${text}<//>
-    ${p.ended && html` <${Ago} time=${p.ended} />`}
+    ${p.heldBy && ` Its queue is ${queueStatus(p.heldBy)}.`}
+    ${p.ended && html` <${Ago} stored time=${p.ended} />`}
     ${p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${p.nextRun && html`, next run <${Until} time=${p.nextRun} />`}`}`
 }
 
 function StepNow({ of: s, over }) {
   if (s.error) return html`<${Badge} tone="bad">failed<//> ${s.error}`
   if (s.elapsed) return "its time was over"
-  if (s.ended) return html`done <${Ago} time=${s.ended} />`
+  if (s.ended) return html`done <${Ago} stored time=${s.ended} />`
   if (over) return "did not end"
   if (s.due?.startsWith("2262-04-11T23:47:16")) return "waits without a limit" // the last time that nodes can store
   return s.due ? html`waits, and ends at the latest <${Until} time=${s.due} />` : "running"
@@ -148,7 +151,7 @@ const processColumns = (kind, key, ask) => [
     title: "Process",
     cell: r => (r.step ? html`<span class="step">${r.step.name}</span>` : html`<b>${r.process.method}</b>`),
   },
-  { title: "Began", cell: r => html`<${Ago} time=${r.step ? r.step.began : r.process.started} />` },
+  { title: "Began", cell: r => html`<${Ago} stored time=${r.step ? r.step.began : r.process.started} />` },
   {
     title: "Status",
     style: "breaks",
@@ -165,7 +168,7 @@ const processColumns = (kind, key, ask) => [
 const processRows = processes =>
   processes.toReversed().flatMap((process, n) => [
     { id: `${n}`, process },
-    ...(process.steps ?? []).map(step => ({ id: `${n} ${step.name}`, step, over: !!process.ended })),
+    ...(process.steps ?? []).map(step => ({ id: `${n} ${step.name}`, step, over: !!process.ended || (!!process.heldBy && !step.due) })),
   ])
 
 const passivate = (kind, key) => ({
@@ -211,6 +214,11 @@ function Processes(props) {
 function Details({ reply, kind, actorKey, ask }) {
   const messages = [...(reply.received ?? []), ...(reply.sent ?? []).map(m => ({ ...m, sent: true }))]
   return html`
+    ${
+      reply.queues?.length > 0 &&
+      html`<${Section} id="queues" title="Queues">
+      <${Table} label="Queues" columns=${queueColumns(ask)} rows=${reply.queues} id=${q => q.method} /><//>`
+    }
     ${reply.deadLetters?.length > 0 && html`<${Letters} reply=${reply} kind=${kind} actorKey=${actorKey} ask=${ask} />`}
     ${reply.processes?.length > 0 && html`<${Processes} reply=${reply} kind=${kind} actorKey=${actorKey} ask=${ask} />`}
     <div class="columns uneven">

@@ -74,10 +74,11 @@ const columns = ask => [
   {
     title: "Error",
     style: "breaks",
-    cell: l => html`${l.error}${l.maybeExecuted && html` <${Badge} tone="warn">maybe executed<//>`}`,
+    cell: l => html`${l.error}${l.maybeExecuted && html` <${Badge} tone="warn">maybe executed<//>`}
+      ${l.blocksQueue && html` <${Badge} tone="bad">blocks its queue<//>`}`,
   },
   { title: "Attempts", num: true, by: l => l.attempts, cell: l => number(l.attempts) },
-  { title: "Since", by: l => l.since, cell: l => html`<${Ago} time=${l.since} />` },
+  { title: "Since", by: l => l.since, cell: l => html`<${Ago} stored time=${l.since} />` },
   { title: "Next attempt", by: l => l.nextAttempt, cell: l => html`<${Until} time=${l.nextAttempt} />` },
   { title: "Actions", silent: true, cell: l => html`<${Actions} letter=${l} ask=${ask} />` },
 ]

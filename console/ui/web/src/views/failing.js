@@ -2,6 +2,7 @@ import { html } from "htm/preact"
 import { useCall } from "../data.js"
 import { number } from "../format.js"
 import { ActorName, Ago, Section, Table } from "../parts.js"
+import { hasFailing } from "./queues.js"
 
 const mostReasons = 8
 
@@ -39,9 +40,11 @@ const columns = [
   { title: "Error", style: "breaks", cell: ([first]) => first.error },
 ]
 
-// Failing shows the messages and processes whose handlers have failed, with one row for each reason.
-export function Failing() {
-  const failed = useCall("ListFailingMessages", {}, 15_000).data?.messages?.filter(m => m.attempts > 0) ?? []
+// Failing shows the messages and processes whose handlers have failed, with one row for each reason. It leaves out
+// the methods whose failures the list of queues shows.
+export function Failing({ queues }) {
+  const messages = useCall("ListFailingMessages", {}, 15_000).data?.messages ?? []
+  const failed = messages.filter(m => m.attempts > 0 && !hasFailing(queues, m))
   if (!failed.length) return null
   const rows = groupBy(failed, m => `${m.kind} ${m.method}`).flatMap(method => byReason(method))
   return html`<${Section} id="failing" title="Failing messages and processes" note="They are tried again.">

@@ -10,6 +10,7 @@ import { Failing } from "./failing.js"
 import { BusiestHomes } from "./homes.js"
 import { methodColumns } from "./methods.js"
 import { OverloadProblem, overloadOf } from "./overload.js"
+import { UrgentQueues } from "./queues.js"
 
 const sum = (members, field) => (members ? compact(members.reduce((n, m) => n + Number(m.load?.[field] ?? 0), 0)) : "–")
 
@@ -54,6 +55,7 @@ export function Overview() {
   const { cluster, history, statistics, events } = useCluster()
   const busy = useCall("ListActors", { busy: true, pageSize: 8 }, 5000)
   const dead = useCall("ListDeadLetters", { pageSize: 100, count: true }, 15_000)
+  const queues = useCall("ListQueues", { limit: 5 }, 15_000)
   const found = problems(cluster.data ?? {})
   return html`
     ${
@@ -67,7 +69,8 @@ export function Overview() {
     </ul>`
     }
     <${Figures} members=${cluster.data?.members} latest=${history.points.at(-1)} dead=${dead.data} />
-    <${Failing} />
+    <${UrgentQueues} list=${queues} />
+    <${Failing} queues=${queues} />
     <${Plots} points=${history.points} />
     <div class="columns">
       <${Section} id="slow" title="Slowest methods" actions=${html`<a href="#/methods">All methods</a>`}>
