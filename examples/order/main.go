@@ -1,12 +1,14 @@
 // The order example sells things while it kills its nodes. Each order takes money from a card, sends mails, and waits until
 // a person decides about a refund.
 //
-// Read order.go first: it has the process of an order in plain Go. In sales.go, a timer starts a process each night.
+// Read order.go first: it has the process of an order in plain Go. In sales.go, a timer starts a process each night. In
+// webhooks.go, a queue tells a help desk about declined cards and refunds, in order and at most five times in a second.
 //
 // The services for cards and mails are simulated in this program. Half of their requests fail, and half of these have
 // charged the card or sent the mail before. The example starts three nodes in child processes, and kills one with SIGKILL
 // every second. An audit at the end compares the orders with what the services have done: each card was charged once, no
-// order is lost, and the nightly reports contain every cent.
+// order is lost, and the nightly reports contain every cent. The endpoint of the help desk is away for a while, and
+// the audit checks what it has seen: no webhook is lost or out of order, and no second is above the rate.
 //
 //	go run ./examples/order
 //
@@ -45,5 +47,5 @@ func startNode(ctx context.Context, cluster cajun.Option, servicesURL string) (*
 
 // hostShop returns the options of a node that hosts all actors of the shop, and runs their processes.
 func hostShop(s shop) cajun.Option {
-	return cajun.Options(shopv1cajun.HostOrder(newOrder, s), shopv1cajun.HostSales(newSales, s))
+	return cajun.Options(shopv1cajun.HostOrder(newOrder, s), shopv1cajun.HostSales(s.newSales, s), shopv1cajun.HostEndpoint(newEndpoint, s))
 }

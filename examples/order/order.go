@@ -55,10 +55,7 @@ func newOrder(self *cajun.Self, state *shopv1.OrderState) (*order, error) {
 func book(status shopv1.Status, cents int64) func(context.Context, *order) error {
 	return func(ctx context.Context, o *order) error {
 		o.state.Status = status
-		if cents == 0 {
-			return nil
-		}
-		return shopv1cajun.NewSalesPid(o.self, shopName).Add(ctx, &shopv1.AddRequest{Cents: cents})
+		return shopv1cajun.NewSalesPid(o.self, shopName).Add(ctx, &shopv1.AddRequest{Order: o.self.Key(), Cents: cents})
 	}
 }
 

@@ -31,7 +31,7 @@ func scheduleReport(ctx context.Context, node *cajun.Node) error {
 func (s shop) Report(p *cajun.Process[*sales], _ *shopv1.ReportRequest) error {
 	sold, err := cajun.Turn(p, "begin new day", func(_ context.Context, a *sales) (*shopv1.SalesState, error) {
 		sold := proto.CloneOf(a.state)
-		proto.Reset(a.state)
+		a.state.Payments, a.state.Refunds, a.state.Cents = 0, 0, 0
 		return sold, nil
 	})
 	if err != nil {
@@ -42,17 +42,33 @@ func (s shop) Report(p *cajun.Process[*sales], _ *shopv1.ReportRequest) error {
 }
 
 // sales is the actor that counts the money of the shop.
-type sales struct{ state *shopv1.SalesState }
+type sales struct {
+	self       *cajun.Self
+	state      *shopv1.SalesState
+	webhookURL string
+}
 
-func newSales(_ *cajun.Self, state *shopv1.SalesState) (*sales, error) { return &sales{state}, nil }
+func (s shop) newSales(self *cajun.Self, state *shopv1.SalesState) (*sales, error) {
+	return &sales{self, state, s.url + "/webhook"}, nil
+}
 
-// Add adds a payment, or a refund with a negative amount.
-func (a *sales) Add(_ context.Context, r *shopv1.AddRequest) error {
-	if r.GetCents() < 0 {
-		a.state.Refunds++
-	} else {
-		a.state.Payments++
-	}
+// Add adds a payment, a refund with a negative amount, or a declined card with the amount 0.
+func (a *sales) Add(ctx context.Context, r *shopv1.AddRequest) error {
 	a.state.Cents += r.GetCents()
+	switch {
+	case r.GetCents() == 0:
+		return a.tellHelpDesk(ctx, r.GetOrder(), "declined")
+	case r.GetCents() < 0:
+		a.state.Refunds++
+		return a.tellHelpDesk(ctx, r.GetOrder(), "refunded")
+	}
+	a.state.Payments++
 	return nil
+}
+
+// tellHelpDesk sends a numbered webhook. It is stored with the changes of the sales, and arrives behind all earlier ones.
+func (a *sales) tellHelpDesk(ctx context.Context, order, event string) error {
+	a.state.Webhooks++
+	body := fmt.Appendf(nil, "%d: order %s was %s", a.state.GetWebhooks(), order, event)
+	return shopv1cajun.NewEndpointPid(a.self, "help desk").Deliver(ctx, &shopv1.Webhook{Url: a.webhookURL, Body: body})
 }

@@ -88,3 +88,17 @@ func TestNight(t *testing.T) {
 		}
 	}
 }
+
+// TestShortRun checks that the market reaches the rate of the webhooks, although its customers have made too few orders for that.
+func TestShortRun(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		_, m := startMarket(t)
+		r, err := m.Open(t.Context(), nil, func() error { sleep.For(t.Context(), time.Second/4); return nil })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if w := r.Webhooks; r.Violations > 0 || w.Peak != 5 || w.Away == 0 || w.TooMany == 0 {
+			t.Errorf("the report is %+v", r)
+		}
+	})
+}

@@ -14,6 +14,7 @@ type evidence struct {
 	payments  []payment
 	mails     []mail
 	kills     []kill
+	webhooks  []webhook
 }
 
 // kill is the time during which a node was killed.
@@ -42,6 +43,7 @@ func (t *total) add(p payment) {
 func (e *evidence) audit() []string {
 	found := e.auditOrders()
 	found = append(found, e.auditMails()...)
+	found = append(found, e.auditWebhooks()...)
 	return append(found, e.auditReports()...)
 }
 

@@ -2,6 +2,8 @@ package demo
 
 import (
 	"fmt"
+	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -28,6 +30,10 @@ func newEvidence() *evidence {
 			{key: "c", to: refunded.email(), text: "Money", asked: time.Unix(30, 0)},
 			{key: "d", to: owner, text: fmt.Sprintf(reportText, 2, 1, paid.cents(), "now"), asked: time.Unix(40, 0)},
 		},
+		webhooks: []webhook{
+			{number: 1, key: "x", event: "order 10 was declined", at: time.Unix(10, 0), status: http.StatusOK},
+			{number: 2, key: "y", event: "order 2 was refunded", at: time.Unix(20, 0), status: http.StatusOK},
+		},
 	}
 }
 
@@ -36,6 +42,20 @@ func TestAudit(t *testing.T) {
 	again := func(e *evidence) {
 		e.mails = append(e.mails, e.mails[0])
 		e.mails[len(e.mails)-1].asked = time.Unix(50, 0)
+	}
+	// refusals makes the endpoint refuse the second webhook five times, from some time before it accepts it.
+	refusals := func(before time.Duration) func(*evidence) {
+		return func(e *evidence) {
+			w := e.webhooks[1]
+			w.status, w.at = http.StatusServiceUnavailable, w.at.Add(-before)
+			e.webhooks = slices.Insert(e.webhooks, 1, w, w, w, w, w)
+		}
+	}
+	// resend adds a copy of a webhook at the end.
+	resend := func(e *evidence, i int) *webhook {
+		e.webhooks = append(e.webhooks, e.webhooks[i])
+		e.webhooks[2].at = time.Unix(30, 0)
+		return &e.webhooks[2]
 	}
 	for name, test := range map[string]struct {
 		change func(*evidence)
@@ -61,6 +81,22 @@ func TestAudit(t *testing.T) {
 		}, "sent again after a success"},
 		"missing report": {func(e *evidence) { e.mails = e.mails[:3] }, "the reports have"},
 		"wrong report":   {func(e *evidence) { e.mails[3].text = "?" }, "is wrong"},
+
+		"lost webhook":     {func(e *evidence) { e.webhooks = e.webhooks[:1] }, `"order 2 was refunded" 0 times`},
+		"refused webhook":  {func(e *evidence) { e.webhooks[1].status = http.StatusTooManyRequests }, `"order 2 was refunded" 0 times`},
+		"webhook twice":    {func(e *evidence) { resend(e, 0).number = 3 }, `"order 10 was declined" 2 times`},
+		"false webhook":    {func(e *evidence) { w := resend(e, 0); w.number, w.event = 3, "order 1 was declined" }, "1 times, want 0"},
+		"swapped webhooks": {func(e *evidence) { e.webhooks[0].number, e.webhooks[1].number = 2, 1 }, "webhook 2 came out of order"},
+		"webhook passes a refused one": {func(e *evidence) {
+			e.webhooks[0].status = http.StatusServiceUnavailable
+			resend(e, 0).status = http.StatusOK
+		},
+			"webhook 2 came out of order"},
+		"repeat of an old webhook": {func(e *evidence) { resend(e, 0) }, "webhook 1 came out of order"},
+		"repeat of the latest one": {func(e *evidence) { resend(e, 1) }, ""},
+		"repeat with another ID":   {func(e *evidence) { resend(e, 1).key = "z" }, "webhook 2 has changed"},
+		"at the rate":              {refusals(time.Second), ""},
+		"above the rate":           {refusals(999 * time.Millisecond), "6 requests in one second"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := newEvidence()
@@ -70,5 +106,26 @@ func TestAudit(t *testing.T) {
 				t.Errorf("the audit found %q, want %q", found, test.want)
 			}
 		})
+	}
+}
+
+// TestWebhooksProve checks that a run proves nothing without an outage, a Retry-After, and a second at the rate.
+func TestWebhooksProve(t *testing.T) {
+	var all []webhook
+	for _, status := range []int{http.StatusServiceUnavailable, http.StatusTooManyRequests, http.StatusOK, http.StatusOK, http.StatusOK} {
+		all = append(all, webhook{number: 1, status: status})
+	}
+	if got, want := countWebhooks(all), (WebhookCounts{Accepted: 1, Repeats: 2, Away: 1, TooMany: 1, Peak: 5}); got != want || !got.provesAll() {
+		t.Errorf("the counts are %+v, want %+v, which proves all", got, want)
+	}
+	for name, change := range map[string]func([]webhook){
+		"no outage":      func(w []webhook) { w[0].status = http.StatusOK },
+		"no Retry-After": func(w []webhook) { w[1].status = http.StatusOK },
+		"below the rate": func(w []webhook) { w[4].at = w[4].at.Add(time.Second) },
+	} {
+		changed := slices.Clone(all)
+		if change(changed); countWebhooks(changed).provesAll() {
+			t.Errorf("%s: the run proves all", name)
+		}
 	}
 }

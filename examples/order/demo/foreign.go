@@ -26,6 +26,7 @@ type foreign struct {
 	answers map[string]string
 	// refused counts the requests that failed without an effect, and lied those that failed after it.
 	requests, refused, lied int
+	helpDesk                helpDesk
 }
 
 // payment is the money that was taken from a card.
@@ -45,6 +46,10 @@ type mail struct {
 
 // ServeHTTP implements http.Handler.
 func (f *foreign) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path == "/webhook" {
+		f.helpDesk.ServeHTTP(w, r)
+		return
+	}
 	asked := time.Now()
 	time.Sleep(rand.N(slowest))
 	status, answer := f.handle(r, asked, rand.IntN(4))

@@ -22,6 +22,8 @@ const (
 	// until 2:00 for the end of the example.
 	orderEvery = 100 * time.Millisecond
 	nightEvery = 3 * time.Second
+	// maxRushes is how often the market makes more orders to reach the rate of the webhooks.
+	maxRushes = 3
 
 	// The customers and the audit expect these of the shop: the key of its sales, the receiver of its reports, and their text.
 	shopName   = "shop"
@@ -66,10 +68,31 @@ func (m *Market) Open(ctx context.Context, nodes harness.Group, faults func() er
 	}
 	harness.Say("Waiting for the last orders …")
 	e, found, err := audit.Repeat(ctx, m.collect, (*evidence).audit)
+	for i := 0; i < maxRushes && err == nil && len(found) == 0 && !countWebhooks(e.webhooks).provesAll(); i++ {
+		if err = m.rush(ctx); err == nil {
+			e, found, err = audit.Repeat(ctx, m.collect, (*evidence).audit)
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
 	return newReport(m, e, found, nodes), nil
+}
+
+// rush makes many orders whose cards are declined. It is for a run that was too short or too slow to reach the rate of the webhooks.
+func (m *Market) rush(ctx context.Context) error {
+	harness.Say("Making more orders, to reach the rate of the webhooks …")
+	for range 3 * webhookRate {
+		c := &customer{number: 10}
+		if n := len(m.customers); n > 0 {
+			c.number += m.customers[n-1].number / 10 * 10
+		}
+		m.customers = append(m.customers, c)
+		if err := c.buy(ctx, m.Node); err != nil {
+			return fmt.Errorf("order %d: %w", c.number, err)
+		}
+	}
+	return nil
 }
 
 // Kill kills a node with a function, and records the time, because the audit allows a copy of a mail after a kill.
@@ -139,6 +162,7 @@ func (m *Market) collect(ctx context.Context) (*evidence, error) {
 		}
 		e.orders[c.number] = state
 	}
+	e.webhooks = m.foreign.helpDesk.seen()
 	m.foreign.mu.Lock()
 	defer m.foreign.mu.Unlock()
 	e.payments, e.mails = slices.Clone(m.foreign.payments), slices.Clone(m.foreign.mails)

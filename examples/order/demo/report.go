@@ -32,13 +32,14 @@ type Report struct {
 		// Again counts the copies of mails that were sent before, although the shop could not know that.
 		Again int `json:"again"`
 	} `json:"mails"`
-	Reports int   `json:"nightly_reports"`
-	Elapsed int64 `json:"elapsed_ms"`
+	Webhooks WebhookCounts `json:"webhooks"`
+	Reports  int           `json:"nightly_reports"`
+	Elapsed  int64         `json:"elapsed_ms"`
 	audit.Findings
 }
 
 func newReport(m *Market, e *evidence, found []string, nodes harness.Group) *Report {
-	r := &Report{Killed: len(e.kills), Payments: len(e.payments)}
+	r := &Report{Killed: len(e.kills), Payments: len(e.payments), Webhooks: countWebhooks(e.webhooks)}
 	r.Unexpected, r.Crashed = nodes.Exits()
 	for _, c := range e.customers {
 		r.Orders.All++
@@ -68,7 +69,7 @@ func newReport(m *Market, e *evidence, found []string, nodes harness.Group) *Rep
 
 // SetVerdict sets the verdict. It returns nil if there were no errors.
 func (r *Report) SetVerdict() error {
-	if r.Killed == 0 || r.Requests.Lied == 0 || r.Orders.Refunded == 0 || r.Reports == 0 {
+	if r.Killed == 0 || r.Requests.Lied == 0 || r.Orders.Refunded == 0 || r.Reports == 0 || !r.Webhooks.provesAll() {
 		return r.Judge(errors.New("too little has happened to prove anything: use a longer -duration"))
 	}
 	return r.Judge(nil)
@@ -87,6 +88,9 @@ func (r *Report) print(w io.Writer, asJSON bool) error {
 			r.Requests.Lied),
 		row("Payments", "%d", r.Payments),
 		row("Mails", "%d, and %d copies that the mail service could not recognize", r.Mails.Different, r.Mails.Again),
+		row("Webhooks", "%d, and %d repeats of the latest one", r.Webhooks.Accepted, r.Webhooks.Repeats),
+		row("Refused webhooks", "%d while the endpoint was away, %d with Retry-After", r.Webhooks.Away, r.Webhooks.TooMany),
+		row("Most webhooks in a second", "%d requests, of %d that are allowed", r.Webhooks.Peak, webhookRate),
 		row("Nightly reports", "%d", r.Reports),
 		row("Time", "%.1f s", float64(r.Elapsed)/1000),
 	)

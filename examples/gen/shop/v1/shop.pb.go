@@ -315,10 +315,12 @@ func (*ShowRequest) Descriptor() ([]byte, []int) {
 }
 
 type SalesState struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Payments      int64                  `protobuf:"varint,1,opt,name=payments,proto3" json:"payments,omitempty"`
-	Refunds       int64                  `protobuf:"varint,2,opt,name=refunds,proto3" json:"refunds,omitempty"`
-	Cents         int64                  `protobuf:"varint,3,opt,name=cents,proto3" json:"cents,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Payments int64                  `protobuf:"varint,1,opt,name=payments,proto3" json:"payments,omitempty"`
+	Refunds  int64                  `protobuf:"varint,2,opt,name=refunds,proto3" json:"refunds,omitempty"`
+	Cents    int64                  `protobuf:"varint,3,opt,name=cents,proto3" json:"cents,omitempty"`
+	// The number of the latest webhook. A report does not reset it.
+	Webhooks      int64 `protobuf:"varint,4,opt,name=webhooks,proto3" json:"webhooks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -374,9 +376,17 @@ func (x *SalesState) GetCents() int64 {
 	return 0
 }
 
+func (x *SalesState) GetWebhooks() int64 {
+	if x != nil {
+		return x.Webhooks
+	}
+	return 0
+}
+
 type AddRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cents         int64                  `protobuf:"varint,1,opt,name=cents,proto3" json:"cents,omitempty"`
+	Order         string                 `protobuf:"bytes,2,opt,name=order,proto3" json:"order,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -418,6 +428,13 @@ func (x *AddRequest) GetCents() int64 {
 	return 0
 }
 
+func (x *AddRequest) GetOrder() string {
+	if x != nil {
+		return x.Order
+	}
+	return ""
+}
+
 type ReportRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -454,6 +471,58 @@ func (*ReportRequest) Descriptor() ([]byte, []int) {
 	return file_shop_v1_shop_proto_rawDescGZIP(), []int{7}
 }
 
+type Webhook struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`
+	Body          []byte                 `protobuf:"bytes,2,opt,name=body,proto3" json:"body,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Webhook) Reset() {
+	*x = Webhook{}
+	mi := &file_shop_v1_shop_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Webhook) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Webhook) ProtoMessage() {}
+
+func (x *Webhook) ProtoReflect() protoreflect.Message {
+	mi := &file_shop_v1_shop_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Webhook.ProtoReflect.Descriptor instead.
+func (*Webhook) Descriptor() ([]byte, []int) {
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *Webhook) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *Webhook) GetBody() []byte {
+	if x != nil {
+		return x.Body
+	}
+	return nil
+}
+
 var File_shop_v1_shop_proto protoreflect.FileDescriptor
 
 const file_shop_v1_shop_proto_rawDesc = "" +
@@ -472,16 +541,21 @@ const file_shop_v1_shop_proto_rawDesc = "" +
 	"\x13DecideRefundRequest\x12\x16\n" +
 	"\x06refund\x18\x01 \x01(\bR\x06refund\"\x16\n" +
 	"\x14DecideRefundResponse\"\r\n" +
-	"\vShowRequest\"X\n" +
+	"\vShowRequest\"t\n" +
 	"\n" +
 	"SalesState\x12\x1a\n" +
 	"\bpayments\x18\x01 \x01(\x03R\bpayments\x12\x18\n" +
 	"\arefunds\x18\x02 \x01(\x03R\arefunds\x12\x14\n" +
-	"\x05cents\x18\x03 \x01(\x03R\x05cents\"\"\n" +
+	"\x05cents\x18\x03 \x01(\x03R\x05cents\x12\x1a\n" +
+	"\bwebhooks\x18\x04 \x01(\x03R\bwebhooks\"8\n" +
 	"\n" +
 	"AddRequest\x12\x14\n" +
-	"\x05cents\x18\x01 \x01(\x03R\x05cents\"\x0f\n" +
-	"\rReportRequest*[\n" +
+	"\x05cents\x18\x01 \x01(\x03R\x05cents\x12\x14\n" +
+	"\x05order\x18\x02 \x01(\tR\x05order\"\x0f\n" +
+	"\rReportRequest\"/\n" +
+	"\aWebhook\x12\x10\n" +
+	"\x03url\x18\x01 \x01(\tR\x03url\x12\x12\n" +
+	"\x04body\x18\x02 \x01(\fR\x04body*[\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x13\n" +
 	"\x0fSTATUS_DECLINED\x10\x01\x12\x0f\n" +
@@ -495,7 +569,10 @@ const file_shop_v1_shop_proto_rawDesc = "" +
 	"\x05Sales\x12:\n" +
 	"\x03Add\x12\x13.shop.v1.AddRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12F\n" +
 	"\x06Report\x12\x16.shop.v1.ReportRequest\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x1a\x1c\xaa\xfd\x1b\x18\n" +
-	"\x12shop.v1.SalesState\x10\x03(@B7Z5github.com/cajun-go/cajun/examples/gen/shop/v1;shopv1b\x06proto3"
+	"\x12shop.v1.SalesState\x10\x03(@2c\n" +
+	"\bEndpoint\x12M\n" +
+	"\aDeliver\x12\x10.shop.v1.Webhook\x1a\x16.google.protobuf.Empty\"\x18\xb2\xfd\x1b\x14\"\x04\x12\x02\b\x018\x01B\n" +
+	"\b\x01\x1a\x06\b\x05\x12\x02\b\x01\x1a\b\xaa\xfd\x1b\x04\x10\x03(@B7Z5github.com/cajun-go/cajun/examples/gen/shop/v1;shopv1b\x06proto3"
 
 var (
 	file_shop_v1_shop_proto_rawDescOnce sync.Once
@@ -510,7 +587,7 @@ func file_shop_v1_shop_proto_rawDescGZIP() []byte {
 }
 
 var file_shop_v1_shop_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_shop_v1_shop_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_shop_v1_shop_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_shop_v1_shop_proto_goTypes = []any{
 	(Status)(0),                  // 0: shop.v1.Status
 	(*OrderState)(nil),           // 1: shop.v1.OrderState
@@ -521,24 +598,27 @@ var file_shop_v1_shop_proto_goTypes = []any{
 	(*SalesState)(nil),           // 6: shop.v1.SalesState
 	(*AddRequest)(nil),           // 7: shop.v1.AddRequest
 	(*ReportRequest)(nil),        // 8: shop.v1.ReportRequest
-	(*durationpb.Duration)(nil),  // 9: google.protobuf.Duration
-	(*emptypb.Empty)(nil),        // 10: google.protobuf.Empty
+	(*Webhook)(nil),              // 9: shop.v1.Webhook
+	(*durationpb.Duration)(nil),  // 10: google.protobuf.Duration
+	(*emptypb.Empty)(nil),        // 11: google.protobuf.Empty
 }
 var file_shop_v1_shop_proto_depIdxs = []int32{
 	0,  // 0: shop.v1.OrderState.status:type_name -> shop.v1.Status
-	9,  // 1: shop.v1.FulfilRequest.return_period:type_name -> google.protobuf.Duration
+	10, // 1: shop.v1.FulfilRequest.return_period:type_name -> google.protobuf.Duration
 	2,  // 2: shop.v1.Order.Fulfil:input_type -> shop.v1.FulfilRequest
 	3,  // 3: shop.v1.Order.DecideRefund:input_type -> shop.v1.DecideRefundRequest
 	5,  // 4: shop.v1.Order.Show:input_type -> shop.v1.ShowRequest
 	7,  // 5: shop.v1.Sales.Add:input_type -> shop.v1.AddRequest
 	8,  // 6: shop.v1.Sales.Report:input_type -> shop.v1.ReportRequest
-	10, // 7: shop.v1.Order.Fulfil:output_type -> google.protobuf.Empty
-	4,  // 8: shop.v1.Order.DecideRefund:output_type -> shop.v1.DecideRefundResponse
-	1,  // 9: shop.v1.Order.Show:output_type -> shop.v1.OrderState
-	10, // 10: shop.v1.Sales.Add:output_type -> google.protobuf.Empty
-	10, // 11: shop.v1.Sales.Report:output_type -> google.protobuf.Empty
-	7,  // [7:12] is the sub-list for method output_type
-	2,  // [2:7] is the sub-list for method input_type
+	9,  // 7: shop.v1.Endpoint.Deliver:input_type -> shop.v1.Webhook
+	11, // 8: shop.v1.Order.Fulfil:output_type -> google.protobuf.Empty
+	4,  // 9: shop.v1.Order.DecideRefund:output_type -> shop.v1.DecideRefundResponse
+	1,  // 10: shop.v1.Order.Show:output_type -> shop.v1.OrderState
+	11, // 11: shop.v1.Sales.Add:output_type -> google.protobuf.Empty
+	11, // 12: shop.v1.Sales.Report:output_type -> google.protobuf.Empty
+	11, // 13: shop.v1.Endpoint.Deliver:output_type -> google.protobuf.Empty
+	8,  // [8:14] is the sub-list for method output_type
+	2,  // [2:8] is the sub-list for method input_type
 	2,  // [2:2] is the sub-list for extension type_name
 	2,  // [2:2] is the sub-list for extension extendee
 	0,  // [0:2] is the sub-list for field type_name
@@ -556,9 +636,9 @@ func file_shop_v1_shop_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_shop_v1_shop_proto_rawDesc), len(file_shop_v1_shop_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_shop_v1_shop_proto_goTypes,
 		DependencyIndexes: file_shop_v1_shop_proto_depIdxs,
