@@ -58,7 +58,7 @@ func (p *pace) step() (isFar bool) {
 	if p.since++; p.gap == 0 {
 		return false
 	}
-	if p.ahead++; p.ahead < max(minAhead, p.gap/2, p.since/2) {
+	if p.ahead++; p.ahead < max(minAhead, p.gap-p.gap/3, p.since/2) {
 		return false
 	}
 	p.ahead = 0

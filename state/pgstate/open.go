@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/pgclient"
@@ -70,6 +71,7 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	}
 	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns},
 		slow: make(chan struct{}, max(1, cfg.MaxConns/4)), encoder: newEncoder(conns, cfg.MaxConns), hooks: hooksOf(cfg)}
+	s.prepares = !conns.Pooled && cfg.ConnConfig.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement
 	s.loads = newLoads(s, cfg.MaxConns)
 	if err = tables(o.schema).Prepare(ctx, conns); err == nil {
 		err = s.findCollections(ctx)

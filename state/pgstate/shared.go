@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -70,19 +69,8 @@ select count(*) > 0, coalesce(string_agg(name, ', ') filter (where not deferred 
 // boundary has the commands that give constraints their first modes again after runDeferred. It is empty if none is deferrable.
 type boundary []string
 
-// findBoundary asks the database for the boundary, and prepares what runs for each transaction. It keeps no answer, because a table can
-// change at any time.
-func (b *statementBatch) findBoundary(ctx context.Context, s *Store, c *pgx.Conn) (boundary, error) {
-	if !s.connections.Pooled && c.Config().DefaultQueryExecMode == pgx.QueryExecModeCacheStatement {
-		b.prepared = make(map[string]string)
-		for _, sql := range append(strings.Split(resetPlainly, ";"), beginLater, limitLater) {
-			described, err := c.Prepare(ctx, sql, sql) // once for each connection
-			if err != nil {
-				return nil, err
-			}
-			b.prepared[sql] = described.Name
-		}
-	}
+// findBoundary asks the database. It keeps no answer, because a table can change at any time.
+func findBoundary(ctx context.Context, c *pgx.Conn) (boundary, error) {
 	var exist bool
 	var immediate string
 	switch err := c.QueryRow(ctx, findDeferrable).Scan(&exist, &immediate); {
@@ -98,7 +86,7 @@ func (b *statementBatch) findBoundary(ctx context.Context, s *Store, c *pgx.Conn
 // settings.
 func (b *statementBatch) addLater(t, previous transaction, between boundary, limit string, reset []string) {
 	if len(between) > 0 {
-		b.add(limit)
+		b.addLimit(limit)
 		b.add(runDeferred)
 	}
 	b.begins = append(b.begins, b.size)
@@ -116,18 +104,6 @@ func (b *statementBatch) addLater(t, previous transaction, between boundary, lim
 			b.add(st.SQL, st.Args...)
 		}
 	}
-}
-
-// addOwn adds a statement of the store to a later transaction. If a function of the program has removed the prepared statement, that
-// transaction runs again.
-func (b *statementBatch) addOwn(sql string) {
-	name, isPrepared := b.prepared[sql]
-	if !isPrepared {
-		b.add(sql)
-		return
-	}
-	b.parts.ExecPrepared(name, nil, nil, nil)
-	b.size++
 }
 
 // isRefusedAlone reports whether the database refuses a later transaction for the same reason without the others. They could be the

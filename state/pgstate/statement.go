@@ -1,6 +1,7 @@
 package pgstate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -79,7 +80,7 @@ type statementBatch struct {
 	size, commit int
 	begins       []int
 	// prepared has the store's own statements that the connection has prepared, by their text.
-	prepared map[string]string
+	prepared map[string]*pgconn.StatementDescription
 	// unnamed is the text of the latest part that was parsed.
 	unnamed string
 
@@ -89,22 +90,27 @@ type statementBatch struct {
 	preparedBefore, preparedAfter string
 }
 
-func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []state.Commit, all []transaction) (*statementBatch, error) {
+func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []state.Commit, all []transaction) (b *statementBatch, err error) {
 	sql, args := s.commitCall(commits)
+	sql = strings.Replace(sql, " from ", noteRefusal, 1)
+	b = &statementBatch{size: 1}
+	var between boundary
+	if s.prepares {
+		err = b.prepare(ctx, c, append(strings.Split(resetPlainly, ";"), sql, beginStatements, limitStatement, beginLater, limitLater, countPrepared))
+	}
+	if len(all) > 1 && err == nil {
+		between, err = findBoundary(ctx, c)
+	}
 	var values pgx.ExtendedQueryBuilder
-	if err := values.Build(c.TypeMap(), nil, args); err != nil {
+	if err = cmp.Or(err, values.Build(c.TypeMap(), b.prepared[sql], args)); err != nil {
 		return nil, err
 	}
-	b := &statementBatch{size: 1}
-	var between boundary
-	if len(all) > 1 {
-		var err error
-		if between, err = b.findBoundary(ctx, s, c); err != nil {
-			return nil, err
-		}
+	if call := b.prepared[sql]; call != nil {
+		b.parts.ExecPrepared(call.Name, values.ParamValues, values.ParamFormats, refusalFormats)
+	} else {
+		b.parts.ExecParams(sql, values.ParamValues, nil, values.ParamFormats, refusalFormats)
 	}
-	b.parts.ExecParams(strings.Replace(sql, " from ", noteRefusal, 1), values.ParamValues, nil, values.ParamFormats, refusalFormats)
-	b.add(beginStatements)
+	b.addOwn(beginStatements)
 	reset := strings.Split(resetPlainly, ";")
 	if s.connections.Pooled || s.hooks.useSession {
 		b.add(noteSettings)
@@ -118,7 +124,7 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 		b.addLater(all[n], all[n-1], between, limit, reset)
 		limit = limitLater
 	}
-	b.add(limit)
+	b.addLimit(limit)
 	b.add(runDeferred)
 	for _, sql := range reset {
 		b.add(sql)
@@ -126,14 +132,48 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 	b.commit = b.size
 	b.add("commit")
 	b.add(releaseSession)
-	b.add(countPrepared)
+	b.addOwn(countPrepared)
 	return b, nil
+}
+
+// prepare prepares statements of the store, once for each connection.
+func (b *statementBatch) prepare(ctx context.Context, c *pgx.Conn, all []string) (err error) {
+	b.prepared = make(map[string]*pgconn.StatementDescription, len(all))
+	for _, sql := range all {
+		if b.prepared[sql], err = c.Prepare(ctx, sql, sql); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addOwn adds a statement of the store, which is prepared if possible. A function of the program can remove prepared statements. So
+// addOwn is not for parts whose error would refuse the first transaction.
+func (b *statementBatch) addOwn(sql string) {
+	if described := b.prepared[sql]; described != nil {
+		b.parts.ExecPrepared(described.Name, nil, nil, nil)
+		b.size++
+	} else {
+		b.add(sql)
+	}
+}
+
+// addLimit adds limitStatement or limitLater behind a statement of the program.
+func (b *statementBatch) addLimit(sql string) {
+	if len(b.begins) > 1 {
+		b.addOwn(sql)
+	} else {
+		b.add(sql)
+	}
 }
 
 // addFirst adds the statements of the first transaction.
 func (b *statementBatch) addFirst(t transaction) {
-	for _, st := range t {
-		b.add(limitStatement)
+	b.addOwn(limitStatement)
+	for i, st := range t {
+		if i > 0 {
+			b.add(limitStatement)
+		}
 		b.add(st.SQL, st.Args...)
 	}
 }

@@ -64,6 +64,8 @@ type Store struct {
 	loads       *loads.Queue
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
+	// prepares is true if the connections keep prepared statements.
+	prepares bool
 	// noCollections is the reason why the store cannot use addition 4, or nil. It does not change after Open.
 	noCollections error
 }
