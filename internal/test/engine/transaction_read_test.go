@@ -219,6 +219,34 @@ func TestQuerySeesEarlierTurns(t *testing.T) {
 	}
 }
 
+// TestQueryOfBusyActor lets transactions of all nodes call one actor, which counts the booked seats with a query and books the next one.
+// Its node becomes their storer, so it runs while earlier turns are not stored.
+func TestQueryOfBusyActor(t *testing.T) {
+	const callers = 9
+	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
+		room := s.at(2, "room")
+		book := func(ctx context.Context, from cajun.Caller) error {
+			booked, err := probev1cajun.CountersByKey(from).From("seat").UpTo("seau").Count(ctx)
+			if err != nil {
+				return err
+			}
+			return s.add(ctx, from, fmt.Sprint("seat", booked), 1, nil)
+		}
+		callsRoom := func(change int) body {
+			return func(ctx context.Context, from cajun.Caller) error { return s.add(ctx, from, room, int64(change), book) }
+		}
+		calls := []func() error{func() error { return transact(callsRoom(0)) }}
+		for i := 1; i < callers; i++ {
+			root := s.at(i%3, fmt.Sprint("root", i))
+			calls = append(calls, func() error { return s.add(testContext(t), s.Node(0), root, 1, callsRoom(i%2)) })
+		}
+		s.allSucceed(10*time.Second, calls...)
+		for i := range callers {
+			s.wantSum(fmt.Sprint("seat", i), 1)
+		}
+	})
+}
+
 func insertsRow(ctx context.Context, _ cajun.Caller) error {
 	return actor.Execute(ctx, state.Statement{SQL: "insert"})
 }

@@ -30,6 +30,7 @@ func main() {
 	postgres := flag.String("postgres", "", "connection string of PostgreSQL, in place of etcd")
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
 	shelves := flag.Bool("shelves", false, "also host shelves")
+	billers := flag.Bool("billers", false, "also host billers")
 	asks := flag.Bool("ask", false, "call the office with each key on standard input, and print the result")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
@@ -47,6 +48,8 @@ func main() {
 		run = ask
 	} else if *shelves {
 		opts = cajun.Options(opts, hostShelves())
+	} else if *billers {
+		opts = cajun.Options(opts, hostBillers())
 	}
 	if err := run(ctx, opts); err != nil {
 		fmt.Fprintln(os.Stderr, *name, err)
