@@ -330,29 +330,76 @@ func TestHandlerFindsItsRows(t *testing.T) {
 	}
 }
 
-// TestMessagesShareCommits checks that the messages of a counter keep their order while the statements of its other calls are refused.
-func TestMessagesShareCommits(t *testing.T) {
+// TestOneWayCallsKeepTheirOrder sends invoices to a counter without waiting, while the statements of its other calls are refused.
+func TestOneWayCallsKeepTheirOrder(t *testing.T) {
 	onTestServer(t)
-	o := newOffice(t, 2)
-	const messages = 40
-	var all sync.WaitGroup
-	for range 4 {
-		all.Go(func() {
-			for range 5 {
-				if _, err := o.call(t.Context(), o.Client(), "counter", numbered(cajunpg.ExecNoWait, "bad", 0)); connect.CodeOf(err) != connect.CodeFailedPrecondition {
-					t.Errorf("a wrong invoice returned %v", err)
+	for _, sender := range []string{"at most once", "outside", "actor"} {
+		t.Run(sender, func(t *testing.T) {
+			t.Parallel()
+			o := newOffice(t, 2)
+			const messages = 60
+			var all sync.WaitGroup
+			for range 4 {
+				all.Go(func() {
+					for range 5 {
+						if _, err := o.call(t.Context(), o.Client(), "counter", numbered(cajunpg.ExecNoWait, "bad", 0)); connect.CodeOf(err) != connect.CodeFailedPrecondition {
+							t.Errorf("a wrong invoice returned %v", err)
+						}
+					}
+				})
+			}
+			send := func(ctx context.Context, level guarantee.Level, from cajun.Caller) (err error) {
+				for i := 0; i < messages && err == nil; i++ {
+					err = o.later.Send(cajun.WithLevel(ctx, level), cajun.NewPid(from, o.kind, "counter"), o.request(func(ctx context.Context, c *clerk) (uint64, error) {
+						o.number("select 1") // so that refusals arrive while the mailbox has calls
+						return numbered(cajunpg.ExecNoWait, fmt.Sprint(i+1), 1)(ctx, c)
+					}))
 				}
+				return err
+			}
+			_, err := o.call(t.Context(), o.Client(), "counter", counted)
+			switch sender {
+			case "at most once":
+				err = errors.Join(err, send(t.Context(), guarantee.AtMostOnce, o.Client()))
+			case "outside":
+				err = errors.Join(err, send(t.Context(), guarantee.ExactlyOnce, o.Client()))
+			default:
+				_, err = o.call(t.Context(), o.Client(), "sender", func(ctx context.Context, c *clerk) (uint64, error) {
+					return 0, send(ctx, guarantee.ExactlyOnce, c.self)
+				})
+			}
+			if all.Wait(); err != nil {
+				t.Fatal(err)
+			}
+			pgtest.Until(t, "all are handled", func() bool { return o.number("select count(*) from invoices") == messages })
+			if o.audit(nil); o.number("select count(*) from invoices where ref <> number::text") > 0 {
+				t.Error("calls have passed each other")
 			}
 		})
 	}
-	for i := range messages {
-		ctx := cajun.WithLevel(t.Context(), guarantee.ExactlyOnce)
-		if err := o.later.Send(ctx, cajun.NewPid(o.Client(), o.kind, "counter"), o.request(numbered(cajunpg.ExecNoWait, fmt.Sprint(i+1), 1))); err != nil {
-			t.Error(err)
+}
+
+// TestRefusedMessageStaysFirst checks that later messages do not pass one whose statement is refused.
+func TestRefusedMessageStaysFirst(t *testing.T) {
+	onTestServer(t)
+	o := newOffice(t, 1)
+	var runs atomic.Int64
+	_, err := o.call(t.Context(), o.Client(), "counter", func(ctx context.Context, c *clerk) (_ uint64, err error) {
+		for i := 1; i <= 10 && err == nil; i++ {
+			err = o.later.Send(cajun.WithLevel(ctx, guarantee.ExactlyOnce), cajun.NewPid(c.self, o.kind, "counter"), o.request(func(ctx context.Context, c *clerk) (uint64, error) {
+				cents := 1
+				if i == 3 && runs.Add(1) <= 2 {
+					cents = 0
+				}
+				return numbered(cajunpg.ExecNoWait, fmt.Sprint(i), cents)(ctx, c)
+			}))
 		}
+		return 0, err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
-	all.Wait()
-	pgtest.Until(t, "the messages are handled", func() bool { return o.number("select count(*) from invoices") == messages })
+	pgtest.Until(t, "all are handled", func() bool { return o.number("select count(*) from invoices") == 10 })
 	if o.audit(nil); o.number("select count(*) from invoices where ref <> number::text") > 0 {
 		t.Error("messages have passed each other")
 	}

@@ -171,7 +171,7 @@ func (a *activation) runTurns() {
 	for {
 		switch c, next := a.nextWork(); next {
 		case nextTurn:
-			a.awaitStatements()
+			_ = a.awaitStatements() // the turn finds the error, and lets undone calls go first
 			if refusal := c.entry.Refusal(); refusal != nil && c.isNew {
 				c.refuse(refusal)
 			} else if a.needsRoom(!c.skipsHandler) {
@@ -180,14 +180,16 @@ func (a *activation) runTurns() {
 				a.runAfter(a.messageBefore(c), c)
 			}
 		case nextBackground:
-			a.awaitStatements()
+			_ = a.awaitStatements() // the work finds the error
 			a.runBackground()
 		case nextClose:
 			if !a.durable.gatherCalls() {
 				a.durable.closeGroup()
 			}
 		case nextPassivation:
-			a.awaitStatements()
+			if a.awaitStatements() != nil {
+				a.dropFailed()
+			}
 			a.deactivate()
 			if a.leaveMemory() {
 				return

@@ -135,6 +135,8 @@ type callExtras struct {
 	age         transaction.Age
 	attempt     int
 	requestCopy proto.Message
+	// firstRun is set for a one-way call that runs again because of a refused statement. See mailbox.insertInOrder.
+	firstRun time.Time
 	// circles counts the earlier runs that were undone because they waited in a circle.
 	circles uint32
 

@@ -155,7 +155,7 @@ func noRoomBeside(misfit *rpc.Failure) *rpc.Failure {
 // undoneBy returns the failure of a turn that is undone because of an earlier one.
 func undoneBy(err error) *rpc.Failure {
 	if isOutdated(err) {
-		return earlierTurnConflicted()
+		return earlierTurnConflicted().WithCause(err)
 	}
 	return earlierTurnFailed()
 }

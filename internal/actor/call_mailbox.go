@@ -156,12 +156,14 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		a.shard.enter()
 		return false, nil
 	}
-	if a.tail == nil {
-		a.head = c
-	} else {
-		a.tail.next = c
+	switch {
+	case !c.firstRun.IsZero():
+		a.insertInOrder(c)
+	case a.tail == nil:
+		a.head, a.tail = c, c
+	default:
+		a.tail.next, a.tail = c, c
 	}
-	a.tail = c
 	a.queued++
 	if a.lock == nil || a.lock.admits(c) {
 		a.wake(quick)
@@ -309,11 +311,20 @@ func (a *activation) putBack(c *call) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.current = nil
-	if c.next = a.head; c.next == nil {
-		a.tail = c
-	}
-	a.head = c
+	a.insertInOrder(c)
 	a.queued++
+}
+
+// insertInOrder links a call at the front of the mailbox, behind the one-way calls that have run before it and were undone by a refused
+// statement. Their senders have not waited, so the mailbox may have later calls of them. The caller holds m.mu.
+func (m *mailbox) insertInOrder(c *call) {
+	at := &m.head
+	for *at != nil && !(*at).firstRun.IsZero() && (c.firstRun.IsZero() || !c.firstRun.Before((*at).firstRun)) {
+		at = &(*at).next
+	}
+	if c.next, *at = *at, c; c.next == nil {
+		m.tail = c
+	}
 }
 
 // maxDropped bounds how many calls of a full mailbox are checked for being withdrawn. Retries of transactions leave such calls

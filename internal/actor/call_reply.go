@@ -31,7 +31,7 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 	switch {
 	case c.mustRetry(r):
 		c.release().answerRepeats(rpc.Failed(turnIsRetried()))
-		c.retryTurn()
+		c.retryTurn(r.Fail.Cause)
 		return true
 	case !waits:
 		c.finish(r)
@@ -67,7 +67,7 @@ func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
 	d.participant.Unlock()
 	switch {
 	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
-		r = rpc.Failed(earlierTurnConflicted())
+		r = rpc.Failed(undoneBy(err))
 	case err != nil && (r.Fail == nil || r.Fail.IsAnswer()):
 		r = rpc.Failed(c.notStored(d.commitFailure(c, r, group.CommitResult{Err: err})))
 	case err == nil:
@@ -95,7 +95,7 @@ func (d *durable) answerStored(c, joined *call, r rpc.Result, s group.CommitResu
 		r = rpc.Failed(gone)
 	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() {
 		joined.answerRepeats(rpc.Failed(turnIsRetried()))
-		c.retryTurn()
+		c.retryTurn(s.Err)
 		return
 	} else if s.Err != nil && depends(r) {
 		r = rpc.Failed(c.notStored(d.commitFailure(c, r, s)))
@@ -140,8 +140,8 @@ func (c *call) mustRetry(r rpc.Result) bool {
 var turnBackoff = sleep.Backoff{First: time.Millisecond, Longest: 200 * time.Millisecond, Jitter: sleep.BelowStep}
 
 // retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.
-// The caller keeps waiting.
-func (c *call) retryTurn() {
+// The caller keeps waiting. cause is the error of the commit that has undone the turn, or nil.
+func (c *call) retryTurn(cause error) {
 	a := c.activation
 	a.shard.kind.metrics.Count(telemetry.Retry)
 	c.turn.span.End(connect.CodeAborted, "the turn runs again because of another transaction")
@@ -176,7 +176,10 @@ func (c *call) retryTurn() {
 		}
 	}
 	pause := c.turn.retried().Pause()
-	if next.attempt == 1 && pause == 0 {
+	if next.firstRun = (time.Time{}); group.IsCut(cause) && c.method.spec.OneWay {
+		next.firstRun = cmp.Or(c.firstRun, c.began)
+	}
+	if next.attempt == 1 && pause == 0 || !next.firstRun.IsZero() {
 		put()
 		return
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/group"
 )
 
 // runStages is the life of a turn. Each stage may end it.
@@ -158,9 +159,13 @@ func (c *call) admit(now time.Time) *rpc.Failure {
 func (c *call) loadActor() *rpc.Failure {
 	a := c.activation
 	if d := a.durable; d != nil {
-		if d.reply = nil; d.err() != nil {
-			if a.dropFailed(); c.isStoredTask() {
-				return earlierTurnFailed() // an earlier task may be undone, and has to run first
+		d.reply = nil
+		if err := d.err(); err != nil {
+			switch a.dropFailed(); { // an earlier task or one-way call may be undone, and has to run first
+			case c.isStoredTask():
+				return earlierTurnFailed()
+			case group.IsCut(err) && c.method.spec.OneWay && c.transaction == nil:
+				return undoneBy(err)
 			}
 		}
 	}

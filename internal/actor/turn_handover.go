@@ -75,7 +75,7 @@ func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts [
 	if err := d.participant.HandOver(t, called, shared, after, reply); err != nil {
 		fail := undoneBy(err)
 		if s != nil {
-			fail = retryTransaction("%v", err)
+			fail = retryTransaction("%v", err).WithCause(err)
 		}
 		return notHandedOver(fail, after)
 	}

@@ -17,16 +17,17 @@ func (a *activation) noteStatements(own []state.Statement) {
 }
 
 // awaitStatements stores the earlier turns if the next one has to wait for them. That turn may read the rows of its statements with a
-// connection of its own.
-func (a *activation) awaitStatements() {
+// connection of its own. After an error, the actor must be loaded again.
+func (a *activation) awaitStatements() error {
 	if !a.awaitsCommit || a.lock != nil {
-		return
+		return nil
 	}
 	a.awaitsCommit = false
-	if d := a.durable; d != nil && d.participant.IsPending() {
-		a.shard.node.workers.Yield(a)
-		_ = d.flush() // the turn gets the stored state
+	if a.durable == nil || !a.durable.participant.IsPending() {
+		return nil
 	}
+	a.shard.node.workers.Yield(a)
+	return a.durable.participant.Settle()
 }
 
 // statements returns those of the write that is staged, and of the writes that it is based on.

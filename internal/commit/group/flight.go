@@ -134,9 +134,13 @@ func (f *flight) abandon(m *Participant, err error) (reason error, lost []*waiti
 	defer g.mu.Unlock()
 	reason = m.Journal.Failure(err)
 	m.fail(reason, f)
+	ofOthers := errLost
+	if IsCut(err) {
+		ofOthers = errCut
+	}
 	for _, x := range m.companions() {
 		lost = append(lost, x.take())
-		x.fail(errLost, f)
+		x.fail(ofOthers, f)
 	}
 	g.sendHome()
 	return reason, lost

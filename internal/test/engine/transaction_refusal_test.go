@@ -72,7 +72,8 @@ func (s *refusingStore) Commit(ctx context.Context, commits []state.Commit) erro
 				error(&state.StatementError{Transaction: st.Transaction, Shared: isShared, Code: "23514", Constraint: st.SQL, Err: errors.New("refused")}))
 		}
 	}
-	if s.hasFaults && s.chance(15) {
+	hasFaults := s.hasFaults && commits[0].Actor.Shard.Kind == probev1cajun.ShelfKind
+	if hasFaults && s.chance(15) {
 		return errors.New("the write is lost")
 	}
 	if err := s.Store.Commit(ctx, plain); err != nil {
@@ -83,7 +84,7 @@ func (s *refusingStore) Commit(ctx context.Context, commits []state.Commit) erro
 		s.stored[st.SQL]++
 	}
 	s.mu.Unlock()
-	if s.hasFaults && s.chance(15) {
+	if hasFaults && s.chance(15) {
 		return errors.New("the answer is lost")
 	}
 	return nil
