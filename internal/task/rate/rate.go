@@ -10,10 +10,12 @@ package rate
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
 )
 
 const (
@@ -66,7 +68,7 @@ func (m *Meter) with(list []runs, r runs) []runs {
 
 // counted returns the runs that count now, in the order of their times.
 func (m *Meter) counted(now int64) []runs {
-	isOld := func(r runs) bool { return r.at+m.per < now }
+	isOld := func(r runs) bool { return r.at < now-m.per }
 	m.ended = slices.DeleteFunc(m.ended, isOld)
 	all := slices.Clone(m.ended)
 	for _, at := range m.running {
@@ -95,7 +97,11 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 	}
 	row.RatedNanos = 0
 	for i, excess := 0, -free; excess >= 0; i++ {
-		row.RatedNanos, excess = all[i].at+m.per+1, excess-all[i].count
+		at := all[i].at
+		if at > now && m.mayEndBefore(at) {
+			at = now // the next grant finds out when the run has ended
+		}
+		row.RatedNanos, excess = nanos.Add(at+1, time.Duration(m.per)), excess-all[i].count
 	}
 	// Runs that are granted and never begin count after a crash. So a grant grows only with the use of the one before.
 	m.left, m.used = max(0, min(free, max(due, int(min(uint64(2*m.used), waiting))))), 0
@@ -112,6 +118,11 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 		row.Runs[i] = &statev1.Runs{AtNanos: r.at, Count: uint32(r.count)}
 	}
 	return m.left > 0
+}
+
+// mayEndBefore reports whether a run that goes on counts at this time, unless it ends earlier.
+func (m *Meter) mayEndBefore(at int64) bool {
+	return slices.Contains(slices.Collect(maps.Values(m.running)), at)
 }
 
 // Stored notes how long the commit of a grant has taken, because the next grant has to outlast its own.

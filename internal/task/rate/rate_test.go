@@ -1,0 +1,159 @@
+package rate
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// owner works off an endless queue as package actor does, and may crash at any moment.
+type owner struct {
+	r     *rand.Rand
+	rules *statev1.QueueRules
+	meter *Meter
+	// stored is the row in the store.
+	stored *statev1.Queue
+	now    int64
+	// commit and run are the longest times that these take. A crash comes before one in so many steps, or never for 0.
+	commit, run int64
+	crashes     int
+	// began has the begins of all runs, and arrived the times at which they have reached their service. ends has the ends of those that go on.
+	began, arrived []int64
+	ends           map[uint64]int64
+}
+
+func pick[T any](r *rand.Rand, all ...T) T { return all[r.IntN(len(all))] }
+
+func newOwner(seed uint64, count uint32) *owner {
+	r := rand.New(rand.NewPCG(seed, 0))
+	per := pick(r, time.Millisecond, 30*time.Millisecond, time.Second, time.Minute, 24*time.Hour, 366*24*time.Hour)
+	o := &owner{r: r, rules: &statev1.QueueRules{RateCount: count, RatePerNanos: int64(per), AtOnce: pick[uint32](r, 1, 1, 4, 20)},
+		stored: new(statev1.Queue), now: time.Date(2030, 1, 1, 0, 0, 0, r.IntN(1e9), time.UTC).UnixNano(), ends: make(map[uint64]int64)}
+	o.meter = New(o.rules, nil)
+	return o
+}
+
+// hasCrashed may replace the owner by one that knows only the stored row.
+func (o *owner) hasCrashed() bool {
+	if o.crashes == 0 || o.r.IntN(o.crashes) > 0 {
+		return false
+	}
+	o.now += o.r.Int64N(pick(o.r, 1, o.rules.GetRatePerNanos()/4, int64(time.Second)))
+	o.meter = New(o.rules, o.stored.GetRuns())
+	clear(o.ends)
+	return true
+}
+
+// step begins a run, or waits for what prevents that.
+func (o *owner) step() {
+	o.hasCrashed()
+	o.now = max(o.now, o.stored.GetRatedNanos())
+	first := int64(math.MaxInt64)
+	for number, end := range o.ends {
+		if first = min(first, end); end <= o.now {
+			o.meter.End(number, end)
+			delete(o.ends, number)
+		}
+	}
+	due := int(o.rules.GetAtOnce()) - len(o.ends)
+	if due == 0 {
+		o.now = first
+		return
+	}
+	if o.meter.Granted(o.now) == 0 {
+		row, took := proto.CloneOf(o.stored), o.r.Int64N(o.commit+1)
+		isOpen := o.meter.Grant(row, o.now, due, math.MaxInt32)
+		if o.now += took; o.hasCrashed() {
+			return
+		}
+		if o.stored = row; o.hasCrashed() || !isOpen {
+			return
+		}
+		o.meter.Stored(time.Duration(took))
+	}
+	if number := uint64(len(o.began)); o.meter.Begin(number, o.now) {
+		takes := o.r.Int64N(o.run + 1)
+		o.began, o.arrived = append(o.began, o.now), append(o.arrived, o.now+min(o.r.Int64N(takes+1), o.meter.margin))
+		o.ends[number] = o.now + takes
+	}
+}
+
+// work lets so many runs begin, and fails if any period has too many.
+func (o *owner) work(t *testing.T, runs int) {
+	t.Helper()
+	for steps := 0; len(o.began) < runs; steps++ {
+		if o.step(); steps > 200*runs {
+			t.Fatalf("%v: only %d runs have begun", o.rules, len(o.began))
+		}
+		if len(o.stored.GetRuns()) > 2*slots+2 {
+			t.Fatalf("%v: the row has %d times", o.rules, len(o.stored.GetRuns()))
+		}
+	}
+	slices.Sort(o.arrived)
+	count := int(o.rules.GetRateCount())
+	for _, times := range [][]int64{o.began, o.arrived} {
+		for i := count; i < len(times); i++ {
+			if d := times[i] - times[i-count]; d <= o.rules.GetRatePerNanos() {
+				t.Fatalf("%v: the runs %d to %d are within %v", o.rules, i-count, i, time.Duration(d))
+			}
+		}
+	}
+}
+
+func TestNeverAboveTheRate(t *testing.T) {
+	for seed := range uint64(thorough.Rounds(200, 2000)) {
+		o := newOwner(seed, []uint32{1, 2, 5, 40, 300}[seed%5])
+		per := o.rules.GetRatePerNanos()
+		o.commit, o.run = int64(pick(o.r, 0, 5*time.Millisecond, 3*time.Second)), pick(o.r, 0, per/1000, per/10, int64(2*time.Second))
+		o.crashes = pick(o.r, 0, 10, 300)
+		o.work(t, 3*int(o.rules.GetRateCount())+20)
+	}
+}
+
+func TestCloseToTheRate(t *testing.T) {
+	counts := []uint32{1, 3, 100, 5000}
+	if thorough.On() {
+		counts = append(counts, 1_000_000)
+	}
+	for _, count := range counts {
+		t.Run(fmt.Sprint(count), func(t *testing.T) {
+			for seed := range uint64(max(1, min(30, 20_000/count))) {
+				o := newOwner(seed, count)
+				per, periods := o.rules.GetRatePerNanos(), int64(max(2, min(10, 20_000/count)))
+				// Half of the time is enough for the runs of a period, and commits take a hundredth of it.
+				o.commit, o.run = min(per/3000, int64(5*time.Millisecond)), min(per/int64(max(count, 50)), int64(time.Second))
+				o.work(t, int(periods*int64(count))+1)
+				if took := o.began[len(o.began)-1] - o.began[0]; took > periods*per/100*110 {
+					t.Fatalf("%v: the runs of %d periods have taken %v", o.rules, periods, time.Duration(took))
+				}
+			}
+		})
+	}
+}
+
+func TestNewOwnerWaitsAtMostTwoSecondsTooLong(t *testing.T) {
+	rules := &statev1.QueueRules{RateCount: 1, RatePerNanos: int64(time.Hour), AtOnce: 1}
+	row, now := new(statev1.Queue), int64(1e18)
+	New(rules, nil).Grant(row, now, 1, 1)
+	if New(rules, row.GetRuns()).Grant(row, now, 1, 1) || row.GetRatedNanos() > now+int64(time.Hour+2*time.Second)+1 {
+		t.Fatalf("the next run begins after %v", time.Duration(row.GetRatedNanos()-now))
+	}
+}
+
+func TestPeriodWithoutEnd(t *testing.T) {
+	m, row := New(&statev1.QueueRules{RateCount: 1, RatePerNanos: math.MaxInt64}, nil), new(statev1.Queue)
+	for run := range uint64(2) {
+		now := int64(1e18 + run*uint64(time.Hour))
+		if began := m.Grant(row, now, 1, 1) && m.Begin(run, now); began != (run == 0) || !began && row.GetRatedNanos() < 2*now {
+			t.Fatalf("run %d has begun: %v, and the row is %v", run, began, row)
+		}
+	}
+}
