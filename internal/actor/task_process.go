@@ -183,6 +183,9 @@ func (d *durable) startProcesses(now int64) (next int64) {
 	if d.journal.Counts().Processes == 0 {
 		return 0
 	}
+	if d.participant.Err() != nil { // the journal has turns that are lost, and no commit would end the wait for them
+		return now
+	}
 	d.mayFail = true
 	next, begin := d.activation.shard.processes.Start(d.activation.self.key, d.journal, now, d.admitProcess)
 	if begin != nil && !d.participant.After(begin) {
