@@ -5,10 +5,12 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/nanos"
 )
 
 // This file has the queues of an actor, and tells which of their elements is next. A queue has three parts:
@@ -254,12 +256,15 @@ func (qs *queues) areAtRest() bool {
 	return !slices.ContainsFunc(qs.byMethod, func(q *Queue) bool { return !q.IsAtRest() })
 }
 
-// isRemembering reports whether a queue has to remember earlier runs at this time.
-func (qs *queues) isRemembering(now int64) bool {
-	return slices.ContainsFunc(qs.byMethod, func(q *Queue) bool {
-		runs := q.GetRuns()
-		return q.GetHeldNanos() > now || len(runs) > 0 && runs[len(runs)-1].GetAtNanos()+q.GetRules().GetRatePerNanos() >= now
-	})
+// remembersUntil returns the time up to which a queue has to remember earlier runs, or 0.
+func (qs *queues) remembersUntil() (until int64) {
+	for _, q := range qs.byMethod {
+		if runs := q.GetRuns(); len(runs) > 0 {
+			until = max(until, nanos.Add(runs[len(runs)-1].GetAtNanos(), time.Duration(q.GetRules().GetRatePerNanos())))
+		}
+		until = max(until, q.GetHeldNanos())
+	}
+	return until
 }
 
 // LacksRoomForProcess reports whether queues wait, because the actor has too many processes.
