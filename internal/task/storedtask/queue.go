@@ -230,11 +230,11 @@ func (r Rules) AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (
 // Further ones stay in the front.
 func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail *outbox.FailedAttempt) []journal.Change {
 	next, changes := r.AddFailure(row, fail)
-	t := next.GetRetry()
+	t, have := next.GetRetry(), r.Journal.Counts()
 	switch isPassed := row.GetSince() != 0; {
 	case !outbox.IsGivenUp(t) && !outbox.LeavesQueue(t):
 		next.Since = 0
-	case !outbox.IsGivenUp(t) && r.Journal.Counts().DeadInInbox >= MaxInbox/2:
+	case !outbox.IsGivenUp(t) && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
 		next.Since = cmp.Or(next.GetSince(), r.now()/1e6)
 	case isPassed && row.GetInbox(): // it was a dead letter before this run
 		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
