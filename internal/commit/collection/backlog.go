@@ -45,18 +45,21 @@ func (t *Turn) Push(number uint32, position uint64, value []byte) error {
 	return nil
 }
 
-// Take removes the first elements behind a position from a backlog, and returns them with the position of the last one. It takes at
-// most so many elements. It stops when they have so many bytes. Nobody may modify them.
-func (t *Turn) Take(ctx context.Context, number uint32, after uint64, most, bytes int) (values [][]byte, last uint64, err error) {
-	all := state.Span{From: BacklogKey(after + 1), To: state.EndOfKeys}
+// Take removes the first elements behind a position and up to another one from a backlog, and returns them with the position of the
+// last one. It takes at most so many elements. It stops when they have so many bytes. Nobody may modify them.
+func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, most, bytes int) (values [][]byte, last uint64, err error) {
+	all := state.Span{From: BacklogKey(after + 1), To: BacklogKey(upTo + 1)}
 	for q := (Query{Span: all, want: backlogPage}); len(values) == 0 && !q.IsEmpty(); {
 		p, err := t.page(ctx, number, q)
 		if err != nil {
 			return nil, 0, err
 		}
-		for _, row := range p.rows[:min(len(p.rows), most)] {
+		for _, row := range p.rows {
+			if len(row.Name) != len(all.From) { // the key is damaged, so its position counts as missing
+				continue
+			}
 			values, last = append(values, row.Value), binary.BigEndian.Uint64([]byte(row.Name))
-			if bytes -= len(row.Value); bytes <= 0 {
+			if bytes -= len(row.Value); bytes <= 0 || len(values) == most {
 				break
 			}
 		}
