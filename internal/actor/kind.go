@@ -35,6 +35,7 @@ type Hosted struct {
 	spec     *rpc.Kind
 	identity string
 	methods  map[string]*hostedMethod
+	queued   []*hostedMethod // the methods with a queue
 	spawn    func(self *Self, state proto.Message) (any, error)
 	newState func() proto.Message // nil for kinds without state
 	index    journal.Index        // nil for kinds without state

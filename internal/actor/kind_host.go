@@ -173,6 +173,9 @@ func NewHosted(host Host, identity string) *Hosted {
 		if m.spec.OneWay {
 			m.queueRules = storedtask.QueueRules(m.spec.Options.Queue, m.process != nil)
 		}
+		if m.hasQueue() {
+			k.queued = append(k.queued, m)
+		}
 	}
 	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
 		k.numberReads()

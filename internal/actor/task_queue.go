@@ -2,8 +2,6 @@ package actor
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 
 	"connectrpc.com/connect/v2"
 
@@ -44,9 +42,7 @@ func (h *Host) checkQueues(hasState bool) error {
 }
 
 // HasQueues reports whether a method of the kind has a queue.
-func (k *Hosted) HasQueues() bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(k.methods)), (*hostedMethod).hasQueue)
-}
+func (k *Hosted) HasQueues() bool { return len(k.queued) > 0 }
 
 // hasQueue reports whether the method declares a queue.
 func (m *hostedMethod) hasQueue() bool { return m.spec.Options.Queue != nil }
@@ -165,11 +161,8 @@ func (d *durable) readQueue(method string) rpc.Result {
 	}
 	a := d.activation
 	now := a.shard.node.Clock.Now()
-	status := &statev1.QueueStatus{Method: method, Rules: rules, NowNanos: now}
 	d.participant.Lock()
-	if q := d.journal.Queue(method); q != nil {
-		status = storedtask.StatusOf(d.journal, q, now)
-	}
+	status := storedtask.StatusOf(d.journal, d.tasks().QueueOrNew(method, rules), now)
 	d.participant.Unlock()
 	status.RunsPerSecond = a.shard.queues.RunsPerSecond(a.self.key, method, now)
 	return rpc.Result{Message: &statev1.DeadList{Queue: status}}

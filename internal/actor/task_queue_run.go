@@ -52,7 +52,7 @@ func (d *durable) queues() *queueing {
 
 // keepUpQueues makes the steps of the upkeep of the queues that are due. It returns when the actor has to look again, or 0.
 func (d *durable) keepUpQueues() (next int64) {
-	if !d.hasQueues.Load() {
+	if d.adoptProcesses(); !d.hasQueues.Load() {
 		return 0
 	}
 	a, qs := d.activation, d.queues()
@@ -79,6 +79,26 @@ func (d *durable) keepUpQueues() (next int64) {
 		} else if row != nil && !d.refill(q.Method, row) {
 			next = qs.unreadUntil
 		}
+	}
+}
+
+// adoptProcesses stores the queues of the methods that have got the option after their processes have started. So the rules apply to
+// these, too.
+func (d *durable) adoptProcesses() {
+	a := d.activation
+	if !a.shard.kind.HasQueues() || !d.hasProcesses.Load() {
+		return
+	}
+	var changes []journal.Change
+	d.participant.Lock()
+	for _, m := range a.shard.kind.queued {
+		if name := m.spec.Name; len(d.journal.Line(name)) > 0 && d.journal.Queue(name) == nil {
+			changes = append(changes, journal.PutQueue(name, &statev1.Queue{Rules: m.queueRules}))
+		}
+	}
+	d.participant.Unlock()
+	if changes != nil && a.admitRows() == nil {
+		d.stageUpkeep(journal.Delta{Changes: changes}, a.whenStored(nil))
 	}
 }
 

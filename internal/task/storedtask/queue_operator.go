@@ -19,7 +19,7 @@ var errSkipped = errors.New("an operator has skipped the process")
 // ChangeQueue adds what an operator asks for to a turn. It adds nothing if there is nothing to change. then is nil, or gets the result of
 // the commit.
 func (r Rules) ChangeQueue(turn *journal.Delta, rules *statev1.QueueRules, task link.Task) (then func(error), fail *rpc.Failure) {
-	q := r.Journal.Queue(task.Name)
+	q := r.QueueOrNew(task.Name, rules)
 	next := q.Edit()
 	switch pauses := task.Kind == link.TaskPauseQueue; task.Kind {
 	case link.TaskPauseQueue, link.TaskResumeQueue:
@@ -67,6 +67,14 @@ func (r Rules) ChangeQueue(turn *journal.Delta, rules *statev1.QueueRules, task 
 	return nil, nil
 }
 
+// QueueOrNew returns the queue of a method. One that is not stored yet may have processes from before the method got the option.
+func (r Rules) QueueOrNew(method string, rules *statev1.QueueRules) *journal.Queue {
+	if q := r.Journal.Queue(method); q != nil {
+		return q
+	}
+	return &journal.Queue{Method: method, Queue: &statev1.Queue{Rules: rules}}
+}
+
 // skip makes a failing element a dead letter that is given up, and blocks nothing. It modifies the row.
 func (r Rules) skip(turn *journal.Delta, number uint64, row *statev1.StoredTask) {
 	row.Retry.Blocks, row.Retry.RetryNanos, row.Retry.RunningEpoch = false, 0, 0
@@ -90,11 +98,8 @@ func (r Rules) backToFront(number uint64, dead *statev1.StoredTask) journal.Chan
 		CallId: dead.GetCallId(), DueNanos: dead.GetDueNanos(), Ticks: dead.GetTicks(), AddedNanos: dead.GetAddedNanos()})
 }
 
-// firstFailing returns the dead letter that blocks a queue, or else its first element that has failed. q may be nil.
+// firstFailing returns the dead letter that blocks a queue, or else its first element that has failed.
 func firstFailing(j *journal.Actor, q *journal.Queue) (number uint64, row *statev1.StoredTask) {
-	if q == nil {
-		return 0, nil
-	}
 	if number = q.Blocker(); number != 0 {
 		return number, j.Dead(number)
 	}
