@@ -176,17 +176,24 @@ func (d *durable) meter(method string) *rate.Meter {
 	return meters[method]
 }
 
-// grant lets a meter allow some runs that are due, as far as the rate does, and waits until all turns are stored. If the rate allows
-// none, the queue closes until it does.
-func (d *durable) grant(method string, meter *rate.Meter, due int) taskResult {
+// grant lets a meter allow the runs of some elements that are due, as far as the rate does, and waits until all turns are stored. If the
+// rate allows none, the queue closes until it does.
+func (d *durable) grant(method string, meter *rate.Meter, due ...uint64) taskResult {
 	a := d.activation
 	began, now := time.Now(), a.shard.node.Clock.Now()
-	if meter.Granted(now) < due {
+	if meter.Granted(now) < len(due) {
 		d.participant.Lock()
 		q := d.journal.Queue(method)
 		row := q.Edit()
-		isOpen := meter.Grant(row, now, due, q.Waiting()+uint64(len(d.journal.Line(method))))
+		isOpen := meter.Grant(row, now, len(due), q.Waiting()+uint64(len(d.journal.Line(method))))
+		var unmarked []journal.Change
+		if !isOpen {
+			unmarked = d.tasks().Unmark(due)
+		}
 		d.participant.Unlock()
+		for _, change := range unmarked {
+			a.stageChange(change, nil)
+		}
 		if d.stageUpkeep(journal.Delta{Changes: []journal.Change{journal.PutQueue(method, row)}}, a.whenStored(nil)); !isOpen {
 			return taskChanged
 		}
@@ -207,7 +214,7 @@ func (d *durable) runElement(c *call) taskResult {
 		d.participant.Unlock()
 		if meter != nil && !meter.Begin(number, clock.Now()) {
 			timeout := time.Until(c.turn.deadline)
-			if result := d.grant(method, meter, 1); result == taskDelayed || !meter.Begin(number, clock.Now()) {
+			if result := d.grant(method, meter, number); result == taskDelayed || !meter.Begin(number, clock.Now()) {
 				return result
 			}
 			c.turn.deadline = time.Now().Add(timeout)
@@ -230,7 +237,7 @@ func (d *durable) grantProcesses(now int64) bool {
 	}
 	a := d.activation
 	runs := func(number uint64) bool { return a.shard.processes.Runs(a.self.key, number) }
-	due := make(map[string]int)
+	due := make(map[string][]uint64)
 	d.participant.Lock()
 	for _, q := range d.journal.Queues() {
 		meter, line := d.meter(q.Method), d.journal.Line(q.Method)
@@ -240,13 +247,13 @@ func (d *durable) grantProcesses(now int64) bool {
 		meter.EndUnless(runs, now)
 		for _, number := range line[:min(len(line), q.AtOnce())] {
 			if d.journal.ProcessDue(d.journal.Process(number)) <= now && !runs(number) {
-				due[q.Method]++
+				due[q.Method] = append(due[q.Method], number)
 			}
 		}
 	}
 	d.participant.Unlock()
-	for method, n := range due {
-		if d.grant(method, d.queues().meters[method], n) == taskDelayed {
+	for method, numbers := range due {
+		if d.grant(method, d.queues().meters[method], numbers...) == taskDelayed {
 			return false
 		}
 	}

@@ -245,6 +245,21 @@ func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail 
 	return append(changes, journal.PutFront(number, next))
 }
 
+// Unmark returns the changes that take back the marks of some elements and processes, because the rate lets them wait. Otherwise a crash
+// in that time would count as their failure.
+func (r Rules) Unmark(numbers []uint64) (changes []journal.Change) {
+	for _, number := range numbers {
+		row, put := r.Journal.Front(number), journal.PutFront
+		if row == nil {
+			row, put = r.Journal.Process(number), journal.PutProcess
+		}
+		if t := row.GetRetry(); outbox.IsMarked(t) && !r.Outbox.HasCrashed(t) {
+			changes = append(changes, put(number, outbox.WithRetry(row, outbox.Unmarked(t))))
+		}
+	}
+	return changes
+}
+
 // Wake returns the changes with some more processes that have to look at their waits.
 func (r Rules) Wake(changes journal.Pending, processes []uint64) journal.Pending {
 	for _, number := range processes {
