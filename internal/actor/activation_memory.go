@@ -238,7 +238,9 @@ func (s *Shard) WakeDue(key string, done func()) {
 		}
 		return
 	}
+	isInRush := s.joinsRush(key)
 	s.inSlot(key, func() {}, func(a *activation, finish func()) {
+		a.background.isInRush = a.background.isInRush || isInRush
 		if a.whenLoaded(finish); done != nil {
 			w := a.background.work()
 			w.due = append(w.due, done)

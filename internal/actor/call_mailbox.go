@@ -148,6 +148,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 			"the mailbox of %s is full (%d messages): "+
 				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
 	}
+	a.background.isInRush = false
 	quick := c.isQuick() && a.isReady()
 	if quick && inline && c.method.inline.begin(c.began) {
 		c.inline = true
@@ -166,7 +167,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	}
 	a.queued++
 	if a.lock == nil || a.lock.admits(c) {
-		a.wake(quick)
+		a.wake(quick || c.broadcast != nil && a.isReady()) // thousands of goroutines would each grow a stack
 	}
 	return false, nil
 }

@@ -54,6 +54,7 @@ type Hosted struct {
 	canNest func() bool
 	// rows says whether turns may change rows.
 	rows rowAdmission
+	rush rush
 	// hasGrown is true after the warning about a large state.
 	hasGrown atomic.Bool
 	// features computes the result of Features once.

@@ -26,6 +26,8 @@ type background struct {
 	loaded bool
 	// awaitsRoom is true while the actor waits for room in memory, also for a call.
 	awaitsRoom bool
+	// isInRush is true if the actor was loaded in a rush, and has got no call since then.
+	isInRush bool
 	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
 	pending *pendingWork
 }
@@ -176,7 +178,10 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	a.shard.agenda.Set(a.self.key, storedtask.Earliest(next, nextForRows, nextForPast, nextForQueues, d.startProcesses(now)))
+	next = storedtask.Earliest(next, nextForRows, nextForPast, nextForQueues, d.startProcesses(now))
+	if a.shard.agenda.Set(a.self.key, next); c == nil {
+		d.leaveRush(now, next)
+	}
 	d.postQueues(now, c != nil)
 	d.planSweep()
 }

@@ -29,7 +29,7 @@ const (
 	// maxReceiving bounds the calls of broadcasts that a node works on. It takes one request above that.
 	maxReceiving = 16 << 10
 	// maxBroadcastReason bounds the text of a failure in a response, in bytes.
-	maxBroadcastReason = 300
+	maxBroadcastReason = 240
 )
 
 // broadcast is a request for some actors of this node. It is the Peer of their calls, whose IDs are the positions of the keys.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -82,6 +83,9 @@ const (
 type owner struct {
 	member *member.Member
 	fail   *rpc.Failure
+	// key is that of a receiver in the shard. hasRefused is true if the node has not taken the message for one.
+	key        string
+	hasRefused bool
 }
 
 // Broadcast makes one attempt to deliver a broadcast, with one request for each node. It returns the failures in no particular order.
@@ -89,26 +93,19 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 	name := r.GetMessage().GetKind()
 	kind, _ := d.Table.Kind(name) // the outbox has found it
 	shards, owners := make([]uint32, len(r.GetKeys())), make(map[uint32]*owner)
-	var searches sync.WaitGroup
-	searching, cancel := context.WithTimeout(ctx, searchTimeout)
-	defer cancel()
-	places := make(slots.Slots, maxSearches)
+	var unknown []*owner
 	for i, key := range r.GetKeys() {
 		if fail := cmp.Or(rpc.CheckKey(name, key), rpc.CheckHome(name, kind.Home, key)); fail != nil {
 			failures = append(failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: fail.Message, IsFinal: true})
 			shards[i] = noShard
 		} else if shards[i] = kind.ShardOf(key); owners[shards[i]] == nil {
-			o := &owner{member: d.knownOwner(kind.Identity, shards[i])}
+			o := &owner{key: key, member: d.knownOwner(kind.Identity, shards[i])}
 			if owners[shards[i]] = o; o.member == nil {
-				places <- struct{}{} // each search ends with its context
-				searches.Go(func() {
-					defer places.Release()
-					o.fail = d.Visit(searching, name, key, func(_ context.Context, m *member.Member) *rpc.Failure { o.member = m; return nil })
-				})
+				unknown = append(unknown, o)
 			}
 		}
 	}
-	searches.Wait()
+	d.findOwners(ctx, kind, unknown)
 	parts := make(map[string][]uint32) // positions of keys by session
 	for i, shard := range shards {
 		switch o := owners[shard]; {
@@ -122,16 +119,49 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 	}
 	var sending sync.WaitGroup
 	var mu sync.Mutex
+	var refusing []*owner
 	for session, part := range parts {
 		sending.Go(func() {
-			failed := d.broadcastPart(ctx, session, r, part)
+			slices.SortFunc(part, func(a, b uint32) int { return cmp.Compare(shards[a], shards[b]) }) // so that a commit has few shards
+			failed, hasAnswered := d.broadcastPart(ctx, session, r, part)
 			mu.Lock()
 			defer mu.Unlock()
 			failures = append(failures, failed...)
+			for _, f := range failed {
+				if o := owners[shards[f.GetIndex()]]; hasAnswered && !o.hasRefused && !f.GetIsFinal() && !f.GetMayHaveRun() {
+					o.hasRefused, refusing = true, append(refusing, o)
+				}
+			}
 		})
 	}
 	sending.Wait()
+	d.findOwners(ctx, kind, refusing)
 	return failures
+}
+
+// findOwners lets nodes claim shards without an owner. It asks an owner that has refused to serve its shard, because its claim may have
+// timed out.
+func (d *Dispatcher) findOwners(ctx context.Context, kind placement.KindInfo, owners []*owner) {
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	var searches sync.WaitGroup
+	places := make(slots.Slots, maxSearches)
+	for _, o := range owners {
+		places <- struct{}{} // each search ends with the context
+		searches.Go(func() {
+			defer places.Release()
+			o.fail = d.Visit(ctx, kind.Identity, o.key, func(_ context.Context, m *member.Member) *rpc.Failure {
+				if o.member = m; !o.hasRefused {
+					return nil
+				}
+				rec, _ := d.Table.Lookup(kind.Identity, kind.ShardOf(o.key))
+				f := rpc.Unavailable("the owner of the shard does not serve it")
+				o.hasRefused, f.Redirect = false, &link.Redirect{Owner: rec.Owner, Epoch: rec.Epoch, Target: rec.Target}
+				return f
+			})
+		})
+	}
+	searches.Wait()
 }
 
 // noShard stands for the shard of an invalid key.
@@ -150,14 +180,16 @@ func (d *Dispatcher) knownOwner(kind string, shard uint32) *member.Member {
 }
 
 // broadcastPart brings a broadcast to the keys at some positions, which the node with this session owns.
-func (d *Dispatcher) broadcastPart(ctx context.Context, session string, all *linkv1.BroadcastRequest, part []uint32) []*linkv1.BroadcastFailure {
+func (d *Dispatcher) broadcastPart(ctx context.Context, session string, all *linkv1.BroadcastRequest, part []uint32) (
+	failures []*linkv1.BroadcastFailure, hasAnswered bool,
+) {
 	r := &linkv1.BroadcastRequest{Message: all.Message, CallSession: all.CallSession, CallSequence: all.CallSequence, Watermark: all.Watermark,
 		Sender: all.Sender, Repeat: all.Repeat, Accepts: all.Accepts, TimeoutNanos: all.TimeoutNanos, Keys: make([]string, len(part))}
 	for i, at := range part {
 		r.Keys[i] = all.Keys[at]
 	}
 	response, fail := d.askToBroadcast(ctx, session, r)
-	failures := response.GetFailures()
+	failures = response.GetFailures()
 	for _, f := range failures {
 		if int(f.GetIndex()) >= len(part) {
 			fail = rpc.Lost("the answer of a node to a message of SendAll cannot be read")
@@ -166,14 +198,14 @@ func (d *Dispatcher) broadcastPart(ctx context.Context, session string, all *lin
 		f.Index = part[f.GetIndex()]
 	}
 	if fail == nil {
-		return failures
+		return failures, true
 	}
 	failures = make([]*linkv1.BroadcastFailure, len(part))
 	mayHaveRun := fail.Outcome != guarantee.NotExecuted
 	for i, at := range part {
 		failures[i] = &linkv1.BroadcastFailure{Index: at, Reason: fail.Message, IsFinal: fail.Final && !mayHaveRun, MayHaveRun: mayHaveRun}
 	}
-	return failures
+	return failures, false
 }
 
 // askToBroadcast sends a request to the node with this session, which may be this one.

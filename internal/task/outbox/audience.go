@@ -14,8 +14,9 @@ import (
 
 // This file divides the receivers of a broadcast into pages.
 
-// pageKeys and pageBytes bound the keys of a page.
-const pageKeys, pageBytes = 1024, 64 << 10
+// pageKeys and pageBytes bound the keys of a page. A large page has several actors of each shard, whose commits then share the check of the
+// fence. The first page is small, so that the delivery begins soon.
+const firstPageKeys, pageKeys, pageBytes = 1024, 8192, 256 << 10
 
 // page is the first receivers of an audience.
 type page struct {
@@ -33,11 +34,14 @@ type page struct {
 
 // readPage returns the first receivers of a broadcast. It may have none, although more follow.
 func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
-	to := m.GetAudience()
-	p := &page{of: m, keys: to.GetKeys()[:min(len(to.GetKeys()), pageKeys)]}
+	to, limit := m.GetAudience(), pageKeys
+	if to.GetPassed() == 0 {
+		limit = firstPageKeys
+	}
+	p := &page{of: m, keys: to.GetKeys()[:min(len(to.GetKeys()), limit)]}
 	if spans := collection.DecodeSpans(to.GetSpans()); len(spans) > 0 {
 		spans = spans[:min(len(spans), state.MaxSpans)]
-		stored, err := o.Shard.ReadRows(sender, state.RowQuery{Collection: to.GetCollection(), Spans: spans, Limit: pageKeys, KeysOnly: true})
+		stored, err := o.Shard.ReadRows(sender, state.RowQuery{Collection: to.GetCollection(), Spans: spans, Limit: limit, KeysOnly: true})
 		if err != nil {
 			return nil, err
 		}

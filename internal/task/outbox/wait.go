@@ -6,7 +6,11 @@ import (
 )
 
 // Wait is the wait of a call until earlier messages from its caller to its receiver are handled.
-type Wait struct{ q *queue }
+type Wait struct {
+	q *queue
+	// broadcasts is nil, or the queue that q may wait for. So it goes on, too, while the shard drains.
+	broadcasts *queue
+}
 
 // Wait returns a wait for the messages from one actor to another. It returns nil if a call need not wait.
 // Otherwise the next attempt to deliver the messages begins at once. Call End after the wait.
@@ -25,7 +29,12 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 		q.start()
 	}
 	q.schedule(0)
-	return &Wait{q}
+	w := &Wait{q, q.broadcasts()}
+	if w.broadcasts != nil {
+		w.broadcasts.waits++
+		w.broadcasts.schedule(0)
+	}
+	return w
 }
 
 // blocksCalls reports whether calls wait for the queue's messages. They do not wait for a message whose handler
@@ -38,7 +47,9 @@ func (q *queue) blocksCalls() bool {
 func (w *Wait) End() {
 	w.q.outbox.mu.Lock()
 	defer w.q.outbox.mu.Unlock()
-	w.q.waits--
+	if w.q.waits--; w.broadcasts != nil {
+		w.broadcasts.waits--
+	}
 }
 
 // Changed returns a channel that is closed after the next attempt to deliver a message.

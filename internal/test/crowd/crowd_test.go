@@ -80,6 +80,8 @@ func (f *fan) Hear(ctx context.Context, s *crowdv1.Song) error {
 
 func (f *fan) Glance(ctx context.Context, s *crowdv1.Song) error { return f.Hear(ctx, s) }
 
+func (f *fan) Learn(ctx context.Context, s *crowdv1.Song) error { return f.Hear(ctx, s) }
+
 func (f *fan) Get(context.Context, *emptypb.Empty) (*crowdv1.FanState, error) { return f.state, nil }
 
 func start(t *testing.T, nodes int, options ...cajun.Option) *crowd {

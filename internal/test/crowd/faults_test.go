@@ -90,7 +90,7 @@ func singThroughFaults(t *testing.T, seed uint64) {
 			})
 		}
 		pass(time.Duration(random.IntN(8000)) * time.Microsecond)
-		store.setLossRate(0) // a node does not start otherwise
+		store.setLossRate(0)                                          // a node does not start otherwise
 		if node := random.IntN(3); random.IntN(3) == 0 && kills < 3 { // further crashes may make dead letters
 			kills++
 			c.Kill(node)

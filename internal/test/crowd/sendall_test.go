@@ -304,3 +304,28 @@ func TestHandlerThatHangs(t *testing.T) {
 		c.want(last, 1, 2)
 	})
 }
+
+// TestQueue sends to a method with a rate. The kill makes the receivers store the second song without a first attempt.
+func TestQueue(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := start(t, 2)
+		c.sell("a", 5)
+		learn := func(ctx context.Context, s *stage) error {
+			return cajun.SendAll(ctx, crowdv1cajun.FanPid.Learn, s.next(), s.Tickets)
+		}
+		c.run("a", learn)
+		pass(time.Second)
+		g := c.hold("ann", 0)
+		c.run("a", func(ctx context.Context, s *stage) error {
+			return errors.Join(cajun.SendAll(ctx, crowdv1cajun.FanPid.Hear, new(crowdv1.Song), cajun.Keys{"ann"}), learn(ctx, s))
+		})
+		<-g.reached
+		c.Kill(c.Owner(crowdv1cajun.NewStagePid(c.Client(), "a")))
+		close(g.opened)
+		c.run("a", learn)
+		pass(20 * time.Second)
+		c.wantAll(5, 1)
+		c.Advance(5 * time.Minute)
+		c.wantAll(5, 1, 2, 3)
+	})
+}
