@@ -210,7 +210,12 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 func (d *durable) clearActor(turn *journal.Delta, del *deletion) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	turn.State, turn.Rows, turn.Clear = nil, collection.DropAll(d.journal.Headers(), turn.Rows), !d.journal.IsClear()
+	if turn.Rows != nil && slices.ContainsFunc(turn.Changes, journal.Change.IsBroadcast) {
+		turn.Rows = turn.Rows.ThenDropAll()
+	} else {
+		turn.Rows = collection.DropAll(d.journal.Headers(), turn.Rows)
+	}
+	turn.State, turn.Clear = nil, !d.journal.IsClear()
 	turn.Changes = slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared)
 	d.tasks().DropQueues(turn, func(_ string, row *statev1.Queue) bool { return row.GetRules().GetIsProcess() })
 	del.numbers, del.processes = nil, nil

@@ -38,6 +38,9 @@ func RemoveBroadcast(sequence uint64) Change {
 	return Change{name: numberedName(outboxRow, sequence) + broadcastSuffix}
 }
 
+// IsBroadcast reports whether the change puts a broadcast.
+func (c Change) IsBroadcast() bool { return IsBroadcast(c.row.GetMessage()) }
+
 func isBroadcastRow(name string) bool {
 	return len(name) == len(outboxRow)+8+len(broadcastSuffix) && strings.HasPrefix(name, outboxRow) && strings.HasSuffix(name, broadcastSuffix)
 }
@@ -145,6 +148,19 @@ func (it *items) hasBroadcastTo(id uint64, span state.Span) bool {
 		}
 	}
 	return false
+}
+
+// BroadcastCollections returns the collections that the broadcasts among some stored rows have yet to read.
+func BroadcastCollections(rows []state.Row) (ids []uint64) {
+	for _, row := range rows {
+		if !isBroadcastRow(row.Name) {
+			continue
+		}
+		if task, err := decodeTask(row); err == nil && len(task.GetMessage().GetAudience().GetSpans()) > 0 {
+			ids = append(ids, task.GetMessage().GetAudience().GetCollection())
+		}
+	}
+	return ids
 }
 
 // KeepsRows returns a function for collection.Turn.IsKept, which takes the lock of the actor. It returns nil if no rows are kept.

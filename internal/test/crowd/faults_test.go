@@ -55,13 +55,13 @@ func (s *shakyStore) Commit(ctx context.Context, commits []state.Commit) error {
 // TestFaults lets stages sing to the same fans while nodes die and join, frames get lost, commits have no result, and handlers fail. Each
 // fan must hear each song once, and those of one stage in their order.
 func TestFaults(t *testing.T) {
-	for seed := range uint64(thorough.Rounds(4, 40)) {
+	for seed := range uint64(thorough.Rounds(3, 20)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { inBubble(t, func(t *testing.T) { singThroughFaults(t, seed) }) })
 	}
 }
 
 func singThroughFaults(t *testing.T, seed uint64) {
-	const stages, fans, songs, perStage = 3, 40, 12, 1000
+	const stages, fans, songs, perStage = 12, 10, 10, 1000 // some stages share a shard, and not all shards fit into a record
 	random := rand.New(rand.NewPCG(seed, 1))
 	store := &shakyStore{Store: memstate.New(), random: rand.New(rand.NewPCG(seed, 2))}
 	c := start(t, 3, cajun.WithState(store))
@@ -119,6 +119,40 @@ func singThroughFaults(t *testing.T, seed uint64) {
 			}
 		}
 	}
+}
+
+// TestHandlerThatKills has a fan whose handler takes its node down each time. That must end, as for any other message.
+func TestHandlerThatKills(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, kills := start(t, 1), make(chan struct{})
+		c.sell("a", 3)
+		c.whenHeard(func(ctx context.Context, f *fan, _ int64) error {
+			if f.self.Key() != fanKey(2) {
+				return nil
+			}
+			pass(10 * time.Millisecond)
+			kills <- struct{}{}
+			<-ctx.Done()
+			return ctx.Err()
+		})
+		c.run("a", singToAll)
+		for n := 1; ; n++ {
+			select {
+			case <-kills:
+				if c.Kill(0); n > 8 {
+					t.Fatalf("the handler has killed %d nodes", n)
+				}
+				c.Restart(0)
+				continue
+			case <-time.After(time.Minute):
+			}
+			break
+		}
+		c.wantAll(2, 1)
+		if letters := c.deadLetters(crowdv1cajun.FanKind); len(letters) != 1 {
+			t.Errorf("the fans have the dead letters %v", letters)
+		}
+	})
 }
 
 // TestPostgres kills the sender's node in the second page.

@@ -164,10 +164,11 @@ func TestDeletedRows(t *testing.T) {
 			inBubble(t, func(t *testing.T) {
 				store := memstate.New()
 				c := start(t, 1, cajun.WithState(store))
-				c.sell("a", test.fans)
+				c.sell("a", test.fans+1)
 				g := c.hold("ann", 1)
 				c.run("a", func(ctx context.Context, s *stage) error {
-					err := errors.Join(s.sing(ctx, cajun.Keys{"ann"}), singToAll(ctx, s))
+					err := errors.Join(s.Tickets.Delete(ctx, fanKey(test.fans)), s.Tickets.Put(ctx, &crowdv1.Ticket{Fan: "fresh"}),
+						s.sing(ctx, cajun.Keys{"ann"}), singToAll(ctx, s))
 					if name == "range" {
 						return err
 					}
@@ -179,6 +180,8 @@ func TestDeletedRows(t *testing.T) {
 				close(g.opened)
 				c.Advance(time.Second)
 				c.wantAll(test.fans, 2)
+				c.want("fresh", 2)
+				c.want(fanKey(test.fans))
 				if n := store.CollectionRows(); n != 0 {
 					t.Errorf("%d deleted rows stay in the store", n)
 				}

@@ -3,9 +3,11 @@ package storecopy
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/format1"
 )
@@ -28,9 +30,13 @@ func withFirstRows(ctx context.Context, s state.Store) context.Context {
 // eachPage calls do for all rows of an actor, a page at a time: first for those beside its record, and then for those of its
 // collections. It leaves out the rows in gaps, because they are deleted. The rows have the format of the present release, also
 // if no node of it has used the store yet.
-func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, rows []state.Row) error) error {
+//
+// A broadcast may have yet to read the rows in gaps. Then they are included, and hide gets their header after them.
+func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, rows []state.Row) error, hide func(collection.Header) error) error {
 	var headers collection.Headers
+	var kept []uint64
 	beside := func(_ uint64, rows []state.Row) error {
+		kept = append(kept, journal.BroadcastCollections(rows)...)
 		found, err := collection.HeadersIn(rows, nil)
 		for i := 0; i < len(rows) && err == nil; i++ {
 			rows[i].Value, _, err = format1.Convert(rows[i])
@@ -52,7 +58,11 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		}
 	}
 	for i := 0; i < len(headers) && err == nil; i++ {
-		err = eachPageOf(ctx, s, a, headers[i], do)
+		if h := headers[i]; len(h.Gaps) == 0 || !slices.Contains(kept, h.ID) {
+			err = eachPageOf(ctx, s, a, h, do)
+		} else if err = eachPageOf(ctx, s, a, collection.Header{ID: h.ID}, do); err == nil {
+			err = hide(h)
+		}
 	}
 	return err
 }

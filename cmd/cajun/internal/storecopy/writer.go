@@ -65,6 +65,20 @@ func (w *writer) put(ctx context.Context, id uint64, rows []state.Row) error {
 	return nil
 }
 
+// hide keeps the rows in the gaps of the latest collection out of SQL views.
+func (w *writer) hide(ctx context.Context, h collection.Header) error {
+	change := state.CollectionChange{Collection: h.ID, SetsGaps: true, Gaps: h.Gaps}
+	more := sizeOf(state.Commit{Collections: []state.CollectionChange{change}})
+	if err := w.makeRoom(ctx, more); err != nil {
+		return err
+	}
+	if c, n := &w.next, len(w.next.Collections); n > 0 && c.Collections[n-1].Collection == h.ID {
+		change.Put, c.Collections = c.Collections[n-1].Put, c.Collections[:n-1]
+	}
+	w.next.Collections = append(w.next.Collections, change)
+	return nil
+}
+
 // end adds everything else of the present actor. So a large record is written only once.
 func (w *writer) end(ctx context.Context, a actor) error {
 	rest := state.Commit{Actor: a.id(), Record: a.Record, PutIndex: a.index}

@@ -74,7 +74,9 @@ const messageColumns = [
   {
     title: "Call",
     cell: m =>
-      html`<b>${m.method}</b>${m.sent ? html` on <${ActorName} kind=${m.kind} actorKey=${m.key} short />` : " (received)"}`,
+      m.receivers
+        ? html`<b>${m.method}</b> on ${m.receivers}, ${number(m.passed)} done`
+        : html`<b>${m.method}</b>${m.sent ? html` on <${ActorName} kind=${m.kind} actorKey=${m.key} short />` : " (received)"}`,
   },
   { title: "Attempts", num: true, cell: m => number(m.attempts) },
   { title: "Error", style: "breaks", cell: m => m.error || "–" },

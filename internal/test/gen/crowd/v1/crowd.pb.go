@@ -356,10 +356,11 @@ const file_crowd_v1_crowd_proto_rawDesc = "" +
 	"\x05heard\x18\x01 \x03(\x03R\x05heard2m\n" +
 	"\x05Stage\x121\n" +
 	"\x03Run\x12\x14.crowd.v1.RunRequest\x1a\x14.crowd.v1.RunRequest\x1a1\xaa\xfd\x1b-\n" +
-	"\x13crowd.v1.StageState\x10\x03(\x02Z\x12crowd.v1.StageRows2\xd2\x01\n" +
+	"\x13crowd.v1.StageState\x10\x03(\bZ\x12crowd.v1.StageRows2\x95\x02\n" +
 	"\x03Fan\x126\n" +
 	"\x04Hear\x12\x0e.crowd.v1.Song\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12>\n" +
-	"\x06Glance\x12\x0e.crowd.v1.Song\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\b\x01\x18\x01\"\x02\x18\x01\x126\n" +
+	"\x06Glance\x12\x0e.crowd.v1.Song\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\b\x01\x18\x01\"\x02\x18\x01\x12A\n" +
+	"\x05Learn\x12\x0e.crowd.v1.Song\x1a\x16.google.protobuf.Empty\"\x10\xb2\xfd\x1b\f\x18\x01B\b\x1a\x06\b\x01\x12\x02\b<\x126\n" +
 	"\x03Get\x12\x16.google.protobuf.Empty\x1a\x12.crowd.v1.FanState\"\x03\x90\x02\x01\x1a\x1b\xaa\xfd\x1b\x17\n" +
 	"\x11crowd.v1.FanState\x10\x03(\x10B>Z<github.com/cajun-go/cajun/internal/test/gen/crowd/v1;crowdv1b\x06proto3"
 
@@ -392,13 +393,15 @@ var file_crowd_v1_crowd_proto_depIdxs = []int32{
 	0, // 3: crowd.v1.Stage.Run:input_type -> crowd.v1.RunRequest
 	4, // 4: crowd.v1.Fan.Hear:input_type -> crowd.v1.Song
 	4, // 5: crowd.v1.Fan.Glance:input_type -> crowd.v1.Song
-	6, // 6: crowd.v1.Fan.Get:input_type -> google.protobuf.Empty
-	0, // 7: crowd.v1.Stage.Run:output_type -> crowd.v1.RunRequest
-	6, // 8: crowd.v1.Fan.Hear:output_type -> google.protobuf.Empty
-	6, // 9: crowd.v1.Fan.Glance:output_type -> google.protobuf.Empty
-	5, // 10: crowd.v1.Fan.Get:output_type -> crowd.v1.FanState
-	7, // [7:11] is the sub-list for method output_type
-	3, // [3:7] is the sub-list for method input_type
+	4, // 6: crowd.v1.Fan.Learn:input_type -> crowd.v1.Song
+	6, // 7: crowd.v1.Fan.Get:input_type -> google.protobuf.Empty
+	0, // 8: crowd.v1.Stage.Run:output_type -> crowd.v1.RunRequest
+	6, // 9: crowd.v1.Fan.Hear:output_type -> google.protobuf.Empty
+	6, // 10: crowd.v1.Fan.Glance:output_type -> google.protobuf.Empty
+	6, // 11: crowd.v1.Fan.Learn:output_type -> google.protobuf.Empty
+	5, // 12: crowd.v1.Fan.Get:output_type -> crowd.v1.FanState
+	8, // [8:13] is the sub-list for method output_type
+	3, // [3:8] is the sub-list for method input_type
 	3, // [3:3] is the sub-list for extension type_name
 	3, // [3:3] is the sub-list for extension extendee
 	0, // [0:3] is the sub-list for field type_name

@@ -8,6 +8,7 @@ package crowdv1cajun
 import (
 	"context"
 	"iter"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -130,7 +131,7 @@ var (
 		Name:     StageKind,
 		Schema:   &crowdv1.File_crowd_v1_crowd_proto,
 		Delivery: guarantee.ExactlyOnce,
-		Shards:   2,
+		Shards:   8,
 		Comments: map[string]string{
 			"crowd.v1.Stage":     "Stage sends messages to many fans.",
 			"crowd.v1.Stage.Run": "Run runs a function of the test.",
@@ -164,6 +165,13 @@ type Fan interface {
 	// The message may get lost.
 	Glance(context.Context, *crowdv1.Song) error
 
+	// Learn handles calls of the method crowd.v1.Fan.Learn.
+	//
+	// The call returns when its message is stored. The message waits in a queue of
+	// the actor; see [cajun.QueueOf]. The handler may run several times. The rate
+	// limits the runs that begin to 1 in 1m0s.
+	Learn(context.Context, *crowdv1.Song) error
+
 	// Get handles calls of the method crowd.v1.Fan.Get.
 	//
 	// Delivery: at least once. The runtime retries the call until it gets an
@@ -183,6 +191,7 @@ func HostFan[A Fan](spawn func(*cajun.Self, *crowdv1.FanState) (A, error)) cajun
 	return cajun.HostWithState(fanKind, spawn,
 		cajun.HandleOneWay(fan_Hear, A.Hear),
 		cajun.HandleOneWay(fan_Glance, A.Glance),
+		cajun.HandleOneWay(fan_Learn, A.Learn),
 		cajun.Handle(fan_Get, A.Get),
 	)
 }
@@ -219,6 +228,12 @@ func (p FanPid) Glance(ctx context.Context, req *crowdv1.Song) error {
 	return fan_Glance.Send(ctx, p.Pid, req)
 }
 
+// Learn calls [Fan.Learn] with exactly-once delivery, without waiting for the
+// handler.
+func (p FanPid) Learn(ctx context.Context, req *crowdv1.Song) error {
+	return fan_Learn.Send(ctx, p.Pid, req)
+}
+
 // Get calls [Fan.Get] with at-least-once delivery.
 func (p FanPid) Get(ctx context.Context, req *emptypb.Empty) (*crowdv1.FanState, error) {
 	return fan_Get.Call(ctx, p.Pid, req)
@@ -253,6 +268,10 @@ func (UnimplementedFan) Glance(context.Context, *crowdv1.Song) error {
 	return cajun.Unimplemented(FanKind, "Glance")
 }
 
+func (UnimplementedFan) Learn(context.Context, *crowdv1.Song) error {
+	return cajun.Unimplemented(FanKind, "Learn")
+}
+
 func (UnimplementedFan) Get(context.Context, *emptypb.Empty) (*crowdv1.FanState, error) {
 	return nil, cajun.Unimplemented(FanKind, "Get")
 }
@@ -272,5 +291,9 @@ var (
 		Delivery: guarantee.AtMostOnce,
 		Retry:    guarantee.RetryPolicy{MaxAttempts: 1},
 	})
+	fan_Learn = cajun.NewOneWay[*crowdv1.Song](fanKind, "Learn", cajun.MethodOptions{Queue: &cajun.QueueOptions{
+		Rate: 1,
+		Per:  time.Minute,
+	}})
 	fan_Get = cajun.NewMethod[*emptypb.Empty, *crowdv1.FanState](fanKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
