@@ -167,7 +167,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	}
 	a.queued++
 	if a.lock == nil || a.lock.admits(c) {
-		a.wake(quick || c.broadcast != nil && a.isReady()) // thousands of goroutines would each grow a stack
+		a.wake(quick)
 	}
 	return false, nil
 }
