@@ -44,9 +44,11 @@ func StatusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatu
 // Board has the latest status of each queue of a shard that has elements, or is paused or blocked. It keeps them while their actors
 // are not in memory. A new owner loads all these actors.
 type Board struct {
-	mu    sync.Mutex
-	byKey map[string]map[string]*posted
+	mu     sync.Mutex
+	queues map[queueID]*posted
 }
+
+type queueID struct{ key, method string }
 
 // posted is a queue on the board.
 type posted struct {
@@ -68,23 +70,18 @@ const rateSpan = 10 * time.Second
 func (b *Board) Post(key string, s *statev1.QueueStatus, runs int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	method, now := s.GetMethod(), s.GetNowNanos()
+	id, now := queueID{key, s.GetMethod()}, s.GetNowNanos()
 	if s.GetLength() == 0 && !s.GetPaused() && !s.GetBlocked() {
-		if delete(b.byKey[key], method); len(b.byKey[key]) == 0 {
-			delete(b.byKey, key)
-		}
+		delete(b.queues, id)
 		return
 	}
-	p := b.byKey[key][method]
+	p := b.queues[id]
 	if p == nil {
-		if b.byKey == nil {
-			b.byKey = make(map[string]map[string]*posted)
-		}
-		if b.byKey[key] == nil {
-			b.byKey[key] = make(map[string]*posted)
+		if b.queues == nil {
+			b.queues = make(map[queueID]*posted)
 		}
 		p = &posted{before: span{since: now}, latest: span{since: now}}
-		b.byKey[key][method] = p
+		b.queues[id] = p
 	}
 	if now-p.latest.since > max(int64(rateSpan), s.GetRules().GetRatePerNanos()) {
 		p.before, p.latest = p.latest, span{since: now}
@@ -108,7 +105,7 @@ func (p *posted) perSecond(now int64) float64 {
 func (b *Board) RunsPerSecond(key, method string, now int64) float64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.byKey[key][method].perSecond(now)
+	return b.queues[queueID{key, method}].perSecond(now)
 }
 
 // Posted is a queue on the board.
@@ -130,11 +127,9 @@ func (p Posted) Age() time.Duration {
 func (b *Board) All(now int64) []Posted {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	all := make([]Posted, 0, len(b.byKey))
-	for key, queues := range b.byKey {
-		for _, p := range queues {
-			all = append(all, Posted{key, p.status, now, p.perSecond(now)})
-		}
+	all := make([]Posted, 0, len(b.queues))
+	for id, p := range b.queues {
+		all = append(all, Posted{id.key, p.status, now, p.perSecond(now)})
 	}
 	return all
 }
