@@ -31,6 +31,7 @@ func main() {
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
 	shelves := flag.Bool("shelves", false, "also host shelves")
 	billers := flag.Bool("billers", false, "also host billers")
+	post := flag.String("post", "", "also host these kinds of post.go, such as Sender,Box")
 	asks := flag.Bool("ask", false, "call the office with each key on standard input, and print the result")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
@@ -48,6 +49,8 @@ func main() {
 		run = ask
 	} else if *shelves {
 		opts = cajun.Options(opts, hostShelves())
+	} else if *post != "" {
+		opts = cajun.Options(opts, hostPost(*post))
 	} else if *billers {
 		opts = cajun.Options(opts, hostBillers())
 	}
