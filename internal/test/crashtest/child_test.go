@@ -31,6 +31,7 @@ type settings struct {
 	Name, Cluster string
 	Store         store
 	TTL           time.Duration
+	HasQueues     bool
 }
 
 // nodeMain runs a node. It executes commands from standard input, and stops the node when the input
@@ -47,7 +48,7 @@ func nodeMain() int {
 	defer cancel()
 	node, err := cajun.Start(ctx,
 		s.Store.option(), cajun.WithCluster(s.Cluster), cajun.WithName(s.Name),
-		cajun.WithLeaseTTL(s.TTL), g.host(), hostOrders(s.Store.Services), hostPoisoners(), office.Host(),
+		cajun.WithLeaseTTL(s.TTL), g.host(), hostOrders(s.Store.Services), hostPoisoners(), hostImporters(s.HasQueues), office.Host(),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))),
 	)
 	if err != nil {

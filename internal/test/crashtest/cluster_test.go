@@ -27,6 +27,8 @@ type cluster struct {
 	ttl    time.Duration
 	caller *cajun.Node
 	nodes  []*process.Process
+	// hasQueues lets further nodes host importers.
+	hasQueues bool
 }
 
 // start starts an etcd in this process and a cluster of n nodes. The nodes start one after the
@@ -68,7 +70,7 @@ func (c *cluster) call() *cajun.Node {
 func nodeName(i int) string { return fmt.Sprint("node-", i) }
 
 func (c *cluster) settings(i int) settings {
-	return settings{Name: nodeName(i), Cluster: "crash", Store: c.store, TTL: c.ttl}
+	return settings{Name: nodeName(i), Cluster: "crash", Store: c.store, TTL: c.ttl, HasQueues: c.hasQueues}
 }
 
 // add starts another node and returns its number.
