@@ -95,6 +95,7 @@ func (m *model) disturb(ctx context.Context, r *rand.Rand) {
 		case "kill":
 			m.cluster.Kill(node)
 			time.Sleep(lasts / 4)
+			m.cluster.Restart(node)
 		case "drain":
 			drain, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 			_ = m.cluster.Node(node).Drain(drain) // it stops the node in any case
