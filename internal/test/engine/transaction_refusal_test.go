@@ -194,3 +194,25 @@ func bookAtRandom(t *testing.T, c *cajuntest.Cluster, seed uint64, hasFaults boo
 	all.Wait()
 	return turns, statements
 }
+
+// TestRefusalOfTurnThatFollows lets two turns of a root change one actor of another node, while an earlier commit is on its way. They
+// would share one transaction, but the store refuses the statement of the second one.
+func TestRefusalOfTurnThatFollows(t *testing.T) {
+	store := &refusingStore{Store: memstate.New(), random: rand.New(rand.NewPCG(1, 2)), stored: map[string]int{}}
+	inScene(t, 2, func(t *testing.T, s *scene) {
+		root, far := s.at(0, "root"), s.at(1, "far")
+		turn := func(b body) func() error {
+			return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) }
+		}
+		s.allSucceed(time.Second, turn(s.adding(far, 1)))
+		during(time.Second)
+		errs, _ := together(turn(nil), turn(s.adding(far, 10)), turn(func(ctx context.Context, from cajun.Caller) error {
+			return errors.Join(s.add(ctx, from, far, 100, nil), actor.Execute(ctx, state.Statement{SQL: "bad"}))
+		}))
+		if errs[0] != nil || errs[1] != nil || connect.CodeOf(errs[2]) != connect.CodeFailedPrecondition {
+			t.Errorf("the turns returned %v", errs)
+		}
+		s.wantSum(root, 3)
+		s.wantSum(far, 11)
+	}, cajun.WithState(store))
+}
