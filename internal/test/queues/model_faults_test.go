@@ -5,13 +5,18 @@ import (
 	"errors"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/cajun-go/cajun"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/sleep"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -29,6 +34,8 @@ type slowStore struct {
 	faulty atomic.Bool
 	// late waits for the commits that are stored after their error.
 	late sync.WaitGroup
+	// stored has the numbers of the jobs that the store has got in a front or as a process.
+	stored sync.Map
 }
 
 func (s *slowStore) Close() error { return nil }
@@ -55,22 +62,38 @@ func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
 	defer s.wait(1)
 	isStart := commits[0].Actor.Shard.Kind == collection.GuardKind // cajuntest ends the test if a node cannot start
 	if !s.faulty.Load() || isStart || rand.IntN(6) > 0 {
-		return s.Store.Commit(ctx, commits)
+		return s.store(ctx, commits)
 	}
 	switch rand.IntN(8) {
 	case 0: // It hangs for longer than a grant holds.
 		time.Sleep(rand.N(3 * time.Second))
-		return s.Store.Commit(ctx, commits)
+		return s.store(ctx, commits)
 	case 1, 2: // The answer is lost.
-		_ = s.Store.Commit(ctx, commits)
+		_ = s.store(ctx, commits)
 	case 3: // The commit arrives after the error.
 		commits = slices.Clone(commits)
 		s.late.Go(func() {
 			s.wait(10)
-			_ = s.Store.Commit(context.Background(), commits)
+			_ = s.store(context.Background(), commits)
 		})
 	}
 	return errLost
+}
+
+func (s *slowStore) store(ctx context.Context, commits []state.Commit) error {
+	if err := s.Store.Commit(ctx, commits); err != nil {
+		return err
+	}
+	for _, c := range commits {
+		for _, row := range c.Put {
+			task, j := new(statev1.StoredTask), new(queuesv1.Job)
+			if (strings.HasPrefix(row.Name, "w/") || strings.HasPrefix(row.Name, "p/")) && proto.Unmarshal(row.Value, task) == nil &&
+				proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
+				s.stored.Store(j.GetNumber(), true)
+			}
+		}
+	}
+	return nil
 }
 
 func pick[T any](r *rand.Rand, all ...T) T { return all[r.IntN(len(all))] }

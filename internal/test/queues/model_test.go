@@ -161,6 +161,9 @@ func (m *model) run(ctx context.Context, job *queuesv1.Job) (err error) {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
+	if _, isStored := m.store.stored.Load(job.GetNumber()); !isStored {
+		m.t.Errorf("%d runs before it is stored", job.GetNumber())
+	}
 	m.mu.Lock()
 	e := m.elements[job.GetNumber()]
 	this, takes := &run{element: e, ctx: ctx, at: cajun.Now(ctx)}, time.Duration(0)
