@@ -10,7 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/cajun-go/cajun"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
@@ -28,6 +31,23 @@ type shakyStore struct {
 	random *rand.Rand
 	// lossRate is the share of commits without an answer. Half of them are stored.
 	lossRate float64
+	// hasReceipts has the actors whose records have receipts. isDropped is true if a later record has had none.
+	hasReceipts map[state.Actor]bool
+	isDropped   bool
+}
+
+// commit stores commits, and looks at their records. A node that searches for the result of a commit writes a record, too.
+func (s *shakyStore) commit(ctx context.Context, commits []state.Commit) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	err := s.Store.Commit(ctx, commits)
+	for _, c := range commits {
+		if record := new(statev1.ActorRecord); err == nil && !c.Check && c.Actor.Shard.Kind == crowdv1cajun.FanKind && proto.Unmarshal(c.Record, record) == nil {
+			s.isDropped = s.isDropped || s.hasReceipts[c.Actor] && len(record.GetCallers()) == 0
+			s.hasReceipts[c.Actor] = len(record.GetCallers()) > 0
+		}
+	}
+	return err
 }
 
 func (s *shakyStore) AllowsRows(outer state.Store) bool { return outer == s }
@@ -45,7 +65,7 @@ func (s *shakyStore) Commit(ctx context.Context, commits []state.Commit) error {
 	if pass(delay); dice < rate/2 {
 		return errors.New("the commit is lost")
 	}
-	err := s.Store.Commit(ctx, commits)
+	err := s.commit(ctx, commits)
 	if err == nil && dice < rate {
 		return errors.New("the answer is lost")
 	}
@@ -63,7 +83,7 @@ func TestFaults(t *testing.T) {
 func singThroughFaults(t *testing.T, seed uint64) {
 	const stages, fans, songs, perStage = 12, 10, 10, 1000 // some stages share a shard, and not all shards fit into a record
 	random := rand.New(rand.NewPCG(seed, 1))
-	store := &shakyStore{Store: memstate.New(), random: rand.New(rand.NewPCG(seed, 2))}
+	store := &shakyStore{Store: memstate.New(), random: rand.New(rand.NewPCG(seed, 2)), hasReceipts: make(map[state.Actor]bool)}
 	c := start(t, 3, cajun.WithState(store))
 	var failed sync.Map
 	c.whenHeard(func(ctx context.Context, f *fan, song int64) error {
@@ -101,6 +121,11 @@ func singThroughFaults(t *testing.T, seed uint64) {
 	}
 	c.Faults(link.Faults{})
 	c.Advance(time.Hour)
+	store.mu.Lock()
+	if store.isDropped {
+		t.Error("a commit has dropped the receipts of a fan")
+	}
+	store.mu.Unlock()
 	for n := range fans + 1 {
 		key := fanKey(n)
 		if n == fans {
