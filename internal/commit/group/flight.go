@@ -119,7 +119,7 @@ var errLost = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 
 // crash undoes the turns of a participant, and those of its present group, which have seen them.
 func (f *flight) crash(i int, m *Participant) {
-	reason, lost := f.abandon(m, f.err)
+	lost, reason := f.abandon(m, f.err)
 	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.launched.IsAlone(i)})
 	for _, w := range lost {
 		w.tell(CommitResult{Err: errLost})
@@ -127,9 +127,9 @@ func (f *flight) crash(i int, m *Participant) {
 	m.disembark()
 }
 
-// abandon makes a participant load again because of err, and the others in its present group. It returns the error of the
-// participant, and what has waited for that group.
-func (f *flight) abandon(m *Participant, err error) (reason error, lost []*waiting) {
+// abandon makes a participant load again because of err, and the others in its present group. It returns what has waited
+// for that group, and the error of the participant.
+func (f *flight) abandon(m *Participant, err error) (lost []*waiting, reason error) {
 	g := m.lock()
 	defer g.mu.Unlock()
 	reason = m.Journal.Failure(err)
@@ -143,7 +143,7 @@ func (f *flight) abandon(m *Participant, err error) (reason error, lost []*waiti
 		x.fail(ofOthers, f)
 	}
 	g.sendHome()
-	return reason, lost
+	return lost, reason
 }
 
 // disembark ends the flight of a participant that has failed.

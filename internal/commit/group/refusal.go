@@ -162,7 +162,7 @@ func (f *flight) cut(c *cuts, at int, refused *state.StatementError) {
 			err := &journal.Error{Outcome: guarantee.NotCommitted, Err: refused}
 			c.refusals = append(c.refusals, refusal{at, f.waiting[i].takeFrom(ch.mark), err})
 		}
-		_, later := f.abandon(m, errCut)
+		later, _ := f.abandon(m, errCut)
 		c.back[i], lost = ch.before, append(append(lost, f.waiting[i].takeFrom(ch.mark)), later...)
 	}
 	for _, w := range lost {
