@@ -1,7 +1,6 @@
 package pgclient
 
 import (
-	"bytes"
 	"context"
 	"embed"
 	"errors"
@@ -79,7 +78,10 @@ func (e *NewerSchemaError) Error() string {
 
 // PrefixEnd returns the first bytea behind all values with the prefix, or nil if there is none.
 func PrefixEnd(prefix string) []byte {
-	end := bytes.TrimRight([]byte(prefix), "\xff")
+	end := []byte(prefix)
+	for len(end) > 0 && end[len(end)-1] == 0xff { // bytes.TrimRight would also remove all other bytes that are not UTF-8
+		end = end[:len(end)-1]
+	}
 	if len(end) == 0 {
 		return nil
 	}

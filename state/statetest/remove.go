@@ -8,6 +8,24 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
+// testBinaryPrefixes deletes prefixes that end with any bytes, as those of the steps of processes do.
+func testBinaryPrefixes(e *env) {
+	a := actor(1, "a")
+	f := e.mustSeal(a.Shard, fence(1, "s"))
+	ends := []string{"\x00\x7f", "\x00\x80", "\x00\x81", "\x00\xfe", "\x00\xff", "\x01\x00", "\xc2\x80", "\xc2\xf0", "\xc2\xf7",
+		"\xef\xbf\xbd", "\xf0\x80", "\xff\xfe", "\xff\xff"}
+	var left []state.Row
+	for _, end := range ends {
+		left = append(left, state.Row{Name: "s/" + end + "step", Value: []byte(end)})
+	}
+	e.mustCommit(state.Commit{Actor: a, Fence: f, Put: left})
+	for i, end := range ends[:len(ends)-1] {
+		version := uint64(i + 1)
+		e.mustCommit(state.Commit{Actor: a, Fence: f, Version: version, DeletePrefixes: []string{"s/" + end}})
+		e.wantStored(a, f, state.Snapshot{Version: version + 1, Rows: left[i+1:]})
+	}
+}
+
 func testDeletePrefixes(e *env) {
 	a, b := actor(1, "a"), actor(1, "a\x00")
 	f := e.mustSeal(a.Shard, fence(1, "s"))

@@ -75,6 +75,7 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"ReadSeesOneMoment", testReadMoment},
 
 		{"DeletePrefixes", testDeletePrefixes},
+		{"BinaryPrefixes", testBinaryPrefixes},
 		{"Remove", testRemove},
 		{"RemoveIsAtomic", testRemoveAtomic},
 		{"RemoveInvalid", testRemoveInvalid},
