@@ -6,6 +6,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/rate"
@@ -23,6 +24,9 @@ import (
 // lookAgain is how often an actor looks whether its node has the method of a queue. The first owner with it may come with an update.
 const lookAgain = time.Minute
 
+// maxReadAhead is the number of elements that one read of a backlog returns at most. The first reads of an actor are shorter.
+const maxReadAhead = 512
+
 // postEvery is the number of runs after which a busy queue posts its status at the latest, and postAfter the time.
 const postEvery, postAfter = 64, 100 * time.Millisecond
 
@@ -32,11 +36,15 @@ type queueing struct {
 	// latest is the method whose queue has had the latest turn. wasLatest is true if no other task has run since then.
 	latest    string
 	wasLatest bool
-	// stored is the number up to which the elements in the fronts are stored. isAwaited is true while a commit is to raise it.
+	// stored is the number up to which the elements in the fronts are stored, and all that were added before storedAt are stored somewhere.
+	// isAwaited is true while a commit is to raise both.
 	stored    atomic.Uint64
+	storedAt  atomic.Int64
 	isAwaited atomic.Bool
 	// unreadUntil is the end of the pause after a failed read of a backlog.
 	unreadUntil int64
+	// taken counts the elements that were taken from backlogs, up to maxReadAhead.
+	taken int
 	// runs counts the runs of each method since the time posted.
 	runs   map[string]int
 	posted int64
@@ -70,13 +78,14 @@ func (d *durable) keepUpQueues() (next int64) {
 		}
 		changes := d.tasks().KeepUpQueue(q, rules)
 		var row *statev1.Queue
-		if changes == nil && q.NeedsUpkeep() {
+		wanted := q.Wants(a.shard.outbox.AfterCrash) // see isStored
+		if changes == nil && wanted > 0 {
 			row = q.Edit()
 		}
 		d.participant.Unlock()
 		if changes != nil {
 			d.stageUpkeep(journal.Delta{Changes: changes}, a.whenStored(a.wakeBackground))
-		} else if row != nil && !d.refill(q.Method, row) {
+		} else if row != nil && !d.refill(q.Method, row, wanted) {
 			next = qs.unreadUntil
 		}
 	}
@@ -103,19 +112,21 @@ func (d *durable) adoptProcesses() {
 }
 
 // refill moves elements from a backlog to the front, and reports whether the backlog could be read.
-func (d *durable) refill(method string, row *statev1.Queue) bool {
+func (d *durable) refill(method string, row *statev1.Queue, elements int) bool {
 	a, qs := d.activation, d.queues()
 	clock := a.shard.node.Clock
 	if clock.Now() < qs.unreadUntil {
 		return false
 	}
 	rows := d.beginRows()
-	changes, err := d.tasks().Refill(a.shard.ctx, rows, method, row)
+	changes, err := d.tasks().Refill(a.shard.ctx, rows, method, row,
+		collection.Step{Elements: elements, Bytes: journal.FrontStepBytes, Ahead: min(max(qs.taken, journal.FrontStep), maxReadAhead)})
 	if err != nil {
 		a.unreadRows(err)
 		qs.unreadUntil = clock.Now() + int64(recoveryBackoff.Pause(int(a.failures.Add(1))))
 		return false
 	}
+	qs.taken = min(qs.taken+elements, maxReadAhead)
 	d.stageUpkeep(journal.Delta{Changes: changes, Rows: rows.Changes()}, a.whenStored(a.wakeBackground))
 	return true
 }
@@ -136,7 +147,7 @@ func (d *durable) nextInQueues(now int64) (c *call, next int64) {
 			next = storedtask.Earliest(next, wait)
 		case m == nil || m.queueRules == nil:
 			next = storedtask.Earliest(next, now+int64(lookAgain))
-		case m.process != nil || d.isStored(number): // the start of a process has no effect outside
+		case m.process != nil || d.isStored(number, row): // the start of a process has no effect outside
 			c = d.taskCall(originMessage, storedtask.RunOf(number, row), row)
 			c.isElement = true
 			return c, 0
@@ -145,14 +156,17 @@ func (d *durable) nextInQueues(now int64) (c *call, next int64) {
 	return nil, next
 }
 
-// isStored reports whether an element is in the stored front. Otherwise the actor is woken when it is. Before that, the turn that has
-// added the element may still be undone, and a crash of its handler would leave no trace. The caller holds d.participant.
-func (d *durable) isStored(number uint64) bool {
+// isStored reports whether an element is stored. Otherwise the actor is woken when it is. Before that, the turn that has added the
+// element may still be undone. After a crash, the element also has to be stored in the front, or else the next crash of its handler
+// would leave no trace. The caller holds d.participant.
+func (d *durable) isStored(number uint64, row *statev1.StoredTask) bool {
 	a, qs := d.activation, d.queues()
-	if last := a.shard.outbox.Sequencer.Last(); qs.isAwaited.CompareAndSwap(false, true) {
+	if qs.isAwaited.CompareAndSwap(false, true) {
+		last, now := a.shard.outbox.Sequencer.Last(), a.shard.node.Clock.Now()
 		raise := func(err error) {
 			if err == nil {
 				qs.stored.Store(last)
+				qs.storedAt.Store(now)
 			}
 			qs.isAwaited.Store(false)
 		}
@@ -160,7 +174,7 @@ func (d *durable) isStored(number uint64) bool {
 			raise(d.participant.Err())
 		}
 	}
-	return number <= qs.stored.Load()
+	return number <= qs.stored.Load() || row.GetAddedNanos() < qs.storedAt.Load() && !a.shard.outbox.AfterCrash
 }
 
 // meter returns the meter of a queue, or nil if it has no rate. The caller holds d.participant.

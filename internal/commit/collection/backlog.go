@@ -15,9 +15,6 @@ import (
 // firstBacklog is the lowest number of a backlog. It is above those of all fields and of the history.
 const firstBacklog = 1 << 30
 
-// backlogPage is the number of elements that one read of the store returns at most.
-const backlogPage = 512
-
 // BacklogOf returns the number of the collection with the backlog of a method. The number is stored, so the hash must never change.
 func BacklogOf(method string) uint32 {
 	hash := fnv.New32a()
@@ -45,11 +42,15 @@ func (t *Turn) Push(number uint32, position uint64, value []byte) error {
 	return nil
 }
 
+// Step limits what Take removes. It stops when the elements have this many Bytes. Ahead is how many it reads if it has to ask the store.
+type Step struct{ Elements, Bytes, Ahead int }
+
 // Take removes the first elements behind a position and up to another one from a backlog, and returns them with the position of the
-// last one. It takes at most so many elements. It stops when they have so many bytes. Nobody may modify them.
-func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, most, bytes int) (values [][]byte, last uint64, err error) {
+// last one. Nobody may modify them.
+func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, step Step) (values [][]byte, last uint64, err error) {
+	most, bytes := step.Elements, step.Bytes
 	all := state.Span{From: BacklogKey(after + 1), To: BacklogKey(upTo + 1)}
-	for q := (Query{Span: all, want: backlogPage}); len(values) == 0 && !q.IsEmpty(); {
+	for q := (Query{Span: all, want: most, ahead: step.Ahead}); len(values) == 0 && !q.IsEmpty(); {
 		p, err := t.page(ctx, number, q)
 		if err != nil {
 			return nil, 0, err

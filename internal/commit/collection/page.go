@@ -8,6 +8,8 @@ type Query struct {
 	Descending bool
 	// want is the number of rows that the reader probably needs.
 	want int
+	// ahead is the number of rows that a read of the store returns at least, for the cache.
+	ahead int
 	// skipsCache keeps the rows of a long loop out of the cache. Only then may keysOnly be true.
 	skipsCache, keysOnly bool
 }

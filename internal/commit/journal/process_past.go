@@ -127,7 +127,7 @@ func (a *Actor) ForgetArchived(page state.RowPage, now int64) (changes []Change)
 // PastWake returns when an actor that waits for timers, retries or processes has to remove its archived records at the latest, or 0.
 // Other actors do that in their upkeep, see pastDue.
 func (it *items) PastWake() int64 {
-	if it.ends.last == 0 || it.planned() == [4]int64{} {
+	if it.ends.last == 0 || len(it.bySequence) == 0 && it.planned() == [4]int64{} {
 		return 0
 	}
 	return nanos.Add(it.ends.last, it.keepsPast)

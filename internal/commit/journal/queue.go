@@ -43,9 +43,10 @@ type Queue struct {
 	// Queue is nil while a load has not reached the row. Nobody modifies it.
 	*statev1.Queue
 	Method string
-	// front has the numbers of the first elements, and bytes is their size. passed counts those that block no others any more.
-	front         sequences
-	bytes, passed int
+	// front has the numbers of the first elements, and bytes is their size. failed counts those that have failed, and passed
+	// those of them that block no others any more.
+	front                 sequences
+	bytes, failed, passed int
 	// blocking has the numbers of the dead letters that nothing may pass.
 	blocking sequences
 }
@@ -154,13 +155,18 @@ func (qs *queues) replaceFront(sequence uint64, old, row *statev1.StoredTask) {
 	qs.update(cmp.Or(old, row).GetMessage().GetMethod(), func(q *Queue) {
 		q.front.set(sequence, row != nil)
 		q.bytes += len(row.GetMessage().GetPayload()) - len(old.GetMessage().GetPayload())
-		if isPassed(old) {
-			q.passed--
-		}
-		if isPassed(row) {
-			q.passed++
-		}
+		q.count(old, -1)
+		q.count(row, 1)
 	})
+}
+
+func (q *Queue) count(row *statev1.StoredTask, n int) {
+	if row.GetRetry() != nil {
+		q.failed += n
+	}
+	if isPassed(row) {
+		q.passed += n
+	}
 }
 
 // replaceBlocking notes that a dead letter in memory changes. Both rows can be nil.
@@ -202,9 +208,10 @@ func (q *Queue) Waiting() uint64 {
 }
 
 const (
-	// FrontStep and FrontStepBytes limit what one turn moves from a backlog to the front. That happens when the front has no more than
-	// this, so the next elements are stored before the last ones have run.
+	// FrontStep and FrontStepBytes limit what one turn moves from a backlog to the front. A front with more than this takes no elements.
 	FrontStep, FrontStepBytes = 64, 256 << 10
+	// smallStep is the number of elements that an empty front takes. Most of them are handled before the commit, and never written.
+	smallStep = 8
 	// maxFront and maxFrontBytes bound a front with many elements that fail.
 	maxFront, maxFrontBytes = 1024, 4 << 20
 )
@@ -214,10 +221,22 @@ func (q *Queue) HasRoom() bool {
 	return q == nil || len(q.front)-q.passed <= FrontStep && q.bytes <= FrontStepBytes+min(q.passed*MaxItem, maxFrontBytes) && len(q.front) < maxFront
 }
 
-// NeedsUpkeep reports whether rows of the queue have to change, also if no element may run.
-func (q *Queue) NeedsUpkeep() bool {
-	return len(q.Dropped())+len(q.GetWoken()) > 0 || q.Backlog() > 0 && q.HasRoom()
+// Wants returns how many elements the front takes from the backlog now. It reaches ahead if it is asked to, and behind elements that have
+// failed, because those of other senders may pass them.
+func (q *Queue) Wants(ahead bool) int {
+	switch {
+	case q.Backlog() == 0 || !q.HasRoom():
+		return 0
+	case ahead || q.failed > 0:
+		return FrontStep
+	case len(q.front) == 0:
+		return smallStep
+	}
+	return 0
 }
+
+// NeedsUpkeep reports whether rows of the queue have to change, also if no element may run.
+func (q *Queue) NeedsUpkeep() bool { return len(q.Dropped())+len(q.GetWoken())+q.Wants(false) > 0 }
 
 // Blocker returns the number of the dead letter that blocks the queue, or 0.
 func (q *Queue) Blocker() uint64 {

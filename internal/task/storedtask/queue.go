@@ -182,8 +182,8 @@ func (r Rules) KeepUpQueue(q *journal.Queue, rules *statev1.QueueRules) (changes
 
 // Refill returns the changes that move the first elements of a backlog to the front. It may read the store, so the journal must not
 // be locked. row is a copy of the queue's row.
-func (r Rules) Refill(ctx context.Context, rows *collection.Turn, method string, row *statev1.Queue) (changes []journal.Change, err error) {
-	values, last, err := rows.Take(ctx, collection.BacklogOf(method), row.GetTaken(), row.GetAdded(), journal.FrontStep, journal.FrontStepBytes)
+func (r Rules) Refill(ctx context.Context, rows *collection.Turn, method string, row *statev1.Queue, step collection.Step) (changes []journal.Change, err error) {
+	values, last, err := rows.Take(ctx, collection.BacklogOf(method), row.GetTaken(), row.GetAdded(), step)
 	if err != nil {
 		return nil, err
 	}
