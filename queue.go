@@ -61,7 +61,8 @@ func (q Queue) Status(ctx context.Context) (QueueStatus, error) {
 	return status, err
 }
 
-// Pause lets no further run begin until Resume. Runs that have begun go on, and the queue still takes elements.
+// Pause lets no further run begin until Resume. Runs that have begun go on up to their next wait, and the queue still takes
+// elements.
 func (q Queue) Pause(ctx context.Context) error {
 	_, err := q.queue.Change(ctx, link.TaskPauseQueue, 0)
 	return err
@@ -95,9 +96,12 @@ func (q Queue) Clear(ctx context.Context) error {
 // or if the pause is not positive.
 func RetryIn(err error, pause time.Duration) error { return rpc.WithPause(err, pause, false) }
 
-// RetryAllIn is [RetryIn], and no other run of the same queue begins during the pause, either. Use it when a service refuses all
-// requests for a while. Without a queue, it is the same as RetryIn.
-func RetryAllIn(err error, pause time.Duration) error { return rpc.WithPause(err, pause, true) }
+// RetryAllIn returns err with a pause of the whole queue, of at least a second. Use it when a service refuses all requests for a while.
+// The element is not the reason, so the run counts neither for max_attempts nor for the 24 hours of retries. Without a queue, it is the
+// same as [RetryIn].
+func RetryAllIn(err error, pause time.Duration) error {
+	return rpc.WithPause(err, max(pause, time.Second), true)
+}
 
 // ParseRetryAfter returns the pause that the value of an HTTP header Retry-After asks for: seconds, or a date. It returns 0 for an
 // empty or invalid value, so that [RetryIn] keeps the usual pause.

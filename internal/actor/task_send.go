@@ -3,6 +3,7 @@ package actor
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -58,7 +59,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	a, d := c.activation, e.durable
 	tasks, out := d.tasks(), a.shard.outbox
 	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
-	if o.ActorID == a.id() && !isEndless {
+	if o.ActorID == a.id() && !isEndless && !(o.Task.Kind == link.TaskAccept && e.sendsToItself()) {
 		// A hook cannot change rows, so its messages take the way through the inbox.
 		if method := a.shard.kind.methods[m.GetMethod()]; method != nil && o.Task.Kind == link.TaskAccept && c.origin != originHook && d.isQueued(method) {
 			return e.enqueue(c, method, m, storedtask.Origin{})
@@ -94,6 +95,28 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 	e.reserved = append(e.reserved, reserved)
 	e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})
 	e.changes = append(e.changes, journal.PutOutbox(reserved.Sequence, row))
+}
+
+// sendsToItself reports whether an earlier message that is on its way may be for the actor itself: a broadcast to its kind, or a message
+// that follows one. A further message to itself then takes the same way, so that it does not pass these. e.mu is held.
+func (e *effects) sendsToItself() bool {
+	d := e.durable
+	a := d.activation
+	isOwn := func(m journal.Outgoing) bool {
+		to, _ := a.shard.Receiver(m.Row.GetMessage())
+		return to.Kind == a.id().Kind && (to.Key == a.self.key || to.Key == outbox.Everybody)
+	}
+	if slices.ContainsFunc(e.outbox, isOwn) {
+		return true
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	for sequence, row := range d.journal.Sent {
+		if isOwn(journal.Outgoing{Sequence: sequence, Row: row}) {
+			return true
+		}
+	}
+	return false
 }
 
 const (

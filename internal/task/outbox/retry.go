@@ -56,7 +56,7 @@ type FailedAttempt struct {
 	// Pause is the pause before the next attempt that the handler has named, or 0. PausesQueue extends it to the whole queue.
 	Pause       time.Duration
 	PausesQueue bool
-	// Waits is true if the receiver's queue is full. The message is tried again after Pause, and has not failed.
+	// Waits is true if the message has not failed, but has to wait: its queue is full, or pauses as a whole. It is tried again after Pause.
 	Waits bool
 	// The following fields are only for the elements of queues. IsFinal gives the element up. Blocks is true for strict order,
 	// which has no RetryPeriod. Resumed is the time of Clock.Elapsed before which that period does not begin.
@@ -84,7 +84,10 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *FailedAttempt) *statev1.RetryState {
 	if f.Waits {
 		next := Unmarked(t)
-		next.Reason, next.RetryNanos = shortened(f.Reason), clock.Now()+int64(f.Pause)
+		next.Reason, next.RetryNanos, next.Blocks = shortened(f.Reason), clock.Now()+int64(f.Pause), f.Blocks
+		if next.GetFirstNanos() != 0 {
+			next.FirstNanos += int64(f.Pause) // the wait is no part of the RetryPeriod
+		}
 		return next
 	}
 	if f.Crashed && t.GetCrashes() == 0 { // the first crash only makes a suspect

@@ -61,6 +61,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	r.mu.Lock()
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
+	next.hasRested = r.hasRested || r.over == errWaits
 	r.mu.Unlock()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -89,12 +90,14 @@ func (r *Run) conclude(end error) error {
 	}
 	for attempt := 1; ; attempt++ {
 		var dead *statev1.StoredTask
-		err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) (changes []journal.Change, err error) {
+		err := r.commit("", func(ctx context.Context, a Actor, row *statev1.StoredTask) (changes []journal.Change, err error) {
 			switch end {
 			case errDone:
 				changes = r.process.ended(r.process.number, row, steps, a.ForgetPast(), false)
 			case errWaits:
 				changes, err = r.sleepChanges(a, row, true)
+			case errYields:
+				changes, err = r.awakeChanges(ctx, a, row)
 			default:
 				changes, dead = r.failureChanges(a, row, end)
 			}

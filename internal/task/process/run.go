@@ -73,6 +73,8 @@ type Run struct {
 	hasProgressed bool
 	// isAsleep is true if the row of the process may say that it only waits.
 	isAsleep bool
+	// hasRested is true if the process has only waited for a while, in this run or in one that it has replaced.
+	hasRested bool
 	// over is the reason why the run has ended, and closed is closed then.
 	over   error
 	closed chan struct{}
@@ -103,6 +105,8 @@ var (
 	errWaits = errors.New("the process waits")
 	// errStopped ends a run because the shard moves, or because the process has ended meanwhile.
 	errStopped = errors.New("the process does not run here any more")
+	// errYields ends a run that goes on after its waits. The next one begins when the queue of the process allows it.
+	errYields = errors.New("the process waits for its queue")
 	// errDone ends a run whose code has returned nil.
 	errDone = errors.New("the process has ended")
 )

@@ -172,6 +172,9 @@ func (s *step) start() bool {
 	if r.process.isDraining() && r.search == nil && s.kind != statev1.Step_KIND_MARK {
 		r.finishLocked(errStopped)
 	}
+	if r.hasRested && r.working == 0 && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
+		r.finishLocked(errYields)
+	}
 	if r.over != nil || s.isLost() || r.search != nil && s.kind != statev1.Step_KIND_MARK && s.kind != statev1.Step_KIND_FIRST {
 		r.mu.Unlock()
 		return false

@@ -139,6 +139,7 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 	if r.over != nil || s.ctx.Err() != nil {
 		return false
 	}
+	r.hasRested = r.hasRested || r.working == 0
 	s.setWorking(true)
 	s.isWaiting = false
 	r.waits--

@@ -104,12 +104,12 @@ func firstFailing(j *journal.Actor, q *journal.Queue) (number uint64, row *state
 		return number, j.Dead(number)
 	}
 	for _, number := range j.Line(q.Method) {
-		if row := j.Process(number); row.GetRetry().GetAttempts() > 0 {
+		if row := j.Process(number); row.GetRetry().GetAttempts() > 0 || row.GetRetry().GetReason() != "" {
 			return number, row
 		}
 	}
 	for _, number := range q.First() {
-		if row := j.Front(number); row.GetRetry().GetAttempts() > 0 {
+		if row := j.Front(number); row.GetRetry().GetAttempts() > 0 || row.GetRetry().GetReason() != "" {
 			return number, row
 		}
 	}

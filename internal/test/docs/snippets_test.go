@@ -149,6 +149,10 @@ var (
 	self     *cajun.Self
 	customer string
 	webhook  *hookv1.Webhook
+	p        *cajun.Process[*endpoint]
+	provider interface {
+		Charge(context.Context, string) (*http.Response, error)
+	}
 )
 
 type endpoint struct{}
