@@ -163,10 +163,11 @@ func (r Rules) KeepUpQueue(q *journal.Queue, rules *statev1.QueueRules) (changes
 		return changes
 	}
 	woken := q.GetWoken()
-	if len(woken) == 0 && (rules == nil || q.GetRules() == rules || proto.Equal(q.GetRules(), rules)) {
+	if len(woken) == 0 && q.GetDroppedBelow() == 0 && (rules == nil || q.GetRules() == rules || proto.Equal(q.GetRules(), rules)) {
 		return nil
 	}
 	next := q.Edit()
+	next.DroppedBelow = 0 // in a copy of the store, the actor may have a shard with lower numbers
 	if rules != nil && !proto.Equal(q.GetRules(), rules) {
 		next.Rules, next.RatedNanos = rules, 0
 	}
