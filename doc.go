@@ -92,6 +92,11 @@
 // With the option queue, any number of messages or starts of processes wait at their actor. They run in strict order, at a rate, or
 // several at once. [QueueOf] describes and pauses a queue, and [RetryIn] lets a failed run name its pause.
 //
+// # Live reads
+//
+// [Watch] returns the result of a method without side effects at once, and again whenever it changes. It follows all actors that
+// the handler calls, also through failures of nodes. With a field "next" in the reply, it reads a log.
+//
 // # Streams
 //
 // A method that returns a stream sends events to its caller, who reads them with a range loop. An actor keeps a [Topic] to

@@ -29,7 +29,8 @@ const DefaultTopicBuffer = 256
 //		return a.changes.Subscribe(ctx, &bankv1.Change{Cents: a.state.GetCents()}), nil
 //	}
 //
-// A subscription ends when the actor leaves memory, and survives an undo. The methods are safe for concurrent use.
+// A subscription ends when the actor leaves memory, and survives an undo. Events are lost until the reader subscribes again, so use
+// [Watch] for a reader that has to stay current. The methods are safe for concurrent use.
 type Topic[E proto.Message] struct {
 	// Buffer is how many events a subscriber can be behind. 0 means DefaultTopicBuffer. Set it
 	// before the first use.

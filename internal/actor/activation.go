@@ -26,9 +26,8 @@ type activation struct {
 	// lock reserves the actor for a transaction that has changed it, until the result of the
 	// transaction is known.
 	lock *actorLock
-	// refused holds the failures of calls whose results the state store will never accept, or is nil. See
-	// rememberRefusal.
-	refused atomic.Pointer[refusals]
+	// rare is nil until the actor needs one of its fields.
+	rare atomic.Pointer[rareFields]
 	// streams are the open streams of the actor.
 	streams map[*stream.Producer]struct{}
 
@@ -38,6 +37,22 @@ type activation struct {
 	durable *durable
 	workers.Link
 	recovering
+}
+
+// rareFields has the fields that few actors need.
+type rareFields struct {
+	// refused holds the failures of calls whose results the state store will never accept. See rememberRefusal.
+	refused refusals
+	// stamp is nil unless a watch has read the actor since its last turn that may have changed it.
+	stamp atomic.Pointer[stamp]
+}
+
+// rareFields returns a.rare, which it creates if necessary.
+func (a *activation) rareFields() *rareFields {
+	if a.rare.Load() == nil {
+		a.rare.CompareAndSwap(nil, new(rareFields))
+	}
+	return a.rare.Load()
 }
 
 // recovering is what an actor remembers of failures.
@@ -64,6 +79,7 @@ type recovering struct {
 func newActivation(s *Shard, key string) *activation {
 	a := &activation{shard: s, mailbox: mailbox{lastUsed: s.node.coarseClock.Load()}}
 	a.self = Self{kind: s.kind.spec, key: key, owner: a}
+	a.inheritStamp()
 	return a
 }
 
@@ -127,6 +143,16 @@ func (a *activation) requestPassivation() {
 	}
 	a.departure = departWhenEmpty
 	a.wake(false)
+}
+
+// passivate implements owner. It has no effect in a run of a watch, because the watch would load the actor again and again.
+func (a *activation) passivate() {
+	a.mu.Lock()
+	isWatched := a.current != nil && a.current.isWatched()
+	a.mu.Unlock()
+	if !isWatched {
+		a.requestPassivation()
+	}
 }
 
 // epoch implements owner.

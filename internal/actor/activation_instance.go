@@ -146,6 +146,9 @@ func (a *activation) activationPanicked(p any) *rpc.Failure {
 
 // deactivate runs OnPassivate and removes the instance of the actor.
 func (a *activation) deactivate() {
+	if s := a.suspendStamp(); s != nil {
+		defer a.rareFields().stamp.Store(s) // a call may keep the activation in memory
+	}
 	defer a.dropMemory()
 	a.undoReadsForHook()
 	a.runPassivator(storeEffects, nil)
@@ -209,7 +212,7 @@ func (a *activation) retire() {
 func (a *activation) passivateIfIdle(before int64) (leaving bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.isIdleSince(before) {
+	if a.isIdleSince(before) && !a.isWatchedAfter(before) {
 		a.beginPassivation()
 	}
 	return a.departure != departNever

@@ -108,6 +108,7 @@ func (a *activation) discardInstance() {
 // dropInstance drops the instance of an actor, and keeps its stored part. The next instance gets another message with
 // the state before the turn, because the old instance and its reply may still use the old message.
 func (a *activation) dropInstance() {
+	a.endStamp()
 	a.setInstance(nil)
 	a.endStreams(stream.ErrPassivated)
 	d := a.durable
@@ -137,6 +138,7 @@ func (a *activation) dropFailed() {
 
 // reload reads the stored state into the instance, because the state in memory was not stored.
 func (a *activation) reload() {
+	a.endStamp()
 	old := a.durable
 	a.durable = nil
 	defer old.journal.ReleaseRows()
@@ -155,6 +157,7 @@ func (a *activation) reload() {
 // dropMemory drops the actor from memory, after the changes of earlier turns are stored or have failed. The next call
 // activates it again.
 func (a *activation) dropMemory() {
+	a.endStamp()
 	if a.durable != nil {
 		a.durable.participant.Leave()
 		a.durable.journal.ReleaseRows()

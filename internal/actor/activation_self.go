@@ -19,7 +19,7 @@ type owner interface {
 	epoch() uint64
 	logger() *slog.Logger
 	logsKeys() bool
-	requestPassivation()
+	passivate()
 	delete(ctx context.Context) *rpc.Failure
 }
 
@@ -35,7 +35,7 @@ type noActivation struct{ log *slog.Logger }
 func (noActivation) epoch() uint64                       { return 0 }
 func (n noActivation) logger() *slog.Logger              { return n.log }
 func (noActivation) logsKeys() bool                      { return false }
-func (noActivation) requestPassivation()                 {}
+func (noActivation) passivate()                          {}
 func (noActivation) delete(context.Context) *rpc.Failure { return nil }
 
 // Kind returns the full name of the actor's service.
@@ -59,7 +59,7 @@ func (s *Self) Logger() *slog.Logger {
 }
 
 // Passivate makes the actor leave memory after the present turn and the queued calls.
-func (s *Self) Passivate() { s.owner.requestPassivation() }
+func (s *Self) Passivate() { s.owner.passivate() }
 
 // Delete makes the commit of the turn delete the actor. ctx must be the context of the turn's handler.
 func (s *Self) Delete(ctx context.Context) error {

@@ -55,8 +55,9 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.extras().watermark, c.open = o.Watermark, o.Open
 	}
 	if o.Transaction != nil {
-		c.extras().transaction = o.Transaction
-		s.node.transactions.AddCalled(o.Transaction.ID, s.node.id)
+		if c.extras().transaction = o.Transaction; !c.isPolite() {
+			s.node.transactions.AddCalled(o.Transaction.ID, s.node.id)
+		}
 	}
 	if o.IsOneWay() {
 		return rpc.Failed(s.deliver(o.Key, c))

@@ -95,7 +95,7 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		}
 		// The activation may have left memory meanwhile. Then the next loop creates another one.
 		gone, fail := a.enqueue(c)
-		if fail == nil && (c.transaction != nil || c.stores != nil) {
+		if fail == nil && (c.transaction != nil || c.stores != nil) && !c.isPolite() {
 			a.woundYounger(c)
 		}
 		if !gone {
@@ -137,6 +137,9 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		// the deadlock is detected only if the call is in the mailbox.
 		limit *= 2
 	}
+	if c.isWatched() {
+		limit = (a.shard.kind.capacity + 1) / 2 // a watch tries again, and must leave room for callers
+	}
 	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
 	if int(a.queued) >= limit {
 		a.removeQueued(maxDropped, func(c *call) bool {
@@ -166,6 +169,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		a.tail.next, a.tail = c, c
 	}
 	a.queued++
+	a.meetWatches(c)
 	if a.lock == nil || a.lock.admits(c) {
 		a.wake(quick)
 	}

@@ -206,10 +206,11 @@ func (c *call) rememberRefusal(f *rpc.Failure) {
 	last.Final = true
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if known := a.refused.Load(); known == nil || len(*known) >= maxRefused {
-		a.refused.Store(&refusals{})
+	rare := a.rareFields()
+	if rare.refused == nil || len(rare.refused) >= maxRefused {
+		rare.refused = refusals{}
 	}
-	(*a.refused.Load())[c.asRefused()] = &last
+	rare.refused[c.asRefused()] = &last
 }
 
 // earlierRefusal returns the failure of a call that was refused before, or nil.
@@ -220,13 +221,13 @@ func (c *call) earlierRefusal() *rpc.Failure {
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	known := a.refused.Load()
-	if known == nil {
+	rare := a.rare.Load()
+	if rare == nil || rare.refused == nil {
 		return nil
 	}
-	f := (*known)[c.asRefused()]
-	if delete(*known, c.asRefused()); len(*known) == 0 {
-		a.refused.Store(nil)
+	f := rare.refused[c.asRefused()]
+	if delete(rare.refused, c.asRefused()); len(rare.refused) == 0 {
+		rare.refused = nil
 	}
 	return f
 }

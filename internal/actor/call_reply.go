@@ -93,7 +93,7 @@ func (d *durable) answerStored(c, joined *call, r rpc.Result, s group.CommitResu
 	now := time.Now()
 	if gone := d.activation.shard.checkOwner(nil, now); gone != nil {
 		r = rpc.Failed(gone)
-	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() {
+	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() && !c.isWatched() {
 		joined.answerRepeats(rpc.Failed(turnIsRetried()))
 		c.retryTurn(s.Err)
 		return

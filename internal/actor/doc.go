@@ -33,6 +33,14 @@
 //
 // An undo restores the state, and the next turn makes the instance fit it again (turn_undo.go).
 //
+// # A watch
+//
+//  1. System.RunWatch makes a run, which is a transaction that only reads (watch_run.go). Package dispatch decides when.
+//  2. call.stampResult adds the stamp of each actor to its reply. activation.endStamp ends it before a change (watch_stamp.go).
+//  3. System.AwaitStamps tells which stamps have ended.
+//
+// A run gives way to the calls that wait for its actors (watch_conflict.go).
+//
 // # Rows
 //
 // A handler uses the collections of its actor through Collection (turn_rows.go). Their changes are effects of the turn, like its

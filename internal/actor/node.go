@@ -129,6 +129,7 @@ type node struct {
 	transactions registry.Registry[Scope, actorLock]
 	waits        waits
 	marks        maphash.Seed // see durable.mark
+	stamps       stamps
 	members      membersRefresher
 	// loads has a token for each actor that is being loaded without a call.
 	loads   slots.Slots

@@ -124,8 +124,10 @@ func (s *Shard) drop(cause error) {
 	s.mu.Unlock()
 	s.cancel(cause)
 	s.agenda.Stop()
+	s.endSuspendedStamps()
 	all := s.all()
 	for _, a := range all {
+		a.endStamp()
 		a.cancelTurn(cause)
 		a.abandonLock()
 	}

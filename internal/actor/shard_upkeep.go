@@ -166,6 +166,7 @@ func (a *activation) expire() {
 	if turn.Rows != nil {
 		after = a.whenStored(a.wakeBackground)
 	}
+	a.endStamp()
 	if d := a.durable; d.stageDelta(turn, after) == nil {
 		a.undoReadsForHook()
 		d.base = nil

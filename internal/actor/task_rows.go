@@ -39,6 +39,7 @@ func (d *durable) keepUpRows() (next int64) {
 		return rest.Load()
 	}
 	rest.Store(math.MaxInt64)
+	a.endStamp() // rows may have expired
 	d.stageUpkeep(journal.Delta{Rows: changes}, func(err error) {
 		rest.Store(n.Clock.Now() + int64(time.Since(began)))
 		a.whenStored(a.wakeBackground)(err)

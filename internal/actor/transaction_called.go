@@ -20,6 +20,9 @@ func (c *call) join() *rpc.Failure {
 	if fail := a.follow(c.transaction.Place, relied.Commit); fail != nil {
 		return fail
 	}
+	if c.isWatched() {
+		return nil // the actor goes on, and holdReply keeps the reply until the earlier turns are stored
+	}
 	if c.isStorer = c.becomesStorer(); !c.isStorer && !c.isLocal() {
 		switch err := a.durable.flush(); {
 		case isOutdated(err):

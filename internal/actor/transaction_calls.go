@@ -32,6 +32,10 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 		}
 	}
 	switch {
+	case s.Watch != nil:
+		if fail := joinWatched(o); fail != nil {
+			return nil, fail
+		}
 	case o.Task.Kind != link.TaskCall:
 		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
 			"Atomically has returned, or let a handler send it", o.Method.Path())
@@ -133,7 +137,12 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 // GoesTo prepares an attempt of a call for another node. isRetry is true if an earlier attempt went to any other node. GoesTo returns
 // a failure if the transaction has ended, because nobody would tell that node the decision, or if the call must run alone.
 func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failure {
-	if !s.node.transactions.AddCalled(s.ID, to.Session) {
+	switch {
+	case s.Watch != nil && to.Protocol < protocol.V4:
+		return hasNoStamps(to.Name)
+	case s.IsPolite():
+		return nil // no actor waits for a decision, and the call relies on no version
+	case !s.node.transactions.AddCalled(s.ID, to.Session):
 		return retryTransaction("it has ended before the call")
 	}
 	c := *o.Transaction // an earlier attempt on this node may still use it
@@ -152,6 +161,9 @@ func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failur
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	defer s.end(o.ActorID)
 	changes, fail := cmp.Or(r.Changes, new(transaction.Changes)), r.Fail
+	if s.Watch != nil {
+		return s.addSeen(changes.Seen, fail)
+	}
 	if fail != nil && s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
 		fail = notShown("%s: update all nodes", fail.Message)
 	}

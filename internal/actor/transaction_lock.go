@@ -283,7 +283,7 @@ func (c *call) overtakes(other *call) bool {
 func (a *activation) isNeededByOlder(age transaction.Age) bool {
 	return a.hasQueuedLocked(func(c *call) bool {
 		t := c.transactionInfo()
-		return t != nil && t.Age.Before(age)
+		return t != nil && t.Age.Before(age) && !t.IsPolite()
 	})
 }
 

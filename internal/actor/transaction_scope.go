@@ -52,6 +52,8 @@ type Scope struct {
 	closed   bool
 	// storer tells whether another node stores the transaction.
 	storer storerChoice
+	// seen is what the handler depends on in a run of a watch. It is nil until there is something.
+	seen *transaction.Seen
 }
 
 // scopeOwner is the code that makes the calls of a scope: the *Turn of a handler, or a *function of Atomically.
@@ -199,7 +201,7 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
 	a := c.activation
 	a.mu.Lock()
-	needed := a.isNeededByOlder(s.Age)
+	needed := c.isPolite() && a.hasQueuedLocked((*call).passesWatches) || a.isNeededByOlder(s.Age)
 	a.mu.Unlock()
 	if needed {
 		t.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))

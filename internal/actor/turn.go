@@ -22,6 +22,13 @@ import (
 func (c *call) runStages() rpc.Result {
 	a := c.activation
 
+	// 0. The watches of the actor learn that it may change.
+	if !c.method.spec.Options.NoSideEffects || c.skipsHandler {
+		if c.isWatched() {
+			return rpc.Failed(notWatchable(c.method.spec))
+		}
+		a.endStamp()
+	}
 	// 1. The stored data of the actor are read, unless they are in memory.
 	if fail := c.loadActor(); fail != nil {
 		return rpc.Failed(fail)
@@ -60,6 +67,9 @@ func (c *call) runStages() rpc.Result {
 	}
 
 	// 7. The changes are locked for the transaction of the caller, or go to the state store.
+	if c.isWatched() {
+		return c.stampResult(r)
+	}
 	if c.transaction != nil {
 		return c.prepare(r)
 	}
@@ -192,7 +202,7 @@ func (c *call) handle() (r rpc.Result) {
 			r.Fail = c.panicked(p)
 		}
 	}()
-	if a.refused.Load() != nil && c.transaction == nil {
+	if a.rare.Load() != nil && c.transaction == nil {
 		if fail := c.earlierRefusal(); fail != nil {
 			return rpc.Failed(fail) // the handler would have the same result
 		}
@@ -298,7 +308,8 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 	}
 	isEncoded := c.waiter == nil || c.isDeduplicated || c.converts
 	if isEncoded || c.method.mayBeInvalid() {
-		payload, err := proto.MarshalOptions{UseCachedSize: true}.MarshalAppend(make([]byte, 0, size), reply)
+		// A watch compares encoded replies, also if its node does not know their type.
+		payload, err := proto.MarshalOptions{UseCachedSize: true, Deterministic: c.isWatched()}.MarshalAppend(make([]byte, 0, size), reply)
 		if err != nil {
 			return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "the reply of %s cannot be encoded: %v", spec.Path(), err))
 		}

@@ -34,6 +34,11 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 			return nil, fail
 		}
 	}
+	if t.call.isWatched() {
+		if fail := joinWatched(o); fail != nil {
+			return nil, fail
+		}
+	}
 	o.Headers = rpc.ForwardTrace(t.call.Headers, o.Headers)
 	if o.Task.Kind != link.TaskCall {
 		if o.CallID.Key != "" {

@@ -71,7 +71,8 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 		if !c.method.spec.Options.NoSideEffects {
 			r.makeFinal(c) // nothing of an actor without a state is undone
 		}
-	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isShown() && r.begin(c):
+	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isShown() &&
+		!c.isWatched() && r.begin(c):
 		defer r.end(a.path())
 		if reply, counts, err := r.rehearse(ctx, c, req); counts {
 			return reply, err

@@ -29,12 +29,17 @@ type Dispatcher struct {
 	calls     sync.Pool // of *outgoing
 	// claims counts the claims for other nodes that are running. See maxClaims.
 	claims atomic.Int64
+	// watches has the feeds of the node's readers, and reused the replies that its watched handlers have got.
+	watches watches
+	reused  reusedReplies
 }
 
 // New returns the dispatcher of a node.
 func New(c Config) *Dispatcher {
 	d := &Dispatcher{sender: sender{router: router{Config: c, session: c.Session.ID()}}}
 	d.outbound = rpc.Chain(c.Outbound, d.invokeRemote)
+	d.watches.init()
+	d.observeWatches()
 	d.calls.New = func() any { return new(outgoing) }
 	return d
 }

@@ -80,6 +80,7 @@ func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message
 		d.measure(o, err)
 	}
 	if err != nil {
+		actor.NoteFailedCall(ctx, fail, err)
 		return nil, rpc.CallerError(ctx, limit, err)
 	}
 	return reply, nil
@@ -174,6 +175,8 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 		r.Fail = o.turn.Store(&o.Call)
 	case o.Method.Streams:
 		r.Fail = d.sendOpening(ctx, o)
+	case o.joined != nil && o.joined.Watch != nil && o.turn != nil:
+		r = d.sendOrReuse(ctx, o)
 	case o.joined != nil:
 		r = d.sendInTransaction(ctx, o)
 	default:
@@ -249,6 +252,7 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 func (d *Dispatcher) measure(o *outgoing, err error) {
 	switch {
 	case d.Metrics == nil || !o.Task.Kind.NamesMethod():
+	case o.joined != nil && o.joined.Watch != nil && connect.CodeOf(err) == connect.CodeAborted: // writers spoil many runs
 	case err != nil:
 		d.Metrics.Caller(o.Method.Kind.Name, o.Method.Name).Failed(connect.CodeOf(err), rpc.OutcomeOf(err))
 	default:

@@ -9,6 +9,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/link"
@@ -55,6 +56,7 @@ func Principal(ctx context.Context) string {
 	if principal, isSet := Headers(ctx)[rpc.PrincipalHeader]; isSet {
 		return principal
 	}
+	actor.TurnFrom(ctx).NoteHeaders()
 	return rpc.InheritedPrincipal(ctx)
 }
 
@@ -67,7 +69,7 @@ type callOptions struct {
 	level   guarantee.Level
 	key     *callKey
 	headers map[string]string
-	// isCaptured is true if Schedule takes the call, which is not made.
+	// isCaptured is true if Schedule or CaptureRead takes the call, which is not made.
 	isCaptured bool
 	// replayed is set if the reply was stored for an earlier call. See NoteReplay.
 	replayed *bool

@@ -36,10 +36,18 @@ type Info struct {
 }
 
 // Header returns the value of a header, or "" without it.
-func (i Info) Header(key string) string { return i.Values[key] }
+func (i Info) Header(key string) string { return i.headers()[key] }
 
 // Headers calls yield for each header of the call, in no particular order.
-func (i Info) Headers(yield func(key, value string) bool) { maps.All(i.Values)(yield) }
+func (i Info) Headers(yield func(key, value string) bool) { maps.All(i.headers())(yield) }
+
+// headers returns Values, and tells the call that somebody has asked. The result of a watch may then differ between its readers.
+func (i Info) headers() map[string]string {
+	if call, ok := i.Origin.(interface{ NoteHeaders() }); ok {
+		call.NoteHeaders()
+	}
+	return i.Values
+}
 
 // Invoker makes a call, or runs a turn.
 type Invoker func(ctx context.Context, call Info, req proto.Message) (proto.Message, error)

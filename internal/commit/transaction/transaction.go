@@ -44,6 +44,8 @@ type Info struct {
 	// LockReads is true if the transaction also locks actors that it only reads.
 	LockReads bool
 	Showing   Showing
+	// Watch is nil unless the transaction is a run of a watch. Nodes before protocol 4 must not get it.
+	Watch *Watch
 }
 
 // Showing tells whether the changes of a transaction are described before they are stored. All calls of its handlers then

@@ -43,6 +43,14 @@ var (
 	last      int64
 )
 `,
+	"live.md": `
+var (
+	ctx  context.Context
+	node *cajun.Node
+)
+
+type channel struct{ rows channelv1cajun.ChannelCollections }
+`,
 	"homes.md": `
 var (
 	ctx   context.Context
@@ -247,6 +255,13 @@ import "google/protobuf/timestamp.proto";
 option go_package = "example.com/bank/gen/chat/v1;chatv1";
 `
 
+// liveHead is the beginning of the proto file for the service in live.md.
+const liveHead = `syntax = "proto3";
+package channel.v1;
+import "cajun/v1/options.proto";
+option go_package = "example.com/bank/gen/channel/v1;channelv1";
+`
+
 // homesHead is the beginning of the proto file for the services in homes.md.
 const homesHead = `syntax = "proto3";
 package billing.v1;
@@ -298,6 +313,8 @@ var imports = map[string]string{
 	"rabbitlink":       "github.com/cajun-go/cajun/link/brokerlink/rabbitlink",
 	"redismeta":        "github.com/cajun-go/cajun/metadata/redismeta",
 	"zkmeta":           "github.com/cajun-go/cajun/metadata/zkmeta",
+	"channelv1":        "example.com/bank/gen/channel/v1",
+	"channelv1cajun":   "example.com/bank/gen/channel/v1/channelv1cajun",
 	"chatv1":           "example.com/bank/gen/chat/v1",
 	"chatv1cajun":      "example.com/bank/gen/chat/v1/chatv1cajun",
 	"clientv3":         "go.etcd.io/etcd/client/v3",
@@ -360,6 +377,11 @@ func TestSnippets(t *testing.T) {
 	for _, b := range blocks(t, read(t, "rows.md")) {
 		if b.language == "proto" {
 			f.Write("proto/chat/v1/chat.proto", rowsHead+b.text)
+		}
+	}
+	for _, b := range blocks(t, read(t, "live.md")) {
+		if b.language == "proto" {
+			f.Write("proto/channel/v1/channel.proto", liveHead+b.text)
 		}
 	}
 	for _, b := range blocks(t, read(t, "homes.md")) {

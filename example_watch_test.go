@@ -1,0 +1,32 @@
+package cajun_test
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/cajun-go/cajun"
+	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
+	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
+)
+
+// A caller gets the statement of an account, and another one after each deposit.
+func ExampleWatch() {
+	ctx := context.Background()
+	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))
+	defer node.Close()
+	alice := bankv1cajun.NewAccountPid(node, "alice")
+
+	for statement, err := range cajun.Watch(ctx, alice.Statement, &bankv1.StatementRequest{}) {
+		check(err)
+		cents := statement.GetAccount().GetCents()
+		fmt.Println("alice has", cents)
+		if cents >= 200 {
+			break // this ends the watch
+		}
+		must(alice.Deposit(ctx, &bankv1.DepositRequest{Cents: 100})) // any caller on any node could do this
+	}
+	// Output:
+	// alice has 0
+	// alice has 100
+	// alice has 200
+}

@@ -1,0 +1,209 @@
+package actor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file has what differs in a run of a watch. It is a transaction that all calls join, and that stores nothing.
+
+// WatchRun is one run of a watch.
+type WatchRun struct {
+	transaction.Watch
+	// Age is the same in all runs until one counts. Locks is true if the run locks the actors that it reads.
+	Age   transaction.Age
+	Locks bool
+	// Call makes the watched call. Check gets what it has seen, while the actors are still locked.
+	Call  func(context.Context)
+	Check func(context.Context, transaction.Seen) *rpc.Failure
+}
+
+// WatchResult describes a run that has ended.
+type WatchResult struct {
+	transaction.Seen
+	// Fail is the reason why the run does not count, or nil. Its code is Aborted if a writer or another run was in the way.
+	Fail *rpc.Failure
+	// Waited is how long the calls have waited for their actors, and NodeWait how long work waits on the busiest of their nodes.
+	Waited, NodeWait time.Duration
+}
+
+// RunWatch makes a run.
+func (sys *System) RunWatch(ctx context.Context, run WatchRun) (r WatchResult) {
+	id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
+	f := &function{name: fmt.Sprintf("watch/%d/%x", run.Age.Began, run.Age.Random)}
+	s := newScope(transaction.Info{ID: id, Age: run.Age, LockReads: run.Locks, Watch: &run.Watch}, sys.node, f, nil)
+	f.scope, s.place = s, transaction.RootPlace(1)
+	f.Context, f.stop = context.WithCancelCause(ctx)
+	defer f.stop(rpc.ErrTurnEnded)
+	if run.Locks {
+		sys.transactions.Open(id, s)
+		defer sys.Decide(id, transaction.Decision{})
+	}
+	run.Call(f)
+	r.Seen = *s.closeWatched()
+	r.Waited, r.NodeWait = time.Duration(s.waited.Load()), max(time.Duration(s.nodeWait.Load()), sys.gate.NodeWait())
+	if r.Fail = f.retried(); r.Fail == nil {
+		r.Fail = run.Check(ctx, r.Seen)
+	}
+	return r
+}
+
+// isWatched reports whether a call belongs to a run of a watch.
+func (c *call) isWatched() bool { return c.transaction != nil && c.transaction.Watch != nil }
+
+func notWatchable(m *rpc.Method) *rpc.Failure {
+	return rpc.FailedPrecondition("%s was not called, because a watch calls only methods with one reply and the option NO_SIDE_EFFECTS",
+		m.Path())
+}
+
+// joinWatched makes a call a part of the run, whatever its level is.
+func joinWatched(o *rpc.Call) *rpc.Failure {
+	if !o.Method.Replies() || !o.Method.Options.NoSideEffects || o.Task.Kind != link.TaskCall {
+		return notWatchable(o.Method)
+	}
+	o.Level = guarantee.AtLeastOnce
+	return nil
+}
+
+// hasNoStamps returns the failure of a call that would go to a node before protocol 4. It travels like a retry.
+func hasNoStamps(node string) *rpc.Failure {
+	f := rpc.Refuse(connect.CodeUnimplemented, "node %s runs v0.3.0 of Cajun, which does not know watches", node)
+	f.RetryTransaction = true
+	return f
+}
+
+// NeedsOlderNode reports whether a run has failed because one of its actors is on a node before protocol 4.
+func (r *WatchResult) NeedsOlderNode() bool {
+	return r.Fail != nil && r.Fail.RetryTransaction && r.Fail.Code == connect.CodeUnimplemented
+}
+
+// stampResult is prepare for a run of a watch. The result contains the stamps of the actor and of the handler's own calls.
+func (c *call) stampResult(r rpc.Result) rpc.Result {
+	a := c.activation
+	e, retry := c.turn.end()
+	s := e.scope.Load()
+	seen := s.closeWatched()
+	seen.IsPolled = seen.IsPolled || e.hasQueried
+	if d := a.durable; e.hasReplaced {
+		a.undoTurn(e) // nothing stores the messages of the hooks
+	} else if d != nil && d.state != nil && a.actor != nil {
+		if _, _, fail := d.stateAfter(c); fail != nil {
+			a.undoTurn(e)
+			r = rpc.Failed(fail)
+		}
+	}
+	if c.transaction.LockReads && a.lock == nil && a.durable.flush() != nil { // a locked actor would not store its earlier turns
+		retry = cmp.Or(retry, retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
+	}
+	if cause := c.turn.interruption(); cause != nil && r.Fail != nil {
+		r.Fail = c.interruptedTurn(cause) // the error of the handler may be that of its context
+	}
+	r.Changes = c.changesWith(s, nil, nil)
+	r.Changes.Seen = seen
+	switch fail := cmp.Or(retry, r.Fail); {
+	case fail != nil && !fail.IsAnswer():
+		seen.IsPolled = true
+		return rpc.Result{Fail: fail, Changes: r.Changes}
+	case fail == nil && len(c.turn.afterCommit) > 0:
+		c.runAfterCommit()
+	}
+	if c.transaction.LockReads {
+		a.lockFor(c.transaction.Info, c.transaction.Place)
+	}
+	seen.Stamps = append(seen.Stamps, a.takeStamp())
+	return r
+}
+
+// closeWatched ends the scope with its handler, and returns what that has seen.
+func (s *Scope) closeWatched() *transaction.Seen {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.closed = true
+	return cmp.Or(s.seen, new(transaction.Seen))
+}
+
+// See adds to what the handler depends on in a run of a watch.
+func (s *Scope) See(seen transaction.Seen) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return
+	}
+	if s.seen == nil {
+		s.seen = new(transaction.Seen)
+	}
+	s.seen.Add(seen)
+}
+
+// addSeen is Returned for a run of a watch. seen is nil if the call has no result of its handler.
+func (s *Scope) addSeen(seen *transaction.Seen, fail *rpc.Failure) *rpc.Failure {
+	if seen != nil {
+		s.See(*seen)
+	}
+	switch {
+	case seen == nil && fail == nil:
+		return s.abort(retryTransaction("a reply has come without a stamp"))
+	case seen == nil, fail != nil && !fail.IsAnswer():
+		return s.noteFailure(fail)
+	}
+	return fail
+}
+
+// noteFailure takes the failure of a call that has no stamp. The handler may ignore it, and nothing would tell the watch when the
+// call works again. So a failure that can pass ends the run, and after another one the watch polls.
+func (s *Scope) noteFailure(fail *rpc.Failure) *rpc.Failure {
+	isRefusal := fail.Outcome == guarantee.NotExecuted && fail.Code != connect.CodeUnavailable
+	if !isTransient(fail) && (isRefusal || fail.Code == connect.CodeInternal) {
+		s.See(transaction.Seen{IsPolled: true})
+		return fail
+	}
+	why := *fail
+	why.RetryTransaction, why.Retryable = true, false
+	return s.abort(&why)
+}
+
+// watchedScope returns the scope of the code that ctx belongs to if it runs for a watch, and otherwise nil.
+func watchedScope(ctx context.Context) *Scope {
+	t, s := Inside(ctx)
+	if t != nil && t.call.isWatched() {
+		s = t.scope()
+	}
+	if s == nil || s.Watch == nil {
+		return nil
+	}
+	return s
+}
+
+// NoteFailedCall tells a watch about a call that has returned err, because the call may have failed before Scope.Returned. fail is nil
+// if the error comes from an outbound interceptor.
+func NoteFailedCall(ctx context.Context, fail *rpc.Failure, err error) {
+	switch s := watchedScope(ctx); {
+	case s == nil:
+	case fail != nil && !fail.IsAnswer():
+		s.noteFailure(fail)
+	case fail == nil && rpc.OutcomeOf(err) != guarantee.Answered:
+		s.See(transaction.Seen{IsPolled: true})
+	}
+}
+
+// NoteHeaders notes that code of the program has asked for a header of the turn. t may be nil.
+func (t *Turn) NoteHeaders() {
+	if t == nil || !t.call.isWatched() {
+		return
+	}
+	if s := t.scope(); s != nil {
+		s.See(transaction.Seen{IsPersonal: true})
+	}
+}
+
+// NoteHeaders is that of the call's turn, for rpc.Info.
+func (c *call) NoteHeaders() { c.turn.NoteHeaders() }

@@ -1,0 +1,289 @@
+package dispatch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file has the loop of a watch. Only the reader's node knows the watch, so a failover has nothing to restore.
+//
+//  1. feed.runOnce makes the call as a transaction that only reads. Each actor answers with a stamp.
+//  2. Dispatcher.checkStamps asks whether all stamps still hold. Then the run has seen one moment (watch_stamps.go).
+//  3. feed.publish passes the result to the readers (watch_reader.go).
+//  4. stampWait waits until a stamp ends. feed.enter then decides when the next run begins (watch_pace.go).
+
+const (
+	// lockAfter is the number of runs in a row that writers may spoil. The next one locks its actors.
+	lockAfter = 2
+	// A run with locks ends after firstLock. Then the next one has twice the time, up to maxLock.
+	firstLock, maxLock = 100 * time.Millisecond, time.Second
+)
+
+var (
+	// runBackoff is the backoff after failures of nodes.
+	runBackoff = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Second, Jitter: sleep.BelowStep}
+	// pollBackoff is the time until the next run if a result depends on something without a stamp. It rises only after errors.
+	pollBackoff = sleep.Backoff{First: 2 * time.Second, Longest: 30 * time.Second}
+)
+
+// feed runs a call for its readers: when a reader comes, and when an actor that it has read may have changed.
+type feed struct {
+	*Dispatcher
+	id    feedID
+	read  Read
+	pacer *pacer
+	stop  context.CancelFunc
+	// wanted rings when a reader comes.
+	wanted sleep.Bell
+
+	mu sync.Mutex
+	// readers has the number of the first run for each reader.
+	readers map[*Reader]uint64
+	// begun counts the runs. ended is the number of the last one with a result, which is latest.
+	begun, ended uint64
+	latest       *Update
+	// isPersonal is true if a header was asked for, in this run or a later one.
+	isPersonal bool
+	// hasNewReader is true if a watch has begun since the last run.
+	hasNewReader bool
+}
+
+// startFeed starts a feed with the reader's ID. The caller holds the mutex of watches.
+func (r *Reader) startFeed() *feed {
+	d := r.read.Pid.from
+	f := &feed{Dispatcher: d, id: r.id, read: r.read, pacer: d.watches.pacerOf(r.read.Pid), wanted: sleep.NewBell(),
+		readers: make(map[*Reader]uint64)}
+	f.read.Request = nil // the caller may change it, so each run decodes f.id.request
+	var options callOptions
+	if r.id.headers != "" {
+		options.headers = r.headers
+	}
+	var ctx context.Context
+	ctx, f.stop = context.WithCancel(options.in(r.values))
+	d.Tasks.Go(func() {
+		defer context.AfterFunc(d.Context, f.stop)()
+		if f.wanted.Wait(ctx) {
+			f.run(ctx)
+		}
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		for r := range f.readers { // the node is closed
+			r.bell.Ring()
+		}
+	})
+	return f
+}
+
+// add adds a reader, and returns the number of the first run whose result it may take.
+func (f *feed) add(r *Reader, isNew bool) (first uint64) {
+	f.pacer.readers.Add(1)
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.readers[r], f.hasNewReader = f.begun+1, f.hasNewReader || isNew
+	f.wanted.Ring()
+	return f.begun + 1
+}
+
+// remove removes a reader, and returns the number of the others.
+func (f *feed) remove(r *Reader) (left int) {
+	f.pacer.readers.Add(-1)
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	delete(f.readers, r)
+	return len(f.readers)
+}
+
+// resultSince returns the latest result, or nil if its run has begun before the one with the number first.
+func (f *feed) resultSince(first uint64) (u *Update, isPersonal bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.ended >= first {
+		u = f.latest
+	}
+	return u, f.isPersonal
+}
+
+// beginRun counts a run, which serves all readers that have come before. It reports whether one of their watches has just begun.
+func (f *feed) beginRun() (hasNewReader bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.begun++
+	select {
+	case <-f.wanted:
+	default:
+	}
+	hasNewReader, f.hasNewReader = f.hasNewReader, false
+	return hasNewReader
+}
+
+// publish passes the result of the last run to the readers. u is nil if the run does not count.
+func (f *feed) publish(u *Update, isPersonal bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	isPersonal = isPersonal || u == nil && f.isPersonal
+	before, differs := f.ended, isPersonal != f.isPersonal
+	if f.isPersonal = isPersonal; u != nil {
+		if f.ended = f.begun; f.latest == nil || f.latest.Hash != u.Hash {
+			f.latest, differs = u, true
+		}
+	}
+	for r, first := range f.readers {
+		if differs || before < first {
+			r.bell.Ring()
+		}
+	}
+}
+
+// run is the loop of the feed.
+func (f *feed) run(ctx context.Context) {
+	wait := f.awaitStamps(ctx, nil)
+	for failedPolls, failedWaits := 0, 0; ; {
+		u, seen := f.nextResult(ctx, wait)
+		if wait.end(); ctx.Err() != nil {
+			return
+		}
+		f.publish(u, seen.IsPersonal)
+		var poll <-chan time.Time
+		if failedPolls++; u.Err == nil || !seen.IsPolled {
+			failedPolls = 0
+		}
+		if seen.IsPolled {
+			step := pollBackoff.Pause(failedPolls)
+			poll = time.After(step/2 + rand.N(step/2))
+		}
+		wait = f.awaitStamps(ctx, seen.Stamps)
+		select {
+		case <-wait.over:
+		case <-poll:
+			f.watches.counts.polls.Add(1)
+		case <-f.wanted:
+		case <-ctx.Done():
+		}
+		if failedWaits++; !wait.hasFailedAtOnce() {
+			failedWaits = 0
+		} else if failedWaits > 1 { // a node answers calls, but no questions
+			runBackoff.Wait(ctx, failedWaits)
+		}
+	}
+}
+
+// nextResult makes runs until one counts, or ctx ends. Like a call, it reports failures only after the timeout. wait is the one for the
+// stamps of the last result.
+func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transaction.Seen) {
+	timeout := cmp.Or(f.read.Method.Options.Timeout, f.CallTimeout)
+	run := actor.WatchRun{Age: transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}}
+	failing, lockLimit := time.Duration(0), firstLock
+	for spoiled, failures := 0, 0; ; {
+		slot, ok := f.enter(ctx, spoiled >= lockAfter && f.answerNow(ctx, wait.sessions))
+		if !ok {
+			return nil, transaction.Seen{}
+		}
+		began, limit := time.Now(), timeout-failing
+		if run.Locks = slot.locks; run.Locks {
+			limit = min(limit, lockLimit)
+		}
+		run.Watch = wait.reuse()
+		u, r := f.runWithin(ctx, limit, run)
+		slot.leave(r)
+		switch {
+		case r.Fail == nil:
+			return u, r.Seen
+		case r.Fail.Code == connect.CodeAborted:
+			spoiled++
+			sleep.For(ctx, r.Fail.Pause())
+		case run.Locks && time.Since(began) >= lockLimit && lockLimit < maxLock:
+			lockLimit = min(2*lockLimit, maxLock)
+		default:
+			spoiled, failures = 0, failures+1
+			runBackoff.Wait(ctx, failures)
+		}
+		if failing += time.Since(began); failing >= timeout {
+			late := rpc.Unavailable("%s has had no result for %v, and the watch goes on", f.read.Method.Path(), timeout)
+			u, failing = newUpdate(nil, late.WithCause(errors.New(r.Fail.Message)).Err(), 0), 0
+		}
+		f.publish(u, r.IsPersonal || f.id.headers != "") // a run that has failed may not have come to its question
+	}
+}
+
+// runWithin makes a run. If that may have failed because of an outdated reply that it has reused, another one follows at once. It
+// replaces such replies before the runs of other feeds find them. The update is nil if no run counts.
+func (f *feed) runWithin(ctx context.Context, limit time.Duration, run actor.WatchRun) (*Update, actor.WatchResult) {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	if f.beginRun() {
+		run.Watch = transaction.Watch{} // a reply may depend on the time, and a first result has to be as fresh as a call
+	}
+	u, r := f.runOnce(ctx, run)
+	if run.Reuses && r.Fail != nil && errors.Is(r.Fail.Cause, errStampEnded) {
+		run.Watch = transaction.Watch{}
+		u, r = f.runOnce(ctx, run)
+	}
+	return u, r
+}
+
+func (f *feed) runOnce(ctx context.Context, run actor.WatchRun) (*Update, actor.WatchResult) {
+	var reply proto.Message
+	var err error
+	run.Call = func(ctx context.Context) { reply, err = f.invoke(ctx) }
+	run.Check = func(ctx context.Context, seen transaction.Seen) *rpc.Failure {
+		if len(seen.Stamps) == 1 && (err == nil || rpc.OutcomeOf(err) == guarantee.Answered) {
+			return nil // the run has read one actor, in one turn
+		}
+		return f.checkStamps(ctx, seen.Stamps)
+	}
+	r := f.Actors.RunWatch(ctx, run)
+	if r.NeedsOlderNode() {
+		r.Seen = transaction.Seen{IsPolled: true, IsPersonal: true} // older nodes do not tell who asks for headers
+		reply, r.Fail, err = f.preview(ctx)
+	}
+	if f.watches.counts.add(run, r); r.Fail != nil {
+		return nil, r
+	}
+	r.IsPolled = r.IsPolled || len(r.Stamps) == 0 // an outbound interceptor has answered
+	return newUpdate(reply, err, f.read.Next), r
+}
+
+// invoke makes the watched call.
+func (f *feed) invoke(ctx context.Context) (proto.Message, error) {
+	req := f.read.Method.Request().New().Interface()
+	if err := proto.Unmarshal([]byte(f.id.request), req); err != nil {
+		return nil, rpc.Unreadable(err).Err()
+	}
+	return f.read.Pid.Invoke(ctx, f.read.Method, req)
+}
+
+// errPreviewed ends the transaction of feed.preview, which then stores nothing.
+var errPreviewed = errors.New("the watch has its result")
+
+// preview takes the place of a run that needs a node of v0.3.0. All calls belong to the transaction of a preview, too, so the result
+// shows one moment. fail is the reason why it does not count.
+func (f *feed) preview(ctx context.Context) (reply proto.Message, fail *rpc.Failure, err error) {
+	f.watches.counts.fallbacks.Add(1)
+	end := f.Actors.Show(ctx, "watch", transaction.Shown, func(ctx context.Context) error {
+		reply, err = f.invoke(ctx)
+		return errPreviewed
+	})
+	switch code := connect.CodeOf(err); {
+	case errors.Is(end, actor.ErrNotShown):
+		return nil, nil, end
+	case end != errPreviewed:
+		return nil, rpc.Unavailable("%v", end), nil
+	case err != nil && (ctx.Err() != nil || rpc.OutcomeOf(err) != guarantee.Answered &&
+		(code == connect.CodeUnavailable || code == connect.CodeDeadlineExceeded)):
+		return nil, rpc.Unavailable("%v", err), nil
+	}
+	return reply, nil, err
+}

@@ -1,0 +1,75 @@
+package dispatch
+
+import (
+	"sync/atomic"
+
+	"connectrpc.com/connect/v2"
+	"go.opentelemetry.io/otel/attribute"
+
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
+)
+
+var (
+	watchReaders = telemetry.Metric{Name: "cajun.watch.readers", Unit: "{watch}", Type: telemetry.Sum,
+		Help: "Open watches of this node."}
+	watchFeeds = telemetry.Metric{Name: "cajun.watch.feeds", Unit: "{feed}", Type: telemetry.Sum,
+		Help: "Different calls that this node watches. Equal watches share a feed."}
+	watchRuns = telemetry.Metric{Name: "cajun.watch.runs", Unit: "{run}", Type: telemetry.Counter,
+		Help: "Runs of the feeds of this node, by result."}
+	watchLocks = telemetry.Metric{Name: "cajun.watch.locks", Unit: "{run}", Type: telemetry.Counter,
+		Help: "Runs that have locked their actors, because writers had spoiled the runs before."}
+	watchPolls = telemetry.Metric{Name: "cajun.watch.polls", Unit: "{run}", Type: telemetry.Counter,
+		Help: "Runs that have begun after a time, and not after a change."}
+	watchFallbacks = telemetry.Metric{Name: "cajun.watch.fallbacks", Unit: "{run}", Type: telemetry.Counter,
+		Help: "Runs that were made as previews, because they needed a node of v0.3.0."}
+	watchReuses = telemetry.Metric{Name: "cajun.watch.reuses", Unit: "{call}", Type: telemetry.Counter,
+		Help: "Calls of watched handlers on this node that have got the reply of another run."}
+)
+
+// runResultKey is the attribute with the result of a run.
+const runResultKey = attribute.Key("cajun.watch.result")
+
+// watchCounts has the counters of the watches of a node.
+type watchCounts struct {
+	counted, spoiled, failed        atomic.Uint64
+	locks, polls, fallbacks, reuses atomic.Uint64
+}
+
+// add counts a run.
+func (c *watchCounts) add(run actor.WatchRun, r actor.WatchResult) {
+	switch {
+	case r.Fail == nil:
+		c.counted.Add(1)
+	case r.Fail.Code == connect.CodeAborted:
+		c.spoiled.Add(1)
+	default:
+		c.failed.Add(1)
+	}
+	if run.Locks {
+		c.locks.Add(1)
+	}
+}
+
+// observeWatches registers the metrics of watches.
+func (d *Dispatcher) observeWatches() {
+	w, c := &d.watches, &d.watches.counts
+	all := []*telemetry.Metric{&watchReaders, &watchFeeds, &watchRuns, &watchLocks, &watchPolls, &watchFallbacks, &watchReuses}
+	d.Metrics.Observe(all, func(yield func(telemetry.Sample)) {
+		count := func(m *telemetry.Metric, n *atomic.Uint64, attributes ...attribute.KeyValue) {
+			yield(telemetry.Sample{Metric: m, Value: float64(n.Load()), Attributes: attributes})
+		}
+		w.mu.Lock()
+		feeds := len(w.feeds)
+		w.mu.Unlock()
+		yield(telemetry.Sample{Metric: &watchReaders, Value: float64(w.readers.Load())})
+		yield(telemetry.Sample{Metric: &watchFeeds, Value: float64(feeds)})
+		count(&watchRuns, &c.counted, runResultKey.String("counted"))
+		count(&watchRuns, &c.spoiled, runResultKey.String("spoiled"))
+		count(&watchRuns, &c.failed, runResultKey.String("failed"))
+		count(&watchLocks, &c.locks)
+		count(&watchPolls, &c.polls)
+		count(&watchFallbacks, &c.fallbacks)
+		count(&watchReuses, &c.reuses)
+	})
+}

@@ -1,0 +1,130 @@
+package dispatch
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/actor/slots"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file decides when the runs of feeds begin. Under load, readers get fewer results, so that writers go on.
+
+const (
+	// The feeds of a busy actor begin their runs at common ticks. So the readers of a log get the same page, and share the next feed.
+	// Each reader adds tickPerReader to the time between ticks, which bounds the processor time for one actor.
+	firstTick, tickPerReader = 10 * time.Millisecond, 20 * time.Microsecond
+	// maxRuns and maxRunsPerActor bound the runs of a node at the same time. After slowRun, a run counts only for its actor, so that
+	// a node that hangs does not stop the watches of the others.
+	maxRuns, maxRunsPerActor = 64, 16
+	slowRun                  = 100 * time.Millisecond
+	// After a run with locks, no run of the node locks actors for lockRest times as long. A feed that has waited lockPatience for that
+	// tries a run without locks again.
+	lockRest, lockPatience = 9, time.Second
+	// longWait is the wait at actors or nodes from which a run counts them as overloaded. The next run then begins as much later.
+	longWait = 50 * time.Millisecond
+	// maxRest bounds both rests.
+	maxRest = 2 * time.Second
+)
+
+// runSlots has a token for each run of a node, and one for the run that locks its actors.
+type runSlots struct{ running, locking slots.Slots }
+
+func newRunSlots() runSlots {
+	return runSlots{running: make(slots.Slots, maxRuns), locking: make(slots.Slots, 1)}
+}
+
+type pacerID struct{ kind, key string }
+
+// pacer paces the runs of the feeds that call one actor.
+type pacer struct {
+	id      pacerID
+	readers atomic.Int64
+	running slots.Slots
+
+	mu sync.Mutex
+	// tick is the latest or the next one. No tick comes before restsUntil.
+	tick, restsUntil time.Time
+}
+
+// pacerOf returns the pacer of an actor. The caller holds w.mu.
+func (w *watches) pacerOf(p Pid) *pacer {
+	id := pacerID{p.kind.Name, p.key}
+	if w.pacers[id] == nil {
+		w.pacers[id] = &pacer{id: id, running: make(slots.Slots, maxRunsPerActor)}
+	}
+	return w.pacers[id]
+}
+
+// untilTick returns the time until the next tick. That is 0 for a quiet actor.
+func (p *pacer) untilTick() time.Duration {
+	now := time.Now()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.tick.After(now) {
+		next := p.tick.Add(firstTick + time.Duration(p.readers.Load())*tickPerReader)
+		p.tick = now.Add(max(0, next.Sub(now), p.restsUntil.Sub(now)))
+	}
+	return p.tick.Sub(now)
+}
+
+// rest delays the next tick.
+func (p *pacer) rest(d time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.restsUntil = time.Now().Add(min(d, maxRest))
+}
+
+// runSlot is the permission for one run.
+type runSlot struct {
+	*feed
+	// locks is true if the run may lock its actors.
+	locks bool
+	began time.Time
+	// slow releases the node's token of a run without locks.
+	slow *time.Timer
+}
+
+// enter waits until a run may begin. It returns false if ctx ends first. Otherwise the caller has to leave the slot.
+func (f *feed) enter(ctx context.Context, wantsLocks bool) (runSlot, bool) {
+	if pause := f.pacer.untilTick(); pause > 0 && !sleep.For(ctx, pause) || ctx.Err() != nil {
+		return runSlot{}, false
+	}
+	if wantsLocks {
+		patient, cancel := context.WithTimeout(ctx, lockPatience)
+		defer cancel()
+		if f.watches.locking.Take(patient) {
+			return runSlot{feed: f, locks: true, began: time.Now()}, true
+		}
+	}
+	if !f.pacer.running.Take(ctx) {
+		return runSlot{}, false
+	}
+	if !f.watches.running.Take(ctx) {
+		f.pacer.running.Release()
+		return runSlot{}, false
+	}
+	return runSlot{feed: f, slow: time.AfterFunc(slowRun, f.watches.running.Release)}, true
+}
+
+// leave ends a run with this result.
+func (s runSlot) leave(r actor.WatchResult) {
+	if wait := max(r.Waited, r.NodeWait); wait >= longWait {
+		s.pacer.rest(wait)
+	}
+	if s.locks {
+		time.AfterFunc(min(lockRest*time.Since(s.began), maxRest), s.watches.locking.Release)
+		return
+	}
+	s.pacer.running.Release()
+	switch {
+	case !s.slow.Stop():
+	case r.NodeWait >= longWait: // the feeds of many different actors have to slow down, too
+		s.slow.Reset(min(r.NodeWait/8, slowRun))
+	default:
+		s.watches.running.Release()
+	}
+}

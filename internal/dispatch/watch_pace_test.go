@@ -1,0 +1,43 @@
+package dispatch
+
+import (
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+)
+
+// TestRunsGiveWayToOverload counts the runs of 1,000 feeds of different actors in one second.
+func TestRunsGiveWayToOverload(t *testing.T) {
+	for nodeWait, want := range map[time.Duration][2]int64{
+		0:                      {20_000, 100_000},
+		400 * time.Millisecond: {1000, 1400}, // the rests of the feeds alone would allow 3,000
+	} {
+		bubble.Test(t, func(t *testing.T) {
+			d, kind, end := new(Dispatcher), new(rpc.Kind), time.Now().Add(time.Second)
+			d.watches.init()
+			var feeds sync.WaitGroup
+			var runs atomic.Int64
+			for i := range 1000 {
+				f := &feed{Dispatcher: d, pacer: d.watches.pacerOf(Pid{kind: kind, key: fmt.Sprint(i)})}
+				feeds.Go(func() {
+					for range 20 {
+						slot, _ := f.enter(t.Context(), false)
+						if slot.leave(actor.WatchResult{NodeWait: nodeWait}); time.Now().After(end) {
+							return
+						}
+						runs.Add(1)
+					}
+				})
+			}
+			if feeds.Wait(); runs.Load() < want[0] || runs.Load() > want[1] {
+				t.Errorf("with a wait of %v on the nodes, there are %d runs, want %v", nodeWait, runs.Load(), want)
+			}
+		})
+	}
+}

@@ -1,0 +1,209 @@
+package dispatch
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"sync"
+	"sync/atomic"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file passes the results of feeds to their readers. A feed runs one call again and again (watch_feed.go).
+
+// maxReaders bounds the watches of a node.
+const maxReaders = 256 << 10
+
+// watches has the feeds of a node.
+type watches struct {
+	mu      sync.Mutex
+	feeds   map[feedID]*feed
+	pacers  map[pacerID]*pacer
+	readers atomic.Int64
+	// questions counts the questions of other nodes that wait for stamps.
+	questions atomic.Int64
+	runSlots
+	counts watchCounts
+}
+
+func (w *watches) init() {
+	w.feeds, w.pacers, w.runSlots = make(map[feedID]*feed), make(map[pacerID]*pacer), newRunSlots()
+}
+
+// feedID is equal for watches that share their runs.
+type feedID struct {
+	method       *rpc.Method
+	key, request string
+	// headers describes those of the runs. It is empty if they have none.
+	headers string
+	// only is set if no other reader may share the feed.
+	only *Reader
+}
+
+// Reader is one watch. It has no goroutine, and it copies no results. One goroutine at a time may use it.
+type Reader struct {
+	read Read
+	// values is the context of the caller, for outbound interceptors. headers are those that its calls would have.
+	values  context.Context
+	headers map[string]string
+	bell    sleep.Bell
+	id      feedID
+	feed    *feed
+	// first is the number of the first run of the feed that has begun after the reader came.
+	first uint64
+	// last is the latest update that the reader has taken or left out.
+	last *Update
+}
+
+// Watch begins a watch of a call with the options of ctx. It rings the bell when Take may have an update. Several readers may share a
+// bell. The watch lasts until Close, also if ctx ends.
+func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
+	if err := read.check(ctx); err != nil {
+		return nil, err
+	}
+	request, err := encode(read.Request)
+	if err != nil {
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", read.Method.Path(), err).Err()
+	}
+	d := read.Pid.from
+	if d.watches.readers.Add(1) > maxReaders {
+		d.watches.readers.Add(-1)
+		return nil, rpc.Refuse(connect.CodeResourceExhausted, "node %s already has %d watches, which is the maximum: use more nodes",
+			d.Node, maxReaders).Err()
+	}
+	r := &Reader{read: read, values: context.Background(), bell: bell,
+		headers: withoutTrace(rpc.AddPrincipal(Headers(ctx), rpc.InheritedPrincipal(ctx))),
+		id:      feedID{method: read.Method, key: read.Pid.key, request: string(request)}}
+	if d.HasInterceptors() { // they may read any value of ctx
+		r.values, r.id.only, r.id.headers = context.WithoutCancel(ctx), r, describeHeaders(r.headers)
+	}
+	r.join(true)
+	return r, nil
+}
+
+// check returns an error if a watch of the call can never work.
+func (read Read) check(ctx context.Context) error {
+	m, p := read.Method, read.Pid
+	switch {
+	case !m.Replies() || !m.Options.NoSideEffects:
+		return rpc.Refuse(connect.CodeInvalidArgument, "%s cannot be watched: a method needs one reply, and the option "+
+			"idempotency_level = NO_SIDE_EFFECTS", m.Path()).Err()
+	case p.from == nil || p.kind == nil:
+		return p.unusable()
+	case read.Request == nil || !read.Request.ProtoReflect().IsValid():
+		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s is nil: pass an empty message instead", m.Path()).Err()
+	case actor.IsInside(ctx):
+		return rpc.FailedPrecondition("a handler or a transaction cannot watch %s, because its actors would wait: call the method, and "+
+			"watch the handler", m.Path()).Err()
+	}
+	if fail := rpc.CheckKey(m.Kind.Name, p.key); fail != nil {
+		return fail.Err()
+	}
+	o := &outgoing{options: callOptionsFrom(ctx)}
+	o.Method = m
+	return o.applyOptions().Err()
+}
+
+// withoutTrace returns the headers without those of a trace, which differ in each call.
+func withoutTrace(headers map[string]string) map[string]string {
+	own := maps.Clone(headers)
+	maps.DeleteFunc(own, func(name, _ string) bool { return name == "traceparent" || name == "tracestate" })
+	return own
+}
+
+// describeHeaders returns a text that differs for different headers. It is empty without headers.
+func describeHeaders(headers map[string]string) string {
+	if len(headers) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%q", headers) // sorted by their names
+}
+
+// join moves the reader to the feed with its ID, and asks for a run. The reader takes no result of an earlier run, which could be
+// older than what it knows. isNew is true if the watch begins.
+func (r *Reader) join(isNew bool) {
+	w := &r.read.Pid.from.watches
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	f := w.feeds[r.id]
+	if f == nil {
+		f = r.startFeed()
+		w.feeds[r.id] = f
+	}
+	r.first = f.add(r, isNew)
+	if r.feed != nil {
+		w.leave(r)
+	}
+	if r.feed = f; f.Context.Err() != nil {
+		r.bell.Ring() // the feed may not run at all
+	}
+}
+
+// leave removes a reader from its feed, which ends with its last reader. The caller holds w.mu.
+func (w *watches) leave(r *Reader) {
+	f := r.feed
+	if f.remove(r) == 0 {
+		f.stop()
+		delete(w.feeds, f.id)
+	}
+	if f.pacer.readers.Load() == 0 {
+		delete(w.pacers, f.pacer.id)
+	}
+}
+
+// Take returns the latest update, or nil if there is no new one. After a page of a log, the watch continues with its next request.
+func (r *Reader) Take() *Update {
+	if d := r.read.Pid.from; d.Context.Err() != nil {
+		return &Update{Err: rpc.Unavailable("node %s is closed and makes no more calls", d.Node).WithCause(rpc.ErrClosed).Err(), IsLast: true}
+	}
+	u, isPersonal := r.feed.resultSince(r.first)
+	next := r.id
+	switch {
+	case r.id.only != nil || len(r.headers) == 0:
+	case isPersonal && r.id.headers == "":
+		u, next.headers = nil, describeHeaders(r.headers) // the result is for a reader without headers
+	case !isPersonal && u != nil:
+		next.headers = ""
+	}
+	if u != nil && u.HasNext {
+		next.request = u.Next
+	}
+	if next != r.id {
+		r.id = next
+		r.join(false)
+	}
+	if u == nil {
+		return nil
+	}
+	last := r.last
+	if r.last = u; last != nil && (last.Hash == u.Hash || last.HasNext && u.isEmpty()) {
+		return nil
+	}
+	return u
+}
+
+// Next waits for the next update. The reader must have a bell of its own. When ctx ends, the update is the last one.
+func (r *Reader) Next(ctx context.Context) *Update {
+	for ctx.Err() == nil {
+		if u := r.Take(); u != nil {
+			return u
+		}
+		r.bell.Wait(ctx)
+	}
+	return &Update{Err: rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while the method was watched").Err(), IsLast: true}
+}
+
+// Close ends the watch. Call it once.
+func (r *Reader) Close() {
+	w := &r.read.Pid.from.watches
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.leave(r)
+	w.readers.Add(-1)
+}

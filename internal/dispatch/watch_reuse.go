@@ -1,0 +1,141 @@
+package dispatch
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
+)
+
+// This file gives watched handlers the replies that the same calls had in other runs. If many watches read the same actors, a change
+// of one of them then runs the handlers of the others only a few times. A reply comes with its stamps, and the feed checks all stamps
+// of a run. So an outdated reply costs a run, but never reaches a reader.
+
+const (
+	// A node keeps two generations of replies. It drops the older one after reuseTime, or when the newer one has maxReusedBytes.
+	reuseTime      = 10 * time.Second
+	maxReusedBytes = 8 << 20
+	// maxReusedReply bounds the size of one reply. replyOverhead and stampSize are about what it takes besides its bytes.
+	maxReusedReply           = 256 << 10
+	replyOverhead, stampSize = 256, 64
+)
+
+// reuseKey identifies a call.
+type reuseKey struct {
+	actor           rpc.ActorID
+	method, request string
+	// isPersonal is true if the reply is only for calls with these headers.
+	isPersonal bool
+	headers    string
+}
+
+// reusedReply is immutable.
+type reusedReply struct {
+	payload []byte
+	seen    transaction.Seen
+}
+
+// reusedReplies has the latest replies that the watched handlers of a node have got. The zero value is ready to use.
+type reusedReplies struct {
+	mu           sync.Mutex
+	newer, older map[reuseKey]*reusedReply
+	// began is the beginning of the newer generation, and bytes its size.
+	began time.Time
+	bytes int
+}
+
+// age drops replies that are too old or too many. The caller holds rs.mu.
+func (rs *reusedReplies) age() {
+	age := time.Since(rs.began)
+	if age < reuseTime && rs.bytes < maxReusedBytes {
+		return
+	}
+	if rs.older = rs.newer; age >= 2*reuseTime {
+		rs.older = nil
+	}
+	rs.newer, rs.began, rs.bytes = make(map[reuseKey]*reusedReply), time.Now(), 0
+}
+
+// find returns the reply to a call, or nil. It drops a reply with one of the ended stamps.
+func (rs *reusedReplies) find(key reuseKey, ended []transaction.Stamp) *reusedReply {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	rs.age()
+	r := rs.newer[key]
+	if r == nil {
+		r = rs.older[key]
+	}
+	if r != nil && slices.ContainsFunc(r.seen.Stamps, func(s transaction.Stamp) bool { return slices.Contains(ended, s) }) {
+		delete(rs.newer, key)
+		delete(rs.older, key)
+		return nil
+	}
+	return r
+}
+
+// replace keeps the reply to a call. With nil, it only drops the earlier one.
+func (rs *reusedReplies) replace(key reuseKey, r *reusedReply) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	rs.age()
+	delete(rs.older, key)
+	if delete(rs.newer, key); r != nil {
+		rs.newer[key] = r
+		rs.bytes += replyOverhead + len(key.actor.Key) + len(key.request) + len(key.headers) + len(r.payload) + stampSize*len(r.seen.Stamps)
+	}
+}
+
+// sendOrReuse is sendInTransaction for the call of a watched handler.
+func (d *Dispatcher) sendOrReuse(ctx context.Context, o *outgoing) rpc.Result {
+	request, err := encode(o.Request)
+	if err != nil || len(request) > maxReusedReply {
+		return d.sendInTransaction(ctx, o)
+	}
+	shared := reuseKey{actor: o.ActorID, method: o.Method.Name, request: string(request)}
+	personal := func() reuseKey {
+		key := shared
+		key.isPersonal, key.headers = true, describeHeaders(withoutTrace(o.Headers))
+		return key
+	}
+	if w := o.joined.Watch; w.Reuses {
+		found := d.reused.find(shared, w.Ended)
+		if found == nil {
+			found = d.reused.find(personal(), w.Ended)
+		}
+		if found != nil {
+			d.watches.counts.reuses.Add(1)
+			o.joined.See(found.seen)
+			r := rpc.Result{Payload: found.payload}
+			r.Decode(o.Method)
+			return r
+		}
+	}
+	r := d.sendInTransaction(ctx, o)
+	reply := reusable(r)
+	if reply != nil && reply.seen.IsPersonal {
+		d.reused.replace(personal(), reply)
+		reply = nil
+	}
+	d.reused.replace(shared, reply)
+	return r
+}
+
+// reusable returns the reply of a result if its stamps cover all that it depends on, and otherwise nil.
+func reusable(r rpc.Result) *reusedReply {
+	if r.Fail != nil || r.Changes == nil || r.Changes.Seen == nil || r.Changes.Seen.IsPolled || proto.Size(r.Message) > maxReusedReply {
+		return nil
+	}
+	payload, err := proto.Marshal(r.Message)
+	if err != nil {
+		return nil
+	}
+	return &reusedReply{payload: payload, seen: *r.Changes.Seen}
+}
+
+// NoteHeaders tells a watch that an outbound interceptor has asked for a header, which may come from the calling handler.
+func (o *outgoing) NoteHeaders() { o.turn.NoteHeaders() }

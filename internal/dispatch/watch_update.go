@@ -1,0 +1,101 @@
+package dispatch
+
+import (
+	"crypto/sha256"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+)
+
+// This file has what goes into a watch, and what comes out. Both work on encoded messages, so they need no generated types.
+
+// Read is a call that can be watched.
+type Read struct {
+	Pid     Pid
+	Method  *rpc.Method
+	Request proto.Message
+	// Next is the result of NextField for the method.
+	Next protowire.Number
+}
+
+// NextField returns the number of the field in which a reply names the next request of a log, or 0 without one.
+func NextField(request, reply protoreflect.MessageDescriptor) protowire.Number {
+	f := reply.Fields().ByName("next")
+	if f == nil || f.IsList() || f.Kind() != protoreflect.MessageKind || f.Message().FullName() != request.FullName() {
+		return 0
+	}
+	return f.Number()
+}
+
+// Update is a result of a watch. All readers of a feed get the same one, and must not change it.
+type Update struct {
+	// Reply is nil if Err is not. Payload is its encoded form.
+	Reply   proto.Message
+	Payload []byte
+	Err     error
+	// Hash is the same for equal results, on all nodes that run the same program.
+	Hash [16]byte
+	// Next is the encoded request with which the watch continues, if HasNext is true.
+	Next    string
+	HasNext bool
+	// IsLast is true if the watch has ended. Err is then the reason.
+	IsLast bool
+}
+
+// newUpdate returns the update for the result of a run. next is Read.Next.
+func newUpdate(reply proto.Message, err error, next protowire.Number) *Update {
+	u := &Update{Err: err}
+	if err == nil {
+		if u.Payload, err = encode(reply); err != nil {
+			u.Err = rpc.UnreadableReply(err).Err()
+		}
+	}
+	content := u.Payload
+	if u.Err != nil {
+		content = describeError(u.Err)
+	} else {
+		u.Reply = reply
+		u.findNext(next)
+	}
+	sum := sha256.Sum256(content)
+	copy(u.Hash[:], sum[:])
+	return u
+}
+
+func encode(m proto.Message) ([]byte, error) {
+	return proto.MarshalOptions{Deterministic: true}.Marshal(m)
+}
+
+// describeError returns bytes that differ from those of other errors, and from each encoded message.
+func describeError(err error) []byte {
+	content := protowire.AppendString([]byte{0}, err.Error())
+	if e, ok := err.(*connect.Error); ok {
+		for _, d := range e.Details() {
+			content = protowire.AppendBytes(protowire.AppendString(content, d.Type), d.Value)
+		}
+	}
+	return content
+}
+
+// findNext sets Next from the field of the reply with this number.
+func (u *Update) findNext(next protowire.Number) {
+	for rest := u.Payload; next != 0 && len(rest) > 0; {
+		number, kind, size := protowire.ConsumeField(rest)
+		if size < 0 {
+			return
+		}
+		if number == next && kind == protowire.BytesType {
+			_, _, tag := protowire.ConsumeTag(rest)
+			value, _ := protowire.ConsumeBytes(rest[tag:])
+			u.Next, u.HasNext = u.Next+string(value), true
+		}
+		rest = rest[size:]
+	}
+}
+
+// isEmpty reports whether the result is a reply without fields.
+func (u *Update) isEmpty() bool { return u.Err == nil && len(u.Payload) == 0 }

@@ -1,0 +1,2 @@
+// Package live tests watches, in clusters with fake time. It contains only tests.
+package live

@@ -1,0 +1,312 @@
+package live
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/types/known/emptypb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// account keeps the IDs of all its changes.
+type account struct {
+	self  *cajun.Self
+	state *livev1.AccountState
+}
+
+func (a *account) Add(_ context.Context, r *livev1.Amount) (*emptypb.Empty, error) {
+	a.state.Cents += r.GetCents()
+	a.state.Changes++
+	a.state.Last, a.state.Log = r.GetId(), append(a.state.Log, r.GetId())
+	return new(emptypb.Empty), nil
+}
+
+func (a *account) Pay(ctx context.Context, r *livev1.Amount) (*livev1.Amount, error) {
+	r.Id = rand.Uint64() // each run has its own, so that one that was undone is found
+	_, _ = a.Add(ctx, &livev1.Amount{Cents: -r.GetCents(), Id: r.GetId()})
+	if _, err := livev1cajun.NewAccountPid(a.self, r.GetTo()).Add(ctx, r); err != nil {
+		return nil, err
+	}
+	if r.GetFails() {
+		return nil, errors.New("refused")
+	}
+	return r, nil
+}
+
+func (a *account) Read(ctx context.Context, r *livev1.Keys) (*livev1.States, error) {
+	own := &livev1.AccountState{Cents: a.state.GetCents(), Changes: a.state.GetChanges(), Last: a.state.GetLast()}
+	if r.GetLogs() {
+		own.Log = a.state.GetLog()
+	}
+	all := &livev1.States{States: []*livev1.AccountState{own}}
+	for keys := r.GetKeys(); len(keys) > 0; {
+		n := min(len(keys), 1+len(keys)%3/2) // some calls nest
+		limited, cancel := context.WithTimeout(ctx, time.Second)
+		other, _ := livev1cajun.NewAccountPid(a.self, keys[0]).Read(limited, &livev1.Keys{Keys: keys[1:n]}) // a watch has to notice the error
+		cancel()
+		all.States, keys = append(all.States, other.GetStates()...), keys[n:]
+	}
+	return all, nil
+}
+
+// slowStore takes time for commits. While it fails, it refuses or loses some commits, and loses the answers to others.
+type slowStore struct {
+	*memstate.Store
+	fails atomic.Bool
+}
+
+func (s *slowStore) AllowsRows(state.Store) bool { return true }
+
+func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
+	if <-time.After(rand.N(4 * time.Millisecond)); s.fails.Load() && rand.N(4) == 0 {
+		return []error{errors.New("the commit is lost"), state.ErrFull}[rand.N(2)]
+	}
+	err := s.Store.Commit(ctx, commits)
+	if <-time.After(rand.N(2 * time.Millisecond)); s.fails.Load() && rand.N(8) == 0 {
+		return errors.New("the answer is lost")
+	}
+	return err
+}
+
+// TestRandom makes transfers under faults. It compares each reply of each watch with the stored histories of the accounts. A reply
+// has to be stored, whole, and not older than the one before. The first one has to be fresh, and the last one current.
+func TestRandom(t *testing.T) {
+	for seed := range thorough.Rounds(2, 10) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			bubble.Test(t, func(t *testing.T) {
+				store := &slowStore{Store: memstate.New()}
+				b := &bank{world: newWorld(t, cajun.WithState(store)), store: store, seed: uint64(seed), keys: keys(6),
+					random: rand.New(rand.NewPCG(uint64(seed), 1))}
+				b.test()
+			})
+		})
+	}
+}
+
+// bank is one run of TestRandom.
+type bank struct {
+	*world
+	store  *slowStore
+	seed   uint64
+	random *rand.Rand
+	keys   []string
+	// heads has the positions of the readers of a log.
+	heads [3]atomic.Int64
+
+	mu       sync.Mutex
+	watchers []*watcher
+}
+
+// watcher has all that one watch has got. bank.mu guards replies.
+type watcher struct {
+	keys    []string
+	node    *cajun.Node
+	replies []*livev1.States
+	// paid is a change of the first account that was acknowledged before the watch began. The watch then ends with its first reply.
+	paid uint64
+}
+
+func (b *bank) test() {
+	watching, stopWatching := context.WithCancel(b.t.Context())
+	writing, stopWriting := context.WithCancel(b.t.Context())
+	var writers, readers sync.WaitGroup
+	defer readers.Wait()
+	defer stopWatching()
+	for i := range 14 {
+		w := &watcher{keys: b.some(1 + b.random.IntN(len(b.keys))), node: b.client}
+		switch {
+		case i < len(b.keys):
+			w.keys = b.keys[i : i+1]
+		case i%3 == 0:
+			w.node = b.Node(b.random.IntN(3))
+		case i > 10:
+			w.keys = b.keys
+		}
+		readers.Go(func() { b.read(watching, w, time.Duration(i%4)*20*time.Millisecond) })
+	}
+	for i := range b.heads {
+		readers.Go(func() {
+			follow(watching, b.t, b.room("log").Messages, time.Duration(i)*100*time.Millisecond, &b.heads[i])
+		})
+	}
+	for range 3 {
+		writers.Go(func() {
+			for sleep.For(writing, rand.N([]time.Duration{20, 200}[b.seed%2]*time.Millisecond)) {
+				b.transfer(watching)
+			}
+		})
+	}
+	req := b.with(post)
+	writers.Go(func() {
+		for sleep.For(writing, rand.N(200*time.Millisecond)) {
+			_, _ = b.room("log").Write(b.t.Context(), req)
+		}
+	})
+	for range 8 {
+		<-time.After(time.Duration(b.random.IntN(700)) * time.Millisecond)
+		b.disturb()
+		b.Faults(link.Faults{Seed: b.seed, Delay: time.Millisecond})
+	}
+	stopWriting()
+	writers.Wait()
+	during(35 * time.Second) // the renewal of a wait repairs its lost answer
+	b.check()
+}
+
+// some returns n accounts.
+func (b *bank) some(n int) []string {
+	all := slices.Clone(b.keys)
+	rand.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	return all[:n]
+}
+
+func (b *bank) transfer(ctx context.Context) {
+	pair := b.some(2)
+	amount := &livev1.Amount{To: pair[1], Cents: 1 + rand.Int64N(99), Fails: rand.N(5) == 0}
+	if paid, err := livev1cajun.NewAccountPid(b.client, pair[0]).Pay(ctx, amount); err == nil && rand.N(10) == 0 {
+		b.read(ctx, &watcher{keys: pair[1:], node: b.client, paid: paid.GetId()}, 0)
+	}
+}
+
+func (b *bank) read(ctx context.Context, w *watcher, rest time.Duration) {
+	b.mu.Lock()
+	b.watchers = append(b.watchers, w)
+	b.mu.Unlock()
+	for reply, err := range cajun.Watch(ctx, livev1cajun.NewAccountPid(w.node, w.keys[0]).Read, &livev1.Keys{Keys: w.keys[1:]}) {
+		if err != nil {
+			if ctx.Err() == nil && w.node == b.client {
+				b.t.Errorf("FAILED: no fault lasts as long as the timeout: %v: %v", err, errors.Unwrap(err))
+			}
+			continue
+		}
+		b.mu.Lock()
+		w.replies = append(w.replies, reply)
+		b.mu.Unlock()
+		if w.paid != 0 || !sleep.For(ctx, rest) {
+			return
+		}
+	}
+}
+
+// disturb makes one fault, and ends it.
+func (b *bank) disturb() {
+	i, lasts := b.random.IntN(3), time.Duration(b.random.IntN(1500))*time.Millisecond
+	switch b.random.IntN(7) {
+	case 0:
+		b.Kill(i)
+		<-time.After(lasts)
+		b.Restart(i)
+	case 1:
+		b.Pause(i)
+		<-time.After(6 * lasts)
+		b.Resume(i)
+		select {
+		case <-b.Node(i).Done(): // it has lost its lease
+			b.Restart(i)
+		case <-time.After(2 * time.Second):
+		}
+	case 2:
+		b.Partition(i, (i+1)%3)
+		<-time.After(lasts)
+		b.Heal()
+	case 3:
+		b.Faults(link.Faults{Seed: b.seed, Loss: 0.03, Duplicate: 0.05, Reorder: 0.05, Delay: 3 * time.Millisecond})
+		<-time.After(lasts)
+	case 4:
+		if b.Node(i).Drain(b.t.Context()) == nil {
+			b.Restart(i)
+		}
+	default:
+		b.store.fails.Store(true)
+		<-time.After(lasts)
+		b.store.fails.Store(false)
+	}
+}
+
+// history has the IDs of the stored changes of an account, and their positions from 1.
+type history struct {
+	ids       []uint64
+	positions map[uint64]int64
+}
+
+func (b *bank) check() {
+	t, histories := b.t, make(map[string]history)
+	for _, key := range b.keys {
+		final, err := livev1cajun.NewAccountPid(b.client, key).Read(t.Context(), &livev1.Keys{Logs: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		h := history{final.GetStates()[0].GetLog(), make(map[uint64]int64)}
+		for i, id := range h.ids {
+			h.positions[id] = int64(i + 1)
+		}
+		histories[key] = h
+	}
+	for i := range b.heads {
+		if rest, err := b.room("log").Messages(t.Context(), &livev1.After{After: b.heads[i].Load()}); err != nil || len(rest.GetTexts()) > 0 {
+			t.Errorf("LATE: a reader of the log lacks %v, %v", rest, err)
+		}
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	replies := 0
+	for _, w := range b.watchers {
+		if replies += len(w.replies); w.check(histories) != nil {
+			t.Error(w.check(histories), w.keys)
+		}
+	}
+	if t.Logf("%d replies, %d messages", replies, b.heads[0].Load()); replies < 100 || b.heads[0].Load() == 0 {
+		t.Error("the test has checked too little")
+	}
+}
+
+func (w *watcher) check(histories map[string]history) error {
+	before := make([]int64, len(w.keys))
+	before[0] = histories[w.keys[0]].positions[w.paid]
+	for _, reply := range w.replies {
+		states := reply.GetStates()
+		if len(states) != len(w.keys) {
+			return fmt.Errorf("INCOMPLETE: %v", reply)
+		}
+		for i, s := range states {
+			ids := histories[w.keys[i]].ids
+			switch n := s.GetChanges(); {
+			case n > int64(len(ids)) || n > 0 && ids[n-1] != s.GetLast():
+				return fmt.Errorf("UNSTORED: %v", s)
+			case n < before[i]:
+				return fmt.Errorf("BACKWARDS: %v after change %d", s, before[i])
+			}
+			for _, id := range ids[before[i]:s.GetChanges()] {
+				for j, other := range states {
+					if histories[w.keys[j]].positions[id] > other.GetChanges() {
+						return fmt.Errorf("TORN: %s has a change that %s lacks", w.keys[i], w.keys[j])
+					}
+				}
+			}
+			before[i] = s.GetChanges()
+		}
+	}
+	for i, key := range w.keys {
+		if w.paid == 0 && w.node.Ready() == nil && before[i] != int64(len(histories[key].ids)) {
+			return fmt.Errorf("LATE: %s is at change %d of %d", key, before[i], len(histories[key].ids))
+		}
+	}
+	return nil
+}

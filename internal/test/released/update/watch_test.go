@@ -1,0 +1,121 @@
+//go:build unix
+
+package update
+
+import (
+	"context"
+	"iter"
+	"log/slog"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajunetcd"
+	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
+	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
+	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
+)
+
+// withoutWatches is the last release that does not know watches.
+const withoutWatches = "v0.3.0"
+
+// teller is an actor of a new node that reads two accounts.
+type teller struct {
+	livev1cajun.UnimplementedDraft
+	self *cajun.Self
+}
+
+// Get returns the sum of both accounts, and the number of the orders that they have seen.
+func (t *teller) Get(ctx context.Context, _ *livev1.Text) (*livev1.Text, error) {
+	var cents, orders int64
+	for _, key := range []string{"a", "b"} {
+		s, err := bankv1cajun.NewAccountPid(t.self, key).Statement(ctx, new(bankv1.StatementRequest))
+		if err != nil {
+			return nil, err
+		}
+		cents, orders = cents+s.GetAccount().GetCents(), orders+int64(len(s.GetAccount().GetDeposited()))
+	}
+	if cents != 0 {
+		return &livev1.Text{Text: "a part of a transfer"}, nil
+	}
+	return &livev1.Text{Number: orders}, nil
+}
+
+// TestWatchesDuringUpdate keeps watches open while the node of their actors is updated. One calls the released node itself, and two
+// with different principals reach it through a handler.
+func TestWatchesDuringUpdate(t *testing.T) {
+	t.Parallel()
+	thorough.Only(t, "it compiles an earlier release")
+	released, current, quiet := compile(t, withoutWatches), compile(t, ""), slog.New(slog.DiscardHandler)
+	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { etcd.Close() })
+	old := launch(t, released, "old", "-etcd", etcd.Config().Endpoints[0], "-name", "old")
+	node, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet),
+		livev1cajun.HostDraft(func(self *cajun.Self) (*teller, error) { return &teller{self: self}, nil }))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	direct, stop := iter.Pull2(cajun.Watch(ctx, bankv1cajun.NewAccountPid(node, "b").Statement, new(bankv1.StatementRequest)))
+	defer stop()
+	var sums []func() (*livev1.Text, error, bool)
+	for _, who := range []string{"ann", "bob"} {
+		next, stop := iter.Pull2(cajun.Watch(cajun.WithPrincipal(ctx, who), livev1cajun.NewDraftPid(node, "t").Get, new(livev1.Text)))
+		defer stop()
+		sums = append(sums, next)
+	}
+	var orders int64
+	transfer := func() {
+		t.Helper()
+		orders++
+		if _, err := bankv1cajun.NewAccountPid(node, "a").Transfer(ctx, &bankv1.TransferRequest{Order: uint64(orders), To: "b", Cents: 1}); err != nil {
+			t.Fatal(err)
+		}
+		if s, err, _ := direct(); err != nil || s.GetAccount().GetCents() != orders {
+			t.Fatalf("after transfer %d, the account has %v, %v", orders, s, err)
+		}
+		for _, next := range sums {
+			if sum, err, _ := next(); err != nil || sum.GetNumber() != orders {
+				t.Fatalf("after transfer %d, the teller has %v, %v", orders, sum, err)
+			}
+		}
+	}
+	transfer()
+	transfer()
+	if feeds := metricOf(t, node, "cajun_watch_feeds"); feeds != "3" || metricOf(t, node, "cajun_watch_fallbacks_total") == "0" {
+		t.Errorf("with the released node, there are %s feeds, or no previews", feeds)
+	}
+
+	launch(t, current, "new", "-etcd", etcd.Config().Endpoints[0], "-name", "new")
+	old.terminate()
+	for transfer(); metricOf(t, node, "cajun_watch_feeds") != "2" && pause(ctx, 10*time.Millisecond); {
+		transfer()
+	}
+	transfer()
+	polls := metricOf(t, node, "cajun_watch_polls_total")
+	if transfer(); metricOf(t, node, "cajun_watch_polls_total") != polls {
+		t.Error("after the update, a result has waited for a poll")
+	}
+}
+
+// metricOf returns the value of a metric with one series.
+func metricOf(t *testing.T, node *cajun.Node, name string) string {
+	t.Helper()
+	var all strings.Builder
+	err := node.WriteMetrics(&all)
+	found := regexp.MustCompile(`(?m)^` + name + `\S* (\S+)$`).FindStringSubmatch(all.String())
+	if err != nil || found == nil {
+		t.Fatalf("the metric %s is missing: %v", name, err)
+	}
+	return found[1]
+}

@@ -1,0 +1,48 @@
+package cajun
+
+import (
+	"context"
+	"iter"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// Watch returns the result of a call at once, and again whenever it changes. The method needs the option NO_SIDE_EFFECTS, and no
+// other code. Pass the method of a Pid itself, because Watch refuses a function around it:
+//
+//	for reply, err := range cajun.Watch(ctx, alice.Balance, req) {
+//
+// A watch also follows the actors that the handler calls. Each result shows one moment, and no result is older than the one before.
+// A slow loop skips results, and gets the last one. An error is a result, too, so the loop may continue after it. The watch survives
+// moves of actors and failures of nodes. It ends with an error when ctx ends or the node is closed, or if it cannot begin.
+//
+// If a reply sets a field "next" with the type of the request, the watch continues with that request. So the reader of a log gets
+// each page once. The page docs/live.md has all rules.
+func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) iter.Seq2[Res, error] {
+	return func(yield func(Res, error) bool) {
+		var none Res
+		var reader *dispatch.Reader
+		read, err := dispatch.CaptureRead(ctx, method, req)
+		if err == nil {
+			reader, err = dispatch.Watch(ctx, read, sleep.NewBell())
+		}
+		if err != nil {
+			yield(none, err)
+			return
+		}
+		defer reader.Close()
+		for {
+			u := reader.Next(ctx)
+			reply, ok := u.Reply.(Res)
+			if ok && !read.Method.Options.Immutable {
+				reply = proto.CloneOf(reply) // other readers have the same update
+			}
+			if !yield(reply, u.Err) || u.IsLast {
+				return
+			}
+		}
+	}
+}
