@@ -151,7 +151,7 @@ func queueStatus(q storedtask.Posted) adminv1.QueueStatus {
 		return adminv1.QueueStatus_QUEUE_STATUS_BLOCKED
 	case s.GetPaused():
 		return adminv1.QueueStatus_QUEUE_STATUS_PAUSED
-	case s.GetAttempts() > 0:
+	case s.GetFailing() != 0:
 		return adminv1.QueueStatus_QUEUE_STATUS_FAILING
 	case s.GetLength() == 0:
 		return adminv1.QueueStatus_QUEUE_STATUS_EMPTY

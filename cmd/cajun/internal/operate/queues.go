@@ -146,6 +146,8 @@ func queueState(q *adminv1.Queue) string {
 	case q.GetFailingElement() == 0:
 	case q.GetStatus() == queueBlocked:
 		state += fmt.Sprintf(" by element %d after %s", q.GetFailingElement(), failed)
+	case q.GetAttempts() == 0:
+		state += fmt.Sprintf(", element %d has asked for a pause", q.GetFailingElement())
 	default:
 		state += fmt.Sprintf(", element %d has %s", q.GetFailingElement(), failed)
 	}

@@ -58,7 +58,9 @@ func TestSendAllUnderWay(t *testing.T) {
 				crowdv1cajun.HostStage(func(self *cajun.Self, _ *crowdv1.StageState) (stage, error) {
 					return stage{crowdv1cajun.NewStageCollections(self), self}, nil
 				}),
-				crowdv1cajun.HostFan(func(self *cajun.Self, s *crowdv1.FanState) (fan, error) { return fan{self: self, state: s, hangs: hangs}, nil }))
+				crowdv1cajun.HostFan(func(self *cajun.Self, s *crowdv1.FanState) (fan, error) {
+					return fan{self: self, state: s, hangs: hangs}, nil
+				}))
 			if err != nil {
 				t.Fatal(err)
 			}
