@@ -34,7 +34,7 @@ type slowStore struct {
 	faulty atomic.Bool
 	// late waits for the commits that are stored after their error.
 	late sync.WaitGroup
-	// stored has the numbers of the jobs that the store has got in a front or as a process.
+	// stored has the numbers of the jobs that the store has got in a front, in a backlog or as a process.
 	stored sync.Map
 }
 
@@ -84,12 +84,21 @@ func (s *slowStore) store(ctx context.Context, commits []state.Commit) error {
 	if err := s.Store.Commit(ctx, commits); err != nil {
 		return err
 	}
+	note := func(row state.Row) {
+		task, j := new(statev1.StoredTask), new(queuesv1.Job)
+		if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
+			s.stored.Store(j.GetNumber(), true)
+		}
+	}
 	for _, c := range commits {
 		for _, row := range c.Put {
-			task, j := new(statev1.StoredTask), new(queuesv1.Job)
-			if (strings.HasPrefix(row.Name, "w/") || strings.HasPrefix(row.Name, "p/")) && proto.Unmarshal(row.Value, task) == nil &&
-				proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
-				s.stored.Store(j.GetNumber(), true)
+			if strings.HasPrefix(row.Name, "w/") || strings.HasPrefix(row.Name, "p/") {
+				note(row)
+			}
+		}
+		for _, backlog := range c.Collections {
+			for _, row := range backlog.Put {
+				note(row)
 			}
 		}
 	}
