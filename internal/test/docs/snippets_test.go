@@ -99,6 +99,9 @@ var (
 	req   *bankv1.DepositRequest
 
 	accounts []bankv1cajun.AccountPid
+
+	post *chatv1.Message
+	r    struct{ rows chatv1cajun.GroupCollections }
 )
 
 type account struct {
@@ -251,8 +254,26 @@ message PayResponse {}
 const rowsHead = `syntax = "proto3";
 package chat.v1;
 import "cajun/v1/options.proto";
+import "google/protobuf/empty.proto";
 import "google/protobuf/timestamp.proto";
 option go_package = "example.com/bank/gen/chat/v1;chatv1";
+`
+
+// chatUsers follows that service, for the receivers of SendAll in delivery.md.
+const chatUsers = `
+service User {
+  option (cajun.v1.actor) = {delivery: DELIVERY_EXACTLY_ONCE};
+  rpc Notify(Message) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }
+}
+service Group {
+  option (cajun.v1.actor) = {state: "chat.v1.RoomState", rows: "chat.v1.GroupRows", delivery: DELIVERY_EXACTLY_ONCE};
+  rpc Post(Message) returns (Message);
+}
+message GroupRows {
+  repeated Member members = 1 [(cajun.v1.rows).key = "user"];
+  repeated Member teams = 2 [(cajun.v1.rows).key = "team, user"];
+}
+message Member { string user = 1; string team = 2; }
 `
 
 // liveHead is the beginning of the proto file for the service in live.md.
@@ -376,7 +397,7 @@ func TestSnippets(t *testing.T) {
 	}
 	for _, b := range blocks(t, read(t, "rows.md")) {
 		if b.language == "proto" {
-			f.Write("proto/chat/v1/chat.proto", rowsHead+b.text)
+			f.Write("proto/chat/v1/chat.proto", rowsHead+b.text+chatUsers)
 		}
 	}
 	for _, b := range blocks(t, read(t, "live.md")) {
