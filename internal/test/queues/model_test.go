@@ -36,7 +36,11 @@ const (
 // decides the rules and the plans. Goroutines still take turns in another order each time.
 func TestModel(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(thorough.Rounds(4, 60)) {
+	seeds := thorough.Rounds(4, 60)
+	if bubble.RaceDetector { // it makes a seed ten times as slow
+		seeds = thorough.Rounds(2, 4)
+	}
+	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
