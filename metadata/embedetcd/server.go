@@ -41,6 +41,9 @@ const (
 	electionMs = 100
 )
 
+// ErrInUse is returned by Start if another server uses the folder.
+var ErrInUse = errors.New("another server uses the folder")
+
 // Server is a running etcd server. Use Start to create one.
 type Server struct {
 	etcd    *embed.Etcd
@@ -135,7 +138,7 @@ func (s *Server) lock(dir string) error {
 	path := filepath.Join(dir, "lock")
 	file, err := fileutil.TryLockFile(path, os.O_WRONLY|os.O_CREATE, fileutil.PrivateFileMode)
 	if errors.Is(err, fileutil.ErrLocked) {
-		return fmt.Errorf("another server uses the folder %s: close that one or choose another folder", dir)
+		return fmt.Errorf("%w %s: close that one or choose another folder", ErrInUse, dir)
 	}
 	if err != nil {
 		return fmt.Errorf("lock %s: %w", path, err)

@@ -324,6 +324,7 @@ var imports = map[string]string{
 	"billingv1":        "example.com/bank/gen/billing/v1",
 	"billingv1cajun":   "example.com/bank/gen/billing/v1/billingv1cajun",
 	"cajun":            "github.com/cajun-go/cajun",
+	"cajunlocal":       "github.com/cajun-go/cajun/cajunlocal",
 	"cajunpg":          "github.com/cajun-go/cajun/cajunpg",
 	"cajunpgtest":      "github.com/cajun-go/cajun/cajunpg/cajunpgtest",
 	"cajunetcd":        "github.com/cajun-go/cajun/cajunetcd",

@@ -8,7 +8,8 @@ import (
 )
 
 // TestNoDownloadsForTests checks that the tests of the packages that a program links need no further module. `go mod tidy`
-// in a user's module downloads what these tests import. The program also links no etcd server.
+// in a user's module downloads what these tests import. Only package cajunlocal links the etcd server, and so does the command cajun,
+// which opens the folders of that package.
 func TestNoDownloadsForTests(t *testing.T) {
 	// Each program has the imports of generated code.
 	const generated = ". ./guarantee"
@@ -16,12 +17,14 @@ func TestNoDownloadsForTests(t *testing.T) {
 	for _, p := range list(t, "-deps", "-test", "./...") {
 		packages[p.ImportPath] = p
 	}
-	for _, imports := range []string{"", "./cajunpg", "./cajuntest", "./cajunetcd", "./cajunpg ./console ./cmd/cajun"} {
+	for _, imports := range []string{"", "./cajunpg", "./cajuntest", "./cajunetcd", "./cajunpg ./console ./cmd/protoc-gen-cajun",
+		"./cajunpg ./console ./cmd/cajun", "./cajunlocal"} {
+		opensFolders := strings.HasSuffix(imports, "./cmd/cajun") || imports == "./cajunlocal"
 		linked := list(t, append([]string{"-deps"}, strings.Fields(generated+" "+imports)...)...)
 		needed := make(map[string]bool)
 		for _, p := range linked {
 			needed[p.Module.Path] = true
-			if strings.HasPrefix(p.ImportPath, "go.etcd.io/etcd/server/") {
+			if strings.HasPrefix(p.ImportPath, "go.etcd.io/etcd/server/") && !opensFolders {
 				t.Errorf("a program that imports %s %s links %s", generated, imports, p.ImportPath)
 			}
 		}

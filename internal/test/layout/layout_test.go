@@ -47,7 +47,7 @@ var groups = []group{
 
 	// Stores and links.
 	{"clients", []string{"internal/etcdclient", "internal/etcdonce", "internal/pgclient"}, nil},
-	{"metadata", []string{"metadata"}, []string{"clients", "test basics"}},
+	{"metadata", []string{"metadata", "internal/etcdfolder"}, []string{"clients", "test basics"}},
 	{"state", []string{"state"}, []string{"clients"}},
 	{"link", []string{"link"}, nil},
 
@@ -64,7 +64,7 @@ var groups = []group{
 	// What programs import.
 	{"cajun", []string{front}, []string{"engine", "view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 	{"old names", []string{"runtime"}, []string{"cajun", "link", "metadata", "state"}},
-	{"stores", []string{"cajunetcd", "cajunpg"}, []string{"cajun", "actor", "clients", "metadata", "state"}},
+	{"stores", []string{"cajunetcd", "cajunlocal", "cajunpg"}, []string{"cajun", "actor", "clients", "metadata", "state"}},
 	{"cajuntest", []string{"cajuntest"}, []string{"cajun", "engine", "commit", "link", "metadata", "state"}},
 	{"cajunpgtest", []string{"cajunpg/cajunpgtest"}, []string{"cajuntest", "stores", "cajun", "clients", "test basics"}},
 	{"gateway", []string{"gateway"}, []string{"cajun", "engine", "view", "dispatch", "call"}},
@@ -163,6 +163,9 @@ func TestNoUnusedClients(t *testing.T) {
 			}); i >= 0 {
 				t.Errorf("%s depends on %s", p.ImportPath, p.Deps[i])
 			}
+		}
+		if path == "cajunlocal" && slices.Contains(p.Deps, "github.com/jackc/pgx/v5") {
+			t.Errorf("%s depends on the client of PostgreSQL", p.ImportPath)
 		}
 		if path != "mcp" && !within(path, "examples/agent") && slices.Contains(p.Deps, "github.com/modelcontextprotocol/go-sdk/mcp") {
 			t.Errorf("%s depends on the SDK for MCP", p.ImportPath)

@@ -1,16 +1,12 @@
 package command
 
 import (
-	"bufio"
+	"cmp"
 	"fmt"
 	"io"
-	"os"
-	"os/signal"
-	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/scaffold"
 )
 
@@ -23,18 +19,16 @@ func newInit(version string) *cobra.Command {
 with a test, and a program that calls it. The folder must be the root of your module,
 or empty. In an empty folder, the command also creates a module.
 
-The actors can be stored in PostgreSQL or in etcd. Without --store, the command asks on a
-terminal, and otherwise chooses PostgreSQL. The program also runs without any server.
+The program needs no server: it keeps its actors in the folder data. With the environment
+variable DATABASE_URL, it uses PostgreSQL instead. With --store etcd, the variable is
+ETCD_ENDPOINTS, and names an etcd cluster. "cajun state copy" moves the data there.
 
 The command never overwrites a file. If a file is in the way, it writes nothing. It adds
 the required modules and tools to go.mod.`,
 		Example: "  cajun init example.com/hello\n  cajun init --program cmd/counter",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if store == "" {
-				store = chooseStore(cmd.InOrStdin(), cmd.ErrOrStderr())
-			}
-			plan := scaffold.Plan{Dir: ".", Program: program, Store: store, Version: version}
+			plan := scaffold.Plan{Dir: ".", Program: program, Store: cmp.Or(store, scaffold.Postgres), Version: version}
 			if len(args) == 1 {
 				plan.Module = args[0]
 			}
@@ -48,35 +42,8 @@ the required modules and tools to go.mod.`,
 		},
 	}
 	cmd.Flags().StringVar(&program, "program", ".", "the `folder` of the program, for a module with Go files in its root")
-	cmd.Flags().StringVar(&store, "store", "", "the `store` of the cluster: postgres or etcd")
+	cmd.Flags().StringVar(&store, "store", scaffold.Postgres, "the `store` that can replace the folder: postgres or etcd")
 	return cmd
-}
-
-// chooseStore asks for the store on a terminal.
-func chooseStore(in io.Reader, out io.Writer) string {
-	if !human.IsTerminal(in) {
-		return scaffold.Postgres
-	}
-	// Reading a terminal cannot be cancelled. From here on, Ctrl-C ends the process at once.
-	signal.Reset(os.Interrupt)
-	return askStore(in, out)
-}
-
-// askStore repeats the question until it gets an answer. An empty answer means PostgreSQL.
-func askStore(in io.Reader, out io.Writer) string {
-	for answers := bufio.NewScanner(in); ; {
-		fmt.Fprint(out, "Store the cluster's data in PostgreSQL or etcd? [postgres] ")
-		if !answers.Scan() {
-			fmt.Fprintln(out)
-			return scaffold.Postgres
-		}
-		switch strings.ToLower(strings.TrimSpace(answers.Text())) {
-		case "", "p", scaffold.Postgres, "postgresql":
-			return scaffold.Postgres
-		case "e", scaffold.Etcd:
-			return scaffold.Etcd
-		}
-	}
 }
 
 func printFiles(w io.Writer, done scaffold.Done) {

@@ -1,12 +1,10 @@
 package command
 
 import (
-	"io"
 	"os"
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/cmd/cajun/internal/scaffold"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
 )
@@ -153,15 +151,5 @@ func TestInitWithoutVersion(t *testing.T) {
 	}
 	if entries, err := os.ReadDir("."); err != nil || len(entries) > 0 {
 		t.Errorf("it left %v, %v", entries, err)
-	}
-}
-
-func TestAskStore(t *testing.T) {
-	for answers, want := range map[string]string{
-		"": scaffold.Postgres, "\n": scaffold.Postgres, "PostgreSQL\n": scaffold.Postgres, "etcd": scaffold.Etcd, "mysql\n e \n": scaffold.Etcd,
-	} {
-		if got := askStore(strings.NewReader(answers), io.Discard); got != want {
-			t.Errorf("after %q the store is %s, want %s", answers, got, want)
-		}
 	}
 }

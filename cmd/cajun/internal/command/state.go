@@ -43,7 +43,7 @@ command also waits until the records of the old nodes have expired.
 With --pause, the next nodes run no timers and deliver no stored messages. So you can try the
 restored data without effects on other systems. cajun resume ends the pause.
 
-The URL has the same form as for "cajun state copy".`,
+The URL has the same form as for "cajun state copy", so it can also be a folder.`,
 		Example: "  cajun state check postgres://cajun@127.0.0.1/app",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -84,9 +84,10 @@ func newStateCopy() *cobra.Command {
 		Use:   "copy --from URL --to URL",
 		Short: "Copy a stopped cluster to another store, or give its kinds homes",
 		Long: `Copy the metadata and the state of a stopped cluster to an empty store. The command reads
-the copy again, and compares its counts and hashes with the source. It does not change the source.
+the copy again, and compares its counts and hashes with the source. It changes no data of the source.
 
-An address is one of these URLs:
+An address is a folder of package cajunlocal, or a URL:
+  ./data
   postgres://user@host/database?sslmode=verify-full
   etcd://user:password@host1:2379,host2:2379?cacert=ca.pem&cert=client.pem&key=client-key.pem
 
@@ -94,12 +95,14 @@ The environment variable PGPASSWORD can contain the password for PostgreSQL. The
 schema sets the schema in PostgreSQL, if the program uses cajunpg.WithSchema.
 
 Stop all nodes first, and start them with the new store only after the command has succeeded.
-After an error, empty the target and start again.
+After an error, empty the target and start again. A folder gets the file "copied" in the end,
+so that no node starts on its outdated data by mistake.
 
 With --home, a kind gets the option home, and its actors move to the shards of their homes. Then
 only a program with this option can host the kind in the target. The command refuses while such
 an actor has undelivered messages, or while an index or a refresh of the kind is incomplete.`,
-		Example: `  cajun state copy --from etcd://127.0.0.1:2379 --to postgres://cajun@127.0.0.1/app
+		Example: `  cajun state copy --from data --to "$DATABASE_URL"
+  cajun state copy --from etcd://127.0.0.1:2379 --to postgres://cajun@127.0.0.1/app
   cajun state copy --from "$OLD_URL" --to "$NEW_URL" --home billing.v1.Invoice=tenant`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -133,8 +136,8 @@ an actor has undelivered messages, or while an index or a refresh of the kind is
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&from, "from", "", "the `URL` of the store with the data")
-	f.StringVar(&to, "to", "", "the `URL` of the empty store")
+	f.StringVar(&from, "from", "", "the `URL` or the folder of the store with the data")
+	f.StringVar(&to, "to", "", "the `URL` or the folder of the empty store")
 	f.StringVar(&cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster")
 	f.Var(homes, "home", "give a kind the option home, as `KIND=OPTION` with its full name; repeat it for each kind")
 	_ = cmd.MarkFlagRequired("from") // fails only for an unknown flag

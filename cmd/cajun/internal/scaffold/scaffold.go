@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
 )
 
-// The stores that a project can use.
+// The stores that a project can use in place of its folder.
 const (
 	Postgres = "postgres"
 	Etcd     = "etcd"
@@ -252,8 +252,13 @@ func require(ctx context.Context, plan Plan, module gocmd.Module, version string
 	}
 	needed := strings.Fields(modules)
 	slices.Sort(needed)
-	_, err = run(append([]string{"mod", "edit"}, slices.Compact(needed)...)...)
-	return err
+	if _, err := run(append([]string{"mod", "edit"}, slices.Compact(needed)...)...); err != nil {
+		return err
+	}
+	// go doc and editors list all modules, also those that no package needs, and fail if go.sum lacks one. The program works without
+	// these checksums, so a missing network is no error.
+	_, _ = run("list", "-mod=mod", "-m", "all")
+	return nil
 }
 
 // pruned is the first version of Go in which go.mod lists all needed modules.
@@ -268,11 +273,11 @@ func tools() []string {
 // imports returns the packages that the project imports, except for its own.
 func imports(store string) []string {
 	all := []string{
-		gocmd.Cajun, gocmd.Cajun + "/cajuntest", gocmd.Cajun + "/console",
+		gocmd.Cajun, gocmd.Cajun + "/cajunlocal", gocmd.Cajun + "/cajuntest", gocmd.Cajun + "/console",
 		"connectrpc.com/connect/v2", "google.golang.org/protobuf/proto",
 	}
 	if store == Etcd {
-		return append(all, gocmd.Cajun+"/cajunetcd", gocmd.Cajun+"/metadata/embedetcd", "go.etcd.io/etcd/client/v3")
+		return append(all, gocmd.Cajun+"/cajunetcd", "go.etcd.io/etcd/client/v3")
 	}
-	return append(all, gocmd.Cajun+"/cajunpg", gocmd.Cajun+"/metadata/memmeta", gocmd.Cajun+"/state/memstate")
+	return append(all, gocmd.Cajun+"/cajunpg")
 }

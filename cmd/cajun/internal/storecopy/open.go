@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/url"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	"github.com/cajun-go/cajun/internal/etcdclient"
+	"github.com/cajun-go/cajun/internal/etcdfolder"
 	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
@@ -33,6 +35,7 @@ type Stores struct {
 	Metadata metadata.Store
 	State    state.Store
 	closers  []func() error
+	folder   string // empty for a server
 }
 
 // Close closes the stores.
@@ -44,7 +47,7 @@ func (s *Stores) Close() error {
 	return errors.Join(errs...)
 }
 
-// Open opens the stores of a cluster. An address is one of these URLs:
+// Open opens the stores of a cluster. An address is a folder of package cajunlocal, or one of these URLs:
 //
 //	postgres://user@host/database?sslmode=verify-full&schema=cajun
 //	etcd://user:password@host1:2379,host2:2379?cacert=ca.pem&cert=client.pem&key=client-key.pem
@@ -52,7 +55,7 @@ func (s *Stores) Close() error {
 // The parameter schema is the PostgreSQL schema, if cajunpg.WithSchema sets another one than the default. An etcd with
 // cacert, or with tls=true, is called with TLS.
 //
-// Open creates the PostgreSQL schema that an empty target needs. With existing, it returns an error instead.
+// Open creates the PostgreSQL schema or the folder that an empty target needs. With existing, it returns an error instead.
 func Open(ctx context.Context, address, cluster string, existing bool) (*Stores, error) {
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
@@ -64,7 +67,30 @@ func Open(ctx context.Context, address, cluster string, existing bool) (*Stores,
 	case "etcd":
 		return openEtcd(ctx, address, cluster)
 	}
-	return nil, errors.New("the address of a store begins with postgres:// or etcd://")
+	// A new folder needs the form of a path. Otherwise a mistyped URL would become a folder, with the password in its name.
+	isPath := filepath.IsAbs(address) || strings.HasPrefix(filepath.ToSlash(address), "./") ||
+		strings.HasPrefix(filepath.ToSlash(address), "../")
+	switch {
+	case etcdfolder.HasData(address), isPath && !existing:
+		return openFolder(ctx, address, cluster)
+	case address == "":
+		return nil, errors.New("the address of the store is empty: check that its environment variable is set")
+	case existing:
+		return nil, errors.New("the address of a store begins with postgres:// or etcd://, or is a folder in which a node has run")
+	}
+	return nil, errors.New("the address of a store begins with postgres:// or etcd://, or with ./ for a new folder")
+}
+
+func openFolder(ctx context.Context, dir, cluster string) (*Stores, error) {
+	folder, err := etcdfolder.Open(ctx, dir, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return nil, err
+	}
+	s, err := inEtcd(folder.Client, cluster, folder.Close)
+	if err == nil {
+		s.folder = dir
+	}
+	return s, err
 }
 
 func openPostgres(ctx context.Context, address, cluster string, existing bool) (*Stores, error) {
@@ -123,7 +149,12 @@ func openEtcd(ctx context.Context, address, cluster string) (*Stores, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Stores{Metadata: etcdmeta.New(client.Client), closers: []func() error{client.Close}}
+	return inEtcd(client, cluster, client.Close)
+}
+
+// inEtcd returns the stores of a cluster in an etcd. They call release when they are closed, and so does an error.
+func inEtcd(client *etcdclient.Client, cluster string, release func() error) (s *Stores, err error) {
+	s = &Stores{Metadata: etcdmeta.New(client.Client), closers: []func() error{release}}
 	if s.State, err = etcdstate.New(client.Client, "/cajun/"+cluster+"/"); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}

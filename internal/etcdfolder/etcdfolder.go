@@ -1,0 +1,102 @@
+// Package etcdfolder opens the folder in which one node keeps its stores. Package cajunlocal and the command "cajun state" use it.
+package etcdfolder
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+
+	"github.com/cajun-go/cajun/internal/etcdclient"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
+)
+
+// ignored is the .gitignore of a folder. It names only our files, because the folder may have others.
+const ignored = `# These files have the stored data of a Cajun node.
+/.gitignore
+/copied
+/etcd/
+/lock
+`
+
+// Folder is an open folder: its etcd server, and a client of that server.
+type Folder struct {
+	Client *etcdclient.Client
+	server *embedetcd.Server
+}
+
+// Open starts the server of a folder, which it creates if necessary. ctx limits only Open.
+func Open(ctx context.Context, dir string, log *slog.Logger) (*Folder, error) {
+	if dir == "" { // embedetcd would use a temporary folder
+		return nil, errors.New(`the name of the folder is empty: pass a name such as "data"`)
+	}
+	server, err := embedetcd.Start(ctx, dir)
+	if errors.Is(err, embedetcd.ErrInUse) {
+		return nil, fmt.Errorf("another program uses the folder %s: stop that program first. A folder has one node, and "+
+			"several nodes need PostgreSQL or etcd", dir)
+	} else if err != nil {
+		return nil, fmt.Errorf("cannot open the folder %s: %w", dir, err)
+	}
+	client, err := etcdclient.New(server.Config(), log)
+	if err != nil {
+		return nil, errors.Join(err, server.Close())
+	}
+	f := &Folder{client, server}
+	if err := errors.Join(hideFromGit(dir), f.endLeases(ctx)); err != nil {
+		return nil, errors.Join(fmt.Errorf("cannot open the folder %s: %w", dir, err), f.Close())
+	}
+	return f, nil
+}
+
+// Close stops the server. Then another program can open the folder.
+func (f *Folder) Close() error { return errors.Join(f.Client.Close(), f.server.Close()) }
+
+// endLeases removes the node that has used the folder before, if it was killed. etcd renews all leases when it starts, so that node
+// would own its actors for a whole lease. It cannot be alive, because this process has the lock of the folder.
+func (f *Folder) endLeases(ctx context.Context) error {
+	list, err := f.Client.Leases(ctx)
+	if err != nil {
+		return err
+	}
+	for _, lease := range list.Leases {
+		if _, err := f.Client.Revoke(ctx, lease.ID); err != nil && !errors.Is(err, rpctypes.ErrLeaseNotFound) {
+			return err
+		}
+	}
+	return nil
+}
+
+// hideFromGit writes a .gitignore into the folder, unless it has one.
+func hideFromGit(dir string) error {
+	name := filepath.Join(dir, ".gitignore")
+	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return os.WriteFile(name, []byte(ignored), 0o600)
+}
+
+// HasData reports whether a server has ever run in the folder.
+func HasData(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "etcd", "member"))
+	return dir != "" && err == nil
+}
+
+// Mark returns the path of the file that shows that the data of a folder were copied to another store.
+func Mark(dir string) string { return filepath.Join(dir, "copied") }
+
+// IsCopied reports whether the folder has that file.
+func IsCopied(dir string) bool {
+	_, err := os.Stat(Mark(dir))
+	return err == nil
+}
+
+// MarkCopied writes that file.
+func MarkCopied(dir string) error {
+	const text = "cajun state copy has copied this folder to another store. No node starts on the folder while this file exists.\n"
+	return os.WriteFile(Mark(dir), []byte(text), 0o600)
+}
