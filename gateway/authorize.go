@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"net/http"
+	"time"
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
@@ -27,7 +28,7 @@ type Request struct {
 	// Key is the actor's key. It is empty for the reflection and health services of the gateway,
 	// whose names begin with "grpc.".
 	Key string
-	// Via is ViaPreview or ViaTool, and empty for other requests.
+	// Via is ViaPreview, ViaTool or ViaWatch, and empty for other requests.
 	Via string
 	// Header contains the headers of the request. The function must not change them.
 	Header http.Header
@@ -60,4 +61,47 @@ func authorize(ctx context.Context, f Authorizer, r Request) (string, error) {
 		return "", refuse(connect.CodeInternal, "the principal of the call is not UTF-8")
 	}
 	return principal, nil
+}
+
+// maxDecisions bounds the calls of the authorizer for watches and open streams that run at the same time. One change wakes all readers,
+// and the authorizer may call the same actor for each of them.
+const maxDecisions = 64
+
+// decision is the last time that the authorizer has accepted a watch or a stream.
+type decision struct {
+	at        time.Time
+	key       string
+	principal string
+}
+
+// isOld reports whether the authorizer must be asked before the next reply.
+func (d *decision) isOld(c *config, now time.Time) bool {
+	return c.authorize != nil && now.Sub(d.at) >= c.reauthorize
+}
+
+// renew returns the principal of the decision. It asks the authorizer if the decision is old.
+func (d *decision) renew(ctx context.Context, c *caller, r Request) (string, error) {
+	if c.config.authorize == nil || r.Key == d.key && !d.isOld(c.config, time.Now()) {
+		return d.principal, nil
+	}
+	select {
+	case c.deciding <- struct{}{}:
+		defer func() { <-c.deciding }()
+	case <-ctx.Done():
+		return "", authorizeError(ctx.Err())
+	}
+	asked := time.Now()
+	principal, err := authorize(ctx, c.config.authorize, r)
+	if *d = (decision{}); err == nil {
+		*d = decision{at: asked, key: r.Key, principal: principal}
+	}
+	return principal, err
+}
+
+// authorize returns the principal of a call, or of one pass of a watch.
+func (c *caller) authorize(ctx context.Context, in *inbound, r Request) (string, error) {
+	if in.pass != nil {
+		return in.pass.watch.decision.renew(ctx, c, r)
+	}
+	return authorize(ctx, c.config.authorize, r)
 }

@@ -29,7 +29,7 @@ func allowOrigins(c *config, next http.Handler) http.Handler {
 		AllowedOrigins: c.cors.origins,
 		AllowedMethods: methods,
 		AllowedHeaders: slices.Concat(connectcors.AllowedHeaders(),
-			[]string{KeyHeader, cajun.IdempotencyKeyHeader, "Authorization"}, c.forward, c.cors.headers),
+			[]string{KeyHeader, cajun.IdempotencyKeyHeader, "Authorization", lastEventIDHeader}, c.forward, c.cors.headers),
 		ExposedHeaders: slices.Concat(connectcors.ExposedHeaders(),
 			[]string{cajun.ReplayedHeader, OutcomeHeader, retryAfterHeader, pushbackTrailer}, c.cors.headers),
 		MaxAge: 7200, // seconds; the maximum of browsers

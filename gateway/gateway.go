@@ -24,8 +24,8 @@ const abortTimeout = 5 * time.Second
 // would drop requests on some of them, and would wait for seconds on others.
 const drainTimeout = 250 * time.Millisecond
 
-// maxStreams is the maximum number of concurrent requests on one HTTP/2 connection.
-const maxStreams = 256
+// maxPerConnection is the maximum number of concurrent requests on one HTTP/2 connection.
+const maxPerConnection = 256
 
 // gateway is the HTTP server of a node's gateway.
 type gateway struct {
@@ -78,7 +78,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 		BaseContext:       func(net.Listener) context.Context { return base },
 		ConnState:         g.connections.observe,
 		HTTP2: &http.HTTP2Config{
-			MaxConcurrentStreams: maxStreams,
+			MaxConcurrentStreams: maxPerConnection,
 			SendPingTimeout:      30 * time.Second, // detects clients that have disappeared
 			PingTimeout:          15 * time.Second,
 			WriteByteTimeout:     c.transferTimeout,

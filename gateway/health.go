@@ -104,6 +104,14 @@ func (h health) check(ctx context.Context, service string, tell func(protoreflec
 // watch sends the health of a service now and after each change. It ends when the client
 // cancels or the gateway closes. An unknown service may become known.
 func (h health) watch(ctx context.Context, service string, tell func(protoreflect.EnumNumber) error) error {
+	in, err := inboundFrom(ctx)
+	if err == nil {
+		err = in.response.place.reserveStreams(1)
+	}
+	if err != nil {
+		return err
+	}
+	in.response.becomeStream(h.kinds.caller.closing)
 	ticker := time.NewTicker(healthPeriod)
 	defer ticker.Stop()
 	for told := protoreflect.EnumNumber(-1); ; {

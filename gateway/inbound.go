@@ -16,6 +16,8 @@ type inbound struct {
 	request  *http.Request
 	response *response
 	detour   Detour
+	// pass is set if the call is for a watch.
+	pass *pass
 	// noCallStatus leaves the CallStatus out of errors.
 	noCallStatus bool
 	// calledNext reports whether the user's interceptors have passed the call on. nextError is the

@@ -38,6 +38,9 @@ type kindServer struct {
 	// internal is true if the gateway hides the kind.
 	internal bool
 	routes   routes
+	// procedures is the server behind routes, and json its codec. Watches call it without HTTP.
+	procedures *connect.Server
+	json       connect.Codec
 	// files returns the files of the schema, for reflection.
 	files func() *protoregistry.Files
 }
@@ -81,6 +84,11 @@ func noService(name string) error {
 	}
 	return withOutcome(connect.Errorf(connect.CodeUnimplemented, "the service %s does not exist", name),
 		cajunv1.Outcome_OUTCOME_NOT_EXECUTED).WithCause(errNoService)
+}
+
+// noMethod returns the error of a call to an unknown method.
+func noMethod(a address) error {
+	return refuse(connect.CodeUnimplemented, "the service %s has no method %s", a.service, a.method)
 }
 
 // unknown returns the error for a kind that cannot be served, and deletes its server.
@@ -128,7 +136,8 @@ func newKindServer(c *caller, kind *schema.Kind) *kindServer {
 				return c.serve(ctx, kind, m, stream)
 			}})
 	}
-	d.routes.mount(server, c.config, jsonCodec(kind.Types()))
+	d.procedures, d.json = server, jsonCodec(kind.Types())
+	d.routes.mount(server, c.config, d.json)
 	return d
 }
 

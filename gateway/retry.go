@@ -38,7 +38,7 @@ func retryAfter(e *connect.Error) time.Duration {
 	case cajunv1.Limit_LIMIT_OVERLOAD, cajunv1.Limit_LIMIT_MAILBOX, cajunv1.Limit_LIMIT_MEMORY:
 		return cmp.Or(time.Duration(exceeded.GetRetryAfterMillis())*time.Millisecond, usualRetry)
 	}
-	if text := e.Message(); strings.HasPrefix(text, noSlot) || text == heldCalls || text == tooManyStreams {
+	if text := e.Message(); strings.HasPrefix(text, noSlot) || strings.HasPrefix(text, noStream) || text == heldCalls || text == tooManyStreams {
 		return usualRetry
 	}
 	return 0

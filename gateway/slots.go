@@ -3,7 +3,10 @@ package gateway
 import (
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	"connectrpc.com/connect/v2"
 )
 
 // noSlot begins the error of a request that gets no slot.
@@ -25,6 +28,8 @@ type slots struct {
 	held map[string]int
 	// refused is the time of the latest refusal.
 	refused time.Time
+	// freeStreams is the room for further streams and watches, which hold no slots.
+	freeStreams atomic.Int64
 }
 
 // take reports whether a request of a method gets a slot. Then call release.
@@ -53,4 +58,51 @@ func (s *slots) release(method string) {
 func methodOf(path string) string {
 	last := max(strings.LastIndexByte(path, '/'), 0)
 	return path[strings.LastIndexByte(path[:last], '/')+1:]
+}
+
+// noStream begins the error of a request whose streams or watches the gateway has no room for.
+const noStream = "the gateway already serves the maximum number of streams and watches"
+
+// place is what a request holds of the limits: a slot, or room for streams. The nil value is for requests that the gateway makes
+// itself, within another one.
+type place struct {
+	slots   *slots
+	method  string
+	hasSlot bool
+	streams int64
+}
+
+// reserveStreams takes room for n streams or watches.
+func (p *place) reserveStreams(n int) error {
+	if p == nil {
+		return nil
+	}
+	if p.slots.freeStreams.Add(-int64(n)) < 0 {
+		p.slots.freeStreams.Add(int64(n))
+		return refuse(connect.CodeResourceExhausted, "%s: try again later, or use more gateways", noStream)
+	}
+	p.streams += int64(n)
+	return nil
+}
+
+// releaseStream returns the room of a watch that has ended.
+func (p *place) releaseStream() {
+	if p != nil {
+		p.streams--
+		p.slots.freeStreams.Add(1)
+	}
+}
+
+// releaseSlot returns the slot, unless that was done before.
+func (p *place) releaseSlot() {
+	if p != nil && p.hasSlot {
+		p.hasSlot = false
+		p.slots.release(p.method)
+	}
+}
+
+// release returns everything.
+func (p *place) release() {
+	p.releaseSlot()
+	p.slots.freeStreams.Add(p.streams)
 }

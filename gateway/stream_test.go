@@ -222,10 +222,10 @@ func TestStreamOpensWhileGatewayCloses(t *testing.T) {
 	}
 }
 
-// TestStreamsCountAsRequests checks that WithMaxRequests limits streams.
-func TestStreamsCountAsRequests(t *testing.T) {
+// TestStreamsHaveTheirOwnLimit checks that WithMaxStreams limits streams, and that they leave the slots to calls.
+func TestStreamsHaveTheirOwnLimit(t *testing.T) {
 	t.Parallel()
-	o := open(t, gateway.WithMaxRequests(2))
+	o := open(t, gateway.WithMaxRequests(2), gateway.WithMaxStreams(2))
 	client := clientFor(t, o.here)
 	first := follow(testContext(t), t, client, "first")
 	wantSum(t, first, 0)
@@ -239,6 +239,8 @@ func TestStreamsCountAsRequests(t *testing.T) {
 	if connect.CodeOf(err) != connect.CodeResourceExhausted {
 		t.Errorf("got %v", err)
 	}
+	o.curl(o.here, "/keys/first/desk.v1.Desk/Add", `{"amount": 1}`).want(t, 200, "")
+	wantSum(t, first, 1)
 }
 
 // TestDynamicStreams opens streams by their descriptor, as gateways do.

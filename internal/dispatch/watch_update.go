@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"crypto/sha256"
+	"sync"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/encoding/protowire"
@@ -44,6 +45,8 @@ type Update struct {
 	HasNext bool
 	// IsLast is true if the watch has ended. Err is then the reason.
 	IsLast bool
+	// Forms keeps what readers make of the result, such as its JSON, so that only one of them does that work.
+	Forms sync.Map
 }
 
 // newUpdate returns the update for the result of a run. next is Read.Next.

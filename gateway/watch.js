@@ -1,0 +1,219 @@
+// Watches methods of actors. Each gateway serves this module at /cajun/watch.js, and its types at /cajun/watch.d.ts.
+//
+//   const live = connect("https://api.example.com", { headers: async () => ({ Authorization: await token() }) });
+//   const stop = live.watch("bank.v1.Account/Balance", "alice", {}, (reply, error) => show(reply ?? error));
+//
+// The watches share streams of cajun.watch.v1.WatchService. To add or remove one, and after a failure, the script opens the stream again
+// with the tag of the last update of each watch. A tag changes only together with a call of the callback, so no page is lost or repeated.
+
+const WATCHES_PER_STREAM = 256;
+const SILENCE_MS = 35_000; // the gateway sends a heartbeat every 15 s
+const FIRST_PAUSE_MS = 1000, LONGEST_PAUSE_MS = 30_000;
+const GATHER_MS = 10; // watches that begin together open their stream once
+const HEALTHY_MS = 3000; // after a stream that has lasted so long, the pauses begin anew
+
+export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {} } = {}) {
+  const gateways = [baseUrl].flat().map((url) => String(url).replace(/\/+$/, ""));
+  if (gateways.length === 0) throw new TypeError("connect needs the URL of at least one gateway");
+  const streams = new Set();
+  let status;
+  const client = {
+    gateways, headers, current: 0,
+    report(error) {
+      const now = [...streams].some((s) => s.failed) ? "offline" : "online";
+      if (now !== status) guard(onStatus, (status = now), error);
+    },
+    forget: (stream) => streams.delete(stream),
+  };
+  return {
+    watch(method, key, request, callback) {
+      if (typeof method !== "string" || typeof key !== "string" || typeof callback !== "function") {
+        throw new TypeError('call watch("package.Service/Method", key, request, callback), with a string as the key');
+      }
+      if (/\p{Surrogate}/u.test(method + key)) throw new TypeError("the key is not valid Unicode"); // it would spoil the whole stream
+      const watch = { method, key, json: JSON.stringify(request ?? {}), tag: "", callback, renewed: false };
+      const stream = [...streams].find((s) => s.watches.size < WATCHES_PER_STREAM) ?? new Stream(client);
+      streams.add(stream);
+      stream.add(watch);
+      return () => stream.remove(watch);
+    },
+    close() {
+      for (const stream of streams) for (const watch of stream.watches) stream.remove(watch);
+    },
+  };
+}
+
+// A Stream keeps one request open for its watches.
+class Stream {
+  watches = new Set();
+  failed = false;
+  #client;
+  #request; // the AbortController of the open request
+  #isAnswered = false;
+  #isChanged = false; // the open request has other watches
+  #next; // the timer for the next request
+  #silence; // the timer for a missing heartbeat
+  #failures = 0;
+
+  constructor(client) {
+    this.#client = client;
+  }
+
+  add(watch) {
+    this.watches.add(watch);
+    this.#change();
+  }
+
+  remove(watch) {
+    if (this.#drop(watch) && this.watches.size > 0) this.#change();
+  }
+
+  #drop(watch) {
+    if (!this.watches.delete(watch)) return false;
+    if (this.watches.size === 0) {
+      this.#abort();
+      clearTimeout(this.#next);
+      this.#client.forget(this);
+    }
+    return true;
+  }
+
+  // A request that has no answer yet stays open, so that frequent changes cannot keep all results away.
+  #change() {
+    this.#isChanged = true;
+    if (!this.#request || this.#isAnswered) this.#next ??= setTimeout(() => this.#open(), GATHER_MS);
+  }
+
+  #abort() {
+    this.#request?.abort();
+    this.#request = undefined;
+    clearTimeout(this.#silence);
+  }
+
+  #openAfter(pause) {
+    this.#abort();
+    clearTimeout(this.#next);
+    this.#next = setTimeout(() => this.#open(), pause);
+  }
+
+  async #open() {
+    this.#abort();
+    const request = (this.#request = new AbortController()), client = this.#client, gateway = client.current;
+    this.#next = undefined;
+    this.#isAnswered = false;
+    let answeredAt = Infinity;
+    const fail = (error) => {
+      if (request.signal.aborted) return;
+      if (Date.now() - answeredAt > HEALTHY_MS) this.#failures = 0;
+      if (client.current === gateway) client.current = (gateway + 1) % client.gateways.length;
+      const round = Math.floor(this.#failures++ / client.gateways.length);
+      this.#openAfter(Math.random() * Math.min(FIRST_PAUSE_MS * 2 ** round, LONGEST_PAUSE_MS));
+      this.failed = true;
+      client.report(error?.code && typeof error.code === "string" ? error : { code: "unavailable", message: String(error?.message ?? error) });
+    };
+    const expectHeartbeat = () => {
+      clearTimeout(this.#silence);
+      this.#silence = setTimeout(fail, SILENCE_MS, "the gateway has sent no heartbeat");
+    };
+    try {
+      expectHeartbeat();
+      const headers = new Headers(await client.headers());
+      if (request.signal.aborted) return;
+      headers.set("Content-Type", "application/connect+json");
+      const watches = [...this.watches].sort((a, b) => Boolean(a.tag) - Boolean(b.tag)); // the gateway begins them in this order
+      this.#isChanged = false;
+      const body = envelope({ watches: watches.map(({ method, key, json, tag }) => ({ method, key, json, tag })) });
+      const response = await fetch(client.gateways[gateway] + "/cajun.watch.v1.WatchService/Watch", {
+        method: "POST", headers, body, signal: request.signal,
+      });
+      for await (const { updates = [] } of messages(response, () => request.signal.aborted || expectHeartbeat())) {
+        if (request.signal.aborted) return;
+        if (!this.#isAnswered) {
+          answeredAt = Date.now();
+          this.#answered();
+        } else if (updates.length === 0) {
+          for (const watch of watches) watch.renewed = false; // the headers have worked until the heartbeat
+        }
+        for (const update of updates) if (!request.signal.aborted) this.#deliver(watches[update.index ?? 0], update);
+      }
+      fail("the gateway has ended the stream");
+    } catch (error) {
+      fail(error);
+    }
+  }
+
+  #answered() {
+    this.#isAnswered = true;
+    if (this.#isChanged) this.#change();
+    this.failed = false;
+    this.#client.report();
+  }
+
+  #deliver(watch, { json, error, tag, last }) {
+    if (!this.watches.has(watch)) return;
+    if (error?.code === "unauthenticated" && !watch.renewed) { // the token may have expired
+      for (const each of this.watches) each.renewed = true;
+      this.#openAfter(0);
+      return;
+    }
+    const reply = error ? undefined : JSON.parse(json);
+    if (!error) {
+      watch.renewed = false;
+      this.#failures = 0;
+    }
+    watch.tag = tag;
+    if (last) this.#drop(watch);
+    guard(watch.callback, reply, error && { message: "", details: [], ...error, last: Boolean(last) });
+  }
+}
+
+// guard calls a function of the page. What that throws goes to the console, and not to the other watches.
+function guard(callback, ...values) {
+  const report = globalThis.reportError ?? console.error;
+  try {
+    callback(...values)?.catch?.(report);
+  } catch (error) {
+    report(error);
+  }
+}
+
+// envelope returns a message of a Connect stream: a byte of flags, the size, and the JSON.
+function envelope(message) {
+  const text = new TextEncoder().encode(JSON.stringify(message)), bytes = new Uint8Array(5 + text.length);
+  new DataView(bytes.buffer).setUint32(1, text.length);
+  bytes.set(text, 5);
+  return bytes;
+}
+
+// messages reads the messages of a Connect stream, and throws its error. It calls onBytes whenever bytes arrive.
+async function* messages(response, onBytes) {
+  if (!response.ok) throw await response.json().catch(() => `the gateway has answered with the status ${response.status}`);
+  const reader = response.body.getReader();
+  let rest = new Uint8Array(0);
+  const read = async (size) => {
+    const bytes = new Uint8Array(size);
+    for (let filled = 0; filled < size; ) {
+      if (rest.length === 0) {
+        const { value, done } = await reader.read();
+        if (done) throw "the connection has ended";
+        onBytes();
+        rest = value;
+      }
+      const part = rest.subarray(0, size - filled);
+      bytes.set(part, filled);
+      filled += part.length;
+      rest = rest.subarray(part.length);
+    }
+    return bytes;
+  };
+  for (;;) {
+    const prefix = await read(5), END = 2;
+    if (prefix[0] !== 0 && prefix[0] !== END) throw "the answer is not from a gateway";
+    const message = JSON.parse(new TextDecoder().decode(await read(new DataView(prefix.buffer).getUint32(1))));
+    if (prefix[0] === END) {
+      if (message.error) throw message.error;
+      return;
+    }
+    yield message;
+  }
+}

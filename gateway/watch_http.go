@@ -1,0 +1,175 @@
+package gateway
+
+import (
+	"context"
+	"crypto/sha256"
+	_ "embed"
+	"fmt"
+	"io"
+	"math"
+	"math/rand/v2"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connecthttp"
+	"connectrpc.com/connect/v2/connectproto"
+
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+)
+
+// This file has the three ways to watch: WatchService, server-sent events, and the script that uses WatchService.
+
+const (
+	eventsType        = "text/event-stream"
+	lastEventIDHeader = "Last-Event-ID"
+)
+
+var (
+	//go:embed watch.js
+	watchScript string
+	//go:embed watch.d.ts
+	watchTypes string
+)
+
+// serveScript serves the request if it is for the script or its types, and reports that.
+func serveScript(w http.ResponseWriter, r *http.Request) bool {
+	var content, contentType string
+	switch {
+	case r.Method != http.MethodGet && r.Method != http.MethodHead:
+		return false
+	case r.URL.Path == "/cajun/watch.js":
+		content, contentType = watchScript, "text/javascript; charset=utf-8"
+	case r.URL.Path == "/cajun/watch.d.ts":
+		content, contentType = watchTypes, "text/plain; charset=utf-8"
+	default:
+		return false
+	}
+	w.Header().Set("Content-Type", contentType)
+	w.Header().Set("Cache-Control", "no-cache") // browsers ask whether it has changed
+	w.Header().Set("ETag", fmt.Sprintf(`"%.12x"`, sha256.Sum256([]byte(content))))
+	http.ServeContent(w, r, "", time.Time{}, strings.NewReader(content))
+	return true
+}
+
+// mountWatches adds WatchService. The user's interceptors see each watch as a call of its method, and not the stream. Replies are not
+// compressed, because that would be done again for each reader.
+func (h *handler) mountWatches() {
+	service := watchv1.File_cajun_watch_v1_watch_proto.Services().Get(0)
+	server := connect.NewServer(interceptors(h.config.logger, nil)...)
+	server.Register(connect.Method{Spec: specOf(string(service.FullName()), service.Methods().Get(0)), Handler: h.serveWatches})
+	connecthttp.Mount(h.own, server, connecthttp.WithReadMaxBytes(h.config.maxMessage), connecthttp.WithCompressMinBytes(math.MaxInt),
+		connecthttp.WithCodecs(batchCodec{connectproto.NewBinaryCodec()}, batchCodec{connectproto.NewJSONCodec()}))
+	h.describer = newDescriber()
+}
+
+// serveWatches implements WatchService.Watch.
+func (h *handler) serveWatches(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	in, err := inboundFrom(ctx)
+	if err != nil {
+		return err
+	}
+	req := new(watchv1.WatchRequest)
+	if err := stream.Receive(req); err != nil {
+		return receiveError(err)
+	}
+	s := &watchStream{handler: h, request: in.request, transfer: in.response.transfer, format: formatJSON,
+		send: func(b *batch) error { return stream.Send(b) }}
+	if s.info, _ = connect.CallInfoForServerContext(ctx); s.info.Codec == connect.CodecNameProto {
+		s.format = formatBinary
+	}
+	if err := s.open(req.GetWatches()); err != nil {
+		return err
+	}
+	defer s.close()
+	if err := s.send(&s.batch); err != nil {
+		return err
+	}
+	return s.run(ctx)
+}
+
+// wantsEvents reports whether a request asks for server-sent events.
+func wantsEvents(r *http.Request) bool {
+	first, _, _ := strings.Cut(r.Header.Get("Accept"), ",")
+	mediaType, _, _ := strings.Cut(first, ";")
+	return r.Method == http.MethodGet && strings.EqualFold(strings.TrimSpace(mediaType), eventsType)
+}
+
+// serveEvents serves one watch as server-sent events. An EventSource connects again after each end of the response, and stops only
+// after an HTTP error. So exactly the errors that end the watch become HTTP errors.
+func (h *handler) serveEvents(t *transfer, r *http.Request, a address) {
+	query, err := url.ParseQuery(r.URL.RawQuery)
+	message := query.Get("message")
+	if err != nil || !utf8.ValidString(message) {
+		h.fail(t, r, refuse(connect.CodeInvalidArgument, "the query is invalid: send the request as percent-encoded JSON in the parameter message"))
+		return
+	}
+	s := &watchStream{handler: h, request: r, transfer: t, info: h.describer.describe(r), format: formatEvents,
+		send: func(b *batch) error { return writeEvents(t, b) }}
+	if err := s.open([]*watchv1.Watch{{Method: a.service + "/" + a.method, Key: a.key, Request: &watchv1.Watch_Json{Json: message},
+		Tag: r.Header.Get(lastEventIDHeader)}}); err != nil {
+		h.fail(t, r, err)
+		return
+	}
+	defer s.close()
+	first := s.watches[0].begin(r.Context())
+	if first != nil && first.refusal != nil {
+		h.write(unknownPath{t}, r, withOutcome(withoutStatus(first.refusal), cajunv1.Outcome_OUTCOME_NOT_EXECUTED))
+		return
+	}
+	t.Header().Set("Content-Type", eventsType)
+	t.Header().Set("Cache-Control", "no-store")
+	s.batch.entries = []entry{{update: &update{encoded: fmt.Appendf(nil, "retry: %d\n\n", 500+rand.N(2500))}}} // in ms, so that clients spread
+	if first != nil {
+		s.batch.entries = append(s.batch.entries, entry{update: first})
+	}
+	_ = s.run(r.Context()) // the client connects again
+}
+
+// writeEvents writes the events of a batch. The heartbeat is a comment.
+func writeEvents(t *transfer, b *batch) (err error) {
+	if len(b.entries) == 0 {
+		_, err = io.WriteString(t, ":\n\n")
+	}
+	for i := 0; i < len(b.entries) && err == nil; i++ {
+		_, err = t.Write(b.entries[i].encoded)
+	}
+	if err != nil {
+		return err
+	}
+	return t.flush()
+}
+
+// describer has Connect describe a request that it does not serve. Only Connect can create a connecthttp.ServerInfo, in which
+// interceptors find the certificate of the client.
+type describer struct{ http.Handler }
+
+// describedKey is the key of the *connect.CallInfo that a describer fills.
+type describedKey struct{}
+
+func newDescriber() describer {
+	const procedure = "/cajun.gateway.Request/Describe"
+	server, mounted := connect.NewServer(), routes{}
+	server.Register(connect.Method{Spec: connect.Spec{Procedure: procedure, IdempotencyLevel: connect.IdempotencyNoSideEffects},
+		Handler: func(ctx context.Context, _ connect.Spec, _ connect.ServerStream) error {
+			from, _ := connect.CallInfoForServerContext(ctx)
+			to := ctx.Value(describedKey{}).(*connect.CallInfo)
+			to.PeerAddr, to.Protocol, to.TransportInfo = from.PeerAddr, from.Protocol, from.TransportInfo
+			return nil
+		}})
+	connecthttp.Mount(mounted, server)
+	return describer{mounted[procedure]}
+}
+
+func (d describer) describe(r *http.Request) *connect.CallInfo {
+	info := new(connect.CallInfo)
+	probe := r.WithContext(context.WithValue(r.Context(), describedKey{}, info))
+	probe.Method, probe.Header, probe.Body = http.MethodPost, http.Header{"Content-Type": {"application/json"}}, http.NoBody
+	d.ServeHTTP(&recorded{header: make(http.Header)}, probe)
+	probe.Method = r.Method
+	return info
+}

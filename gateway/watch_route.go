@@ -1,0 +1,131 @@
+package gateway
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/view/schema"
+)
+
+// This file passes a watch through the interceptors and the authorizer, which see a call of the watched method.
+
+// routeTimeout bounds one pass, because the other watches of the stream wait for it.
+const routeTimeout = 10 * time.Second
+
+// routeEnd takes the place of the call of the actor. ctx has the headers and the principal.
+type routeEnd func(ctx context.Context, key string, req proto.Message, stream connect.ServerStream) error
+
+// pass is one call along the route. It implements connect.ServerStream.
+type pass struct {
+	watch *watch
+	ctx   context.Context
+	end   routeEnd
+
+	isReceived bool
+	// isAccepted is true if the interceptors and the authorizer have let the call through. It is false only with an error.
+	isAccepted bool
+	reply      []byte
+	hasReply   bool
+	// err has the form for clients.
+	err error
+}
+
+// pass makes a call along the route.
+func (w *watch) pass(ctx context.Context, end routeEnd) *pass {
+	p, s := &pass{watch: w, end: end}, w.stream
+	in := &inbound{address: w.address, request: s.request, detour: Detour{Via: ViaWatch}, pass: p, noCallStatus: s.config.noCallStatus,
+		response: &response{transfer: &transfer{ResponseWriter: &recorded{header: make(http.Header)}}}}
+	info := &connect.CallInfo{Spec: specOf(w.service, w.target.Descriptor()), PeerAddr: s.info.PeerAddr, Protocol: s.info.Protocol,
+		Codec: connect.CodecNameJSON, TransportInfo: s.info.TransportInfo}
+	if w.isBinary {
+		info.Codec = connect.CodecNameProto
+	}
+	for name, values := range s.request.Header {
+		info.RequestHeader().SetValues(name, slices.Clone(values))
+	}
+	p.ctx = context.WithValue(ctx, inboundKey{}, in)
+	if p.err = w.server.procedures.Call(p.ctx, w.procedure(), info, p); p.err == nil && !p.isAccepted {
+		p.err = refuse(connect.CodeUnimplemented, "an interceptor answers %s itself, so it cannot be watched", w.procedure())
+	}
+	return p
+}
+
+// servePass is the innermost part of a pass.
+func (c *caller) servePass(ctx context.Context, in *inbound, k *schema.Kind, m *schema.Method, stream connect.ServerStream) error {
+	req := m.NewRequest(false)
+	key, principal, err := c.receive(ctx, in, k, m, req, stream)
+	if err != nil {
+		return err
+	}
+	in.pass.isAccepted = true
+	return in.pass.end(c.headers(ctx, in, principal), key, req, stream)
+}
+
+// Receive returns the request at which the client is.
+func (p *pass) Receive(to any) error {
+	if p.isReceived {
+		return io.EOF
+	}
+	p.isReceived = true
+	w := p.watch
+	if !w.tag.isAdvanced {
+		return w.decodeAsked(p.ctx, to)
+	}
+	if err := w.stream.binary.UnmarshalRead(p.ctx, strings.NewReader(w.tag.next), to); err != nil {
+		return invalidTag()
+	}
+	return nil
+}
+
+// decodeAsked decodes the first request of the watch.
+func (w *watch) decodeAsked(ctx context.Context, to any) (err error) {
+	if w.isBinary {
+		err = w.stream.binary.UnmarshalRead(ctx, bytes.NewReader(w.asked.GetBinary()), to)
+	} else {
+		err = w.server.json.UnmarshalRead(ctx, strings.NewReader(cmp.Or(w.asked.GetJson(), "{}")), to)
+	}
+	if err != nil {
+		return connect.Errorf(connect.CodeInvalidArgument, "unmarshal message: %v", err)
+	}
+	return nil
+}
+
+// SendHeaders does nothing, because a result has no headers.
+func (p *pass) SendHeaders() error { return nil }
+
+// Send keeps the reply as the interceptors have left it.
+func (p *pass) Send(reply any) (err error) {
+	p.reply, err = p.watch.encodeReply(p.ctx, reply)
+	p.hasReply = err == nil
+	return err
+}
+
+// encodeReply returns a reply in the form that the client has asked for. Equal replies have equal bytes at all gateways.
+func (w *watch) encodeReply(ctx context.Context, reply any) ([]byte, error) {
+	var encoded, compact bytes.Buffer
+	var err error
+	if w.isBinary {
+		if err = w.stream.binary.MarshalWriteStable(ctx, &compact, reply); err == nil {
+			return compact.Bytes(), nil
+		}
+	} else if err = w.server.json.MarshalWrite(ctx, &encoded, reply); err == nil {
+		if err = json.Compact(&compact, encoded.Bytes()); err == nil {
+			return compact.Bytes(), nil
+		}
+	}
+	return nil, connect.Errorf(connect.CodeInternal, "the reply cannot be sent: %v; binary messages support all values", err)
+}
+
+func encodeBinary(m proto.Message) ([]byte, error) {
+	return proto.MarshalOptions{Deterministic: true}.Marshal(m)
+}

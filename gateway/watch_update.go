@@ -1,0 +1,190 @@
+package gateway
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"sync"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/encoding/protowire"
+
+	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+)
+
+// This file encodes the updates of watches, so that a stream only has to copy bytes.
+
+// tag is all that a gateway must know to continue a watch. It tells only what the client has got, so it needs no signature: the next
+// request passes the route like any other.
+type tag struct {
+	// hash is that of the result that the client does not need.
+	hash [12]byte
+	// next is the encoded request at which the client is, if it has got a page of a log.
+	next       string
+	isAdvanced bool
+}
+
+// String returns the tag for clients, who keep it across updates of the gateways.
+func (t tag) String() string {
+	text := base64.RawURLEncoding.EncodeToString(t.hash[:])
+	if t.isAdvanced {
+		text += "." + base64.RawURLEncoding.EncodeToString([]byte(t.next))
+	}
+	return text
+}
+
+func parseTag(text string) (t tag, err error) {
+	if text == "" {
+		return t, nil
+	}
+	first, second, isAdvanced := strings.Cut(text, ".")
+	hash, hashErr := base64.RawURLEncoding.DecodeString(first)
+	next, nextErr := base64.RawURLEncoding.DecodeString(second)
+	if hashErr != nil || nextErr != nil || len(hash) != len(t.hash) {
+		return t, invalidTag()
+	}
+	return tag{hash: [12]byte(hash), next: string(next), isAdvanced: isAdvanced}, nil
+}
+
+func invalidTag() error {
+	return refuse(connect.CodeInvalidArgument, "the tag or Last-Event-ID is not from an update of this watch: send it unchanged, or send none")
+}
+
+// withHash returns the tag for another result of the same request.
+func (t tag) withHash(result []byte) tag {
+	sum := sha256.Sum256(result)
+	copy(t.hash[:], sum[:])
+	return t
+}
+
+// format is how a stream encodes updates.
+type format uint8
+
+const (
+	formatEvents format = iota
+	formatJSON
+	formatBinary
+)
+
+// update is a result for a client. It is immutable.
+type update struct {
+	tag tag
+	// encoded is a server-sent event, or a watchv1.Update without its index.
+	encoded []byte
+	// refusal is set if the watch ends.
+	refusal *connect.Error
+}
+
+// sharedForm is the update that all readers of a feed with one form get.
+type sharedForm struct {
+	once   sync.Once
+	update *update
+	err    error
+}
+
+// replyUpdate returns the update for an encoded reply. The tag of a page has the hash of an empty reply, so that the end of the log is
+// left out after it, also in another stream.
+func (w *watch) replyUpdate(reply []byte, next string, isPage bool) *update {
+	m, empty := &watchv1.Update{Result: &watchv1.Update_Binary{Binary: reply}}, ""
+	if !w.isBinary {
+		m.Result, empty = &watchv1.Update_Json{Json: string(reply)}, "{}"
+	}
+	if isPage {
+		return w.stream.format.encode(m, tag{next: next, isAdvanced: true}.withHash([]byte(empty)))
+	}
+	return w.stream.format.encode(m, w.tag.withHash(reply))
+}
+
+// errorUpdate returns the update for an error in the form for clients. before is the tag of the last update.
+func (f format) errorUpdate(e *connect.Error, before tag, isLast bool) *update {
+	m := &watchv1.Error{Code: e.Code().String(), Message: strings.ToValidUTF8(e.Message(), "\uFFFD")}
+	for _, d := range e.Details() {
+		m.Details = append(m.Details, &watchv1.ErrorDetail{Type: strings.ToValidUTF8(d.Type, "\uFFFD"), Value: d.Value})
+	}
+	content, _ := encodeBinary(m) // it has only valid texts
+	// No reply begins with 0.
+	u := f.encode(&watchv1.Update{Result: &watchv1.Update_Error{Error: m}, Last: isLast}, before.withHash(append([]byte{0}, content...)))
+	if isLast {
+		u.refusal = e
+	}
+	return u
+}
+
+// encode returns an update with its tag. That cannot fail, because m has only valid texts.
+func (f format) encode(m *watchv1.Update, t tag) *update {
+	u := &update{tag: t}
+	switch m.Tag = t.String(); {
+	case f == formatBinary:
+		u.encoded, _ = encodeBinary(m)
+	case f == formatJSON:
+		u.encoded, _ = protojson.Marshal(m)
+	case m.GetError() != nil:
+		data, _ := protojson.Marshal(m.GetError())
+		u.encoded = fmt.Appendf(nil, "event: failure\nid: %s\ndata: %s\n\n", m.Tag, data)
+	default: // JSON has no line breaks
+		u.encoded = fmt.Appendf(nil, "id: %s\ndata: %s\n\n", m.Tag, m.GetJson())
+	}
+	return u
+}
+
+// batch has the updates that a stream sends with one write. It is a heartbeat without any.
+type batch struct {
+	entries []entry
+	size    int
+}
+
+// entry is an update for the watch with an index.
+type entry struct {
+	index int
+	*update
+}
+
+// batchCodec writes a batch as a watchv1.WatchResponse.
+type batchCodec struct{ connect.Codec }
+
+// MarshalWrite implements connect.Codec.
+func (c batchCodec) MarshalWrite(ctx context.Context, to io.Writer, m any) error {
+	b, ok := m.(*batch)
+	if !ok {
+		return c.Codec.MarshalWrite(ctx, to, m)
+	}
+	var out []byte
+	if buffer, ok := to.(interface{ AvailableBuffer() []byte }); ok {
+		out = buffer.AvailableBuffer()
+	}
+	if c.Name() == connect.CodecNameProto {
+		out = b.appendBinary(out)
+	} else {
+		out = b.appendJSON(out)
+	}
+	_, err := to.Write(out)
+	return err
+}
+
+func (b *batch) appendBinary(out []byte) []byte {
+	const updatesField, indexField = 1, 1
+	for _, e := range b.entries {
+		size := protowire.SizeTag(indexField) + protowire.SizeVarint(uint64(e.index)) + len(e.encoded)
+		out = protowire.AppendVarint(protowire.AppendTag(out, updatesField, protowire.BytesType), uint64(size))
+		out = protowire.AppendVarint(protowire.AppendTag(out, indexField, protowire.VarintType), uint64(e.index))
+		out = append(out, e.encoded...)
+	}
+	return out
+}
+
+func (b *batch) appendJSON(out []byte) []byte {
+	out = append(out, `{"updates":[`...)
+	for i, e := range b.entries {
+		if i > 0 {
+			out = append(out, ',')
+		}
+		out = strconv.AppendInt(append(out, `{"index":`...), int64(e.index), 10)
+		out = append(append(out, ','), e.encoded[len("{"):]...) // it has at least its tag
+	}
+	return append(out, "]}"...)
+}
