@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -91,4 +92,10 @@ func (m *DynamicMethod) Call(ctx context.Context, from Caller, key string, req p
 func (m *DynamicMethod) Open(ctx context.Context, from Caller, key string, req proto.Message) (iter.Seq2[proto.Message,
 	error], error) {
 	return (*schema.Method)(m).Open(ctx, engineOf(from), key, req)
+}
+
+// Watch is [Watch] for the method of the actor with this key. The request must come from NewRequest. The replies have the same form as
+// the request.
+func (m *DynamicMethod) Watch(ctx context.Context, from Caller, key string, req proto.Message) iter.Seq2[proto.Message, error] {
+	return follow[proto.Message](ctx, func() (dispatch.Read, error) { return (*schema.Method)(m).ReadOf(engineOf(from), key, req) })
 }

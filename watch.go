@@ -22,10 +22,15 @@ import (
 // If a reply sets a field "next" with the type of the request, the watch continues with that request. So the reader of a log gets
 // each page once. The page docs/live.md has all rules.
 func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) iter.Seq2[Res, error] {
+	return follow[Res](ctx, func() (dispatch.Read, error) { return dispatch.CaptureRead(ctx, method, req) })
+}
+
+// follow returns the results of a watch. Each loop begins a new one, with the call that describe returns.
+func follow[Res proto.Message](ctx context.Context, describe func() (dispatch.Read, error)) iter.Seq2[Res, error] {
 	return func(yield func(Res, error) bool) {
 		var none Res
 		var reader *dispatch.Reader
-		read, err := dispatch.CaptureRead(ctx, method, req)
+		read, err := describe()
 		if err == nil {
 			reader, err = dispatch.Watch(ctx, read, sleep.NewBell())
 		}

@@ -18,13 +18,14 @@ type Operator struct {
 	// Data allows the operator to see keys, states and errors of actors, and to use keys in requests.
 	Data bool
 	// Changes allows the operator to resend and discard dead letters, to passivate actors and to stop nodes. With Data, the operator
-	// can also call actors, and approve calls.
+	// can also call actors, watch their methods, and approve calls.
 	Changes bool
 }
 
 // Authorizer returns the operator that has sent a request. If it returns an error, the console refuses the request. The
 // client gets the error if it is a *connect.Error, and otherwise PermissionDenied. After Unauthenticated, a browser
-// asks its user for a name and a password. The Authorizer must not change or read the body of the request.
+// asks its user for a name and a password. The Authorizer must not change or read the body of the request. While an operator watches
+// a method, the console asks again before each result, and at least every 5 s.
 type Authorizer func(r *http.Request) (Operator, error)
 
 // Password returns an Authorizer for operators with all rights. Browsers send the password with HTTP Basic
@@ -50,6 +51,8 @@ type admission struct {
 	// user is the name that the client gives to itself. Nobody has checked it.
 	user string
 	err  *connect.Error
+	// again decides anew about the same request. It is nil if nothing can change the decision.
+	again func() admission
 }
 
 type admissionKey struct{}
@@ -65,20 +68,25 @@ func admissionFrom(ctx context.Context) admission {
 
 // admit decides about a request. It sets the header that makes browsers ask for a password.
 func (f Authorizer) admit(w http.ResponseWriter, r *http.Request) admission {
+	a := f.decide(r)
+	if a.err != nil && a.err.Code() == connect.CodeUnauthenticated {
+		w.Header().Set("WWW-Authenticate", `Basic realm="cajun", charset="UTF-8"`)
+	}
+	return a
+}
+
+func (f Authorizer) decide(r *http.Request) admission {
 	user, _ := url.PathUnescape(r.Header.Get("Cajun-User")) // empty after an error
 	if f == nil {
 		return admission{user: user, operator: Operator{Name: r.RemoteAddr, Data: true, Changes: true}}
 	}
 	operator, err := f(r)
 	if err == nil {
-		return admission{user: user, operator: operator}
+		return admission{user: user, operator: operator, again: func() admission { return f.decide(r) }}
 	}
 	refusal := new(connect.Error)
 	if !errors.As(err, &refusal) {
 		refusal = connect.NewError(connect.CodePermissionDenied, "the console refuses this client").WithCause(err)
-	}
-	if refusal.Code() == connect.CodeUnauthenticated {
-		w.Header().Set("WWW-Authenticate", `Basic realm="cajun", charset="UTF-8"`)
 	}
 	return admission{err: refusal}
 }

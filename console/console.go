@@ -100,6 +100,7 @@ func (s *server) handler() http.Handler {
 	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
 	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
 	adminv1connect.RegisterQueueServiceHandler(api, s.node.Runtime().Queues())
+	adminv1connect.RegisterLiveServiceHandler(api, s.node.Runtime().Live())
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

@@ -39,6 +39,9 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	if !changes {
 		return next(ctx, spec, g)
 	}
+	if spec.StreamType != connect.StreamTypeUnary {
+		g.again = a.again
+	}
 	method := spec.Procedure[strings.LastIndexByte(spec.Procedure, '/')+1:]
 	log := s.log.With("operator", a.operator.Name, "method", method, "user", cut(a.user))
 	var event *adminv1.Event
@@ -66,6 +69,8 @@ type guarded struct {
 	operator Operator
 	// begin gets the request of a change, also without the data of actors. It is nil for calls that change nothing.
 	begin func(request, public proto.Message)
+	// again decides anew about a call that can last long. It is nil for other calls.
+	again func() admission
 }
 
 // Receive receives a request. It refuses data that the operator may not see.
@@ -91,8 +96,15 @@ func (g *guarded) Receive(msg any) error {
 	return nil
 }
 
-// Send sends a reply without the data that the operator may not see.
+// Send sends a reply without the data that the operator may not see. It ends a watch whose operator has lost a right.
 func (g *guarded) Send(msg any) error {
+	if g.again != nil {
+		if a := g.again(); a.err != nil {
+			return a.err
+		} else if a.operator != g.operator {
+			return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" has lost the right to watch")
+		}
+	}
 	if m, ok := msg.(proto.Message); ok && !g.operator.Data {
 		m = proto.Clone(m) // others can use the message at the same time
 		redact(m.ProtoReflect())

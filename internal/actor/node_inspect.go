@@ -208,6 +208,21 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	return found, nil
 }
 
+// AwaitCommit is journal.Journal.AwaitCommit for an actor whose shard this node serves. It does not activate the actor.
+func (in Inspector) AwaitCommit(ctx context.Context, id state.Actor, known uint64) (ticket uint64, fail *rpc.Failure) {
+	if in.served(id.Shard) == nil {
+		return 0, in.notOwner(id.Shard.Kind, id.Shard.Number)
+	}
+	if in.journal == nil {
+		return 0, rpc.FailedPrecondition("node %s has no state store, so its actors have no commits", in.Node)
+	}
+	ticket, ok := in.journal.AwaitCommit(ctx, id, known)
+	if !ok {
+		return 0, rpc.Refuse(connect.CodeResourceExhausted, "operators await the commits of too many actors of node %s: ask again later", in.Node)
+	}
+	return ticket, nil
+}
+
 // queuesOf describes the queues of a stored actor.
 func (s *Shard) queuesOf(key string, stored *journal.Actor) (all []*statev1.QueueStatus) {
 	now := s.node.Clock.Now()

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file tells the decision about a transaction to its actors. Each ends its lock, and undoes the changes that are not stored.
@@ -98,6 +99,9 @@ func (l *actorLock) end() {
 	l.timer.Stop()
 	a.lock = nil
 	a.mu.Unlock()
+	if j := a.shard.node.journal; j != nil && l.isSent {
+		j.NoteCommit(state.Actor{Shard: a.shard.id, Key: a.self.key})
+	}
 	l.root.end(err)
 	a.shard.leave()
 }

@@ -125,6 +125,9 @@ func (n *Node) Homes() adminv1connect.HomeServiceHandler { return inspect.NewHom
 // Queues returns the part of the API for operators that works on the queues of methods. It does not check the caller.
 func (n *Node) Queues() adminv1connect.QueueServiceHandler { return inspect.Queues{Local: n.inspector} }
 
+// Live returns the part of the API for operators that follows the changes of an actor. It does not check the caller.
+func (n *Node) Live() adminv1connect.LiveServiceHandler { return inspect.Live{Local: n.inspector} }
+
 // ClusterTime returns the cluster's time. It returns false for a node that cannot host actors, because that has no such clock.
 func (n *Node) ClusterTime() (now time.Time, isKnown bool) {
 	if n.clock == nil {

@@ -28,6 +28,7 @@ func TestPage(t *testing.T) {
 		"Operations":  testOperations,
 		"Timers":      testTimers,
 		"Calls":       testCalls,
+		"Watch":       testWatch,
 		"Table":       testTable,
 		"History":     testHistory,
 		"Rows":        testRows,

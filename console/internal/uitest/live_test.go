@@ -4,7 +4,6 @@ package uitest
 
 import (
 	"bufio"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -75,12 +74,7 @@ func TestLiveCluster(t *testing.T) {
 	thorough.Only(t, "a cluster of real nodes takes long")
 	b := newBrowser(t)
 	g := newGreeters(t)
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := l.Addr().String()
-	_ = l.Close()
+	address := freeAddress(t)
 	g.start(t, "node is up", "-serve", "-name", "one", "-console", address)
 	g.start(t, "node is up", "-serve", "-name", "two")
 	victim := g.start(t, "node is up", "-serve", "-name", "three")

@@ -72,9 +72,11 @@ type Config struct {
 type Local struct {
 	Config
 	started time.Time
-	// requests counts the requests that are being answered. See maxRequests.
-	requests atomic.Int64
-	cursors  query.Cursors
+	// requests counts the requests that are being answered. See maxRequests. Those that wait for a commit have a count of their own.
+	requests, waits atomic.Int64
+	// watches counts the streams of Live.WatchCall.
+	watches atomic.Int64
+	cursors query.Cursors
 }
 
 // NewLocal returns the Local of a node.
@@ -89,13 +91,17 @@ func (l *Local) Handle(from *peer.Peer, r *link.Request) *rpc.Failure {
 	if fail != nil {
 		return fail
 	}
-	if l.requests.Add(1) > maxRequests {
-		l.requests.Add(-1)
+	count := &l.requests
+	if _, waits := request.(*adminv1.AwaitCommitRequest); waits {
+		count = &l.waits
+	}
+	if count.Add(1) > maxRequests {
+		count.Add(-1)
 		return rpc.Refuse(connect.CodeResourceExhausted, "node %s answers too many operators now: ask again later", l.Node)
 	}
 	id := r.ID // the link reuses r
 	l.Tasks.Go(func() {
-		defer l.requests.Add(-1)
+		defer count.Add(-1)
 		ctx, cancel := context.WithTimeout(l.Context, localTimeout)
 		defer cancel()
 		reply, fail := l.answer(ctx, request)
@@ -134,6 +140,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return l.listActors(r), nil
 	case *adminv1.GetActorRequest:
 		return l.getActor(ctx, r)
+	case *adminv1.AwaitCommitRequest:
+		return l.awaitCommit(ctx, r)
 	case *adminv1.ReadHistoryRequest:
 		return l.readHistory(ctx, r)
 	case *adminv1.ReadRowsRequest:

@@ -155,6 +155,16 @@ func (m *Method) Open(
 	return dispatch.NewPid(from, spec.Kind, key).Open(ctx, spec, req)
 }
 
+// ReadOf returns what dispatch.Watch needs to watch a call. The request must come from NewRequest.
+func (m *Method) ReadOf(from dispatch.Caller, key string, req proto.Message) (dispatch.Read, error) {
+	spec, fail := m.specFor(req)
+	if fail != nil {
+		return dispatch.Read{}, fail.Err()
+	}
+	next := dispatch.NextField(m.desc.Input(), m.desc.Output())
+	return dispatch.Read{Pid: dispatch.NewPid(from, spec.Kind, key), Method: spec, Request: req, Next: next}, nil
+}
+
 // Streams reports whether the method replies with a stream of events.
 func (m *Method) Streams() bool { return m.spec.Streams }
 

@@ -20,7 +20,7 @@ import (
 )
 
 func newCall(g *globals) *cobra.Command {
-	var onlyShows bool
+	var onlyShows, watches bool
 	cmd := &cobra.Command{
 		Use:   "call KIND/KEY [METHOD [JSON]]",
 		Short: "Show what a call would change, and store exactly that",
@@ -29,17 +29,23 @@ different by then, it asks again. The handler runs for the preview, too, so what
 of actors really happens.
 
 Without a method, list the methods. Without JSON, print a template of the request. With - as
-JSON, read it from standard input.`,
+JSON, read it from standard input.
+
+With --watch, print the result of a method without side effects, and again whenever it changes.
+A log is followed page by page. With -o json, each line has a field reply or error.`,
 		Example: `  cajun call Account/alice Pay '{"to":"bob","cents":100}'
-  cajun call Account/alice Pay '{"to":"bob","cents":100}' --preview`,
+  cajun call Account/alice Pay '{"to":"bob","cents":100}' --preview
+  cajun call Account/alice Statement {} --watch`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			return cmp.Or(cobra.RangeArgs(1, 3)(cmd, args), oneActor(cmd, args[:min(len(args), 1)]))
 		},
 		ValidArgsFunction: g.complete(suggestActors, suggestMethods, suggestRequest),
 		RunE: g.run(func(s *session, args []string) error {
-			request, err := prepareCall(s, args)
+			request, err := prepareCall(s, args, watches)
 			if request == nil {
 				return err
+			} else if watches {
+				return watchCall(s, request)
 			}
 			request.AnyEffect = consent.IsGiven(s.cmd)
 			return call(s, request, onlyShows)
@@ -47,7 +53,8 @@ JSON, read it from standard input.`,
 	}
 	consent.Require(cmd)
 	cmd.Flags().BoolVar(&onlyShows, "preview", false, "only show the changes")
-	cmd.MarkFlagsMutuallyExclusive("preview", "yes")
+	cmd.Flags().BoolVarP(&watches, "watch", "w", false, "print each new result of a method without side effects")
+	cmd.MarkFlagsMutuallyExclusive("preview", "yes", "watch")
 	return cmd
 }
 
@@ -59,7 +66,7 @@ func listMethods(s *session, actor string) (kind, key string, list *adminv1.List
 }
 
 // prepareCall returns the request for the arguments. If they are incomplete, it prints what is missing, and returns nil.
-func prepareCall(s *session, args []string) (*adminv1.CallActorRequest, error) {
+func prepareCall(s *session, args []string, watches bool) (*adminv1.CallActorRequest, error) {
 	kind, key, list, err := listMethods(s, args[0])
 	if err != nil {
 		return nil, err
@@ -69,7 +76,9 @@ func prepareCall(s *session, args []string) (*adminv1.CallActorRequest, error) {
 		t.Row(m.GetName(), m.GetRequestTemplate(), m.GetComment())
 		names = append(names, m.GetName())
 	}
-	if len(args) == 1 && s.output == asJSON {
+	if len(args) == 1 && watches {
+		return nil, fmt.Errorf("--watch needs a method: %s", watchAdvice(list))
+	} else if len(args) == 1 && s.output == asJSON {
 		return nil, printJSON(s.out, list)
 	} else if len(args) == 1 {
 		return nil, t.Print(s.out, "")
@@ -77,6 +86,9 @@ func prepareCall(s *session, args []string) (*adminv1.CallActorRequest, error) {
 	i := slices.Index(names, args[1])
 	if i < 0 {
 		return nil, fmt.Errorf("%s has no method %q: use %s", kind, args[1], strings.Join(names, ", "))
+	}
+	if watches && !list.GetMethods()[i].GetOnlyReads() {
+		return nil, fmt.Errorf("nothing was called: %s may have side effects, and a watch would run it again and again: %s", args[1], watchAdvice(list))
 	}
 	request := &adminv1.CallActorRequest{Kind: kind, Key: key, Method: args[1]}
 	switch template := list.GetMethods()[i].GetRequestTemplate(); {

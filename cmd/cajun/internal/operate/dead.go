@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -41,6 +42,9 @@ and let the queue go on, use cajun queues skip.`,
 			list, err := listDead(s, which, most)
 			if err != nil {
 				return err
+			}
+			if len(list.GetDeadLetters()) == 0 {
+				warnOfMethod(s, which.GetMethod())
 			}
 			what := "dead letters"
 			if list.GetTotal() > 0 {
@@ -139,8 +143,13 @@ func (sel *selection) run(g *globals, do func(*session, *adminv1.DeadLetterSelec
 }
 
 // printChanged prints how many dead letters a command has changed. The command succeeds if there are none, because it may be a
-// repetition.
+// repetition, unless their method does not exist.
 func printChanged(s *session, reply proto.Message, which *adminv1.DeadLetterSelection, n uint32, verb string) error {
+	if n == 0 {
+		if err := checkMethod(s, which.GetMethod()); err != nil {
+			return err
+		}
+	}
 	if n == 0 && which.GetId() != 0 {
 		return s.print(reply, "%s has no dead letter %d: cajun dead lists them.\n", actorName(which.GetKind(), which.GetKey()), which.GetId())
 	}
@@ -220,7 +229,7 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) co
 			}
 		}
 		if len(all) == 0 {
-			return "", errors.New("no dead letter matches: cajun dead lists them")
+			return "", cmp.Or(checkMethod(s, which.GetMethod()), errors.New("no dead letter matches: cajun dead lists them"))
 		}
 		number := plural(len(all), "dead letter", "dead letters")
 		if !isWhole && list.GetTotal() > 0 {

@@ -88,3 +88,34 @@ func shortNames(all []string) []string {
 	}
 	return short
 }
+
+// checkMethod returns an error if no kind has a method, which is probably mistyped then. The kind of a selection does not matter,
+// because an actor also stores messages for other kinds. Call it only if nothing has matched, because stored messages can be for a
+// method that was removed.
+func checkMethod(s *session, method string) error {
+	if method == "" {
+		return nil
+	}
+	cluster, err := s.cluster()
+	if err != nil {
+		return err
+	}
+	advice := "cajun call KIND/KEY lists the methods of a kind"
+	for _, kind := range cluster.GetKinds() {
+		for _, name := range kind.GetMethods() {
+			if name == method {
+				return nil
+			} else if strings.EqualFold(name, method) {
+				advice = "write " + name
+			}
+		}
+	}
+	return fmt.Errorf("nothing matches, and no node hosts a kind with the method %q: %s", method, advice)
+}
+
+// warnOfMethod is checkMethod for an empty list. That does not fail, because it is the right answer for a method that was removed.
+func warnOfMethod(s *session, method string) {
+	if err := checkMethod(s, method); err != nil {
+		s.warn("warning: %v", err)
+	}
+}

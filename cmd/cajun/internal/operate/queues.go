@@ -72,6 +72,9 @@ func printQueues(s *session, name, method string, most limit) error {
 	for _, node := range list.GetMissing() {
 		s.warn("warning: node %s did not answer, so its queues are missing", human.Clean(node))
 	}
+	if len(list.GetQueues()) == 0 {
+		warnOfMethod(s, method)
+	}
 	if err := s.printTable(list, queueTable(list.GetQueues()), "No queue has elements, and none is paused or blocked."); err != nil {
 		return err
 	}

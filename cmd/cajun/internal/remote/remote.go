@@ -53,6 +53,7 @@ type Client struct {
 	adminv1connect.CollectionServiceClient
 	adminv1connect.HomeServiceClient
 	adminv1connect.QueueServiceClient
+	adminv1connect.LiveServiceClient
 	url     *url.URL
 	timeout time.Duration
 	http    *http.Transport
@@ -85,7 +86,7 @@ func New(c Config) (*Client, error) {
 	}
 	calls := connect.NewClient(connecthttp.NewTransport(client, to.String(), connecthttp.WithReadMaxBytes(maxReply)))
 	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), adminv1connect.NewHomeServiceClient(calls),
-		adminv1connect.NewQueueServiceClient(calls), to, c.Timeout, transport, check}, nil
+		adminv1connect.NewQueueServiceClient(calls), adminv1connect.NewLiveServiceClient(calls), to, c.Timeout, transport, check}, nil
 }
 
 // dialTimeout is shorter than the timeout of a call, so that the error tells an unreachable host from a slow answer.
@@ -122,6 +123,9 @@ func Change[Q, R any](
 	}
 	return reply, err
 }
+
+// Timeout returns the time limit of a call.
+func (c *Client) Timeout() time.Duration { return c.timeout }
 
 // Limit returns a context that ends after the timeout of a call.
 func (c *Client) Limit(ctx context.Context) (context.Context, context.CancelFunc) {

@@ -6,9 +6,11 @@ const services = {
   ReadHistory: "CollectionService",
   ListQueues: "QueueService",
   ChangeQueue: "QueueService",
+  WatchCall: "LiveService",
+  AwaitCommit: "LiveService",
 }
 const answerWithin = 10_000 // ms
-const largestEvent = 1 << 20 // bytes
+const largestMessage = 16 << 20 // bytes
 
 // skew is the difference between the clocks of the node and of this computer in ms. ahead is the same for the cluster's time.
 let skew = 0
@@ -107,7 +109,7 @@ export async function* stream(method, request, signal) {
     rest = bytes
     while (rest.length >= 5) {
       const size = new DataView(rest.buffer, rest.byteOffset).getUint32(1)
-      if (size > largestEvent) throw new Failure("resource_exhausted", "An event is too large.")
+      if (size > largestMessage) throw new Failure("resource_exhausted", "An answer is too large for this page.")
       if (rest.length < 5 + size) break
       const message = JSON.parse(new TextDecoder().decode(rest.subarray(5, 5 + size)))
       if (rest[0] & 2) throw message.error ? failure(message.error) : silent("the stream has ended")

@@ -152,7 +152,7 @@ function useNewPage(path, main) {
 function App() {
   const route = useRoute()
   const cluster = useCall("GetCluster", {}, 3000)
-  const events = useEvents()
+  const events = useEvents(["", "events"].includes(route.path[0]))
   const { statistics, history } = useStatistics()
   const [message, say] = useMessage()
   const main = useRef()

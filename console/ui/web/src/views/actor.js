@@ -1,6 +1,6 @@
 import { html } from "htm/preact"
 import { useState } from "preact/hooks"
-import { useCall } from "../data.js"
+import { useCall, useCommits } from "../data.js"
 import { keyText, number, seconds, span, time } from "../format.js"
 import { link } from "../route.js"
 import { ActorName, Ago, Badge, Problem, Section, Table, Until, since, useConfirm, usePages } from "../parts.js"
@@ -230,7 +230,7 @@ function Details({ reply, kind, actorKey, ask }) {
       <//>
       <${Section} id="state" title="State"><${State} json=${reply.stateJson} /><//>
     </div>
-    <${Collections} kind=${kind} actorKey=${actorKey} all=${reply.collections} />
+    <${Collections} kind=${kind} actorKey=${actorKey} all=${reply.collections} version=${reply.version} />
     ${
       messages.length > 0 &&
       html`<${Section} id="messages" title="Stored messages">
@@ -247,7 +247,8 @@ const LastError = ({ error }) =>
   error && html`<p class="notice bad"><b>${error.method}</b> failed <${Ago} time=${error.time} />: ${error.text}</p>`
 
 export function Actor({ kind, name: key }) {
-  const got = useCall("GetActor", { kind, key }, 3000)
+  const got = useCall("GetActor", { kind, key }, 3000) // for what no commit changes, such as the calls that wait
+  useCommits(kind, key, got.refresh)
   const [ask, dialog] = useConfirm(got.refresh)
   const actor = got.data?.actor ?? {}
   return html`${dialog}
@@ -266,6 +267,6 @@ export function Actor({ kind, name: key }) {
     ${got.data && html`<${Facts} reply=${got.data} actor=${actor} />`}
     <${LastError} error=${actor.lastError} />
     ${got.data && html`<${Details} reply=${got.data} kind=${kind} actorKey=${key} ask=${ask} />`}
-    ${got.data?.hasHistory && html`<${History} key=${kind + "/" + key} kind=${kind} actorKey=${key} />`}
+    ${got.data?.hasHistory && html`<${History} key=${kind + "/" + key} kind=${kind} actorKey=${key} version=${got.data.version} />`}
     <${Call} kind=${kind} name=${key} changed=${got.refresh} />`
 }

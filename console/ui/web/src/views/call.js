@@ -1,8 +1,9 @@
 import { html } from "htm/preact"
 import { useState } from "preact/hooks"
 import { call } from "../api.js"
-import { useCall } from "../data.js"
-import { Notice, Problem, Section } from "../parts.js"
+import { useCall, useWatch } from "../data.js"
+import { time } from "../format.js"
+import { Badge, Notice, Problem, Section } from "../parts.js"
 
 // Effect shows the changes of a call. The node has written its text, in which only the lines of actors have no indent.
 export const Effect = ({ effect }) =>
@@ -29,6 +30,26 @@ function Outcome({ state: { reply, request, busy }, send }) {
     </div></div>`
 }
 
+const longestResult = 20_000 // characters
+
+const Result = ({ of: { at, code, error, replyJson: json = "" } }) =>
+  html`<li><span class="quiet">${time(at)}</span>${
+    code
+      ? html`<span><${Badge} tone="bad">${code}<//> ${error}</span>`
+      : html`<code>${json.slice(0, longestResult)}${json.length > longestResult && " …"}</code>`
+  }</li>`
+
+// Watch shows the latest results of a method.
+function Watch({ request, stop }) {
+  const { results, live, ended, error } = useWatch(request)
+  return html`<div class="decision">
+      <p role="status"><${Badge} tone=${live ? "good" : ended ? "bad" : "warn"}>${live ? "live" : ended ? "ended" : "connecting"}<//>${" "}
+        ${error ?? html`<span class="quiet">The actor stays in memory while you watch. New results appear at the top.</span>`}</p>
+      <button type="button" onClick=${stop}>Stop</button>
+    </div>
+    <ol class="results" aria-label="Results" tabindex="0">${results.map(r => html`<${Result} key=${r.id} of=${r} />`)}</ol>`
+}
+
 function Form({ kind, name, methods, changed }) {
   const [chosen, choose] = useState(methods[0].name)
   const [state, setState] = useState({})
@@ -47,8 +68,11 @@ function Form({ kind, name, methods, changed }) {
   const preview = event => {
     event.preventDefault()
     const requestJson = event.target.elements.request.value
-    if (requestJson.trim()) send({ kind, key: name, method: method.name, requestJson })
-    else setState({ error: new Error("Nothing was called, because the request is empty. Write {} for a request without fields.") })
+    const request = { kind, key: name, method: method.name, requestJson }
+    if (!requestJson.trim())
+      setState({ error: new Error("Nothing was called, because the request is empty. Write {} for a request without fields.") })
+    else if (event.submitter?.name === "watch") setState({ watched: request, began: Date.now() })
+    else send(request)
   }
   return html`<form onSubmit=${preview} onInput=${() => setState({})}>
     <div class="filter">
@@ -60,8 +84,10 @@ function Form({ kind, name, methods, changed }) {
       <label class="grow">Request <textarea name="request" key=${method.name} rows="3" spellcheck=${false} readonly=${state.busy}
         defaultValue=${method.requestTemplate} /></label>
       <button disabled=${state.busy}>${method.onlyReads ? "Call" : "Preview"}</button>
+      ${method.onlyReads && html`<button name="watch" disabled=${state.busy}>Watch</button>`}
     </div>
     ${state.error && html`<div role="alert"><${Notice} tone="bad">${state.error.message}<//></div>`}
+    ${state.watched && html`<${Watch} key=${state.began} request=${state.watched} stop=${() => setState({})} />`}
     ${state.reply && html`<${Outcome} state=${state} send=${send} />`}
   </form>`
 }

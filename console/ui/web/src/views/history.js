@@ -1,7 +1,7 @@
 // The history of an actor: who has changed which field.
 import { html } from "htm/preact"
 import { useState } from "preact/hooks"
-import { useCall } from "../data.js"
+import { useCall, useRefresh } from "../data.js"
 import { date, keyText, number } from "../format.js"
 import { Badge, List, Section, usePages } from "../parts.js"
 
@@ -61,10 +61,11 @@ const columns = [
   },
 ]
 
-export function History({ kind, actorKey: key }) {
+export function History({ kind, actorKey: key, version }) {
   const [field, setField] = useState("")
   const [pageToken, buttons] = usePages(field)
-  const got = useCall("ReadHistory", { kind, key, field, pageSize, pageToken }, field || pageToken ? 30_000 : 3000)
+  const got = useCall("ReadHistory", { kind, key, field, pageSize, pageToken }, 30_000)
+  useRefresh(got, !field && !pageToken && version)
   const next = got.data?.nextPageToken
   const filter = html`<label>Field <input type="search" placeholder="all fields" spellcheck="false"
     onChange=${e => setField(e.target.value.trim())} /></label>`

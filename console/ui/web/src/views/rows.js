@@ -2,7 +2,7 @@
 import { html } from "htm/preact"
 import { useRef, useState } from "preact/hooks"
 import { call } from "../api.js"
-import { useCall } from "../data.js"
+import { useCall, useRefresh } from "../data.js"
 import { keyText } from "../format.js"
 import { Badge, Notice, Section, useCluster } from "../parts.js"
 
@@ -106,11 +106,12 @@ function Download({ request }) {
   return html`<button disabled=${busy} onClick=${download}>Download CSV</button>`
 }
 
-function Collection({ kind, actorKey, collection }) {
+function Collection({ kind, actorKey, collection, version }) {
   const { name, keyFields, isLog } = collection
   const [place, setPlace] = useState({ descending: !!isLog, from: [] })
   const request = { kind, key: actorKey, collection: name }
   const got = useCall("ReadRows", { ...request, ...place, pageSize }, 5000)
+  useRefresh(got, version)
   const latest = useRef() // stays while the next page is read, so that the buttons do not move
   if (got.data || got.error) latest.current = got.data
   const page = latest.current
@@ -139,11 +140,12 @@ function Collection({ kind, actorKey, collection }) {
 }
 
 // Collections shows a table for each collection with rows, and names the others.
-export function Collections({ kind, actorKey, all = [] }) {
+export function Collections({ kind, actorKey, all = [], version }) {
   const others = all.filter(c => c.isHidden || !c.isUsed)
   return html`${all
     .filter(c => !others.includes(c))
-    .map(c => html`<${Collection} key=${`${kind}/${actorKey}/${c.name}`} kind=${kind} actorKey=${actorKey} collection=${c} />`)}
+    .map(c => html`<${Collection} key=${`${kind}/${actorKey}/${c.name}`} kind=${kind} actorKey=${actorKey} collection=${c}
+      version=${version} />`)}
     ${
       others.length > 0 &&
       html`<dl class="facts">${others.map(

@@ -1,0 +1,109 @@
+//go:build unix
+
+package uitest
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/console"
+	"github.com/cajun-go/cajun/internal/test/lab"
+	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+)
+
+func freeAddress(t *testing.T) string {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	return l.Addr().String()
+}
+
+// testWatch follows an actor on a real console, whose node does not host it.
+func testWatch(t *testing.T, b *browser) {
+	var isRevoked atomic.Bool
+	var events atomic.Int64
+	address, c := freeAddress(t), cajuntest.Start(t, 0)
+	c.Add(new(lab.Lab).Host())
+	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
+		if strings.HasSuffix(r.URL.Path, "WatchEvents") {
+			events.Add(1)
+		}
+		if isRevoked.Load() && strings.HasSuffix(r.URL.Path, "WatchCall") {
+			return console.Operator{}, errors.New("revoked")
+		}
+		return console.Operator{Name: "Olga", Data: true, Changes: true}, nil
+	})))
+	watches := func(want int) {
+		t.Helper()
+		pgtest.Until(t, fmt.Sprint("the console has watches: ", want), func() bool {
+			var all strings.Builder
+			_ = c.Node(1).WriteMetrics(&all)
+			_, line, _ := strings.Cut(all.String(), "\ncajun_watch_feeds")
+			line, _, _ = strings.Cut(line, "\n")
+			return strings.HasSuffix(line, fmt.Sprint(" ", want))
+		})
+	}
+	lab.Put(t, c.Node(0), "alice", 500)
+	p := b.open(t, desktop, "http://"+address+"/#/actors/lab.v1.Account/alice")
+	p.sees(`"cents": "500"`)
+	p.eval(`{ const wait = setTimeout; window.setTimeout = (f, ms) => ms == 3000 ? 0 : wait(f, ms) }; 0`) // ends the polls
+	for cents := range int64(3) {
+		lab.Put(t, c.Node(0), "alice", 501+cents)
+		p.sees(fmt.Sprintf(`"cents": "%d"`, 501+cents))
+	}
+	watch := func() {
+		p.until(`document.querySelector("form select")`)
+		p.eval(`{ const s = document.querySelector("form select"); s.value = "Get"; s.dispatchEvent(new Event("change")) }`)
+		p.press("Watch")
+		watches(1)
+	}
+	watch()
+	p.sees(`{"cents":"503"}`)
+	if _, err := labv1cajun.NewAccountPid(c.Node(0), "alice").Put(t.Context(), &labv1.State{Log: []string{hostile}, Pin: "4711"}); err != nil {
+		t.Fatal(err)
+	}
+	p.sees(`{"log":["<img src=x`)
+	c.Kill(1)
+	p.sees("connecting")
+	c.Restart(1)
+	watches(1)
+	lab.Put(t, c.Node(0), "alice", 7)
+	p.sees(`{"cents":"7"}`)
+	if text := p.eval(`document.querySelector(".results").innerText`).(string); strings.Count(text, "{") != 3 || strings.Contains(text, "4711") {
+		t.Errorf("the results are\n%s", text)
+	}
+	p.audit("wcag2a", "wcag2aa", "best-practice")
+	p.eval(`document.querySelector(".results").scrollIntoView()`)
+	p.photograph("watch")
+
+	for _, hidden := range []bool{true, false} {
+		p.eval(fmt.Sprintf(`Object.defineProperty(document, "hidden", { value: %t, configurable: true })
+			document.dispatchEvent(new Event("visibilitychange"))`, hidden))
+		watches(map[bool]int{false: 1}[hidden])
+	}
+	p.press("Stop")
+	watches(0)
+	for range 7 { // more than a browser has connections
+		watch()
+		p.eval(`location.hash = "#/nodes"`)
+		watches(0)
+		p.eval(`location.hash = "#/actors/lab.v1.Account/alice"`)
+	}
+	watch()
+	isRevoked.Store(true)
+	lab.Put(t, c.Node(0), "alice", 8)
+	p.sees("ended", "You do not have the permission")
+	if watches(0); events.Load() > 0 {
+		t.Error("the page of an actor takes a connection for events")
+	}
+}

@@ -1,0 +1,66 @@
+package live
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
+)
+
+// TestDynamicWatch follows a log by names: with generated types, with dynamic ones, and without types.
+func TestDynamicWatch(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		req := w.with(post)
+		for _, form := range []string{"*livev1.Page", "*dynamicpb.Message", "*emptypb.Empty"} {
+			from := w.client
+			if form == "*livev1.Page" {
+				from = w.Node(0)
+			}
+			kind, err := from.Kind(ctx, "live.v1.Room")
+			if err != nil {
+				t.Fatal(err)
+			}
+			for range 2 * pageSize {
+				w.run(form, req)
+			}
+			method, _ := kind.Method("Messages")
+			request, head := method.NewRequest(form == "*emptypb.Empty"), int64(2)
+			if err := rpc.Recode(request, &livev1.After{After: head}); err != nil {
+				t.Fatal(err)
+			}
+			for reply, err := range method.Watch(ctx, from, form, request) {
+				page := new(livev1.Page)
+				if err != nil || fmt.Sprintf("%T", reply) != form || rpc.Recode(page, reply) != nil || len(page.GetTexts()) == 0 {
+					t.Fatalf("%s: the result is %T %v, %v", form, reply, reply, err)
+				}
+				for _, m := range page.GetTexts() {
+					if head++; m.GetNumber() != head {
+						t.Fatalf("%s: message %d has come in place of %d", form, m.GetNumber(), head)
+					}
+				}
+				if proto.Reset(reply); head > 3*pageSize { // the reply belongs to the reader
+					break
+				}
+				w.run(form, req)
+			}
+			for _, name := range []string{"Write", "Tell"} {
+				method, _ = kind.Method(name)
+				var codes []connect.Code
+				for _, err := range method.Watch(ctx, from, form, method.NewRequest(false)) {
+					codes = append(codes, connect.CodeOf(err))
+				}
+				if len(codes) != 1 || codes[0] != connect.CodeInvalidArgument {
+					t.Errorf("%s: a watch of %s has the results %v", form, name, codes)
+				}
+			}
+		}
+	})
+}
