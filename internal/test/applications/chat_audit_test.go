@@ -10,8 +10,8 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/emptypb"
 
-	chatv1 "github.com/cajun-go/cajun/internal/test/applications/gen/chat/v1"
-	"github.com/cajun-go/cajun/internal/test/applications/gen/chat/v1/chatv1cajun"
+	roomv1 "github.com/cajun-go/cajun/internal/test/applications/gen/room/v1"
+	"github.com/cajun-go/cajun/internal/test/applications/gen/room/v1/roomv1cajun"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -22,32 +22,32 @@ func TestChat(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		ctx, store := t.Context(), slow{memstate.New()}
 		c := start(t, store, hostChat())
-		room := chatv1cajun.NewRoomPid(c.Client(), "go")
+		room := roomv1cajun.NewRoomPid(c.Client(), "go")
 		for user := range users {
-			must(room.Join(ctx, &chatv1.JoinRequest{User: fmt.Sprint(user), Keep: keep}))
+			must(room.Join(ctx, &roomv1.JoinRequest{User: fmt.Sprint(user), Keep: keep}))
 		}
 		var watching sync.WaitGroup
 		watching.Go(func() { watch(t, room, users*posts) })
 		texts := make([]string, users*posts+1) // by number
 		whileNodesDie(t, c, func() int { return c.Owner(room) }, users, posts, func(user, i int) {
-			m := must(room.Post(ctx, &chatv1.PostRequest{User: fmt.Sprint(user), Text: fmt.Sprint(user, " says ", i)}))
+			m := must(room.Post(ctx, &roomv1.PostRequest{User: fmt.Sprint(user), Text: fmt.Sprint(user, " says ", i)}))
 			if i%10 == 0 {
-				m = must(room.Edit(ctx, &chatv1.EditRequest{User: m.Author, Number: m.Number, Text: m.Text + ", edited"}))
+				m = must(room.Edit(ctx, &roomv1.EditRequest{User: m.Author, Number: m.Number, Text: m.Text + ", edited"}))
 			}
 			texts[m.Number] = m.Text
 		})
 		watching.Wait()
 
-		must(room.MarkRead(ctx, &chatv1.MarkReadRequest{User: "0", Number: users*posts - 7}))
+		must(room.MarkRead(ctx, &roomv1.MarkReadRequest{User: "0", Number: users*posts - 7}))
 		next := int64(users * posts)
-		for page := must(room.History(ctx, &chatv1.HistoryRequest{User: "0"})); len(page.Messages) > 0; {
+		for page := must(room.History(ctx, &roomv1.HistoryRequest{User: "0"})); len(page.Messages) > 0; {
 			for _, m := range page.Messages {
 				if m.Number != next || m.Text != texts[next] || page.Unread != 7 {
 					t.Fatalf("the history has %v and %d unread messages, want %d: %q and 7", m, page.Unread, next, texts[next])
 				}
 				next--
 			}
-			page = must(room.History(ctx, &chatv1.HistoryRequest{User: "0", Before: next + 1}))
+			page = must(room.History(ctx, &roomv1.HistoryRequest{User: "0", Before: next + 1}))
 		}
 		if next != users*posts-keep || store.CollectionRows() != keep+users {
 			t.Errorf("the history ends before %d, and the store has %d rows", next, store.CollectionRows())
@@ -58,16 +58,16 @@ func TestChat(t *testing.T) {
 		if time.Sleep(time.Minute); store.CollectionRows() != 0 {
 			t.Errorf("the store has %d rows of a closed room", store.CollectionRows())
 		}
-		if _, err := room.History(ctx, &chatv1.HistoryRequest{User: "0"}); connect.CodeOf(err) != connect.CodePermissionDenied {
+		if _, err := room.History(ctx, &roomv1.HistoryRequest{User: "0"}); connect.CodeOf(err) != connect.CodePermissionDenied {
 			t.Errorf("a member of the closed room gets %v", err)
 		}
 	})
 }
 
 // watch reads all messages up to a number. It often ends its stream, and opens another one behind its last message.
-func watch(t *testing.T, room chatv1cajun.RoomPid, end int64) {
+func watch(t *testing.T, room roomv1cajun.RoomPid, end int64) {
 	for last := int64(0); last < end && !t.Failed(); {
-		messages, err := room.Watch(t.Context(), &chatv1.WatchRequest{User: "0", After: last})
+		messages, err := room.Watch(t.Context(), &roomv1.WatchRequest{User: "0", After: last})
 		if err != nil {
 			if connect.CodeOf(err) != connect.CodeUnavailable {
 				t.Errorf("the watcher is refused: %v", err)

@@ -10,38 +10,38 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	chatv1 "github.com/cajun-go/cajun/internal/test/applications/gen/chat/v1"
-	"github.com/cajun-go/cajun/internal/test/applications/gen/chat/v1/chatv1cajun"
+	roomv1 "github.com/cajun-go/cajun/internal/test/applications/gen/room/v1"
+	"github.com/cajun-go/cajun/internal/test/applications/gen/room/v1/roomv1cajun"
 )
 
 // This file has a chat room with members and a history that is read in pages.
 
 // hostChat returns the option that hosts rooms.
-func hostChat() cajun.Option { return chatv1cajun.HostRoom(newRoom) }
+func hostChat() cajun.Option { return roomv1cajun.HostRoom(newRoom) }
 
 type room struct {
 	self  *cajun.Self
-	state *chatv1.RoomState
-	rows  chatv1cajun.RoomCollections
-	posts cajun.Topic[*chatv1.Message]
+	state *roomv1.RoomState
+	rows  roomv1cajun.RoomCollections
+	posts cajun.Topic[*roomv1.Message]
 }
 
-func newRoom(self *cajun.Self, state *chatv1.RoomState) (*room, error) {
-	return &room{self: self, state: state, rows: chatv1cajun.NewRoomCollections(self)}, nil
+func newRoom(self *cajun.Self, state *roomv1.RoomState) (*room, error) {
+	return &room{self: self, state: state, rows: roomv1cajun.NewRoomCollections(self)}, nil
 }
 
-func (r *room) Join(ctx context.Context, req *chatv1.JoinRequest) (*emptypb.Empty, error) {
+func (r *room) Join(ctx context.Context, req *roomv1.JoinRequest) (*emptypb.Empty, error) {
 	if known, err := r.rows.Members.Get(ctx, req.GetUser()); known != nil || err != nil {
 		return &emptypb.Empty{}, err
 	}
 	if r.state.Members++; r.state.Members == 1 {
 		r.state.Keep = req.GetKeep()
 	}
-	return &emptypb.Empty{}, r.rows.Members.Put(ctx, &chatv1.Member{User: req.GetUser()})
+	return &emptypb.Empty{}, r.rows.Members.Put(ctx, &roomv1.Member{User: req.GetUser()})
 }
 
 // member returns a member of the room, or an error.
-func (r *room) member(ctx context.Context, user string) (*chatv1.Member, error) {
+func (r *room) member(ctx context.Context, user string) (*roomv1.Member, error) {
 	m, err := r.rows.Members.Get(ctx, user)
 	if m == nil && err == nil {
 		err = connect.NewError(connect.CodePermissionDenied, "join the room first")
@@ -49,11 +49,11 @@ func (r *room) member(ctx context.Context, user string) (*chatv1.Member, error) 
 	return m, err
 }
 
-func (r *room) Post(ctx context.Context, req *chatv1.PostRequest) (*chatv1.Message, error) {
+func (r *room) Post(ctx context.Context, req *roomv1.PostRequest) (*roomv1.Message, error) {
 	if _, err := r.member(ctx, req.GetUser()); err != nil {
 		return nil, err
 	}
-	m := &chatv1.Message{Author: req.GetUser(), Text: req.GetText(), At: timestamppb.Now()}
+	m := &roomv1.Message{Author: req.GetUser(), Text: req.GetText(), At: timestamppb.Now()}
 	err := r.rows.Messages.Append(ctx, m) // sets m.Number
 	if err == nil && r.state.Keep > 0 {
 		err = r.rows.Messages.UpTo(m.Number - r.state.Keep).DeleteAll(ctx)
@@ -62,7 +62,7 @@ func (r *room) Post(ctx context.Context, req *chatv1.PostRequest) (*chatv1.Messa
 }
 
 // Watch misses no message and repeats none, because a handler also reads the rows whose commit is on its way.
-func (r *room) Watch(ctx context.Context, req *chatv1.WatchRequest) (iter.Seq2[*chatv1.Message, error], error) {
+func (r *room) Watch(ctx context.Context, req *roomv1.WatchRequest) (iter.Seq2[*roomv1.Message, error], error) {
 	if _, err := r.member(ctx, req.GetUser()); err != nil {
 		return nil, err
 	}
@@ -76,7 +76,7 @@ func (r *room) Watch(ctx context.Context, req *chatv1.WatchRequest) (iter.Seq2[*
 	return r.posts.Subscribe(ctx, missed...), nil
 }
 
-func (r *room) Edit(ctx context.Context, req *chatv1.EditRequest) (*chatv1.Message, error) {
+func (r *room) Edit(ctx context.Context, req *roomv1.EditRequest) (*roomv1.Message, error) {
 	m, err := r.rows.Messages.Get(ctx, req.GetNumber())
 	if err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (r *room) Edit(ctx context.Context, req *chatv1.EditRequest) (*chatv1.Messa
 	return m, r.rows.Messages.Put(ctx, m)
 }
 
-func (r *room) MarkRead(ctx context.Context, req *chatv1.MarkReadRequest) (*emptypb.Empty, error) {
+func (r *room) MarkRead(ctx context.Context, req *roomv1.MarkReadRequest) (*emptypb.Empty, error) {
 	m, err := r.member(ctx, req.GetUser())
 	if err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func (r *room) MarkRead(ctx context.Context, req *chatv1.MarkReadRequest) (*empt
 	return &emptypb.Empty{}, r.rows.Members.Put(ctx, m)
 }
 
-func (r *room) History(ctx context.Context, req *chatv1.HistoryRequest) (*chatv1.HistoryResponse, error) {
+func (r *room) History(ctx context.Context, req *roomv1.HistoryRequest) (*roomv1.HistoryResponse, error) {
 	m, err := r.member(ctx, req.GetUser())
 	if err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func (r *room) History(ctx context.Context, req *chatv1.HistoryRequest) (*chatv1
 		return nil, err
 	}
 	unread, err := r.rows.Messages.After(m.Read).Limit(100).Count(ctx)
-	return &chatv1.HistoryResponse{Messages: messages, Unread: int32(unread)}, err
+	return &roomv1.HistoryResponse{Messages: messages, Unread: int32(unread)}, err
 }
 
 // Close takes the same time for ten messages and for a hundred million.

@@ -2,9 +2,9 @@
 // versions:
 // 	protoc-gen-go v1.36.12
 // 	protoc        (unknown)
-// source: chat/v1/chat.proto
+// source: room/v1/room.proto
 
-package chatv1
+package roomv1
 
 import (
 	_ "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -35,7 +35,7 @@ type RoomState struct {
 
 func (x *RoomState) Reset() {
 	*x = RoomState{}
-	mi := &file_chat_v1_chat_proto_msgTypes[0]
+	mi := &file_room_v1_room_proto_msgTypes[0]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -47,7 +47,7 @@ func (x *RoomState) String() string {
 func (*RoomState) ProtoMessage() {}
 
 func (x *RoomState) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[0]
+	mi := &file_room_v1_room_proto_msgTypes[0]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -60,7 +60,7 @@ func (x *RoomState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomState.ProtoReflect.Descriptor instead.
 func (*RoomState) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{0}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{0}
 }
 
 func (x *RoomState) GetKeep() int64 {
@@ -87,7 +87,7 @@ type RoomRows struct {
 
 func (x *RoomRows) Reset() {
 	*x = RoomRows{}
-	mi := &file_chat_v1_chat_proto_msgTypes[1]
+	mi := &file_room_v1_room_proto_msgTypes[1]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -99,7 +99,7 @@ func (x *RoomRows) String() string {
 func (*RoomRows) ProtoMessage() {}
 
 func (x *RoomRows) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[1]
+	mi := &file_room_v1_room_proto_msgTypes[1]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -112,7 +112,7 @@ func (x *RoomRows) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRows.ProtoReflect.Descriptor instead.
 func (*RoomRows) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{1}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{1}
 }
 
 func (x *RoomRows) GetMessages() []*Message {
@@ -141,7 +141,7 @@ type Message struct {
 
 func (x *Message) Reset() {
 	*x = Message{}
-	mi := &file_chat_v1_chat_proto_msgTypes[2]
+	mi := &file_room_v1_room_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -153,7 +153,7 @@ func (x *Message) String() string {
 func (*Message) ProtoMessage() {}
 
 func (x *Message) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[2]
+	mi := &file_room_v1_room_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -166,7 +166,7 @@ func (x *Message) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Message.ProtoReflect.Descriptor instead.
 func (*Message) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{2}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Message) GetNumber() int64 {
@@ -208,7 +208,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_chat_v1_chat_proto_msgTypes[3]
+	mi := &file_room_v1_room_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -220,7 +220,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[3]
+	mi := &file_room_v1_room_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -233,7 +233,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{3}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Member) GetUser() string {
@@ -260,7 +260,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_chat_v1_chat_proto_msgTypes[4]
+	mi := &file_room_v1_room_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -272,7 +272,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[4]
+	mi := &file_room_v1_room_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -285,7 +285,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{4}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *JoinRequest) GetUser() string {
@@ -312,7 +312,7 @@ type PostRequest struct {
 
 func (x *PostRequest) Reset() {
 	*x = PostRequest{}
-	mi := &file_chat_v1_chat_proto_msgTypes[5]
+	mi := &file_room_v1_room_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -324,7 +324,7 @@ func (x *PostRequest) String() string {
 func (*PostRequest) ProtoMessage() {}
 
 func (x *PostRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[5]
+	mi := &file_room_v1_room_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -337,7 +337,7 @@ func (x *PostRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostRequest.ProtoReflect.Descriptor instead.
 func (*PostRequest) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{5}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *PostRequest) GetUser() string {
@@ -365,7 +365,7 @@ type EditRequest struct {
 
 func (x *EditRequest) Reset() {
 	*x = EditRequest{}
-	mi := &file_chat_v1_chat_proto_msgTypes[6]
+	mi := &file_room_v1_room_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -377,7 +377,7 @@ func (x *EditRequest) String() string {
 func (*EditRequest) ProtoMessage() {}
 
 func (x *EditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[6]
+	mi := &file_room_v1_room_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -390,7 +390,7 @@ func (x *EditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EditRequest.ProtoReflect.Descriptor instead.
 func (*EditRequest) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{6}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *EditRequest) GetUser() string {
@@ -424,7 +424,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_chat_v1_chat_proto_msgTypes[7]
+	mi := &file_room_v1_room_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -436,7 +436,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[7]
+	mi := &file_room_v1_room_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -449,7 +449,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{7}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *MarkReadRequest) GetUser() string {
@@ -477,7 +477,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_chat_v1_chat_proto_msgTypes[8]
+	mi := &file_room_v1_room_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -489,7 +489,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[8]
+	mi := &file_room_v1_room_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -502,7 +502,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{8}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *HistoryRequest) GetUser() string {
@@ -531,7 +531,7 @@ type HistoryResponse struct {
 
 func (x *HistoryResponse) Reset() {
 	*x = HistoryResponse{}
-	mi := &file_chat_v1_chat_proto_msgTypes[9]
+	mi := &file_room_v1_room_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -543,7 +543,7 @@ func (x *HistoryResponse) String() string {
 func (*HistoryResponse) ProtoMessage() {}
 
 func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[9]
+	mi := &file_room_v1_room_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -556,7 +556,7 @@ func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryResponse.ProtoReflect.Descriptor instead.
 func (*HistoryResponse) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{9}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *HistoryResponse) GetMessages() []*Message {
@@ -583,7 +583,7 @@ type WatchRequest struct {
 
 func (x *WatchRequest) Reset() {
 	*x = WatchRequest{}
-	mi := &file_chat_v1_chat_proto_msgTypes[10]
+	mi := &file_room_v1_room_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -595,7 +595,7 @@ func (x *WatchRequest) String() string {
 func (*WatchRequest) ProtoMessage() {}
 
 func (x *WatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_chat_v1_chat_proto_msgTypes[10]
+	mi := &file_room_v1_room_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -608,7 +608,7 @@ func (x *WatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchRequest.ProtoReflect.Descriptor instead.
 func (*WatchRequest) Descriptor() ([]byte, []int) {
-	return file_chat_v1_chat_proto_rawDescGZIP(), []int{10}
+	return file_room_v1_room_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *WatchRequest) GetUser() string {
@@ -625,18 +625,18 @@ func (x *WatchRequest) GetAfter() int64 {
 	return 0
 }
 
-var File_chat_v1_chat_proto protoreflect.FileDescriptor
+var File_room_v1_room_proto protoreflect.FileDescriptor
 
-const file_chat_v1_chat_proto_rawDesc = "" +
+const file_room_v1_room_proto_rawDesc = "" +
 	"\n" +
-	"\x12chat/v1/chat.proto\x12\achat.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"9\n" +
+	"\x12room/v1/room.proto\x12\aroom.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"9\n" +
 	"\tRoomState\x12\x12\n" +
 	"\x04keep\x18\x01 \x01(\x03R\x04keep\x12\x18\n" +
 	"\amembers\x18\x02 \x01(\x03R\amembers\"}\n" +
 	"\bRoomRows\x12:\n" +
-	"\bmessages\x18\x01 \x03(\v2\x10.chat.v1.MessageB\f\xd2\xfd\x1b\b\n" +
+	"\bmessages\x18\x01 \x03(\v2\x10.room.v1.MessageB\f\xd2\xfd\x1b\b\n" +
 	"\x06numberR\bmessages\x125\n" +
-	"\amembers\x18\x02 \x03(\v2\x0f.chat.v1.MemberB\n" +
+	"\amembers\x18\x02 \x03(\v2\x0f.room.v1.MemberB\n" +
 	"\xd2\xfd\x1b\x06\n" +
 	"\x04userR\amembers\"y\n" +
 	"\aMessage\x12\x16\n" +
@@ -664,68 +664,68 @@ const file_chat_v1_chat_proto_rawDesc = "" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
 	"\x06before\x18\x02 \x01(\x03R\x06before\"W\n" +
 	"\x0fHistoryResponse\x12,\n" +
-	"\bmessages\x18\x01 \x03(\v2\x10.chat.v1.MessageR\bmessages\x12\x16\n" +
+	"\bmessages\x18\x01 \x03(\v2\x10.room.v1.MessageR\bmessages\x12\x16\n" +
 	"\x06unread\x18\x02 \x01(\x05R\x06unread\"8\n" +
 	"\fWatchRequest\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x03R\x05after2\xb7\x03\n" +
 	"\x04Room\x124\n" +
-	"\x04Join\x12\x14.chat.v1.JoinRequest\x1a\x16.google.protobuf.Empty\x12.\n" +
-	"\x04Post\x12\x14.chat.v1.PostRequest\x1a\x10.chat.v1.Message\x12.\n" +
-	"\x04Edit\x12\x14.chat.v1.EditRequest\x1a\x10.chat.v1.Message\x12<\n" +
-	"\bMarkRead\x12\x18.chat.v1.MarkReadRequest\x1a\x16.google.protobuf.Empty\x127\n" +
+	"\x04Join\x12\x14.room.v1.JoinRequest\x1a\x16.google.protobuf.Empty\x12.\n" +
+	"\x04Post\x12\x14.room.v1.PostRequest\x1a\x10.room.v1.Message\x12.\n" +
+	"\x04Edit\x12\x14.room.v1.EditRequest\x1a\x10.room.v1.Message\x12<\n" +
+	"\bMarkRead\x12\x18.room.v1.MarkReadRequest\x1a\x16.google.protobuf.Empty\x127\n" +
 	"\x05Close\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\x12A\n" +
-	"\aHistory\x12\x17.chat.v1.HistoryRequest\x1a\x18.chat.v1.HistoryResponse\"\x03\x90\x02\x01\x122\n" +
-	"\x05Watch\x12\x15.chat.v1.WatchRequest\x1a\x10.chat.v1.Message0\x01\x1a+\xaa\xfd\x1b'\n" +
-	"\x11chat.v1.RoomState\x10\x03Z\x10chat.v1.RoomRowsBIZGgithub.com/cajun-go/cajun/internal/test/applications/gen/chat/v1;chatv1b\x06proto3"
+	"\aHistory\x12\x17.room.v1.HistoryRequest\x1a\x18.room.v1.HistoryResponse\"\x03\x90\x02\x01\x122\n" +
+	"\x05Watch\x12\x15.room.v1.WatchRequest\x1a\x10.room.v1.Message0\x01\x1a+\xaa\xfd\x1b'\n" +
+	"\x11room.v1.RoomState\x10\x03Z\x10room.v1.RoomRowsBIZGgithub.com/cajun-go/cajun/internal/test/applications/gen/room/v1;roomv1b\x06proto3"
 
 var (
-	file_chat_v1_chat_proto_rawDescOnce sync.Once
-	file_chat_v1_chat_proto_rawDescData []byte
+	file_room_v1_room_proto_rawDescOnce sync.Once
+	file_room_v1_room_proto_rawDescData []byte
 )
 
-func file_chat_v1_chat_proto_rawDescGZIP() []byte {
-	file_chat_v1_chat_proto_rawDescOnce.Do(func() {
-		file_chat_v1_chat_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_chat_v1_chat_proto_rawDesc), len(file_chat_v1_chat_proto_rawDesc)))
+func file_room_v1_room_proto_rawDescGZIP() []byte {
+	file_room_v1_room_proto_rawDescOnce.Do(func() {
+		file_room_v1_room_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_room_v1_room_proto_rawDesc), len(file_room_v1_room_proto_rawDesc)))
 	})
-	return file_chat_v1_chat_proto_rawDescData
+	return file_room_v1_room_proto_rawDescData
 }
 
-var file_chat_v1_chat_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
-var file_chat_v1_chat_proto_goTypes = []any{
-	(*RoomState)(nil),             // 0: chat.v1.RoomState
-	(*RoomRows)(nil),              // 1: chat.v1.RoomRows
-	(*Message)(nil),               // 2: chat.v1.Message
-	(*Member)(nil),                // 3: chat.v1.Member
-	(*JoinRequest)(nil),           // 4: chat.v1.JoinRequest
-	(*PostRequest)(nil),           // 5: chat.v1.PostRequest
-	(*EditRequest)(nil),           // 6: chat.v1.EditRequest
-	(*MarkReadRequest)(nil),       // 7: chat.v1.MarkReadRequest
-	(*HistoryRequest)(nil),        // 8: chat.v1.HistoryRequest
-	(*HistoryResponse)(nil),       // 9: chat.v1.HistoryResponse
-	(*WatchRequest)(nil),          // 10: chat.v1.WatchRequest
+var file_room_v1_room_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_room_v1_room_proto_goTypes = []any{
+	(*RoomState)(nil),             // 0: room.v1.RoomState
+	(*RoomRows)(nil),              // 1: room.v1.RoomRows
+	(*Message)(nil),               // 2: room.v1.Message
+	(*Member)(nil),                // 3: room.v1.Member
+	(*JoinRequest)(nil),           // 4: room.v1.JoinRequest
+	(*PostRequest)(nil),           // 5: room.v1.PostRequest
+	(*EditRequest)(nil),           // 6: room.v1.EditRequest
+	(*MarkReadRequest)(nil),       // 7: room.v1.MarkReadRequest
+	(*HistoryRequest)(nil),        // 8: room.v1.HistoryRequest
+	(*HistoryResponse)(nil),       // 9: room.v1.HistoryResponse
+	(*WatchRequest)(nil),          // 10: room.v1.WatchRequest
 	(*timestamppb.Timestamp)(nil), // 11: google.protobuf.Timestamp
 	(*emptypb.Empty)(nil),         // 12: google.protobuf.Empty
 }
-var file_chat_v1_chat_proto_depIdxs = []int32{
-	2,  // 0: chat.v1.RoomRows.messages:type_name -> chat.v1.Message
-	3,  // 1: chat.v1.RoomRows.members:type_name -> chat.v1.Member
-	11, // 2: chat.v1.Message.at:type_name -> google.protobuf.Timestamp
-	2,  // 3: chat.v1.HistoryResponse.messages:type_name -> chat.v1.Message
-	4,  // 4: chat.v1.Room.Join:input_type -> chat.v1.JoinRequest
-	5,  // 5: chat.v1.Room.Post:input_type -> chat.v1.PostRequest
-	6,  // 6: chat.v1.Room.Edit:input_type -> chat.v1.EditRequest
-	7,  // 7: chat.v1.Room.MarkRead:input_type -> chat.v1.MarkReadRequest
-	12, // 8: chat.v1.Room.Close:input_type -> google.protobuf.Empty
-	8,  // 9: chat.v1.Room.History:input_type -> chat.v1.HistoryRequest
-	10, // 10: chat.v1.Room.Watch:input_type -> chat.v1.WatchRequest
-	12, // 11: chat.v1.Room.Join:output_type -> google.protobuf.Empty
-	2,  // 12: chat.v1.Room.Post:output_type -> chat.v1.Message
-	2,  // 13: chat.v1.Room.Edit:output_type -> chat.v1.Message
-	12, // 14: chat.v1.Room.MarkRead:output_type -> google.protobuf.Empty
-	12, // 15: chat.v1.Room.Close:output_type -> google.protobuf.Empty
-	9,  // 16: chat.v1.Room.History:output_type -> chat.v1.HistoryResponse
-	2,  // 17: chat.v1.Room.Watch:output_type -> chat.v1.Message
+var file_room_v1_room_proto_depIdxs = []int32{
+	2,  // 0: room.v1.RoomRows.messages:type_name -> room.v1.Message
+	3,  // 1: room.v1.RoomRows.members:type_name -> room.v1.Member
+	11, // 2: room.v1.Message.at:type_name -> google.protobuf.Timestamp
+	2,  // 3: room.v1.HistoryResponse.messages:type_name -> room.v1.Message
+	4,  // 4: room.v1.Room.Join:input_type -> room.v1.JoinRequest
+	5,  // 5: room.v1.Room.Post:input_type -> room.v1.PostRequest
+	6,  // 6: room.v1.Room.Edit:input_type -> room.v1.EditRequest
+	7,  // 7: room.v1.Room.MarkRead:input_type -> room.v1.MarkReadRequest
+	12, // 8: room.v1.Room.Close:input_type -> google.protobuf.Empty
+	8,  // 9: room.v1.Room.History:input_type -> room.v1.HistoryRequest
+	10, // 10: room.v1.Room.Watch:input_type -> room.v1.WatchRequest
+	12, // 11: room.v1.Room.Join:output_type -> google.protobuf.Empty
+	2,  // 12: room.v1.Room.Post:output_type -> room.v1.Message
+	2,  // 13: room.v1.Room.Edit:output_type -> room.v1.Message
+	12, // 14: room.v1.Room.MarkRead:output_type -> google.protobuf.Empty
+	12, // 15: room.v1.Room.Close:output_type -> google.protobuf.Empty
+	9,  // 16: room.v1.Room.History:output_type -> room.v1.HistoryResponse
+	2,  // 17: room.v1.Room.Watch:output_type -> room.v1.Message
 	11, // [11:18] is the sub-list for method output_type
 	4,  // [4:11] is the sub-list for method input_type
 	4,  // [4:4] is the sub-list for extension type_name
@@ -733,26 +733,26 @@ var file_chat_v1_chat_proto_depIdxs = []int32{
 	0,  // [0:4] is the sub-list for field type_name
 }
 
-func init() { file_chat_v1_chat_proto_init() }
-func file_chat_v1_chat_proto_init() {
-	if File_chat_v1_chat_proto != nil {
+func init() { file_room_v1_room_proto_init() }
+func file_room_v1_room_proto_init() {
+	if File_room_v1_room_proto != nil {
 		return
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
-			RawDescriptor: unsafe.Slice(unsafe.StringData(file_chat_v1_chat_proto_rawDesc), len(file_chat_v1_chat_proto_rawDesc)),
+			RawDescriptor: unsafe.Slice(unsafe.StringData(file_room_v1_room_proto_rawDesc), len(file_room_v1_room_proto_rawDesc)),
 			NumEnums:      0,
 			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
-		GoTypes:           file_chat_v1_chat_proto_goTypes,
-		DependencyIndexes: file_chat_v1_chat_proto_depIdxs,
-		MessageInfos:      file_chat_v1_chat_proto_msgTypes,
+		GoTypes:           file_room_v1_room_proto_goTypes,
+		DependencyIndexes: file_room_v1_room_proto_depIdxs,
+		MessageInfos:      file_room_v1_room_proto_msgTypes,
 	}.Build()
-	File_chat_v1_chat_proto = out.File
-	file_chat_v1_chat_proto_goTypes = nil
-	file_chat_v1_chat_proto_depIdxs = nil
+	File_room_v1_room_proto = out.File
+	file_room_v1_room_proto_goTypes = nil
+	file_room_v1_room_proto_depIdxs = nil
 }
