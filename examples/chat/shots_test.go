@@ -1,0 +1,73 @@
+//go:build unix
+
+package main
+
+import (
+	"flag"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+var shots = flag.String("shots", "", "write pictures of the page into this `folder`")
+
+// TestShots writes the picture of the README, and some more to look at after a change of the design.
+func TestShots(t *testing.T) {
+	if *shots == "" {
+		t.Skip("use the flag -shots to write pictures")
+	}
+	b, c := newBrowser(t), startCluster(t)
+	ann := arrive(b, c, "ann")
+	ann.photograph("sign-in")
+	ann.signIn().photograph("empty")
+	bob, cleo := arrive(b, c, "bob").signIn(), arrive(b, c, "cleo").signIn()
+	for _, channel := range [][2]string{
+		{"design", "Sketches and reviews"}, {"general", "Everything that has no other place"}, {"lunch", "Where and when"},
+		{"release", "What goes out on Thursday"},
+	} {
+		bob.create(channel[0], channel[1])
+		ann.join(channel[0])
+		cleo.join(channel[0])
+	}
+	ann.photograph("new-channel")
+	for _, line := range []struct {
+		person
+		channel, text string
+	}{
+		{cleo, "design", "The new icons are in the shared folder."},
+		{bob, "lunch", "Noodles at half past twelve?"}, {cleo, "lunch", "Yes!"}, {cleo, "lunch", "I will book a table."},
+		{bob, "release", "The release candidate has been on staging since this morning. No errors so far."},
+		{ann, "release", "Good. Did anybody try the import with a large file?"},
+		{cleo, "release", "I did, with last year's orders. It works, but the progress bar stays at 99% for a while."},
+		{cleo, "release", "I have a small fix for that. It only needs a review."},
+		{ann, "release", "Send it to me, I have time now."},
+		{bob, "release", "Then I will write the notes, and we ship on Thursday as planned."},
+	} {
+		line.open(line.channel)
+		line.submit(line.text)
+		line.reads(line.text)
+	}
+	ann.reads("Then I will write the notes, and we ship on Thursday as planned.")
+	for _, s := range []struct {
+		name, scheme, click string
+		width, height       int
+	}{
+		{"wide", "light", "", 1000, 590}, {"dark", "dark", "", 1280, 720}, {"narrow", "light", "", 390, 760},
+		{"narrow-menu", "dark", "#menu", 390, 760}, {"directory", "light", "#browse", 1000, 620},
+	} {
+		ann.screen(s.width, s.height, s.scheme)
+		cleo.until(`$("#text").dispatchEvent(new Event("input"))`)
+		ann.sees("#typing", "cleo is typing…")
+		if s.click != "" {
+			ann.click(s.click)
+		}
+		ann.photograph(s.name)
+	}
+}
+
+func (p tab) photograph(name string) {
+	p.t.Helper()
+	var png struct{ Data []byte }
+	p.do("Page.captureScreenshot", nil, &png)
+	check(p.t, os.WriteFile(filepath.Join(*shots, "chat-"+name+".png"), png.Data, 0o644))
+}
