@@ -34,11 +34,19 @@ func newGreeters(t *testing.T) greeters {
 	return g
 }
 
-// start starts a process, and returns when it has printed a text. The process is killed at the end of the test.
 func (g greeters) start(t *testing.T, ready string, args ...string) *os.Process {
 	t.Helper()
-	cmd := exec.Command(g.program, append(args, "-etcd", g.etcd)...)
+	return startProcess(t, ready, g.program, append(args, "-etcd", g.etcd)...)
+}
+
+// startProcess starts a process, and returns when it has printed a text. The process is killed at the end of the test.
+func startProcess(t *testing.T, ready, program string, args ...string) *os.Process {
+	t.Helper()
+	cmd := exec.Command(program, args...)
 	out, err := cmd.StdoutPipe()
+	if err == nil {
+		_, err = cmd.StdinPipe() // a node of the bank ends with its input
+	}
 	cmd.Stderr = cmd.Stdout
 	if err == nil {
 		err = cmd.Start()
@@ -64,7 +72,7 @@ func (g greeters) start(t *testing.T, ready string, args ...string) *os.Process 
 	select {
 	case <-seen:
 	case <-ended:
-		t.Fatalf("greeter %q ended before it printed %q", args, ready)
+		t.Fatalf("%s %q ended before it printed %q", program, args, ready)
 	}
 	return cmd.Process
 }

@@ -9,7 +9,7 @@ import (
 
 var shots = flag.String("shots", "", "write pictures of all views into this `folder`")
 
-// TestShots writes the pictures of the manual, and some more to look at after a change of the design.
+// TestShots writes pictures of all views, to look at after a change of the design.
 func TestShots(t *testing.T) {
 	if *shots == "" {
 		t.Skip("use the flag -shots to write pictures")
