@@ -32,7 +32,7 @@ func (v *visitor) Greet(context.Context, *hellov1.GreetRequest) (*hellov1.GreetR
 func main() {
 	ctx := context.Background()
 	node, err := cajun.Start(ctx,
-		cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()), // a real cluster uses cajunetcd.With
+		cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()), // cajunlocal.With and cajunpg.With keep the data
 		hellov1cajun.HostVisitor(newVisitor))
 	if err != nil {
 		log.Fatal(err)

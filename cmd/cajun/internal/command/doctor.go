@@ -31,6 +31,8 @@ files that do not compile, missing settings in buf.gen.yaml, missing tools, vers
 of generated code and runtime that do not match, an old options proto, Go code that
 is registered twice, and generated code that does not match its proto file.
 
+The command warns about methods that can change a state and have no delivery level.
+
 In the code of processes, the command finds steps with the same name, and variables
 that a step sets for later code. It gives a hint if a step ignores its key.
 
@@ -41,8 +43,8 @@ With --cluster or --against, the command also finds changes of state messages
 because of which the program could not read the stored states of its actors.
 
 The command changes nothing. Without --cluster, it needs no network. Each problem
-is printed with a solution. The exit code is 1 if there are problems. Hints are no
-problems.`,
+is printed with a solution. The exit code is 1 if there are problems. Warnings and
+hints are no problems.`,
 		Example: "  cajun doctor\n  cajun doctor ./shop --against v1.2.0",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

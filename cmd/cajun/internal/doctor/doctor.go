@@ -32,7 +32,7 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	ofSignatures, later := checkSignatures(ctx, p)
 	report := Report{
 		Findings:  slices.Concat(checkSettings(p), findings, ofProtos, ofCode, ofSignatures, ofProcesses),
-		Hints:     slices.Concat(later, hints),
+		Hints:     slices.Concat(checkDelivery(p, compiled), later, hints),
 		Protos:    len(p.Protos),
 		Generated: len(p.generated),
 	}

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -142,7 +143,22 @@ func fromRoot(t *testing.T, files map[string]string) {
 }
 
 // apart sets each option of the actor by the name of its field.
-var apart = replace(greeterProto, "option (cajun.v1.actor) = {state: \"greeter.v1.GreeterState\"}", "option (.cajun.v1.actor).state = \"greeter.v1.GreeterState\"")
+func apart(t *testing.T, files map[string]string) {
+	t.Helper()
+	actorOption(`option (.cajun.v1.actor).state = "greeter.v1.GreeterState"; option (cajun.v1.actor).delivery = DELIVERY_AT_MOST_ONCE;`)(t, files)
+}
+
+// actorOption replaces the option of the greeter's service.
+func actorOption(option string) edit {
+	return func(t *testing.T, files map[string]string) {
+		t.Helper()
+		old := regexp.MustCompile(`(?s)option \(cajun\.v1\.actor\) = \{.*?\};`).FindString(files[greeterProto])
+		if old == "" {
+			t.Fatal("the greeter has no option to change")
+		}
+		replace(greeterProto, old, option)(t, files)
+	}
+}
 
 // finds contains projects with one mistake each. The check must return one finding.
 var finds = map[string]struct {

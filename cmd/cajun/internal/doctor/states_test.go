@@ -24,7 +24,7 @@ func TestStatesAgainstRevision(t *testing.T) {
 			t.Fatalf("git %v: %v %s", args, err, out)
 		}
 	}
-	replace(greeterProto, `GreeterState"}`, `GreeterState", rows: "greeter.v1.GreeterRows"}`)(t, files)
+	replace(greeterProto, `GreeterState"`, `GreeterState" rows: "greeter.v1.GreeterRows"`)(t, files)
 	files[greeterProto] += `message GreeterRows { repeated GreeterState old = 1 [(cajun.v1.rows).key = "exactly_once"]; }`
 	save()
 	run("init", "--quiet")
@@ -72,7 +72,7 @@ func TestStatesAgainstRevision(t *testing.T) {
 // TestStatesOfRenamedKind checks that the aliases of a kind are compared, too.
 func TestStatesOfRenamedKind(t *testing.T) {
 	dir, files := t.TempDir(), healthy(t)
-	replace(greeterProto, `{state: "greeter.v1.GreeterState"}`, `{state: "greeter.v1.GreeterState", aliases: "old.Greeter"}`)(t, files)
+	replace(greeterProto, `GreeterState"`, `GreeterState" aliases: "old.Greeter"`)(t, files)
 	for name, content := range files {
 		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
 	}

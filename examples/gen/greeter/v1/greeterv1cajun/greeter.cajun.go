@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This constant does not compile if the generated code does not match the
@@ -30,15 +31,15 @@ const GreeterKind = "greeter.v1.Greeter"
 type Greeter interface {
 	// Greet returns a greeting. Callers choose the delivery level.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Greet(context.Context, *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error)
 
 	// Tally returns the number of greetings that took effect.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. The method has no side effects.
 	Tally(context.Context, *greeterv1.TallyRequest) (*greeterv1.TallyResponse, error)
 
 	// Watch returns every later greeting after it is stored.
@@ -53,9 +54,8 @@ type Greeter interface {
 
 	// Wave greets without a reply, and stores nothing.
 	//
-	// Delivery: one-way, at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// Delivery: one-way, at most once. The call returns when the message is sent.
+	// The message may get lost.
 	Wave(context.Context, *greeterv1.WaveRequest) error
 }
 
@@ -96,12 +96,12 @@ func NewGreeterPid(from cajun.Caller, key string) GreeterPid {
 	return GreeterPid{cajun.NewPid(from, greeterKind, key)}
 }
 
-// Greet calls [Greeter.Greet].
+// Greet calls [Greeter.Greet] with at-most-once delivery.
 func (p GreeterPid) Greet(ctx context.Context, req *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error) {
 	return greeter_Greet.Call(ctx, p.Pid, req)
 }
 
-// Tally calls [Greeter.Tally].
+// Tally calls [Greeter.Tally] with at-most-once delivery.
 func (p GreeterPid) Tally(ctx context.Context, req *greeterv1.TallyRequest) (*greeterv1.TallyResponse, error) {
 	return greeter_Tally.Call(ctx, p.Pid, req)
 }
@@ -111,7 +111,8 @@ func (p GreeterPid) Watch(ctx context.Context, req *greeterv1.WatchRequest) (ite
 	return greeter_Watch.Open(ctx, p.Pid, req)
 }
 
-// Wave calls [Greeter.Wave], without waiting for the handler.
+// Wave calls [Greeter.Wave] with at-most-once delivery, without waiting for
+// the handler.
 func (p GreeterPid) Wave(ctx context.Context, req *greeterv1.WaveRequest) error {
 	return greeter_Wave.Send(ctx, p.Pid, req)
 }
@@ -157,8 +158,9 @@ func (UnimplementedGreeter) Wave(context.Context, *greeterv1.WaveRequest) error 
 // as declared in greeter/v1/greeter.proto.
 var (
 	greeterKind = &cajun.Kind{
-		Name:   GreeterKind,
-		Schema: &greeterv1.File_greeter_v1_greeter_proto,
+		Name:     GreeterKind,
+		Schema:   &greeterv1.File_greeter_v1_greeter_proto,
+		Delivery: guarantee.AtMostOnce,
 		Comments: map[string]string{
 			"greeter.v1.GreetRequest.name": "The name of the person to greet.",
 			"greeter.v1.Greeter":           "Greeter greets people and counts its greetings. Each key has its own greeter.",

@@ -104,12 +104,13 @@ func (UnimplementedVisitor) Greet(context.Context, *hellov1.GreetRequest) (*hell
 // as declared in hello/v1/hello.proto.
 var (
 	visitorKind = &cajun.Kind{
-		Name:   VisitorKind,
-		Schema: &hellov1.File_hello_v1_hello_proto,
+		Name:     VisitorKind,
+		Schema:   &hellov1.File_hello_v1_hello_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"hello.v1.Visitor":       "Visitor counts the visits of one person.",
 			"hello.v1.Visitor.Greet": "Greet counts a visit and returns a greeting.",
 		},
 	}
-	visitor_Greet = cajun.NewMethod[*hellov1.GreetRequest, *hellov1.GreetResponse](visitorKind, "Greet", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	visitor_Greet = cajun.NewMethod[*hellov1.GreetRequest, *hellov1.GreetResponse](visitorKind, "Greet", cajun.MethodOptions{})
 )
