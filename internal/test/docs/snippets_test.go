@@ -76,17 +76,14 @@ var (
 	req   *bankv1.DepositRequest
 )
 `,
-	"guide.md": `
+	"guide.md":   "",
+	"fields.md":  "",
+	"testing.md": "\nvar c *cajuntest.Cluster\n",
+	"streams.md": `
 var (
 	ctx  context.Context
 	node *cajun.Node
-	c    *cajuntest.Cluster
 )
-
-type transfer struct {
-	self  *cajun.Self
-	state *bankv1.TransferState
-}
 `,
 	"delivery.md": `
 const day = 24 * time.Hour
@@ -236,7 +233,7 @@ var (
 var generated = map[string]string{
 	"../README.md": "example.com/bank/gen/readme/v1",
 	"delivery.md":  "example.com/bank/gen/more/v1",
-	"guide.md":     "example.com/bank/gen/more/v1",
+	"fields.md":    "example.com/bank/gen/more/v1",
 }
 
 // readmeHead is the beginning of the proto file for the service in the README.
@@ -296,7 +293,7 @@ service Rate {
 }
 `
 
-// more adds methods and messages for guide.md and delivery.md to the proto file of the guide.
+// more adds methods and messages for delivery.md to the proto file of the guide.
 var more = strings.NewReplacer(
 	"package bank.v1;", "package more.v1;",
 	"gen/bank/v1;bankv1", "gen/more/v1;bankv1",
@@ -305,10 +302,7 @@ var more = strings.NewReplacer(
 import "google/protobuf/empty.proto";
 message WithdrawRequest { int64 cents = 1; }
 message WithdrawResponse {}
-message NotifyRequest {}
-message TransferState { bool done = 1; }
-message RunRequest { string from = 1; string to = 2; int64 cents = 3; }
-message RunResponse { bool refused = 1; }`,
+message NotifyRequest {}`,
 	"service Account {", `service Account {
   rpc Withdraw(WithdrawRequest) returns (WithdrawResponse);
   rpc Notify(NotifyRequest) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }

@@ -34,7 +34,8 @@ func New(t testing.TB) *Folder {
 	if _, err := exec.LookPath("sh"); err != nil {
 		thorough.Missing(t, "sh")
 	}
-	env := append(os.Environ(), "GOWORK=off", Flags())
+	// The program of cajun init must not use the stores of the person who runs the test.
+	env := append(os.Environ(), "GOWORK=off", "DATABASE_URL=", "ETCD_ENDPOINTS=", Flags())
 	return &Folder{t: t, Dir: t.TempDir(), env: env}
 }
 
@@ -126,13 +127,20 @@ func (f *Folder) Try(script string) (string, error) {
 	ctx, cancel := context.WithTimeout(f.t.Context(), timeout)
 	defer cancel()
 	ended := filepath.Join(f.t.TempDir(), "ended")
-	cmd := exec.CommandContext(ctx, "sh", "-e", "-c", script+"\npwd >\"$ENDED_IN\"")
-	cmd.Dir, cmd.Env = f.Dir, append(f.env, "ENDED_IN="+ended)
+	cmd := f.Command(ctx, script+"\npwd >\"$ENDED_IN\"")
+	cmd.Env = append(cmd.Env, "ENDED_IN="+ended)
 	out, err := cmd.CombinedOutput()
 	if dir, err := os.ReadFile(ended); err == nil {
 		f.Dir = strings.TrimSpace(string(dir))
 	}
 	return string(out), err
+}
+
+// Command returns the command that runs a shell script in the user's folder, for a script that runs beside the test.
+func (f *Folder) Command(ctx context.Context, script string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "sh", "-e", "-c", script)
+	cmd.Dir, cmd.Env = f.Dir, slices.Clone(f.env)
+	return cmd
 }
 
 // Write writes a file in the user's folder.

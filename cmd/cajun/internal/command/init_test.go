@@ -7,6 +7,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
 // cajun builds the command and adds it to the user's PATH.
@@ -62,7 +63,7 @@ func TestInitInAnExistingModule(t *testing.T) {
 	}
 }
 
-// TestInitWithEtcd checks that the program with the other store keeps its state, too.
+// TestInitWithEtcd checks that the program with the other store keeps its state, too, and can move it to an etcd.
 func TestInitWithEtcd(t *testing.T) {
 	thorough.Only(t, "linking etcd into a program takes long")
 	f := usermodule.New(t)
@@ -73,6 +74,19 @@ func TestInitWithEtcd(t *testing.T) {
 		if got := f.Run("go run ."); got != want {
 			t.Errorf("the program prints\n%s\nwant\n%s", got, want)
 		}
+	}
+	server, err := embedetcd.Start(t.Context(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	f.Set("ETCD_ENDPOINTS", strings.TrimPrefix(server.Config().Endpoints[0], "http://"))
+	if out, err := f.Try("go run ."); err == nil || !strings.Contains(out, "cajun state copy --from data") {
+		t.Errorf("before the copy: %v, %s", err, out)
+	}
+	f.Run(`cajun state copy --from data --to "etcd://$ETCD_ENDPOINTS"`)
+	if got, want := f.Run("go run ."), "apples: 5\npears: 3\napples: 6\n"; got != want {
+		t.Errorf("after the copy, the program prints\n%s\nwant\n%s", got, want)
 	}
 }
 

@@ -27,12 +27,13 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	}
 	compiled, findings := p.compile(ctx)
 	ofProtos := slices.Concat(checkOptions(p), checkUnmarked(compiled), checkGoPackages(p, compiled))
+	warnings := checkDelivery(p, compiled) // before checkStale, which takes the descriptors apart
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, compiled))
 	ofProcesses, hints := checkProcesses(p)
 	ofSignatures, later := checkSignatures(ctx, p)
 	report := Report{
 		Findings:  slices.Concat(checkSettings(p), findings, ofProtos, ofCode, ofSignatures, ofProcesses),
-		Hints:     slices.Concat(checkDelivery(p, compiled), later, hints),
+		Hints:     slices.Concat(warnings, later, hints),
 		Protos:    len(p.Protos),
 		Generated: len(p.generated),
 	}

@@ -56,11 +56,11 @@ func TestStatesAgainstRevision(t *testing.T) {
 	if found := compare(); len(found) != 1 || !strings.Contains(found[0].Wrong, "changes the stored rows") {
 		t.Errorf("with another key: %v", found)
 	}
-	replace(greeterProto, `, rows: "greeter.v1.GreeterRows"`, "")(t, files)
+	replace(greeterProto, ` rows: "greeter.v1.GreeterRows"`, "")(t, files)
 	replace(greeterProto, "uint64 at_least_once = 2;", "string at_least_once = 2;")(t, files)
 	save()
 	found := compare()
-	if len(found) != 1 || found[0].Where != greeterProto+":37:3" ||
+	if len(found) != 1 || found[0].Where != greeterProto+":41:3" ||
 		!strings.Contains(found[0].Wrong, `"string at_least_once = 2" was "uint64 at_least_once = 2" before`) {
 		t.Errorf("with another type: %v", found)
 	}
