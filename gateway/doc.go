@@ -31,6 +31,11 @@
 // and the call takes effect once. The repeated call gets the stored answer and the header
 // Idempotency-Replayed: true. Other methods refuse the header.
 //
+// # Watches
+//
+// Clients watch methods with NO_SIDE_EFFECTS through the script /cajun/watch.js, through
+// cajun.watch.v1.WatchService, or with a GET request that accepts text/event-stream. See docs/live.md.
+//
 // # Security
 //
 // Every client that reaches a gateway can call every actor, unless WithAuthorize or

@@ -35,3 +35,15 @@ func LogFaults(logger *slog.Logger) func(error) {
 	f := new(faults)
 	return func(err error) { _ = f.log(logger, "/desk.v1.Desk/Try", publicError(rpc.HandlerError(err).Err())) }
 }
+
+// WithSilence sets how long a client may acknowledge no data.
+func WithSilence(d time.Duration) Option { return optionFunc(func(c *config) { c.silence = d }) }
+
+// Limits returns the numbers of streams and of connections that a gateway with these options serves.
+func Limits(opts ...Option) (streams, connections int) {
+	c := newConfig(opts)
+	return c.maxStreams, c.maxConnections
+}
+
+// MaxDecisions is how many calls of the authorizer for watches run at once.
+const MaxDecisions = maxDecisions

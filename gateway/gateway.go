@@ -84,7 +84,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 			WriteByteTimeout:     c.transferTimeout,
 		},
 	}
-	g.listener = netutil.LimitListener(listener, c.maxConnections)
+	g.listener = netutil.LimitListener(dropSilent(listener, c.silence), c.maxConnections)
 	go g.accept(servertls.Prepare(g.server, c.tls, "gateway", c.logger))
 	c.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
 	return g, nil

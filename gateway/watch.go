@@ -30,8 +30,11 @@ var beginBackoff = sleep.Backoff{First: 250 * time.Millisecond, Longest: 20 * ti
 // watch is one watch of a client. It has no goroutine. It can begin again at any time, because its tag says what the client has.
 type watch struct {
 	stream *watchStream
-	asked  *watchv1.Watch
+	// invalid is set if the watch can never work.
+	invalid error
 	address
+	// first is the request that the client has sent, in JSON unless isBinary is true.
+	first    string
 	isBinary bool
 	// tag is that of the last update that the client has got.
 	tag      tag
@@ -48,9 +51,17 @@ type watch struct {
 	principal, request string
 }
 
-// check reads what the client has asked for. It refuses a watch that can never work.
-func (w *watch) check() (err error) {
-	asked := w.asked
+// newWatch returns a watch that has not begun. It keeps nothing of asked that has no bound.
+func newWatch(s *watchStream, asked *watchv1.Watch) *watch {
+	w := &watch{stream: s}
+	if err := w.read(asked); err != nil {
+		return &watch{stream: s, invalid: err}
+	}
+	return w
+}
+
+// read takes over what the client has asked for.
+func (w *watch) read(asked *watchv1.Watch) (err error) {
 	w.service, w.method, _ = strings.Cut(asked.GetMethod(), "/")
 	w.key, w.keyed = asked.GetKey(), asked.GetKey() != ""
 	_, w.isBinary = asked.GetRequest().(*watchv1.Watch_Binary)
@@ -64,16 +75,15 @@ func (w *watch) check() (err error) {
 	case size > maxWatchRequest:
 		return refuse(connect.CodeInvalidArgument, "the request or the tag of the watch has %d bytes, but the maximum is %d", size, maxWatchRequest)
 	}
+	w.first = asked.GetJson() + string(asked.GetBinary())
 	w.tag, err = parseTag(asked.GetTag())
 	return err
 }
 
 // begin starts a reader. It returns the update for the client if that fails, or else nil.
 func (w *watch) begin(ctx context.Context) *update {
-	if w.service == "" {
-		if err := w.check(); err != nil {
-			return w.fail(err)
-		}
+	if w.invalid != nil {
+		return w.fail(w.invalid)
 	}
 	ctx, cancel := context.WithTimeout(ctx, routeTimeout)
 	defer cancel()
@@ -87,7 +97,7 @@ func (w *watch) begin(ctx context.Context) *update {
 	}
 	w.server, w.target = server, target
 	if w.tag.isAdvanced && !w.keyed { // the next request of a log need not repeat the key
-		if first := target.NewRequest(false); w.decodeAsked(ctx, first) == nil {
+		if first := target.NewRequest(false); w.decodeFirst(ctx, first) == nil {
 			w.key, w.keyed = target.Key(first)
 		}
 	}

@@ -127,7 +127,9 @@ func (h *handler) serveEvents(t *transfer, r *http.Request, a address) {
 	if first != nil {
 		s.batch.entries = append(s.batch.entries, entry{update: first})
 	}
-	_ = s.run(r.Context()) // the client connects again
+	if s.flush() == nil {
+		_ = s.run(r.Context()) // the client connects again
+	}
 }
 
 // writeEvents writes the events of a batch. The heartbeat is a comment.

@@ -19,7 +19,7 @@ import (
 
 // This file passes a watch through the interceptors and the authorizer, which see a call of the watched method.
 
-// routeTimeout bounds one pass, because the other watches of the stream wait for it.
+// routeTimeout bounds one pass, and one decision for a stream, because other watches wait for them.
 const routeTimeout = 10 * time.Second
 
 // routeEnd takes the place of the call of the actor. ctx has the headers and the principal.
@@ -79,7 +79,7 @@ func (p *pass) Receive(to any) error {
 	p.isReceived = true
 	w := p.watch
 	if !w.tag.isAdvanced {
-		return w.decodeAsked(p.ctx, to)
+		return w.decodeFirst(p.ctx, to)
 	}
 	if err := w.stream.binary.UnmarshalRead(p.ctx, strings.NewReader(w.tag.next), to); err != nil {
 		return invalidTag()
@@ -87,12 +87,12 @@ func (p *pass) Receive(to any) error {
 	return nil
 }
 
-// decodeAsked decodes the first request of the watch.
-func (w *watch) decodeAsked(ctx context.Context, to any) (err error) {
+// decodeFirst decodes the first request of the watch.
+func (w *watch) decodeFirst(ctx context.Context, to any) (err error) {
 	if w.isBinary {
-		err = w.stream.binary.UnmarshalRead(ctx, bytes.NewReader(w.asked.GetBinary()), to)
+		err = w.stream.binary.UnmarshalRead(ctx, strings.NewReader(w.first), to)
 	} else {
-		err = w.server.json.UnmarshalRead(ctx, strings.NewReader(cmp.Or(w.asked.GetJson(), "{}")), to)
+		err = w.server.json.UnmarshalRead(ctx, strings.NewReader(cmp.Or(w.first, "{}")), to)
 	}
 	if err != nil {
 		return connect.Errorf(connect.CodeInvalidArgument, "unmarshal message: %v", err)

@@ -60,7 +60,7 @@ func (s *watchStream) open(asked []*watchv1.Watch) error {
 	s.transfer.becomeStream(s.closing)
 	s.bell, s.binary = sleep.NewBell(), connectproto.NewBinaryCodec()
 	for _, a := range asked {
-		s.watches = append(s.watches, &watch{stream: s, asked: a})
+		s.watches = append(s.watches, newWatch(s, a))
 	}
 	return nil
 }
@@ -147,6 +147,9 @@ func (s *watchStream) round(ctx context.Context) (left int, err error) {
 // step lets a watch begin or take a result. An error ends the stream.
 func (s *watchStream) step(ctx context.Context, w *watch, began time.Time) (u *update, err error) {
 	if w.reader == nil {
+		if s.node.Dispatcher().Context.Err() != nil { // the handler of NewHandler outlives its node
+			return nil, errClosing
+		}
 		if !w.beginAt.After(began) && (time.Since(began) < beginsFor || !s.lastBegin.Equal(began)) {
 			s.lastBegin, u = began, w.begin(ctx)
 		}

@@ -5,8 +5,15 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"strconv"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
@@ -188,4 +195,62 @@ func (e *events) want(name, data string) string {
 		e.t.Fatalf("got %v, want %q with %s", fields, name, data)
 	}
 	return fields["id"]
+}
+
+// awaitFeeds waits until a node has this number of feeds.
+func (o *office) awaitFeeds(node, want int) {
+	o.t.Helper()
+	tick := time.NewTicker(10 * time.Millisecond)
+	defer tick.Stop()
+	for ctx := testContext(o.t); ; <-tick.C {
+		var all strings.Builder
+		err := o.Node(node).WriteMetrics(&all)
+		got := regexp.MustCompile(`(?m)^cajun_watch_feeds\S* (\S+)$`).FindStringSubmatch(all.String())
+		if got != nil && got[1] == strconv.Itoa(want) {
+			return
+		} else if ctx.Err() != nil {
+			o.t.Fatalf("node %d has the feeds %q, want %d: %v", node, got, want, err)
+		}
+	}
+}
+
+// page reads server-sent events from a handler without a network, for tests with fake time.
+type page struct {
+	header http.Header
+	mu     sync.Mutex
+	text   strings.Builder
+	isOver atomic.Bool
+	// last is the address of the bytes of the last write.
+	last *byte
+}
+
+// openPage starts a request, which ends with the test.
+func openPage(t *testing.T, h http.Handler, path string) *page {
+	p, r := &page{header: http.Header{}}, httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil)
+	r.Header.Set("Accept", "text/event-stream")
+	var serving sync.WaitGroup
+	serving.Go(func() { h.ServeHTTP(p, r); p.isOver.Store(true) })
+	t.Cleanup(serving.Wait)
+	return p
+}
+
+func (p *page) Header() http.Header { return p.header }
+func (p *page) WriteHeader(int)     {}
+func (p *page) Flush()              {}
+
+func (p *page) Write(b []byte) (int, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.last = &b[0]
+	return p.text.Write(b)
+}
+
+// after lets fake time pass, and returns what the page has got since the last call.
+func (p *page) after(d time.Duration) string {
+	time.Sleep(d)
+	synctest.Wait()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	defer p.text.Reset()
+	return p.text.String()
 }

@@ -2,6 +2,7 @@
 package board
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -26,8 +27,8 @@ func (b *board) Post(_ context.Context, n *boardv1.Note) (*boardv1.CountResponse
 
 func (b *board) Count(ctx context.Context, r *boardv1.CountRequest) (*boardv1.CountResponse, error) {
 	reply := &boardv1.CountResponse{Count: int32(len(b.state.Notes))}
-	if reply.Count > 0 {
-		reply.Last = b.state.Notes[reply.Count-1].GetText()
+	for _, n := range b.state.Notes {
+		reply.Last = cmp.Or(n.GetText(), reply.Last)
 	}
 	switch reply.Last {
 	case "fail":

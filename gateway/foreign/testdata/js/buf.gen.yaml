@@ -6,6 +6,8 @@ plugins:
     include_imports: true
 inputs:
   - directory: gateway/internal/proto
-    paths: [gateway/internal/proto/desk, gateway/internal/proto/vault]
+    paths: [gateway/internal/proto/board, gateway/internal/proto/desk, gateway/internal/proto/vault]
+  - directory: proto
+    paths: [proto/cajun/watch]
   - directory: examples/proto
     paths: [examples/proto/greeter] # which docs/gateway.md calls

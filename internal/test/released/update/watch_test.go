@@ -6,13 +6,21 @@ import (
 	"context"
 	"iter"
 	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connecthttp"
+	"google.golang.org/protobuf/encoding/protojson"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
+	"github.com/cajun-go/cajun/gateway"
+	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
 	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
@@ -105,6 +113,66 @@ func TestWatchesDuringUpdate(t *testing.T) {
 	polls := metricOf(t, node, "cajun_watch_polls_total")
 	if transfer(); metricOf(t, node, "cajun_watch_polls_total") != polls {
 		t.Error("after the update, a result has waited for a poll")
+	}
+}
+
+// TestGatewayWatchesDuringUpdate watches an actor of the released node through a new gateway, while that node is updated. The released
+// gateway refuses the stream with an error, after which clients try again.
+func TestGatewayWatchesDuringUpdate(t *testing.T) {
+	t.Parallel()
+	thorough.Only(t, "it compiles an earlier release")
+	released, current, quiet := compile(t, withoutWatches), compile(t, ""), slog.New(slog.DiscardHandler)
+	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { etcd.Close() })
+	old := launch(t, released, "old", "-etcd", etcd.Config().Endpoints[0], "-name", "old")
+	node, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	server := httptest.NewServer(gateway.NewHandler(node))
+	defer server.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	watch := func(base string) (connect.ClientStream, error) {
+		stream, err := connect.NewClient(connecthttp.NewTransport(http.DefaultClient, base, connecthttp.WithProtoJSON())).CallServerStream(ctx,
+			connect.Spec{Procedure: "/cajun.watch.v1.WatchService/Watch", StreamType: connect.StreamTypeServer},
+			&watchv1.WatchRequest{Watches: []*watchv1.Watch{{Method: bankv1cajun.AccountKind + "/Statement", Key: "b"}}})
+		if err == nil {
+			t.Cleanup(func() { stream.Close() })
+			err = stream.Receive(new(watchv1.WatchResponse))
+		}
+		return stream, err
+	}
+	if _, err := watch("http://" + old.ready); connect.CodeOf(err) != connect.CodeUnimplemented {
+		t.Errorf("the released gateway has answered with %v", err)
+	}
+	stream, err := watch(server.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for order := range int64(4) {
+		if order == 2 {
+			launch(t, current, "new", "-etcd", etcd.Config().Endpoints[0], "-name", "new")
+			old.terminate()
+		}
+		if _, err := bankv1cajun.NewAccountPid(node, "a").Transfer(ctx, &bankv1.TransferRequest{Order: uint64(order + 1), To: "b", Cents: 1}); err != nil {
+			t.Fatal(err)
+		}
+		for got := new(bankv1.StatementResponse); got.GetAccount().GetCents() != order+1; {
+			m := new(watchv1.WatchResponse)
+			if err := stream.Receive(m); err != nil {
+				t.Fatal(err)
+			}
+			for _, u := range m.GetUpdates() {
+				if err := protojson.Unmarshal([]byte(u.GetJson()), got); err != nil {
+					t.Fatalf("after transfer %d, the watch has %v", order+1, u)
+				}
+			}
+		}
 	}
 }
 
