@@ -108,11 +108,13 @@ func (w *watch) begin(ctx context.Context) *update {
 }
 
 // startReader is the end of the route of a watch that begins. The interceptors see no reply.
-func (w *watch) startReader(ctx context.Context, key string, req proto.Message, _ connect.ServerStream) (err error) {
-	spec, desc := w.target.Spec(), w.target.Descriptor()
-	read := dispatch.Read{Pid: dispatch.NewPid(w.stream.node, spec.Kind, key), Method: spec, Request: req}
-	if !w.stream.isIntercepted() { // otherwise each next request passes the interceptors, which may change or refuse it
-		read.Next = dispatch.NextField(desc.Input(), desc.Output())
+func (w *watch) startReader(ctx context.Context, key string, req proto.Message, _ connect.ServerStream) error {
+	read, err := w.target.ReadOf(w.stream.node, key, req)
+	if err != nil {
+		return publicError(err)
+	}
+	if w.stream.isIntercepted() {
+		read.Next = 0 // each next request has to pass the interceptors, which may change or refuse it
 	}
 	if w.reader, err = dispatch.Watch(ctx, read, w.stream.bell); err != nil {
 		return publicError(err)
