@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -23,12 +22,13 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/board"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 // This file tests what happens to watches over time.
 
 func TestHeartbeatsUntilNodeCloses(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		c := cajuntest.Start(t, 1, board.Host())
 		n := c.Node(c.Add())
 		down := gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) {
@@ -51,7 +51,7 @@ func TestHeartbeatsUntilNodeCloses(t *testing.T) {
 }
 
 func TestReadersShareEncodedReplies(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		o := &office{t: t, Cluster: cajuntest.Start(t, 1, board.Host())}
 		h := gateway.NewHandler(o.Node(0))
 		first, second := openPage(t, h, "/keys/a/board.v1.Board/Count"), openPage(t, h, "/keys/a/board.v1.Board/Count")
@@ -160,7 +160,7 @@ func hostSign(t *testing.T, version int, count *atomic.Int32) cajun.Option {
 
 // TestWatchFollowsSchema checks that the next result has a new field, and that a quiet watch notices a change at its next heartbeat.
 func TestWatchFollowsSchema(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		count := new(atomic.Int32)
 		c := cajuntest.Start(t, 0)
 		c.Add(hostSign(t, 1, count))

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -21,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/board"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 // doorman is an authorizer whose answers the test changes. By default, the principal is the header Authorization.
@@ -115,7 +115,7 @@ func TestStreamIsAuthorizedAgain(t *testing.T) {
 // TestDecisionHoldsForTenSeconds checks the default, also with interceptors, which see each reply.
 func TestDecisionHoldsForTenSeconds(t *testing.T) {
 	for _, opt := range []gateway.Option{nil, gateway.WithInterceptors(passOn)} {
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			g, o := new(doorman), &office{t: t, Cluster: cajuntest.Start(t, 1, board.Host())}
 			p := openPage(t, gateway.NewHandler(o.Node(0), gateway.WithAuthorize(g.authorize), opt), "/keys/a/board.v1.Board/Count")
 			p.after(8 * time.Second)
@@ -134,7 +134,7 @@ func TestDecisionHoldsForTenSeconds(t *testing.T) {
 
 // TestDecisionsAreBounded has an authorizer that hangs. The watches wait, give up, and begin later.
 func TestDecisionsAreBounded(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var asked atomic.Int64
 		works := make(chan struct{})
 		h := gateway.NewHandler(cajuntest.Start(t, 1, board.Host()).Node(0), gateway.WithAuthorize(func(ctx context.Context, _ gateway.Request) (string, error) {
