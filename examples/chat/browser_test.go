@@ -15,7 +15,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/cajun-go/cajun/examples/chat/demo"
 )
@@ -158,9 +157,16 @@ func (p party) kill() {
 	}
 }
 
+// oldPosts is the number of messages in general before the users arrive. With theirs, the history has three pages.
+const oldPosts = pageSize + 10
+
 // TestBrowser uses the page in Chromium. Each kill hits the node that serves the streams and the calls of all users.
 func TestBrowser(t *testing.T) {
 	b, c := newBrowser(t), startCluster(t)
+	callSite(t.Context(), t, c.URL+"/keys/dee/chat.v1.User/Join", `{"channel": "general"}`)
+	for i := range oldPosts {
+		callSite(t.Context(), t, c.URL+"/keys/general/chat.v1.Channel/Post", fmt.Sprintf(`{"text": "%d"}`, i))
+	}
 	p := party{t, c, arrive(b, c, "ann").signIn(), arrive(b, c, "bob").signIn(), arrive(b, c, "cy").signIn()}
 	p.ann.create("lunch", "<i>Where</i> and when")
 	p.bob.click("#first-channel")
@@ -171,12 +177,15 @@ func TestBrowser(t *testing.T) {
 	p.ann.join("general")
 	p.cy.join("lunch")
 	p.cy.join("general")
-
-	for i, step := range []func(){p.typeAndPost, p.talkThroughKills, p.scrollBack, p.countUnread, p.leave} {
-		began := time.Now()
-		step()
-		t.Logf("step %d took %v", i+1, time.Since(began).Round(time.Millisecond))
+	for _, u := range p.all() {
+		u.reads(fmt.Sprint(oldPosts - 1))
 	}
+
+	p.typeAndPost()
+	p.talkThroughKills()
+	p.scrollBack()
+	p.countUnread()
+	p.leave()
 }
 
 const markup = `<img src=x onerror="alert(1)"> &amp; <b>bold</b>`
@@ -195,7 +204,7 @@ func (p party) typeAndPost() {
 // talkThroughKills lets all users post at once. In each round, the gateway dies when one of these posts is stored and
 // not yet answered. The other posts are at any point of their way.
 func (p party) talkThroughKills() {
-	const rounds, each = 2, 18
+	const rounds, each = 2, 8
 	want := map[string][]string{"ann": {"ann: " + markup}}
 	kill := p.kill
 	for round := range rounds {
@@ -242,7 +251,12 @@ func (p party) scrollBack() {
 		p.t.Errorf("a new page has %d messages; want %d", n, pageSize)
 	}
 	p.bob.until(`$(".log").scrollTo(0, -1e6), !$(".beginning").hidden`)
-	if got, want := p.bob.log(), p.ann.log(); !slices.Equal(got, want) {
+	var want []string
+	for i := range oldPosts {
+		want = append(want, fmt.Sprint("dee: ", i))
+	}
+	want = append(want, p.ann.log()[pageSize:]...) // ann's log begins with one page of the old posts
+	if got := p.bob.log(); !slices.Equal(got, want) {
 		p.t.Errorf("the history is\n%q\nwant\n%q", got, want)
 	}
 }

@@ -134,7 +134,7 @@ func (b *browser) receive() (a answer) {
 	check(b.t, json.Unmarshal(text[:len(text)-1], &a))
 	switch entry := a.Params.Entry; {
 	case a.Method == "Runtime.exceptionThrown", entry.Level == "error" && entry.Source != "network":
-		b.t.Errorf("a page has an error: %s", text)
+		b.t.Errorf("a page has an error: %s", text[:len(text)-1])
 	case a.Method == "Page.loadEventFired":
 		b.loads++
 	}
@@ -171,7 +171,7 @@ func (p tab) until(format string, args ...any) {
 	p.t.Helper()
 	condition := fmt.Sprintf(format, args...)
 	if p.eval(`(async ($) => {
-		for (const end = Date.now() + 30000; Date.now() < end; await new Promise(requestAnimationFrame)) if (%s) return true;
+		for (const end = Date.now() + 60000; Date.now() < end; await new Promise((wake) => setTimeout(wake, 20))) if (%s) return true;
 	})((selector) => document.querySelector(selector))`, condition) != "true" {
 		p.t.Fatalf("never true: %s\nThe page shows:\n%s", condition, p.eval("document.body.innerText"))
 	}

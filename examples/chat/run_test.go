@@ -42,7 +42,7 @@ func TestRun(t *testing.T) {
 		return ""
 	}
 	address := awaitLine("http://127.0.0.1:")
-	callSite(ctx, t, address+"/keys/ann/chat.v1.User/Join", `{"channel": "general"}`)
+	callSite(ctx, t, address+"/keys/dee/chat.v1.User/Join", `{"channel": "general"}`)
 	callSite(ctx, t, address+"/keys/general/chat.v1.Channel/Post", `{"text": "before the kill"}`)
 	awaitLine("Killed node-1")
 	if got := callSite(ctx, t, address+"/keys/general/chat.v1.Channel/Messages", `{}`); !strings.Contains(got, "before the kill") {
@@ -53,13 +53,13 @@ func TestRun(t *testing.T) {
 	check(t, cmd.Wait())
 }
 
-// callSite calls a method as ann, and repeats the call if the node of the gateway dies.
+// callSite calls a method as the user dee, and repeats the call if the node of the gateway dies.
 func callSite(ctx context.Context, t *testing.T, url, request string) string {
 	t.Helper()
 	for {
 		r, err := http.NewRequestWithContext(ctx, http.MethodPost, url, strings.NewReader(request))
 		check(t, err)
-		r.Header = http.Header{"Content-Type": {"application/json"}, "Authorization": {"Name ann"}}
+		r.Header = http.Header{"Content-Type": {"application/json"}, "Authorization": {"Name dee"}}
 		response, err := http.DefaultClient.Do(r)
 		check(t, err)
 		body, err := io.ReadAll(response.Body)
