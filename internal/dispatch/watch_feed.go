@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -23,7 +24,7 @@ import (
 //  1. feed.runOnce makes the call as a transaction that only reads. Each actor answers with a stamp.
 //  2. Dispatcher.checkStamps asks whether all stamps still hold. Then the run has seen one moment (watch_stamps.go).
 //  3. feed.publish passes the result to the readers (watch_reader.go).
-//  4. stampWait waits until a stamp ends. feed.enter then decides when the next run begins (watch_pace.go).
+//  4. stampWait waits until a stamp ends (watch_wait.go). feed.enter then decides when the next run begins (watch_pace.go).
 
 const (
 	// lockAfter is the number of runs in a row that writers may spoil. The next one locks its actors.
@@ -48,17 +49,25 @@ type feed struct {
 	stop  context.CancelFunc
 	// wanted rings when a reader comes.
 	wanted sleep.Bell
+	// result is never nil. Readers load it without the mutex, which publish holds while it wakes them.
+	result atomic.Pointer[feedResult]
 
 	mu sync.Mutex
 	// readers has the number of the first run for each reader.
 	readers map[*Reader]uint64
-	// begun counts the runs. ended is the number of the last one with a result, which is latest.
-	begun, ended uint64
-	latest       *Update
-	// isPersonal is true if a header was asked for, in this run or a later one.
-	isPersonal bool
+	// begun counts the runs.
+	begun uint64
 	// hasNewReader is true if a watch has begun since the last run.
 	hasNewReader bool
+}
+
+// feedResult is immutable.
+type feedResult struct {
+	// ended is the number of the last run with a result, which is latest.
+	ended  uint64
+	latest *Update
+	// isPersonal is true if a header was asked for, in this run or a later one.
+	isPersonal bool
 }
 
 // startFeed starts a feed with the reader's ID. The caller holds the mutex of watches.
@@ -66,6 +75,7 @@ func (r *Reader) startFeed() *feed {
 	d := r.read.Pid.from
 	f := &feed{Dispatcher: d, id: r.id, read: r.read, pacer: d.watches.pacerOf(r.read.Pid), wanted: sleep.NewBell(),
 		readers: make(map[*Reader]uint64)}
+	f.result.Store(new(feedResult))
 	f.read.Request = nil // the caller may change it, so each run decodes f.id.request
 	var options callOptions
 	if r.id.headers != "" {
@@ -108,12 +118,11 @@ func (f *feed) remove(r *Reader) (left int) {
 
 // resultSince returns the latest result, or nil if its run has begun before the one with the number first.
 func (f *feed) resultSince(first uint64) (u *Update, isPersonal bool) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.ended >= first {
-		u = f.latest
+	r := f.result.Load()
+	if r.ended >= first {
+		u = r.latest
 	}
-	return u, f.isPersonal
+	return u, r.isPersonal
 }
 
 // beginRun counts a run, which serves all readers that have come before. It reports whether one of their watches has just begun.
@@ -133,15 +142,17 @@ func (f *feed) beginRun() (hasNewReader bool) {
 func (f *feed) publish(u *Update, isPersonal bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	isPersonal = isPersonal || u == nil && f.isPersonal
-	before, differs := f.ended, isPersonal != f.isPersonal
-	if f.isPersonal = isPersonal; u != nil {
-		if f.ended = f.begun; f.latest == nil || f.latest.Hash != u.Hash {
-			f.latest, differs = u, true
+	before := f.result.Load()
+	now := &feedResult{ended: before.ended, latest: before.latest, isPersonal: isPersonal || u == nil && before.isPersonal}
+	if u != nil {
+		if now.ended = f.begun; now.latest == nil || now.latest.Hash != u.Hash {
+			now.latest = u
 		}
 	}
+	f.result.Store(now)
+	differs := now.latest != before.latest || now.isPersonal != before.isPersonal
 	for r, first := range f.readers {
-		if differs || before < first {
+		if differs || before.ended < first {
 			r.bell.Ring()
 		}
 	}
@@ -149,10 +160,11 @@ func (f *feed) publish(u *Update, isPersonal bool) {
 
 // run is the loop of the feed.
 func (f *feed) run(ctx context.Context) {
-	wait := f.awaitStamps(ctx, nil)
+	wait := f.awaitStamps(nil)
+	defer func() { wait.end() }()
 	for failedPolls, failedWaits := 0, 0; ; {
 		u, seen := f.nextResult(ctx, wait)
-		if wait.end(); ctx.Err() != nil {
+		if ctx.Err() != nil {
 			return
 		}
 		f.publish(u, seen.IsPersonal)
@@ -164,7 +176,9 @@ func (f *feed) run(ctx context.Context) {
 			step := pollBackoff.Pause(failedPolls)
 			poll = time.After(step/2 + rand.N(step/2))
 		}
-		wait = f.awaitStamps(ctx, seen.Stamps)
+		before := wait
+		wait = f.awaitStamps(seen.Stamps)
+		before.end() // only now, so that the questions about stamps that still hold go on
 		select {
 		case <-wait.over:
 		case <-poll:
@@ -187,7 +201,7 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 	run := actor.WatchRun{Age: transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}}
 	failing, lockLimit := time.Duration(0), firstLock
 	for spoiled, failures := 0, 0; ; {
-		slot, ok := f.enter(ctx, spoiled >= lockAfter && f.answerNow(ctx, wait.sessions))
+		slot, ok := f.enter(ctx, spoiled >= lockAfter && f.answerNow(ctx, wait.sessions()))
 		if !ok {
 			return nil, transaction.Seen{}
 		}

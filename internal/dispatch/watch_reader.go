@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -28,12 +29,15 @@ type watches struct {
 	readers atomic.Int64
 	// questions counts the questions of other nodes that wait for stamps.
 	questions atomic.Int64
+	checks    stampChecks
+	awaited   awaitedStamps
 	runSlots
 	counts watchCounts
 }
 
 func (w *watches) init() {
 	w.feeds, w.pacers, w.runSlots = make(map[feedID]*feed), make(map[pacerID]*pacer), newRunSlots()
+	w.checks.latest, w.awaited.byStamp = make(map[string]*stampCheck), make(map[transaction.Stamp]*awaitedStamp)
 }
 
 // feedID is equal for watches that share their runs.
@@ -59,6 +63,8 @@ type Reader struct {
 	first uint64
 	// last is the latest update that the reader has taken or left out.
 	last *Update
+	// forgetContext is nil until the first call of Next.
+	forgetContext func() bool
 }
 
 // Watch begins a watch of a call with the options of ctx. It rings the bell when Take may have an update. Several readers may share a
@@ -188,19 +194,26 @@ func (r *Reader) Take() *Update {
 	return u
 }
 
-// Next waits for the next update. The reader must have a bell of its own. When ctx ends, the update is the last one.
+// Next waits for the next update. The reader must have a bell of its own, and all calls the same ctx. When that ends, the update is the
+// last one.
 func (r *Reader) Next(ctx context.Context) *Update {
+	if r.forgetContext == nil { // a select for each update would cost more
+		r.forgetContext = context.AfterFunc(ctx, r.bell.Ring)
+	}
 	for ctx.Err() == nil {
 		if u := r.Take(); u != nil {
 			return u
 		}
-		r.bell.Wait(ctx)
+		<-r.bell
 	}
 	return &Update{Err: rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while the method was watched").Err(), IsLast: true}
 }
 
 // Close ends the watch. Call it once.
 func (r *Reader) Close() {
+	if r.forgetContext != nil {
+		r.forgetContext()
+	}
 	w := &r.read.Pid.from.watches
 	w.mu.Lock()
 	defer w.mu.Unlock()

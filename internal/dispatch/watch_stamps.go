@@ -14,21 +14,18 @@ import (
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
 // This file asks nodes whether the stamps of their actors hold, and answers these questions.
 
 const (
-	// A wait for stamps is renewed after firstStampWait, and then after twice the time up to maxStampWait. That repairs a lost answer.
-	firstStampWait, maxStampWait = time.Second, 30 * time.Second
 	// answerTimeout is how long an answer may take beyond the wait.
 	answerTimeout = 2 * time.Second
 	// maxQuestions bounds the questions of other nodes that a node has not answered yet.
 	maxQuestions = 256 << 10
-	// maxEndedStamps bounds the ended stamps that a run names. With more, it reuses no replies.
-	maxEndedStamps = 64
+	// maxSharedCheck bounds the stamps in a check that runs share. It waits at most checkPatience for the one before, which may be lost.
+	maxSharedCheck, checkPatience = 4096, 2 * time.Millisecond
 )
 
 // errStampEnded is the cause of the failure of a run whose stamps do not hold.
@@ -40,39 +37,94 @@ func bySession(stamps []transaction.Stamp) map[string][]uint64 {
 	for _, s := range stamps {
 		all[s.Session] = append(all[s.Session], s.Number)
 	}
-	for session, numbers := range all {
-		slices.Sort(numbers)
-		all[session] = slices.Compact(numbers)
-	}
 	return all
+}
+
+// stampCheck is one question about the stamps of some runs. The mutex of watches.checks guards numbers and isSent.
+type stampCheck struct {
+	numbers []uint64
+	isSent  bool
+	// done is closed when the answer is there. ended is sorted.
+	done  chan struct{}
+	ended []uint64
+	fail  *rpc.Failure
+}
+
+// stampChecks has the latest check for each node, until it has its answer.
+type stampChecks struct {
+	mu     sync.Mutex
+	latest map[string]*stampCheck
 }
 
 // checkStamps returns a failure unless all stamps still hold.
 func (d *Dispatcher) checkStamps(ctx context.Context, stamps []transaction.Stamp) *rpc.Failure {
-	all := bySession(stamps)
-	failures, left := make(chan *rpc.Failure, len(all)), len(all)
-	var asking sync.WaitGroup
-	for session, numbers := range all {
-		ask := func() {
-			ended, fail := d.askAboutStamps(ctx, session, numbers, 0)
-			if len(ended) > 0 {
-				fail = rpc.Refuse(connect.CodeAborted, "%v", errStampEnded).WithCause(errStampEnded)
-			} else if fail != nil {
-				fail = rpc.Unavailable("%s", fail.Message).WithCause(errStampEnded) // a reused reply may be from a node that is gone
-			}
-			if fail != nil {
-				failures <- fail
-			}
+	checks := make(map[string]*stampCheck)
+	for session, numbers := range bySession(stamps) {
+		checks[session] = d.joinCheck(session, numbers)
+	}
+	for _, s := range stamps {
+		c := checks[s.Session]
+		if !c.await(ctx) {
+			return rpc.Unavailable("the node of an actor has not answered in time")
 		}
-		if left--; left == 0 || session == d.session {
-			ask()
-		} else {
-			asking.Go(ask)
+		if c.fail != nil {
+			return rpc.Unavailable("%s", c.fail.Message).WithCause(errStampEnded) // a reused reply may be from a node that is gone
+		}
+		if _, hasEnded := slices.BinarySearch(c.ended, s.Number); hasEnded {
+			return rpc.Refuse(connect.CodeAborted, "%v", errStampEnded).WithCause(errStampEnded)
 		}
 	}
-	asking.Wait()
-	close(failures)
-	return <-failures
+	return nil
+}
+
+// await returns false if ctx ends before the answer is there.
+func (c *stampCheck) await(ctx context.Context) bool {
+	select {
+	case <-c.done:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// joinCheck adds stamps to the next check of their node. Runs that end while a check is on its way share the next one. No run joins a
+// check that was sent already, because its answer may be older than the last call of the run.
+func (d *Dispatcher) joinCheck(session string, numbers []uint64) *stampCheck {
+	all := &d.watches.checks
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	before := all.latest[session]
+	if before != nil && !before.isSent && len(before.numbers)+len(numbers) <= maxSharedCheck {
+		before.numbers = append(before.numbers, numbers...)
+		return before
+	}
+	c := &stampCheck{numbers: numbers, done: make(chan struct{})}
+	all.latest[session] = c
+	d.Tasks.Go(func() {
+		defer close(c.done)
+		if before != nil {
+			patient, cancel := context.WithTimeout(d.Context, checkPatience)
+			before.await(patient)
+			cancel()
+		}
+		all.mu.Lock()
+		c.isSent = true
+		all.mu.Unlock()
+		c.ended, c.fail = d.askAboutStamps(d.Context, session, distinct(c.numbers), 0)
+		c.ended = distinct(c.ended)
+		all.mu.Lock()
+		defer all.mu.Unlock()
+		if all.latest[session] == c {
+			delete(all.latest, session)
+		}
+	})
+	return c
+}
+
+// distinct sorts numbers, and removes repeats.
+func distinct(numbers []uint64) []uint64 {
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
 }
 
 // answerNow reports whether these nodes answer, or have left. Writers must not wait for the locks of a run that hangs.
@@ -109,7 +161,7 @@ func (d *Dispatcher) AnswerAboutStamps(from *peer.Peer, r *link.Request) *rpc.Fa
 	}
 	if d.watches.questions.Add(1) > maxQuestions {
 		d.watches.questions.Add(-1)
-		return rpc.Unavailable("%d watches of other nodes wait for the actors of node %s, which is the maximum", maxQuestions, d.Node)
+		return rpc.Unavailable("%d questions of other nodes wait for the actors of node %s, which is the maximum", maxQuestions, d.Node)
 	}
 	ctx, cancel := context.WithCancel(d.Context)
 	from.Register(id, canceler(cancel))
@@ -125,71 +177,3 @@ func (d *Dispatcher) AnswerAboutStamps(from *peer.Peer, r *link.Request) *rpc.Fa
 type canceler func()
 
 func (c canceler) Cancel() { c() }
-
-// stampWait waits for the end of the stamps of a result, with one goroutine for each node.
-type stampWait struct {
-	// over rings when a stamp has ended, or a node does not answer.
-	over     sleep.Bell
-	sessions []string
-	began    time.Time
-	cancel   context.CancelFunc
-	asking   sync.WaitGroup
-
-	mu        sync.Mutex
-	ended     []transaction.Stamp
-	hasFailed bool
-	// mayReuse is true if the result has several stamps, and no run has begun since.
-	mayReuse bool
-}
-
-// awaitStamps begins a wait. The caller has to end it.
-func (d *Dispatcher) awaitStamps(ctx context.Context, stamps []transaction.Stamp) *stampWait {
-	w := &stampWait{over: sleep.NewBell(), began: time.Now(), mayReuse: len(stamps) > 1}
-	ctx, w.cancel = context.WithCancel(ctx)
-	for session, numbers := range bySession(stamps) {
-		w.sessions = append(w.sessions, session)
-		w.asking.Go(func() {
-			for wait := firstStampWait; ctx.Err() == nil; wait = min(2*wait, maxStampWait) {
-				if ended, fail := d.askAboutStamps(ctx, session, numbers, wait); len(ended) > 0 || fail != nil {
-					w.note(session, ended, fail != nil)
-					return
-				}
-			}
-		})
-	}
-	return w
-}
-
-func (w *stampWait) note(session string, ended []uint64, hasFailed bool) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, number := range ended {
-		w.ended = append(w.ended, transaction.Stamp{Session: session, Number: number})
-	}
-	w.hasFailed = w.hasFailed || hasFailed
-	w.over.Ring()
-}
-
-// hasFailedAtOnce reports whether a node has given no answer, and the wait has hardly taken time.
-func (w *stampWait) hasFailedAtOnce() bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.hasFailed && time.Since(w.began) < firstStampWait
-}
-
-// reuse returns which earlier replies the next run may reuse. Only the first run after a change reuses any.
-func (w *stampWait) reuse() (watch transaction.Watch) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.mayReuse && !w.hasFailed && len(w.ended) > 0 && len(w.ended) <= maxEndedStamps {
-		watch = transaction.Watch{Reuses: true, Ended: slices.Clone(w.ended)}
-	}
-	w.mayReuse = false
-	return watch
-}
-
-// end stops the goroutines of the wait.
-func (w *stampWait) end() {
-	w.cancel()
-	w.asking.Wait()
-}
