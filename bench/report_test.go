@@ -26,6 +26,7 @@ func report(m *testing.M) (code int) {
 	flag.Int("divisor", 20, "BenchmarkTPCC divides the items and customers of the specification by this number, from 1 to 100")
 	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC")
 	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")
+	flag.String("cases", "", "the cases of BenchmarkWatches that run, such as shared,calls; all if it is empty")
 	queueFlags()
 	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
 		fmt.Fprintln(os.Stderr, err)
@@ -68,6 +69,7 @@ func conclude(f figures, publish bool) error {
 		{"tpcc", tpccTable(f), "tpcc.svg", tpccPlot},
 		{"processes", processTable(f), "", nil},
 		{"queues", queueTables(f), "", nil},
+		{"watches", watchTables(f), "", nil},
 		{"collections", collectionTable(f), "", nil},
 	} {
 		if part.text == "" { // the run contained no benchmark of the table

@@ -1,0 +1,71 @@
+package bench
+
+import (
+	"fmt"
+	"strings"
+)
+
+// watchLine is a case of BenchmarkWatches in its table.
+type watchLine struct{ name, title, aim string }
+
+// watchPart is a table of BenchmarkWatches. columns has the title, the unit and the format of each figure.
+type watchPart struct {
+	name, title string
+	columns     [][3]string
+	lines       []watchLine
+}
+
+func watchParts() []watchPart {
+	cpu, handlers := [3]string{"CPU, ms ↓", "cpu-ms", "%.0f"}, [3]string{"handlers", "handlers", "%.0f"}
+	return []watchPart{
+		{"writes", "20 writers, one room", [][3]string{{"writes/s ↑", "writes/s", "%.0f"}, {"results/s of the slowest reader", "results/s", "%.1f"},
+			{"CPU, µs/write", "cpu-µs/write", "%.0f"}}, []watchLine{
+			{"none", "no reader", ""},
+			{"watch", "5,000 watches", "0.9"},
+			{"topic", "5,000 readers of a `Topic`", ""}}},
+		{"http", "one change, 5,000 readers over HTTP", [][3]string{cpu}, []watchLine{
+			{"plain-events", "plain server, events", ""},
+			{"events", "gateway, events", "1.5"},
+			{"plain-connect", "plain server, Connect", ""},
+			{"connect", "gateway, `WatchService`", "1.5"}}},
+		{"sums", "one change, 1,000 sums over ten rooms", [][3]string{cpu, handlers}, []watchLine{
+			{"unshared", "watches that can reuse no reply", ""},
+			{"shared", "watches", "0.2"},
+			{"calls", "a call for each user", ""}}},
+		{"delay", "from the writer's reply to another node", [][3]string{{"µs ↓", "µs", "%.0f"}}, []watchLine{
+			{"call", "a remote call", ""},
+			{"watch", "a watch", "2"},
+			{"topic", "a `Topic`", ""},
+			{"loop", "a remote call in a busy loop", ""}}},
+		{"large", "one change, 1,000 different watches", [][3]string{cpu, handlers}, []watchLine{
+			{"small", "a state of 100 bytes", ""},
+			{"large", "a state of 500 KB", ""}}},
+	}
+}
+
+// watchTables returns the tables of the parts of BenchmarkWatches that have run.
+func watchTables(f figures) string {
+	var tables []string
+	for _, part := range watchParts() {
+		rows := [][]string{{part.title, "aim"}, {"---", "---"}}
+		columns := append([][3]string{{"ratio", "ratio", "%.2f"}, part.columns[0], {"spread", "spread-%", "%.0f%%"}}, part.columns[1:]...)
+		for _, c := range columns {
+			rows[0], rows[1] = append(rows[0], c[0]), append(rows[1], "---:")
+		}
+		for _, line := range part.lines {
+			cells := make([]string, len(columns))
+			for i, c := range columns {
+				if values := f[[2]string{"Watches/" + part.name, line.name + ":" + c[1]}]; len(values) > 0 {
+					cells[i] = fmt.Sprintf(c[2], median(values))
+				}
+			}
+			if cells[1] != "" {
+				rows = append(rows, append([]string{line.title, line.aim}, cells...))
+			}
+		}
+		if len(rows) > 2 {
+			tables = append(tables, align(rows))
+		}
+	}
+	return strings.Join(tables, "\n")
+}
