@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"maps"
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
@@ -43,7 +42,6 @@ func (d *directory) Add(_ context.Context, req *chatv1.JoinRequest) (*emptypb.Em
 	return &emptypb.Empty{}, nil
 }
 
-// List copies the map, because later calls may change it before the reply is sent.
 func (d *directory) List(context.Context, *emptypb.Empty) (*chatv1.ListResponse, error) {
-	return &chatv1.ListResponse{Topics: maps.Clone(d.state.GetTopics())}, nil
+	return &chatv1.ListResponse{Topics: d.state.GetTopics()}, nil
 }
