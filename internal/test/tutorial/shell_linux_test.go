@@ -34,7 +34,8 @@ func newShell(t *testing.T) *shell {
 	}
 	cmd := exec.Command("bash")
 	cmd.Dir = s.dir
-	cmd.Env = append(os.Environ(), "GOWORK=off", usermodule.Flags("-ldflags=-w"), // links in half of the time
+	cmd.Env = append(os.Environ(), "GOWORK=off",
+		usermodule.Flags("-ldflags=-w", "-count=1"), // links faster, and takes no test result from the cache
 		"DATABASE_URL=", "CAJUN_TOKEN=", "PSQLRC="+os.DevNull, "no_proxy=127.0.0.1") // no settings of the person who runs the test
 	stdin, input := pipe(t)
 	output, stdout := pipe(t)
