@@ -23,8 +23,8 @@ func TestVanishedClientLosesItsWatch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	//lint:ignore SA1019 the replacement is in another module
 	_ = raw.Control(func(fd uintptr) {
+		//lint:ignore SA1019 package bpf cannot attach a filter
 		err = syscall.AttachLsf(int(fd), []syscall.SockFilter{{Code: syscall.BPF_RET | syscall.BPF_K}})
 	})
 	if err != nil {

@@ -215,6 +215,12 @@ func TestInterceptorsSeeEachRequestAndReply(t *testing.T) {
 		guest.wantNotes(1, "1", "2", "3")
 		owner.wantNotes(1, "1", "2", "secret", "3")
 
+		waiting := watchAs(t, "guest", base, watchOf("Notes", base, `{"after":3,"alwaysNext":true}`))
+		waiting.wantNotes(0, "3")
+		waiting.want(0, `{"next":{"after":4,"alwaysNext":true}}`) // it is no page, and the interceptor has not changed this request
+		o.post(base, "secret")
+		waiting.want(0, `{"next":{"after":5,"alwaysNext":true}}`)
+
 		watchAs(t, "cached", base, watchOf("Count", base, "")).want(0, "unimplemented last")
 		watchAt(t, base, watchOf("Count", base, "")).want(0, "unauthenticated last")
 		eventsAt(t, base+"/keys/a/board.v1.Board/Count", "Authorization", "guest").want("", `{}`)
