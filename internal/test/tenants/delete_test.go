@@ -94,6 +94,26 @@ func TestDeleteSearchesAgain(t *testing.T) {
 	})
 }
 
+// TestDeleteWhileCallsAreRefused calls an actor after each search. Calls that store nothing must not keep the deletion from its end.
+func TestDeleteWhileCallsAreRefused(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		store := &afterScan{Store: memstate.New()}
+		w := newWorld(t, 1, cajun.WithState(store))
+		w.run("acme/1", tenants.Add(1))
+		call := func(f tenants.Function) func() {
+			return func() { _, _ = w.invoice("acme").Run(t.Context(), w.program.Request(f)) } // the deletion shows the effect
+		}
+		store.f = call(tenants.Add(1))
+		if err := w.home("acme").Delete(t.Context()); !strings.Contains(fmt.Sprint(err), "stop them") {
+			t.Errorf("with calls that store a state, the deletion has the error %v", err)
+		}
+		store.f = call(tenants.Fail)
+		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetStateBytes() != 0 {
+			t.Errorf("with refused calls, the home has %v, error %v", sum(t, w.home("acme")), err)
+		}
+	})
+}
+
 // TestDeleteContinues deletes a home of several pages. One actor is stuck at first, a node is killed, and the caller gives up once.
 func TestDeleteContinues(t *testing.T) {
 	const actors = 1100

@@ -22,6 +22,10 @@ import (
 // This file deletes a home. The deletion of an actor leaves its messages, and these can create other actors again. So it searches the
 // home in rounds. One empty round proves too little: a message can arrive at an actor that the round has passed, and leave its sender
 // before the round is there.
+//
+// A call that only reads or is refused leaves a blank actor: one that is in memory, and has stored nothing. Such calls may never end, so
+// they must not keep a deletion from succeeding. But a message that has only passed through leaves a blank actor, too. So it takes more
+// rounds with blank actors than empty ones.
 
 const (
 	// deletedAtOnce is the number of deletions at the same time. They share store transactions.
@@ -30,6 +34,9 @@ const (
 	homeDeleteTimeout = 5 * time.Second
 	// failedRounds is the number of rounds after which an actor that cannot be deleted is an error.
 	failedRounds = 3
+	// emptyRounds and blankRounds are the numbers of rounds in a row that end a deletion: without actors, and with only blank ones.
+	emptyRounds = 2
+	blankRounds = 6
 	// maxRounds is the number of rounds without progress after which a deletion gives up. With their pauses, they take longer than a
 	// message fails before it becomes a dead letter.
 	maxRounds = 80
@@ -70,6 +77,7 @@ func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*a
 func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (deleted uint64) {
 	t, counts := w.token, page.GetCounts()
 	t.Actors, t.Messages = t.GetActors()+counts.GetActors(), t.GetMessages()+counts.GetMessages()
+	t.HasFoundData = t.GetHasFoundData() || counts.GetActors() > page.GetBlank()
 	if counts.GetNode() == "" && counts.GetActors() > 0 {
 		t.Failed, t.Failure = t.GetFailed()+counts.GetActors(), "no node hosts "+counts.GetKind()+": start one that does"
 		return 0
@@ -89,6 +97,7 @@ func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (del
 			hadData, err := w.deleteActor(ctx, counts.GetKind(), key, page.GetDatabases() > 0)
 			mu.Lock()
 			defer mu.Unlock()
+			t.HasFoundData = t.GetHasFoundData() || hadData || err != nil
 			if err == nil {
 				if hadData || t.GetRounds() == 0 { // a failing message brings its actor back into memory in each round
 					deleted++
@@ -132,6 +141,10 @@ func (p *homePage) listForDeletion(ctx context.Context, a *homeActor) error {
 	if a.inMemory || a.isDamaged || a.IsDeletable {
 		p.Keys = append(p.Keys, a.id.Key)
 	}
+	// Without a stored state, the data of an actor is its memory.
+	if kind := p.Actors.Kinds[a.id.Shard.Kind]; a.IsTrace() && !a.isDamaged && p.State != nil && kind != nil && kind.State() != nil {
+		p.Blank++
+	}
 	return nil
 }
 
@@ -143,7 +156,11 @@ func (w *homeWalk) endRound(ctx context.Context) *rpc.Failure {
 	if t.GetMessages() > 0 && (t.GetFewest() == 0 || t.GetMessages() < t.GetFewest()) {
 		next.Rounds, next.Fewest = min(next.GetRounds(), failedRounds), t.GetMessages()
 	}
+	if !t.GetHasFoundData() {
+		next.BlankRounds = t.GetBlankRounds() + 1
+	}
 	switch {
+	case next.GetBlankRounds() == blankRounds:
 	case t.GetActors() == 0:
 		next.Rounds, next.EmptyRounds = t.GetRounds(), t.GetEmptyRounds()+1
 	case t.GetFailed() > 0 && next.GetRounds() >= failedRounds:
@@ -158,7 +175,7 @@ func (w *homeWalk) endRound(ctx context.Context) *rpc.Failure {
 	case next.GetRounds() > 1:
 		sleep.For(ctx, min(10*time.Millisecond<<min(next.GetRounds(), 7), time.Second))
 	}
-	if w.token = next; next.GetEmptyRounds() < 2 {
+	if w.token = next; next.GetEmptyRounds() < emptyRounds && next.GetBlankRounds() < blankRounds {
 		w.restart()
 	}
 	return nil

@@ -927,7 +927,9 @@ type ReadHomeReply struct {
 	// The actors that have something to delete.
 	Keys []string `protobuf:"bytes,7,rep,name=keys,proto3" json:"keys,omitempty"`
 	// The actors that must not be deleted, because they have dead letters for actors outside of the home.
-	Owing         []string `protobuf:"bytes,8,rep,name=owing,proto3" json:"owing,omitempty"`
+	Owing []string `protobuf:"bytes,8,rep,name=owing,proto3" json:"owing,omitempty"`
+	// How many of the keys are in memory, and have stored nothing although their kind has a state.
+	Blank         uint64 `protobuf:"varint,9,opt,name=blank,proto3" json:"blank,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1018,6 +1020,13 @@ func (x *ReadHomeReply) GetOwing() []string {
 	return nil
 }
 
+func (x *ReadHomeReply) GetBlank() uint64 {
+	if x != nil {
+		return x.Blank
+	}
+	return 0
+}
+
 // HomePosition is a position in the data of a home.
 type HomePosition struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1102,10 +1111,13 @@ type HomeToken struct {
 	Awaited uint64 `protobuf:"varint,4,opt,name=awaited,proto3" json:"awaited,omitempty"`
 	Fewest  uint64 `protobuf:"varint,5,opt,name=fewest,proto3" json:"fewest,omitempty"`
 	// What the present round has found so far, and why one of the actors was not deleted.
-	Actors        uint64 `protobuf:"varint,6,opt,name=actors,proto3" json:"actors,omitempty"`
-	Messages      uint64 `protobuf:"varint,7,opt,name=messages,proto3" json:"messages,omitempty"`
-	Failed        uint64 `protobuf:"varint,8,opt,name=failed,proto3" json:"failed,omitempty"`
-	Failure       string `protobuf:"bytes,9,opt,name=failure,proto3" json:"failure,omitempty"`
+	Actors   uint64 `protobuf:"varint,6,opt,name=actors,proto3" json:"actors,omitempty"`
+	Messages uint64 `protobuf:"varint,7,opt,name=messages,proto3" json:"messages,omitempty"`
+	Failed   uint64 `protobuf:"varint,8,opt,name=failed,proto3" json:"failed,omitempty"`
+	Failure  string `protobuf:"bytes,9,opt,name=failure,proto3" json:"failure,omitempty"`
+	// Whether the present round has found more than blank actors, and the number of the latest rounds that have not.
+	HasFoundData  bool   `protobuf:"varint,10,opt,name=has_found_data,json=hasFoundData,proto3" json:"has_found_data,omitempty"`
+	BlankRounds   uint32 `protobuf:"varint,11,opt,name=blank_rounds,json=blankRounds,proto3" json:"blank_rounds,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1203,6 +1215,20 @@ func (x *HomeToken) GetFailure() string {
 	return ""
 }
 
+func (x *HomeToken) GetHasFoundData() bool {
+	if x != nil {
+		return x.HasFoundData
+	}
+	return false
+}
+
+func (x *HomeToken) GetBlankRounds() uint32 {
+	if x != nil {
+		return x.BlankRounds
+	}
+	return 0
+}
+
 var File_cajun_admin_v1_node_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_node_proto_rawDesc = "" +
@@ -1271,7 +1297,7 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\aPurpose\x12\x17\n" +
 	"\x13PURPOSE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0ePURPOSE_EXPORT\x10\x01\x12\x12\n" +
-	"\x0ePURPOSE_DELETE\x10\x02\"\x8d\x02\n" +
+	"\x0ePURPOSE_DELETE\x10\x02\"\xa3\x02\n" +
 	"\rReadHomeReply\x120\n" +
 	"\x06counts\x18\x01 \x01(\v2\x18.cajun.admin.v1.HomeKindR\x06counts\x12\x1a\n" +
 	"\bdatabase\x18\x02 \x01(\rR\bdatabase\x12\x1c\n" +
@@ -1282,12 +1308,13 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"unreadable\x18\x06 \x01(\x04R\n" +
 	"unreadable\x12\x12\n" +
 	"\x04keys\x18\a \x03(\tR\x04keys\x12\x14\n" +
-	"\x05owing\x18\b \x03(\tR\x05owing\"Z\n" +
+	"\x05owing\x18\b \x03(\tR\x05owing\x12\x14\n" +
+	"\x05blank\x18\t \x01(\x04R\x05blank\"Z\n" +
 	"\fHomePosition\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
 	"\x04part\x18\x03 \x01(\x04R\x04part\x12\x10\n" +
-	"\x03row\x18\x04 \x01(\fR\x03row\"\x98\x02\n" +
+	"\x03row\x18\x04 \x01(\fR\x03row\"\xe1\x02\n" +
 	"\tHomeToken\x128\n" +
 	"\bposition\x18\x01 \x01(\v2\x1c.cajun.admin.v1.HomePositionR\bposition\x12\x16\n" +
 	"\x06rounds\x18\x02 \x01(\rR\x06rounds\x12!\n" +
@@ -1297,7 +1324,10 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\x06actors\x18\x06 \x01(\x04R\x06actors\x12\x1a\n" +
 	"\bmessages\x18\a \x01(\x04R\bmessages\x12\x16\n" +
 	"\x06failed\x18\b \x01(\x04R\x06failed\x12\x18\n" +
-	"\afailure\x18\t \x01(\tR\afailureB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"\afailure\x18\t \x01(\tR\afailure\x12$\n" +
+	"\x0ehas_found_data\x18\n" +
+	" \x01(\bR\fhasFoundData\x12!\n" +
+	"\fblank_rounds\x18\v \x01(\rR\vblankRoundsB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_node_proto_rawDescOnce sync.Once
