@@ -37,6 +37,12 @@ func (n *Node) Home(option, name string) Home {
 	return Home{homeclient.Home{Service: n.engine.Homes(), Option: option, Name: name}}
 }
 
+// Home is [Node.Home] for the steps of a process. So an export or a deletion goes on after a crash. The actor of the process must not be in
+// a home that it deletes, because its deletion ends the process.
+func (p *Process[A]) Home(option, name string) Home {
+	return Home{homeclient.Home{Service: p.caller().Dispatcher().Homes(), Option: option, Name: name}}
+}
+
 // WithProgress returns the same home, whose methods call report every few seconds and at their end, in the goroutine of their caller.
 func (h Home) WithProgress(report func(HomeProgress)) Home {
 	if h.home.Report = nil; report != nil {
@@ -65,7 +71,8 @@ func (h Home) ExportFile(ctx context.Context, name string) error {
 }
 
 // Delete deletes each actor like [Self.Delete]. Their stored messages are still delivered, so Delete waits for them, and deletes the
-// actors of the home that they create. It returns nil when the home has no actor.
+// actors of the home that they create. It returns nil when the home has no data. Calls that only read or are refused may go on
+// meanwhile, unless their kind has no state.
 //
 // After an error, a part of the home may be deleted, and the next call deletes the rest. The code is FailedPrecondition if an actor cannot
 // be deleted, if it has dead letters for other homes, or if actors or messages do not get fewer for more than a minute.

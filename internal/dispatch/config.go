@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/peer"
@@ -40,6 +41,8 @@ type Config struct {
 	Indexes       Indexes     // for package query, which reaches a node through its dispatcher
 	Actors        *actor.System
 	Outbound      []rpc.Interceptor
+	// Homes returns the API for homes. It is for processes, which reach a node through its dispatcher.
+	Homes func() adminv1connect.HomeServiceHandler
 	// Delivery is the level of methods that declare none.
 	Delivery guarantee.Level
 	// CallTimeout bounds calls whose context and method have no timeout.
