@@ -89,6 +89,9 @@ func TestNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	for _, page := range recipes(t) {
+		pages = append(pages, filepath.Join(root, "docs", page))
+	}
 	packages := map[string]map[string]bool{}
 	for identifier, path := range imports {
 		if folder, ours := strings.CutPrefix(path, "github.com/cajun-go/cajun"); ours {
