@@ -45,7 +45,7 @@ func (r Range[K, R]) audience() (*actor.Audience, *rpc.Failure) {
 // delivery has ended may or may not count, also if the same handler does that. Only DeleteAll and [Self.Delete] remove no receivers.
 //
 // If the handler of a receiver fails, this receiver keeps the message and retries it. The others do not wait for that. See "Messages to
-// many" in docs/delivery.md.
+// many" in docs/messages.md.
 func SendAll[P ~struct{ Pid }, Req proto.Message](ctx context.Context, method func(P, context.Context, Req) error, req Req, to Receivers) error {
 	if to == nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "SendAll got no receivers: pass a collection, or cajun.Keys").Err()
