@@ -142,6 +142,8 @@ func (s *step) conclude(value []byte, err error) bool {
 		return false
 	case len(value) > MaxResult:
 		return s.succeeded(tooLarge(s.name, value))
+	case s.hold(value):
+		return true
 	}
 	return s.store(value, failure)
 }

@@ -16,27 +16,34 @@ import (
 
 // This file stores steps and the row of the process in turns of the actor.
 
-// store stores the result of a step without a change of the actor. It returns when the step is stored, also after an outage, or
-// when the run has ended.
+// store stores the result of a step without a change of the actor, and reports whether that has succeeded.
 func (s *step) store(value []byte, failure *statev1.Failure) bool {
-	r := s.run
+	ended, err := s.run.storeStep(s.name, func() *statev1.Step { return s.ended(value, failure) })
+	if err == nil {
+		s.setRow(ended)
+	}
+	return s.succeeded(err)
+}
+
+// storeStep stores the step that result returns in the turn. It returns when the step is stored, also after an outage, or with the
+// reason why the run must end.
+func (r *Run) storeStep(name string, result func() *statev1.Step) (*statev1.Step, error) {
 	for attempt := 1; ; attempt++ {
 		var ended *statev1.Step
 		err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-			ended = s.ended(value, failure)
-			return r.progressChanges(a, row, s.name, ended)
+			ended = result()
+			return r.progressChanges(a, row, name, ended)
 		})
 		switch {
 		case err == nil:
-			s.setRow(ended)
-			return true
+			return ended, nil
 		case errors.Is(err, errStopped), isFinal(err):
-			return s.succeeded(err)
+			return nil, err
 		}
 		r.process.Logger.Warn("the result of a step cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
 			"method", r.method.Spec.Name, "error", err)
 		if !backoff.Wait(r.ctx, attempt) {
-			return s.succeeded(errStopped)
+			return nil, errStopped
 		}
 	}
 }

@@ -16,7 +16,7 @@ import (
 func (p *process) runAndConclude() {
 	for {
 		r := p.run
-		err := r.execute()
+		err := r.settleHeld(r.execute())
 		var next again
 		if !errors.As(err, &next) {
 			err = r.conclude(err)

@@ -14,6 +14,7 @@
 //  2. Branch.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
 //     step does not run before stored ones (unknown.go).
 //  3. A step runs a function (attempt.go), waits (wait.go), or chooses a branch (first.go). Its result is stored (commit.go).
+//     The result of the last step needs no commit before the end (held.go).
 //  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go).
 //  5. Run.conclude stores how it has ended (conclude.go).
 //

@@ -29,6 +29,17 @@ type program struct {
 	model *model
 	// version is the number of the code. Each version adds a step.
 	version *atomic.Int64
+	// got has the results of steps that the code of one run has got, by their names.
+	got *sync.Map
+}
+
+// act is an effect that depends on all results that the run has got. From now on, they must not change. The code between steps has no
+// effects, so a result may get lost before.
+func (g program) act() {
+	for name, result := range g.got.Range {
+		g.model.same(g.model.results, "result", name.(string), result.(string))
+		g.got.Delete(name)
+	}
 }
 
 // model remembers what the runs of all processes have seen.
@@ -58,6 +69,7 @@ func (m *model) same(known map[string]string, what, name, value string) {
 func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 	random := rand.New(rand.NewPCG(g.seed, uint64(r.GetValue())))
 	turns := 0
+	g.got = new(sync.Map)
 	for i := range 20 + random.IntN(60) {
 		name := fmt.Sprint(p.Key(), "/", i)
 		for version := 1; version <= int(g.version.Load()); version++ {
@@ -73,7 +85,7 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 		case 2, 3:
 			turns++
 			count, err := cajun.Turn(p, name, func(_ context.Context, o *order) (float64, error) {
-				if rand.IntN(20) == 0 {
+				if g.act(); rand.IntN(20) == 0 {
 					return 0, errors.Join(o.set("turns", -1), errors.New("sometimes"))
 				}
 				return o.number("turns"), o.set("turns", o.number("turns")+1)
@@ -87,7 +99,7 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 			n, ended := cajun.Wait(p, name, time.Duration(random.IntN(400))*time.Millisecond, func(o *order) (float64, bool) {
 				return o.number("signals"), int(o.number("signals")) > at
 			})
-			if p.Step(name+" seen", func(context.Context, string) error { return nil }) == nil { // the run has not ended
+			if p.Step(name+" seen", func(context.Context, string) error { g.act(); return nil }) == nil { // the run has not ended
 				g.model.same(g.model.results, "result", name, fmt.Sprint(n, ended))
 			}
 		case 5:
@@ -130,6 +142,7 @@ func (g program) fanOut(p *process, name string, way int) error {
 
 func (g program) step(p *process, name string) error {
 	result, err := cajun.Step(p, name, func(ctx context.Context, key string) (string, error) {
+		g.act()
 		g.model.same(g.model.keys, "key", name, key)
 		g.model.same(g.model.owners, "step", key, name)
 		time.Sleep(time.Duration(rand.IntN(3)) * time.Millisecond)
@@ -144,7 +157,7 @@ func (g program) step(p *process, name string) error {
 	if errors.Is(err, cajun.ErrRunEnded) {
 		return err
 	}
-	g.model.same(g.model.results, "result", name, fmt.Sprint(result, err))
+	g.got.Store(name, fmt.Sprint(result, err))
 	return nil // the process goes on after a final error
 }
 
@@ -152,8 +165,8 @@ func (g program) step(p *process, name string) error {
 var processes = flag.Int("model.processes", 30, "number of processes at the same time in each run of TestModel")
 
 // TestModel runs random programs while nodes are killed, paused, drained and replaced by nodes with changed code, and while
-// the store loses and repeats commits. Each turn counts once, no result and no key changes, and all processes end. For 10,000
-// processes:
+// the store loses and repeats commits. Each turn counts once, no key changes, no result changes that a later step has used, and all
+// processes end. For 10,000 processes:
 //
 //	go test ./internal/task/process -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {

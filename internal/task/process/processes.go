@@ -353,6 +353,9 @@ func (s *Processes) Running(key string) map[uint64]map[string]int64 {
 		if r := p.run; r != nil {
 			r.mu.Lock()
 			running[number] = make(map[string]int64)
+			if h := r.held; h != nil {
+				running[number][h.name] = h.row.GetBeganNanos()
+			}
 			for s := range r.active {
 				if s.row != nil {
 					running[number][s.name] = s.row.GetBeganNanos()
@@ -377,6 +380,9 @@ func (s *Processes) Slow(d time.Duration) (all []SlowStep) {
 	s.eachRun(func(r *Run) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
+		if h := r.held; h != nil && h.row.GetBeganNanos() < before {
+			all = append(all, SlowStep{r.process.key, r.method.Spec.Name, h.name, h.row.GetBeganNanos()})
+		}
 		for step := range r.active {
 			if step.isWorking && isAttempted(step.row.GetKind()) && step.began < before {
 				all = append(all, SlowStep{r.process.key, r.method.Spec.Name, step.name, step.began})

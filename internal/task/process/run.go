@@ -53,6 +53,8 @@ type Run struct {
 	mu sync.Mutex
 	// steps has the steps that are stored, and unsaved those that the next commit of the process stores.
 	steps, unsaved map[string]*statev1.Step
+	// held is among steps, although it is not stored yet. It may be nil.
+	held *heldStep
 	replay
 	goroutines
 	// active has the steps that have begun and not returned, and working counts those that run code or a turn. failing has those

@@ -63,13 +63,14 @@ func (b *Branch) do(name string, kind statev1.Step_Kind, read Read, work func(*s
 	if !s.awaitOrder() {
 		return s.leave()
 	}
-	// 3. It runs, unless it has a result. The results of several goroutines return in the order of their ends.
+	// 3. It runs after the step before it is stored, unless it has a result. The results of several goroutines return in the order of
+	// their ends.
 	ran := s.row.GetEndedNanos() == 0
 	if ran && s.role != inStep {
 		leaveCode()
 		defer b.run.enterCode()
 	}
-	if ran && !(s.start() && work(s) && s.end() && s.awaitOrder()) {
+	if ran && !(b.run.storeHeld() == nil && s.start() && work(s) && s.end() && s.awaitOrder()) {
 		return s.leave()
 	}
 	// 4. The code gets the result.

@@ -202,6 +202,9 @@ func (r *Run) endIdle() (wait time.Duration) {
 func (r *Run) interrupt() {
 	defer r.cancel(rpc.ErrMoved)
 	defer time.AfterFunc(lateTime/2, func() { r.cancel(rpc.ErrMoved) }).Stop()
+	if r.storeHeld() != nil {
+		return
+	}
 	r.mu.Lock()
 	found := false
 	for s := range r.active {

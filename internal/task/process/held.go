@@ -1,0 +1,91 @@
+package process
+
+import (
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file saves the commit of a process's last step. The end of a process removes all results, so it needs no stored result before it.
+//
+// Nobody knows that a step is the last one before the code has returned. So the code gets the result at once, and the run holds
+// its commit back. The result is stored before any other step runs, and before the run ends in any other way. The code between steps has no
+// effects, so a crash meanwhile is the same as a crash right before the commit: the step runs again with its key.
+
+// holdTime is how long a result is held at most, because the code behind its step may be slow.
+const holdTime = 10 * time.Millisecond
+
+// heldStep is a step whose result the code has got, and which is not stored yet.
+type heldStep struct {
+	name  string
+	row   *statev1.Step
+	timer *time.Timer
+	// done is nil until the commit begins, and is closed when err has its result. Run.mu guards the field.
+	done chan struct{}
+	err  error
+}
+
+// hold gives a step its result without a commit, if that is safe. It reports whether it has done so.
+func (s *step) hold(value []byte) bool {
+	r, row := s.run, s.ended(value, nil)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	switch {
+	case s.role != inCode || len(r.active) > 1: // a step that runs could get the result through a channel
+	case r.row.GetRetry() != nil && !r.hasProgressed: // the code behind the step may kill each node before the commit
+	case r.process.Replay: // the next run begins now, and needs the stored result
+	default:
+		s.row, r.held = row, &heldStep{name: s.name, row: row, timer: time.AfterFunc(holdTime, func() { _ = r.storeHeld() })}
+		return true
+	}
+	return false
+}
+
+// storeHeld returns nil when the run holds no result any more. An error has ended the run.
+func (r *Run) storeHeld() error {
+	r.mu.Lock()
+	h := r.held
+	if h == nil {
+		r.mu.Unlock()
+		return nil
+	}
+	if done := h.done; done != nil {
+		r.mu.Unlock()
+		<-done
+		return h.err
+	}
+	h.timer.Stop()
+	h.done = make(chan struct{})
+	r.working++
+	r.mu.Unlock()
+
+	_, err := r.storeStep(h.name, func() *statev1.Step { return h.row })
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if h.err = err; err == nil {
+		r.held = nil
+	} else {
+		r.finishLocked(err)
+	}
+	if r.working, r.since = r.working-1, time.Now(); r.mayHaveSpawned || r.over != nil || r.result != nil {
+		r.nudge()
+	}
+	close(h.done)
+	return err
+}
+
+// settleHeld stores the held result of a run that has ended for this reason, unless the process ends. It returns the reason, or else why
+// the result cannot be stored.
+func (r *Run) settleHeld(end error) error {
+	r.mu.Lock()
+	if h := r.held; h != nil && h.done == nil && end == errDone {
+		h.timer.Stop()
+		r.held = nil
+	}
+	r.mu.Unlock()
+	if err := r.storeHeld(); err != nil {
+		return err
+	}
+	return end
+}

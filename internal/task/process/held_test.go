@@ -1,0 +1,171 @@
+package process_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// commitTime is how long a commit of a countingStore takes.
+const commitTime = time.Millisecond
+
+// countingStore counts the stored commits of orders, and those among them that end a process.
+type countingStore struct {
+	state.Store
+	commits, ends atomic.Int64
+}
+
+func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
+	time.Sleep(commitTime)
+	err := s.Store.Commit(ctx, commits)
+	for _, c := range commits {
+		if err == nil && c.Actor.Shard.Kind == orders.Name {
+			s.commits.Add(1)
+			s.ends.Add(int64(min(len(c.DeletePrefixes), 1)))
+		}
+	}
+	return err
+}
+
+// startCounted starts a process on one node that runs it as in production.
+func startCounted(t *testing.T, store *countingStore, f func(*process) error) (*cajuntest.Cluster, cajun.Pid) {
+	t.Helper()
+	store.Store = memstate.New()
+	return startOne(t, f, cajun.WithProcessReplay(false), cajun.WithState(store))
+}
+
+func TestThreeStepsNeedFourCommits(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store := new(countingStore)
+		before := make(chan int64, 3)
+		c, pid := startCounted(t, store, func(p *process) error {
+			for _, name := range []string{"flight", "hotel", "car"} {
+				if err := p.Step(name, func(context.Context, string) error { before <- store.commits.Load(); return nil }); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if got := []int64{<-before, <-before, <-before}; !slices.Equal(got, []int64{1, 2, 3}) {
+			t.Errorf("the steps began after %v commits, but each needs the start and all results before it", got)
+		}
+		until(t, "the end", func() bool { return store.ends.Load() == 1 })
+		if time.Sleep(time.Second); store.commits.Load() != 4 {
+			t.Errorf("the process has made %d commits", store.commits.Load())
+		}
+		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		if err != nil || len(r.GetProcesses()) != 1 || len(r.GetProcesses()[0].GetSteps()) != 3 {
+			t.Errorf("the record of the process lacks a step: %v, %v", r.GetProcesses(), err)
+		}
+	})
+}
+
+// TestHeldResultIsStored goes on after a step in each way that is not the end of the process. The step must not run again.
+func TestHeldResultIsStored(t *testing.T) {
+	t.Parallel()
+	for name, goOn := range map[string]func(*process) error{
+		"error":     func(*process) error { return errors.New("not now") },
+		"panic":     func(*process) error { panic("not now") },
+		"sleep":     func(p *process) error { p.Sleep("pause", time.Minute); return nil },
+		"slow code": func(*process) error { time.Sleep(time.Second); return nil },
+	} {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				store, outside := new(countingStore), newServices()
+				passed := make(chan struct{})
+				c, pid := startCounted(t, store, func(p *process) error {
+					if err := outside.note(p, "charge"); err != nil {
+						return err
+					}
+					if outside.call("code", "") > 1 {
+						return setEnd(p, true)
+					}
+					close(passed)
+					return goOn(p)
+				})
+				<-passed
+				if time.Sleep(5 * commitTime); name == "slow code" {
+					time.Sleep(10 * time.Millisecond)
+				}
+				crash(c)
+				if await(t, pid, "end"); outside.count("charge") != 1 {
+					t.Errorf("the step has run %d times", outside.count("charge"))
+				}
+			})
+		})
+	}
+}
+
+// TestResultIsNotHeldBesideStep passes a result to a step that already runs.
+func TestResultIsNotHeldBesideStep(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store := new(countingStore)
+		commits := make(chan int64, 1)
+		startCounted(t, store, func(p *process) error {
+			runs, charged, sent := make(chan struct{}), make(chan int64, 1), make(chan error, 1)
+			go func() {
+				sent <- p.Step("send", func(context.Context, string) error {
+					close(runs)
+					before := <-charged
+					commits <- store.commits.Load() - before
+					return nil
+				})
+			}()
+			before, err := cajun.Step(p, "charge", func(context.Context, string) (int64, error) { <-runs; return store.commits.Load(), nil })
+			charged <- before
+			return errors.Join(err, <-sent)
+		})
+		if <-commits == 0 {
+			t.Error("a step has used a result that was not stored")
+		}
+		until(t, "the end", func() bool { return store.ends.Load() == 1 })
+	})
+}
+
+// TestResultIsNotHeldAfterCrash has code that kills its node right behind a step, twice.
+func TestResultIsNotHeldAfterCrash(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store, outside := new(countingStore), newServices()
+		passed, killed := make(chan struct{}), make(chan struct{})
+		var mu sync.Mutex
+		keys := make(map[string]bool)
+		c, pid := startCounted(t, store, func(p *process) error {
+			if err := p.Step("charge", func(_ context.Context, key string) error {
+				mu.Lock()
+				defer mu.Unlock()
+				keys[key] = outside.call("charge", key) > 0
+				return nil
+			}); err != nil {
+				return err
+			}
+			if outside.call("code", "") <= 2 {
+				passed <- struct{}{}
+				<-killed
+			}
+			return setEnd(p, true)
+		})
+		for range 2 {
+			<-passed
+			c.Kill(0)
+			killed <- struct{}{}
+			c.Restart(0)
+		}
+		await(t, pid, "end")
+		synctest.Wait()
+		if got := fmt.Sprint(outside.count("charge"), " times with ", len(keys), " key"); got != "2 times with 1 key" {
+			t.Errorf("the step has run %s", got)
+		}
+	})
+}
