@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -26,32 +27,74 @@ func atSameTime() []int { return []int{1, 20, 200} }
 // bookings returns the steps of a process.
 func bookings() []string { return []string{"flight", "hotel", "car"} }
 
-// BenchmarkProcesses compares a process of three steps with the same workflow of DBOS, on the same PostgreSQL. A process
-// counts when its end is on the disk.
+// processSystem runs the process of BenchmarkProcesses.
+type processSystem struct {
+	name, title, data string
+	// start starts the system with empty data, until b ends. Its result runs a process, and returns when the end is on the disk.
+	start func(b *testing.B) func(to string) error
+}
+
+// processSystems returns Cajun, and then its peers.
+func processSystems() []processSystem {
+	return []processSystem{
+		{"cajun", "cajun", "PostgreSQL", startTrips},
+		{"dbos", "DBOS", "PostgreSQL", startWorkflows},
+		{"restate", "Restate", "RocksDB", startRestate},
+		{"temporal", "Temporal", "SQLite", func(b *testing.B) func(string) error { return startTemporal(b, false) }},
+		{"local-temporal", "Temporal, local activities", "SQLite", func(b *testing.B) func(string) error { return startTemporal(b, true) }},
+	}
+}
+
+// BenchmarkProcesses compares a process of three steps with the same workflow of other systems. It is one round, in which only one
+// system exists at a time, because servers also use the processors while they have no calls. It runs only if it is named.
 func BenchmarkProcesses(b *testing.B) {
-	if pgserver.Binaries() == "" {
-		b.Skip(pgserver.ErrNone)
+	if !strings.Contains(flagValue[string]("test.bench"), "Processes") {
+		b.Skip("it runs only if it is named")
 	}
-	postgres := mustSpawn(b, "postgres", "")
-	systems := []struct {
-		name string
-		book func(to string) error
-		took *atomic.Int64
-	}{{name: "cajun", took: new(atomic.Int64)}, {name: "dbos", took: new(atomic.Int64)}}
-	systems[0].book = startTrips(b, postgres, systems[0].took)
-	systems[1].book = startWorkflows(b, postgres, systems[1].took)
-	next := new(atomic.Int64)
-	for _, n := range atSameTime() {
-		for _, s := range systems {
-			b.Run(name(n)+"/"+s.name, func(b *testing.B) {
-				began := next.Load()
-				s.took.Store(0)
-				run(b, n, func(int) error { return s.book(fmt.Sprint("trip-", next.Add(1))) })
-				steps := (next.Load() - began) * int64(len(bookings()))
-				b.ReportMetric(float64(s.took.Load())/float64(steps)/1e6, "ms/step")
-			})
+	for _, s := range processSystems() {
+		b.Run(s.name, func(b *testing.B) {
+			book, next := s.start(b), new(atomic.Int64)
+			call := func() error { return book(fmt.Sprint("trip-", next.Add(1))) }
+			for _, n := range atSameTime() {
+				b.Run(name(n), func(b *testing.B) {
+					round := flagValue[time.Duration]("round")
+					callFor(b, round/4, n, call) // opens connections, and fills pools and caches
+					b.ReportMetric(callFor(b, round, n, call), "calls/s")
+					b.ReportMetric(0, "ns/op")
+				})
+			}
+		})
+	}
+}
+
+// callFor lets each caller begin one call after the other for a time. It returns the calls per second until the last one has ended.
+func callFor(b *testing.B, d time.Duration, callers int, call func() error) float64 {
+	var calls atomic.Int64
+	end := time.Now().Add(d)
+	took, err := drive(callers, callers, func(int) (err error) {
+		for ; err == nil && time.Now().Before(end); calls.Add(1) {
+			err = call()
 		}
+		return err
+	})
+	if err != nil {
+		b.Fatal(err)
 	}
+	return float64(calls.Load()) / took.Seconds()
+}
+
+// leaveOut ends the benchmark of a system that is not there. Skip alone would print the reason only with -v.
+func leaveOut(b *testing.B, reason any) {
+	fmt.Printf("%s is left out: %v\n", b.Name(), reason)
+	b.SkipNow()
+}
+
+// ownPostgres starts a PostgreSQL for one system.
+func ownPostgres(b *testing.B) string {
+	if pgserver.Binaries() == "" {
+		leaveOut(b, pgserver.ErrNone)
+	}
+	return mustSpawn(b, "postgres", "")
 }
 
 // trip is an actor whose process has steps.
@@ -61,17 +104,15 @@ func (t *trip) Show(context.Context, *benchv1.ShowRequest) (*benchv1.TripState, 
 	return t.state, nil
 }
 
-// trips has the code of Trip. It measures the time of the steps.
-type trips struct{ took *atomic.Int64 }
+// trips has the code of Trip.
+type trips struct{}
 
-func (t trips) Book(p *cajun.Process[*trip], r *benchv1.BookRequest) error {
-	began := time.Now()
+func (trips) Book(p *cajun.Process[*trip], r *benchv1.BookRequest) error {
 	for _, what := range bookings() {
 		if _, err := cajun.Step(p, what, func(context.Context, string) (string, error) { return book(what, r.GetTo()), nil }); err != nil {
 			return err
 		}
 	}
-	t.took.Add(int64(time.Since(began)))
 	return nil
 }
 
@@ -79,7 +120,8 @@ func (t trips) Book(p *cajun.Process[*trip], r *benchv1.BookRequest) error {
 func book(what, to string) string { return what + " to " + to }
 
 // startTrips starts a node, and returns a function that runs a process.
-func startTrips(b *testing.B, postgres string, took *atomic.Int64) func(to string) error {
+func startTrips(b *testing.B) func(to string) error {
+	postgres := ownPostgres(b)
 	records, err := pgstate.Open(b.Context(), postgres)
 	if err != nil {
 		b.Fatal(err)
@@ -87,7 +129,7 @@ func startTrips(b *testing.B, postgres string, took *atomic.Int64) func(to strin
 	b.Cleanup(func() { records.Close() })
 	ends := &endStore{Store: records}
 	node, err := cajun.Start(b.Context(), cajunpg.Metadata(postgres), cajun.WithState(ends), cajun.WithLogger(quiet()),
-		benchv1cajun.HostTrip(func(_ *cajun.Self, s *benchv1.TripState) (*trip, error) { return &trip{s}, nil }, trips{took}))
+		benchv1cajun.HostTrip(func(_ *cajun.Self, s *benchv1.TripState) (*trip, error) { return &trip{s}, nil }, trips{}))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -131,19 +173,18 @@ func (s *endStore) Commit(ctx context.Context, commits []state.Commit) error {
 }
 
 // startWorkflows starts DBOS as its README does, and returns a function that runs a workflow.
-func startWorkflows(b *testing.B, postgres string, took *atomic.Int64) func(to string) error {
+func startWorkflows(b *testing.B) func(to string) error {
+	postgres := ownPostgres(b)
 	ctx, err := dbos.NewContext(context.Background(), dbos.Config{DatabaseURL: postgres, AppName: "bench", Logger: quiet()})
 	if err != nil {
 		b.Fatal(err)
 	}
 	workflow := func(ctx dbos.Context, to string) (string, error) {
-		began := time.Now()
 		for _, what := range bookings() {
 			if _, err := dbos.RunAsStep(ctx, func(context.Context) (string, error) { return book(what, to), nil }); err != nil {
 				return "", err
 			}
 		}
-		took.Add(int64(time.Since(began)))
 		return "", nil
 	}
 	dbos.RegisterWorkflow(ctx, workflow)
@@ -161,29 +202,42 @@ func startWorkflows(b *testing.B, postgres string, took *atomic.Int64) func(to s
 	}
 }
 
-// processTable returns a table of processes, or nothing if they were not measured.
+// processTable returns a table of processes, or nothing if Cajun and a peer were not measured.
 func processTable(f figures) string {
-	rows := [][]string{{"at the same time", "cajun, processes/s", "DBOS, processes/s", "ratio", "cajun, ms/step", "DBOS, ms/step"},
-		{"---:", "---:", "---:", "---:", "---:", "---:"}}
+	rows := [][]string{{"processes/s ↑", "data in"}, {"---", "---"}}
 	for _, n := range atSameTime() {
-		prefix := "Processes/" + name(n) + "/"
-		row := []string{fmt.Sprint(n)}
-		for _, unit := range []string{"calls/s", "ms/step"} {
-			for _, s := range []string{"cajun", "dbos"} {
-				format := "%.1f"
-				if unit == "calls/s" {
-					format = "%.0f"
-				}
-				row = append(row, fmt.Sprintf(format, median(f[[2]string{prefix + s, unit}])))
+		rows[0], rows[1] = append(rows[0], fmt.Sprint(n, " at once")), append(rows[1], "---:")
+	}
+	rows[0], rows[1] = append(rows[0], "spread"), append(rows[1], "---:")
+	fastest, own := make([]float64, len(atSameTime())), make([]float64, len(atSameTime()))
+	for _, s := range processSystems() {
+		row, spread := []string{s.title, s.data}, -1.0
+		for i, n := range atSameTime() {
+			rates := f[[2]string{"Processes/" + s.name + "/" + name(n), "calls/s"}]
+			if len(rates) == 0 {
+				row = append(row, "")
+				continue
+			}
+			rate := median(rates)
+			row, spread = append(row, thousands(rate)), max(spread, (slices.Max(rates)-slices.Min(rates))/rate)
+			if s.name == "cajun" {
+				own[i] = rate
+			} else {
+				fastest[i] = max(fastest[i], rate)
 			}
 		}
-		ratio := f.ratio(prefix+"cajun", prefix+"dbos", "calls/s")
-		if ratio > 0 {
-			rows = append(rows, slices.Insert(row, 3, fmt.Sprintf("%.2f", ratio)))
+		if spread >= 0 {
+			rows = append(rows, append(row, fmt.Sprintf("%.0f%%", 100*spread)))
 		}
 	}
-	if len(rows) == 2 {
+	if slices.Max(own) == 0 || slices.Max(fastest) == 0 {
 		return ""
 	}
-	return align(rows)
+	ratios := []string{"cajun × fastest peer", ""}
+	for i := range own {
+		if ratios = append(ratios, ""); own[i] > 0 && fastest[i] > 0 {
+			ratios[len(ratios)-1] = fmt.Sprintf("%.2f", own[i]/fastest[i])
+		}
+	}
+	return align(append(rows, append(ratios, "")))
 }

@@ -36,7 +36,7 @@ func queueFlags() {
 	flag.String("queues", "1,1000", "the numbers of queues in BenchmarkQueues")
 	flag.String("backlogs", "1000,1000000", "the numbers of jobs that wait in all queues together in BenchmarkQueues")
 	flag.String("systems", "messages,processes,river,dbos", "the systems in BenchmarkQueues: the first two are Cajun")
-	flag.Duration("round", 2*time.Second, "the length of a round in BenchmarkQueues, and of the writes in BenchmarkWatches")
+	flag.Duration("round", 2*time.Second, "the length of a round in BenchmarkQueues and BenchmarkProcesses, and of the writes in BenchmarkWatches")
 	flag.Duration("limit", 150*time.Second, "the time after which BenchmarkQueues gives up a case")
 	flag.String("workprofile", "", "a folder for CPU profiles of only the measured parts of BenchmarkQueues and BenchmarkWatches")
 }
