@@ -169,3 +169,22 @@ func TestResultIsNotHeldAfterCrash(t *testing.T) {
 		}
 	})
 }
+
+// TestOperatorsSeeHeldStep asks for the steps before the commit. The step has had its effect.
+func TestOperatorsSeeHeldStep(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store, passed, seen := new(countingStore), make(chan struct{}), make(chan struct{})
+		defer close(seen)
+		c, pid := startCounted(t, store, func(p *process) error {
+			err := newServices().note(p, "charge")
+			close(passed)
+			<-seen
+			return err
+		})
+		<-passed
+		r, err := c.Node(0).Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		if err != nil || len(r.GetProcesses()) != 1 || len(r.GetProcesses()[0].GetSteps()) != 1 || store.commits.Load() != 1 {
+			t.Errorf("after %d commits, the processes are %v, %v", store.commits.Load(), r.GetProcesses(), err)
+		}
+	})
+}
