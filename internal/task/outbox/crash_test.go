@@ -304,8 +304,12 @@ func testHealthyWorkPaysNoCommit(t *testing.T, sort string) {
 	if err := w.schedule(cajun.NewPid(w.Client(), w.workers, "later"), "later", cajun.Timer{Name: "t", After: time.Minute}); err != nil {
 		t.Fatal(err)
 	}
-	if got := commits("crashed", w.crash); got != usual+1 {
-		t.Errorf("%d commits after a crash, want %d", got, usual+1)
+	want := usual + 1 // the mark
+	if sort == step {
+		want++ // the first step after a crash does not share the commit of the end
+	}
+	if got := commits("crashed", w.crash); got != want {
+		t.Errorf("%d commits after a crash, want %d", got, want)
 	}
 	marks := store.marks.Load()
 	commits("new", func() {})
