@@ -12,6 +12,8 @@ type bars struct {
 	rates []float64
 	// most is the rate of a bar with the full length.
 	most float64
+	// areRatios is true if the rates are multiples of a comparison.
+	areRatios bool
 }
 
 // plot returns a chart of the calls per second between two processes.
@@ -46,7 +48,11 @@ func chart(title string, groups []bars) string {
 			text(left-10, y, "name", who)
 			class, _, _ := strings.Cut(who, ",")
 			fmt.Fprintf(&body, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"18\" rx=\"2\" class=\"%s\"/>\n", left, y-14, max(length, 1), class)
-			text(left+length+8, y, "value", thousands(g.rates[i]))
+			value := thousands(g.rates[i])
+			if g.areRatios {
+				value = fmt.Sprintf("%.1f×", g.rates[i])
+			}
+			text(left+length+8, y, "value", value)
 		}
 	}
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" role="img" aria-label="%s">

@@ -19,6 +19,7 @@ import (
 // as the flag -count requires. So the runs that are compared are close in time.
 func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
+	headlines := flag.Bool("headlines", false, "draw headlines.svg from the tables in README.md")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
 	flag.Int("receivers", 5000, "the number of counters that BenchmarkMany raises")
@@ -46,6 +47,9 @@ func report(m *testing.M) (code int) {
 	})
 	if err == nil && code == 0 {
 		err = conclude(parse(output), *publish)
+	}
+	if err == nil && *headlines {
+		err = drawHeadlines("README.md", "headlines.svg")
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
