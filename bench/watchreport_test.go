@@ -18,8 +18,8 @@ type watchPart struct {
 func watchParts() []watchPart {
 	cpu, handlers := [3]string{"CPU, ms ↓", "cpu-ms", "%.0f"}, [3]string{"handlers", "handlers", "%.0f"}
 	return []watchPart{
-		{"writes", "20 writers, one room", [][3]string{{"writes/s ↑", "writes/s", "%.0f"}, {"results/s of the slowest reader", "results/s", "%.1f"},
-			{"CPU, µs/write", "cpu-µs/write", "%.0f"}}, []watchLine{
+		{"writes", "20 writers, one room", [][3]string{{"writes/s ↑", "writes/s", "%.0f"},
+			{"results/s of the slowest reader", "results/s", "%.1f"}, {"CPU, µs/write", "cpu-µs/write", "%.0f"}}, []watchLine{
 			{"none", "no reader", ""},
 			{"watch", "5,000 watches", "0.9"},
 			{"topic", "5,000 readers of a `Topic`", ""}}},

@@ -20,7 +20,8 @@ func withoutGoroutines(t *testing.T) *Dispatcher {
 func TestRunsShareOnlyLaterChecks(t *testing.T) {
 	d := withoutGoroutines(t)
 	first := d.joinCheck("node", []uint64{1})
-	if d.joinCheck("other", []uint64{2}) == first || d.joinCheck("node", []uint64{3}) != first || !slices.Equal(first.numbers, []uint64{1, 3}) {
+	if d.joinCheck("other", []uint64{2}) == first || d.joinCheck("node", []uint64{3}) != first ||
+		!slices.Equal(first.numbers, []uint64{1, 3}) {
 		t.Errorf("the check of a node asks about %v", first.numbers)
 	}
 	first.isSent = true
