@@ -9,7 +9,6 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -97,5 +96,6 @@ func (m *DynamicMethod) Open(ctx context.Context, from Caller, key string, req p
 // Watch is [Watch] for the method of the actor with this key. The request must come from NewRequest. The replies have the same form as
 // the request.
 func (m *DynamicMethod) Watch(ctx context.Context, from Caller, key string, req proto.Message) iter.Seq2[proto.Message, error] {
-	return follow[proto.Message](ctx, func() (dispatch.Read, error) { return (*schema.Method)(m).ReadOf(engineOf(from), key, req) })
+	read, err := (*schema.Method)(m).ReadOf(engineOf(from), key, req)
+	return follow[proto.Message](ctx, read, err)
 }

@@ -20,17 +20,19 @@ import (
 // moves of actors and failures of nodes. It ends with an error when ctx ends or the node is closed, or if it cannot begin.
 //
 // If a reply sets a field "next" with the type of the request, the watch continues with that request. So the reader of a log gets
-// each page once. The page docs/live.md has all rules.
+// each page once. Watch copies req, and each loop over its result begins with that copy. The page docs/live.md has all rules.
 func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) iter.Seq2[Res, error] {
-	return follow[Res](ctx, func() (dispatch.Read, error) { return dispatch.CaptureRead(ctx, method, req) })
+	read, err := dispatch.CaptureRead(ctx, method, req)
+	return follow[Res](ctx, read, err)
 }
 
-// follow returns the results of a watch. Each loop begins a new one, with the call that describe returns.
-func follow[Res proto.Message](ctx context.Context, describe func() (dispatch.Read, error)) iter.Seq2[Res, error] {
+// follow returns the results of a watch, or only the refusal if that is not nil. Each loop begins a new watch.
+func follow[Res proto.Message](ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[Res, error] {
+	read.Request = proto.Clone(read.Request) // the caller may change it before the loop
 	return func(yield func(Res, error) bool) {
 		var none Res
 		var reader *dispatch.Reader
-		read, err := describe()
+		err := refusal
 		if err == nil {
 			reader, err = dispatch.Watch(ctx, read, sleep.NewBell())
 		}

@@ -124,6 +124,7 @@ func (s *server) check(next http.Handler) http.Handler {
 		if now, isKnown := s.node.Runtime().ClusterTime(); isKnown {
 			w.Header().Set("Cajun-Time", now.UTC().Format(time.RFC3339Nano)) // for the ages of stored tasks
 		}
+		w.Header().Set("X-Accel-Buffering", "no") // otherwise nginx holds back the messages of streams
 		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), admissionKey{}, s.config.authorize.admit(w, r))))
 	})
 	return http.NewCrossOriginProtection().Handler(checked)

@@ -130,6 +130,18 @@ func (s *site) connect(name, password string) *connect.Client {
 	return connect.NewClient(connecthttp.NewTransport(c, s.url))
 }
 
+// TestProxiesDoNotBuffer checks the header without which nginx holds back watches and events.
+func TestProxiesDoNotBuffer(t *testing.T) {
+	reply, err := http.Post(open(t).url+"/cajun.admin.v1.LiveService/WatchCall", "application/connect+json", strings.NewReader(""))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer reply.Body.Close()
+	if got := reply.Header.Get("X-Accel-Buffering"); got != "no" {
+		t.Errorf("X-Accel-Buffering is %q", got)
+	}
+}
+
 // TestPaths checks that one port serves everything.
 func TestPaths(t *testing.T) {
 	s := open(t)

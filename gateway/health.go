@@ -111,7 +111,7 @@ func (h health) watch(ctx context.Context, service string, tell func(protoreflec
 	if err != nil {
 		return err
 	}
-	in.response.becomeStream(h.kinds.caller.closing)
+	in.response.becomeStream()
 	ticker := time.NewTicker(healthPeriod)
 	defer ticker.Stop()
 	for told := protoreflect.EnumNumber(-1); ; {
@@ -131,7 +131,7 @@ func (h health) watch(ctx context.Context, service string, tell func(protoreflec
 		case <-ticker.C:
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-h.kinds.caller.closing.Done():
+		case <-in.response.closing.Done():
 			return refuse(connect.CodeUnavailable, "the gateway is closing: watch another gateway")
 		}
 	}

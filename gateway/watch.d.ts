@@ -4,8 +4,8 @@
 export function connect(baseUrl?: string | URL | readonly (string | URL)[], options?: Options): Live;
 
 export interface Options {
-  /** Returns the headers for each new stream. After `unauthenticated`, it is asked once more before the watch gets that error. */
-  headers?: () => Record<string, string> | Promise<Record<string, string>>;
+  /** The headers of each new stream. After `unauthenticated`, a function is asked once more before the watch gets that error. */
+  headers?: Record<string, string> | (() => Record<string, string> | Promise<Record<string, string>>);
   /** Is told when the connection begins to work or fails. The script connects again by itself, and the watches lose nothing. */
   onStatus?: (status: "online" | "offline", reason?: { code: string; message?: string }) => void;
 }

@@ -36,7 +36,8 @@ type watch struct {
 	// first is the request that the client has sent, in JSON unless isBinary is true.
 	first    string
 	isBinary bool
-	// tag is that of the last update that the client has got.
+	// origin begins each tag that the client gets. tag is the rest of the last one.
+	origin   string
 	tag      tag
 	decision decision
 
@@ -76,7 +77,10 @@ func (w *watch) read(asked *watchv1.Watch) (err error) {
 		return refuse(connect.CodeInvalidArgument, "the request or the tag of the watch has %d bytes, but the maximum is %d", size, maxWatchRequest)
 	}
 	w.first = asked.GetJson() + string(asked.GetBinary())
-	w.tag, err = parseTag(asked.GetTag())
+	w.origin = originOf(asked.GetMethod(), w.key, w.first)
+	if w.tag, err = parseTag(w.origin, asked.GetTag()); asked.GetResend() {
+		clear(w.tag.hash[:])
+	}
 	return err
 }
 

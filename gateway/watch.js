@@ -10,6 +10,8 @@ const WATCHES_PER_STREAM = 256;
 const SILENCE_MS = 35_000; // the gateway sends a heartbeat every 15 s
 const FIRST_PAUSE_MS = 1000, LONGEST_PAUSE_MS = 30_000;
 const GATHER_MS = 10; // watches that begin together open their stream once
+const HIDDEN_MS = 30_000; // failures that may pass are hidden from the watches for so long, like those of nodes
+const REFUSALS = ["invalid_argument", "permission_denied", "unauthenticated"];
 const HEALTHY_MS = 3000; // after a stream that has lasted so long, the pauses begin anew
 
 export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {} } = {}) {
@@ -18,7 +20,7 @@ export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {
   const streams = new Set();
   let status;
   const client = {
-    gateways, headers, current: 0,
+    gateways, headers: typeof headers === "function" ? headers : () => headers, current: 0,
     report(error) {
       const now = [...streams].some((s) => s.failed) ? "offline" : "online";
       if (now !== status) guard(onStatus, (status = now), error);
@@ -31,7 +33,7 @@ export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {
         throw new TypeError('call watch("package.Service/Method", key, request, callback), with a string as the key');
       }
       if (/\p{Surrogate}/u.test(method + key)) throw new TypeError("the key is not valid Unicode"); // it would spoil the whole stream
-      const watch = { method, key, json: JSON.stringify(request ?? {}), tag: "", callback, renewed: false };
+      const watch = { method, key, json: JSON.stringify(request ?? {}), tag: "", callback, renewed: false, resend: false };
       const stream = [...streams].find((s) => s.watches.size < WATCHES_PER_STREAM) ?? new Stream(client);
       streams.add(stream);
       stream.add(watch);
@@ -54,6 +56,7 @@ class Stream {
   #next; // the timer for the next request
   #silence; // the timer for a missing heartbeat
   #failures = 0;
+  #failedAt; // when the failures in a row began
 
   constructor(client) {
     this.#client = client;
@@ -108,8 +111,7 @@ class Stream {
       if (client.current === gateway) client.current = (gateway + 1) % client.gateways.length;
       const round = Math.floor(this.#failures++ / client.gateways.length);
       this.#openAfter(Math.random() * Math.min(FIRST_PAUSE_MS * 2 ** round, LONGEST_PAUSE_MS));
-      this.failed = true;
-      client.report(error?.code && typeof error.code === "string" ? error : { code: "unavailable", message: String(error?.message ?? error) });
+      this.#failed(error?.code && typeof error.code === "string" ? error : { code: "unavailable", message: String(error?.message ?? error) });
     };
     const expectHeartbeat = () => {
       clearTimeout(this.#silence);
@@ -122,7 +124,7 @@ class Stream {
       headers.set("Content-Type", "application/connect+json");
       const watches = [...this.watches].sort((a, b) => Boolean(a.tag) - Boolean(b.tag)); // the gateway begins them in this order
       this.#isChanged = false;
-      const body = envelope({ watches: watches.map(({ method, key, json, tag }) => ({ method, key, json, tag })) });
+      const body = envelope({ watches: watches.map(({ method, key, json, tag, resend }) => ({ method, key, json, tag, resend })) });
       const response = await fetch(client.gateways[gateway] + "/cajun.watch.v1.WatchService/Watch", {
         method: "POST", headers, body, signal: request.signal,
       });
@@ -139,6 +141,19 @@ class Stream {
       fail("the gateway has ended the stream");
     } catch (error) {
       fail(error);
+    }
+  }
+
+  // A watch that has got the error asks for its result again, although that may not have changed.
+  #failed(error) {
+    if (!this.failed) this.#failedAt = Date.now();
+    this.failed = true;
+    this.#client.report(error);
+    if (!REFUSALS.includes(error.code) && Date.now() - this.#failedAt < HIDDEN_MS) return;
+    for (const watch of [...this.watches]) {
+      if (watch.resend || !this.watches.has(watch)) continue;
+      watch.resend = true;
+      guard(watch.callback, undefined, { message: "", details: [], ...error, last: false });
     }
   }
 
@@ -162,6 +177,7 @@ class Stream {
       this.#failures = 0;
     }
     watch.tag = tag;
+    watch.resend = false;
     if (last) this.#drop(watch);
     guard(watch.callback, reply, error && { message: "", details: [], ...error, last: Boolean(last) });
   }

@@ -108,8 +108,7 @@ func (h *handler) serveEvents(t *transfer, r *http.Request, a address) {
 		h.fail(t, r, refuse(connect.CodeInvalidArgument, "the query is invalid: send the request as percent-encoded JSON in the parameter message"))
 		return
 	}
-	s := &watchStream{handler: h, request: r, transfer: t, info: h.describer.describe(r), format: formatEvents,
-		send: func(b *batch) error { return writeEvents(t, b) }}
+	s := &watchStream{handler: h, request: r, transfer: t, info: h.describer.describe(r), format: formatEvents}
 	if err := s.open([]*watchv1.Watch{{Method: a.service + "/" + a.method, Key: a.key, Request: &watchv1.Watch_Json{Json: message},
 		Tag: r.Header.Get(lastEventIDHeader)}}); err != nil {
 		h.fail(t, r, err)
@@ -123,22 +122,26 @@ func (h *handler) serveEvents(t *transfer, r *http.Request, a address) {
 	}
 	t.Header().Set("Content-Type", eventsType)
 	t.Header().Set("Cache-Control", "no-store")
-	s.batch.entries = []entry{{update: &update{encoded: fmt.Appendf(nil, "retry: %d\n\n", 500+rand.N(2500))}}} // in ms, so that clients spread
+	head := []byte("id: " + s.watches[0].origin)
+	s.send = func(b *batch) error { return writeEvents(t, head, b) }
 	if first != nil {
-		s.batch.entries = append(s.batch.entries, entry{update: first})
+		s.batch.entries = []entry{{update: first}}
 	}
-	if s.flush() == nil {
+	_, _ = fmt.Fprintf(t, "retry: %d\n\n", 500+rand.N(2500)) // in ms, so that clients spread
+	if s.flush() == nil && t.flush() == nil {
 		_ = s.run(r.Context()) // the client connects again
 	}
 }
 
-// writeEvents writes the events of a batch. The heartbeat is a comment.
-func writeEvents(t *transfer, b *batch) (err error) {
+// writeEvents writes the events of a batch, which all begin with head. The heartbeat is a comment.
+func writeEvents(t *transfer, head []byte, b *batch) (err error) {
 	if len(b.entries) == 0 {
 		_, err = io.WriteString(t, ":\n\n")
 	}
 	for i := 0; i < len(b.entries) && err == nil; i++ {
-		_, err = t.Write(b.entries[i].encoded)
+		if _, err = t.Write(head); err == nil {
+			_, err = t.Write(b.entries[i].encoded)
+		}
 	}
 	if err != nil {
 		return err

@@ -57,7 +57,7 @@ func (s *watchStream) open(asked []*watchv1.Watch) error {
 	if err := s.transfer.place.reserveStreams(len(asked)); err != nil {
 		return err
 	}
-	s.transfer.becomeStream(s.closing)
+	s.transfer.becomeStream()
 	s.bell, s.binary = sleep.NewBell(), connectproto.NewBinaryCodec()
 	for _, a := range asked {
 		s.watches = append(s.watches, newWatch(s, a))
@@ -78,7 +78,7 @@ func (s *watchStream) close() {
 func (s *watchStream) run(ctx context.Context) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	defer context.AfterFunc(s.closing, func() { cancel(errClosing) })()
+	defer context.AfterFunc(s.transfer.closing, func() { cancel(errClosing) })()
 	defer context.AfterFunc(ctx, s.bell.Ring)()
 	beat := time.NewTicker(heartbeat)
 	defer beat.Stop()
@@ -123,7 +123,7 @@ func (s *watchStream) round(ctx context.Context) (left int, err error) {
 			return 0, err
 		}
 		if u != nil {
-			s.batch.entries, s.batch.size = append(s.batch.entries, entry{i, u}), s.batch.size+len(u.encoded)
+			s.batch.entries, s.batch.size = append(s.batch.entries, entry{i, w.origin, u}), s.batch.size+len(u.encoded)
 		}
 		if s.batch.size >= fullBatch {
 			if err := s.flush(); err != nil {

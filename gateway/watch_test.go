@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"slices"
 	"strings"
 	"testing"
 
 	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connecthttp"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
@@ -77,6 +79,45 @@ func TestWatchResumes(t *testing.T) {
 	}
 }
 
+// TestWatchResends checks that a client can ask for a result again, and that it still gets no page twice.
+func TestWatchResends(t *testing.T) {
+	t.Parallel()
+	o := openBoards(t)
+	o.post("a", "1")
+	count, log := watchOf("Count", "a", ""), watchOf("Notes", "a", "")
+	w := watchAt(t, o.here, count, log)
+	w.want(0, `{"count":1,"last":"1"}`)
+	w.wantNotes(1, "1")
+	count.Resend, log.Resend = true, true
+	w = watchAt(t, o.elsewhere, count, log)
+	w.want(0, `{"count":1,"last":"1"}`)
+	w.want(1, `{}`)
+}
+
+// TestShutdownEndsWatches serves one handler with two servers of the program, and shuts one of them down.
+func TestShutdownEndsWatches(t *testing.T) {
+	t.Parallel()
+	o := openBoards(t)
+	h := gateway.NewHandler(o.Client())
+	first, second := httptest.NewServer(h), httptest.NewServer(h)
+	t.Cleanup(first.Close)
+	t.Cleanup(second.Close)
+	w := watchWith(testContext(t), t, connect.NewClient(connecthttp.NewTransport(first.Client(), first.URL)), watchOf("Count", "a", ""))
+	sse := eventsAt(t, first.URL+"/keys/a/board.v1.Board/Count")
+	other := eventsAt(t, second.URL+"/keys/a/board.v1.Board/Count")
+	w.want(0, `{}`)
+	sse.want("", `{}`)
+	other.want("", `{}`)
+	if err := first.Config.Shutdown(testContext(t)); err != nil {
+		t.Fatal(err)
+	}
+	if err := w.end(); connect.CodeOf(err) != connect.CodeUnavailable {
+		t.Errorf("the stream has ended with %v", err)
+	}
+	o.post("a", "1")
+	other.want("", `"count":1`)
+}
+
 func passOn(next connect.ServerFunc) connect.ServerFunc { return next }
 
 // TestWatchOfLogThatAlwaysHasNext checks that a reply which names its own request is no new page in each stream.
@@ -122,6 +163,7 @@ func TestRefusedWatches(t *testing.T) {
 	tagged := func(tag string) *watchv1.Watch {
 		return &watchv1.Watch{Method: "board.v1.Board/Notes", Key: "a", Tag: tag}
 	}
+	own := watchAt(t, o.here, tagged("")).want(0, `{}`).GetTag()
 	cases := []struct {
 		watch      *watchv1.Watch
 		code, text string
@@ -138,7 +180,10 @@ func TestRefusedWatches(t *testing.T) {
 		{&watchv1.Watch{Method: "no.Such/Method"}, "unimplemented", "does not exist"},
 		{&watchv1.Watch{Method: "cajun.link.v1.LinkService/Link"}, "unimplemented", "does not serve"},
 		{tagged("17"), "invalid_argument", "tag"},
-		{tagged("AAAAAAAAAAAAAAAA._w"), "invalid_argument", "tag"},
+		{tagged(own + "._w"), "invalid_argument", "tag"},
+		{&watchv1.Watch{Method: "board.v1.Board/Notes", Key: "b", Tag: own}, "invalid_argument", "tag"},
+		{&watchv1.Watch{Method: "board.v1.Board/Count", Key: "a", Tag: own}, "invalid_argument", "tag"},
+		{&watchv1.Watch{Method: "board.v1.Board/Notes", Key: "a", Request: &watchv1.Watch_Json{Json: `{"after":1}`}, Tag: own}, "invalid_argument", "tag"},
 	}
 	var bad []*watchv1.Watch
 	for _, c := range cases {

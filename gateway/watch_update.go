@@ -29,7 +29,13 @@ type tag struct {
 	isAdvanced bool
 }
 
-// String returns the tag for clients, who keep it across updates of the gateways.
+// originOf returns the beginning of all tags of a watch. With the tag of another watch, a log would silently begin in its middle.
+func originOf(method, key, request string) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q%q%s", method, key, request))
+	return base64.RawURLEncoding.EncodeToString(sum[:6])
+}
+
+// String returns the text behind the origin. Clients keep both across updates of the gateways.
 func (t tag) String() string {
 	text := base64.RawURLEncoding.EncodeToString(t.hash[:])
 	if t.isAdvanced {
@@ -38,21 +44,23 @@ func (t tag) String() string {
 	return text
 }
 
-func parseTag(text string) (t tag, err error) {
+func parseTag(origin, text string) (t tag, err error) {
 	if text == "" {
 		return t, nil
 	}
+	text, isOwn := strings.CutPrefix(text, origin)
 	first, second, isAdvanced := strings.Cut(text, ".")
 	hash, hashErr := base64.RawURLEncoding.DecodeString(first)
 	next, nextErr := base64.RawURLEncoding.DecodeString(second)
-	if hashErr != nil || nextErr != nil || len(hash) != len(t.hash) {
+	if !isOwn || hashErr != nil || nextErr != nil || len(hash) != len(t.hash) {
 		return t, invalidTag()
 	}
 	return tag{hash: [12]byte(hash), next: string(next), isAdvanced: isAdvanced}, nil
 }
 
 func invalidTag() error {
-	return refuse(connect.CodeInvalidArgument, "the tag or Last-Event-ID is not from an update of this watch: send it unchanged, or send none")
+	return refuse(connect.CodeInvalidArgument, "the tag or Last-Event-ID is not from a watch with this method, key and request: "+
+		"send it unchanged, or send none")
 }
 
 // withHash returns the tag for another result of the same request.
@@ -73,8 +81,9 @@ const (
 
 // update is a result for a client. It is immutable.
 type update struct {
-	tag tag
-	// encoded is a server-sent event, or a watchv1.Update without its index.
+	tag     tag
+	tagText string
+	// encoded is a server-sent event from behind the origin of its ID, or a watchv1.Update without its index and its tag.
 	encoded []byte
 	// refusal is set if the watch ends.
 	refusal *connect.Error
@@ -117,17 +126,17 @@ func (f format) errorUpdate(e *connect.Error, before tag, isLast bool) *update {
 
 // encode returns an update with its tag. That cannot fail, because m has only valid texts.
 func (f format) encode(m *watchv1.Update, t tag) *update {
-	u := &update{tag: t}
-	switch m.Tag = t.String(); {
+	u := &update{tag: t, tagText: t.String()}
+	switch {
 	case f == formatBinary:
 		u.encoded, _ = encodeBinary(m)
 	case f == formatJSON:
 		u.encoded, _ = protojson.Marshal(m)
 	case m.GetError() != nil:
 		data, _ := protojson.Marshal(m.GetError())
-		u.encoded = fmt.Appendf(nil, "event: failure\nid: %s\ndata: %s\n\n", m.Tag, data)
+		u.encoded = fmt.Appendf(nil, "%s\nevent: failure\ndata: %s\n\n", u.tagText, data)
 	default: // JSON has no line breaks
-		u.encoded = fmt.Appendf(nil, "id: %s\ndata: %s\n\n", m.Tag, m.GetJson())
+		u.encoded = fmt.Appendf(nil, "%s\ndata: %s\n\n", u.tagText, m.GetJson())
 	}
 	return u
 }
@@ -138,9 +147,10 @@ type batch struct {
 	size    int
 }
 
-// entry is an update for the watch with an index.
+// entry is an update for the watch with an index and an origin.
 type entry struct {
-	index int
+	index  int
+	origin string
 	*update
 }
 
@@ -167,12 +177,15 @@ func (c batchCodec) MarshalWrite(ctx context.Context, to io.Writer, m any) error
 }
 
 func (b *batch) appendBinary(out []byte) []byte {
-	const updatesField, indexField = 1, 1
+	const updatesField, indexField, tagField = 1, 1, 5
 	for _, e := range b.entries {
-		size := protowire.SizeTag(indexField) + protowire.SizeVarint(uint64(e.index)) + len(e.encoded)
+		tagSize := len(e.origin) + len(e.tagText)
+		size := protowire.SizeTag(indexField) + protowire.SizeVarint(uint64(e.index)) + protowire.SizeTag(tagField) +
+			protowire.SizeBytes(tagSize) + len(e.encoded)
 		out = protowire.AppendVarint(protowire.AppendTag(out, updatesField, protowire.BytesType), uint64(size))
 		out = protowire.AppendVarint(protowire.AppendTag(out, indexField, protowire.VarintType), uint64(e.index))
-		out = append(out, e.encoded...)
+		out = protowire.AppendVarint(protowire.AppendTag(out, tagField, protowire.BytesType), uint64(tagSize))
+		out = append(append(append(out, e.origin...), e.tagText...), e.encoded...)
 	}
 	return out
 }
@@ -184,7 +197,8 @@ func (b *batch) appendJSON(out []byte) []byte {
 			out = append(out, ',')
 		}
 		out = strconv.AppendInt(append(out, `{"index":`...), int64(e.index), 10)
-		out = append(append(out, ','), e.encoded[len("{"):]...) // it has at least its tag
+		out = append(append(append(out, `,"tag":"`...), e.origin...), e.tagText...)
+		out = append(append(out, `",`...), e.encoded[len("{"):]...) // it has at least its result
 	}
 	return append(out, "]}"...)
 }

@@ -9,6 +9,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 )
@@ -62,5 +63,30 @@ func TestDynamicWatch(t *testing.T) {
 				}
 			}
 		}
+	})
+}
+
+// TestRequestIsCopied builds watches from one request, and changes it before their loops begin.
+func TestRequestIsCopied(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		for range 3 {
+			w.run("a", w.with(post))
+		}
+		kind, err := w.Node(0).Kind(t.Context(), "live.v1.Room")
+		if err != nil {
+			t.Fatal(err)
+		}
+		method, _ := kind.Method("Messages")
+		req := &livev1.After{After: 1}
+		typed, dynamic := cajun.Watch(t.Context(), w.room("a").Messages, req), method.Watch(t.Context(), w.Node(0), "a", req)
+		req.After = 2
+		check := func(page *livev1.Page, err error) bool {
+			if err != nil || page.GetTexts()[0].GetNumber() != 2 {
+				t.Errorf("the first page is %v, %v", page, err)
+			}
+			return false
+		}
+		typed(check)
+		dynamic(func(page proto.Message, err error) bool { return check(page.(*livev1.Page), err) })
 	})
 }

@@ -96,6 +96,34 @@ const tests = {
       live.close();
     }
   },
+  async "the headers can be an object"() {
+    const live = connect(first, { headers: { Authorization: "ann" } }), counts = follow(live, "Count", "token", { who: true });
+    await until(() => counts.length === 1);
+    assert.equal(counts[0].who, "ann/");
+    live.close();
+  },
+  async "a refused or long broken stream is told once, and the results follow its repair"() {
+    clock.setTimeout = (f, ms, ...values) => setTimeout(f, ms < 35_000 ? Math.min(ms, 2) : ms, ...values);
+    const now = Date.now;
+    for (const code of ["permission_denied", "unavailable"]) {
+      globalThis.fetch = realFetch;
+      await post(code, "a");
+      const live = connect(first), counts = follow(live, "Count", code), log = follow(live, "Notes", code);
+      await until(() => counts.length === 1 && log.length === 1);
+      let tries = 0;
+      globalThis.fetch = async () => (tries++, Response.json({ code }, { status: 403 }));
+      follow(live, "Count", "other"); // opens the stream again
+      await until(() => tries > 3);
+      assert.equal(counts.length, code === "unavailable" ? 1 : 2);
+      Date.now = () => now() + 30_000;
+      await until(() => tries > 9);
+      Date.now = now;
+      globalThis.fetch = realFetch;
+      await until(() => counts.length === 3 && log.length === 3);
+      assert.deepEqual([counts[1].code, counts[1].last, counts[2], log[1].code, log[2]], [code, false, counts[0], code, {}]);
+      live.close();
+    }
+  },
   async "a gateway of v0.3.0 is left for the next one"() {
     globalThis.fetch = async (url, init) => url.startsWith(first) ? Response.json({ code: "unimplemented" }, { status: 404 }) : realFetch(url, init);
     const statuses = [], live = connect([first, second], { onStatus: (status, reason) => statuses.push([status, reason?.code]) });

@@ -83,8 +83,11 @@ type Watch struct {
 	//	*Watch_Binary
 	Request isWatch_Request `protobuf_oneof:"request"`
 	// The tag of the last update that the client has got for this method, key and request, or empty. The gateway does not send that
-	// result again, and continues a log after the last page.
-	Tag           string `protobuf:"bytes,5,opt,name=tag,proto3" json:"tag,omitempty"`
+	// result again, and continues a log after the last page. It refuses the tag of another watch.
+	Tag string `protobuf:"bytes,5,opt,name=tag,proto3" json:"tag,omitempty"`
+	// True if the client wants the present result although it is that of the tag, for example because it has shown an error of its own
+	// meanwhile. A log still continues after the last page.
+	Resend        bool `protobuf:"varint,6,opt,name=resend,proto3" json:"resend,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -163,6 +166,13 @@ func (x *Watch) GetTag() string {
 		return x.Tag
 	}
 	return ""
+}
+
+func (x *Watch) GetResend() bool {
+	if x != nil {
+		return x.Resend
+	}
+	return false
 }
 
 type isWatch_Request interface {
@@ -474,13 +484,14 @@ const file_cajun_watch_v1_watch_proto_rawDesc = "" +
 	"\n" +
 	"\x1acajun/watch/v1/watch.proto\x12\x0ecajun.watch.v1\"?\n" +
 	"\fWatchRequest\x12/\n" +
-	"\awatches\x18\x01 \x03(\v2\x15.cajun.watch.v1.WatchR\awatches\"~\n" +
+	"\awatches\x18\x01 \x03(\v2\x15.cajun.watch.v1.WatchR\awatches\"\x96\x01\n" +
 	"\x05Watch\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x14\n" +
 	"\x04json\x18\x03 \x01(\tH\x00R\x04json\x12\x18\n" +
 	"\x06binary\x18\x04 \x01(\fH\x00R\x06binary\x12\x10\n" +
-	"\x03tag\x18\x05 \x01(\tR\x03tagB\t\n" +
+	"\x03tag\x18\x05 \x01(\tR\x03tag\x12\x16\n" +
+	"\x06resend\x18\x06 \x01(\bR\x06resendB\t\n" +
 	"\arequest\"A\n" +
 	"\rWatchResponse\x120\n" +
 	"\aupdates\x18\x01 \x03(\v2\x16.cajun.watch.v1.UpdateR\aupdates\"\xad\x01\n" +
