@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/examples/chat/demo"
+	"github.com/cajun-go/cajun/internal/test/chromium"
 )
 
 // startCluster starts the nodes of the example in child processes.
@@ -87,22 +88,23 @@ type person struct {
 	name string
 }
 
-func arrive(b *browser, c *demo.Cluster, name string) person {
-	p := person{b.newTab(), newWire(b.t, c), name}
-	p.load(func() { p.do("Page.navigate", object{"url": p.url}, nil) })
+func arrive(t *testing.T, b *chromium.Browser, c *demo.Cluster, name string) person {
+	p := person{tab{b.NewWindow(t)}, newWire(t, c), name}
+	p.Screen(1000, 640, "light")
+	p.Load(func() { p.Navigate(p.url) })
 	return p
 }
 
 func (p person) signIn() person {
-	p.t.Helper()
+	p.T.Helper()
 	p.write("#sign-in input", p.name)
-	p.load(p.enter)
+	p.Load(p.enter)
 	p.sees("#title", "Hello, "+p.name)
 	return p
 }
 
 func (p person) create(channel, topic string) {
-	p.t.Helper()
+	p.T.Helper()
 	p.click("#browse")
 	p.write("#create [name=channel]", channel)
 	p.write("#create [name=topic]", topic)
@@ -111,33 +113,33 @@ func (p person) create(channel, topic string) {
 }
 
 func (p person) join(channel string) {
-	p.t.Helper()
+	p.T.Helper()
 	p.click("#browse")
 	p.click("#join-" + channel)
 	p.sees("#title", "# "+channel)
 }
 
 func (p person) open(channel string) {
-	p.t.Helper()
+	p.T.Helper()
 	p.click("#channel-" + channel)
 	p.sees("#title", "# "+channel)
 }
 
 // submit posts a text without typing it.
 func (p person) submit(text string) {
-	p.t.Helper()
+	p.T.Helper()
 	p.eval(`document.getElementById("text").value = %q; document.getElementById("composer").requestSubmit()`, text)
 }
 
 // reads waits until the log ends with a text.
 func (p person) reads(text string) {
-	p.t.Helper()
+	p.T.Helper()
 	p.sees(".log li:last-child p", text)
 }
 
 // log returns the authors and the texts of the log.
 func (p person) log() []string {
-	p.t.Helper()
+	p.T.Helper()
 	return strings.Split(p.eval(`[...document.querySelectorAll(".log li")].map((li) =>
 		li.querySelector("b").textContent + ": " + li.querySelector("p").textContent).join("\n")`), "\n")
 }
@@ -162,12 +164,12 @@ const oldPosts = pageSize + 10
 
 // TestBrowser uses the page in Chromium. Each kill hits the node that serves the streams and the calls of all users.
 func TestBrowser(t *testing.T) {
-	b, c := newBrowser(t), startCluster(t)
+	b, c := chromium.Start(t), startCluster(t)
 	callSite(t.Context(), t, c.URL+"/keys/dee/chat.v1.User/Join", `{"channel": "general"}`)
 	for i := range oldPosts {
 		callSite(t.Context(), t, c.URL+"/keys/general/chat.v1.Channel/Post", fmt.Sprintf(`{"text": "%d"}`, i))
 	}
-	p := party{t, c, arrive(b, c, "ann").signIn(), arrive(b, c, "bob").signIn(), arrive(b, c, "cy").signIn()}
+	p := party{t, c, arrive(t, b, c, "ann").signIn(), arrive(t, b, c, "bob").signIn(), arrive(t, b, c, "cy").signIn()}
 	p.ann.create("lunch", "<i>Where</i> and when")
 	p.bob.click("#first-channel")
 	p.bob.sees("#title", "# general")
@@ -245,7 +247,7 @@ func (p party) talkThroughKills() {
 
 // scrollBack loads the page again, and scrolls to the beginning of the channel.
 func (p party) scrollBack() {
-	p.bob.load(func() { p.bob.do("Page.reload", nil, nil) })
+	p.bob.Load(func() { p.bob.Do("Page.reload", nil, nil) })
 	p.bob.reads("done")
 	if n := len(p.bob.log()); n != pageSize {
 		p.t.Errorf("a new page has %d messages; want %d", n, pageSize)

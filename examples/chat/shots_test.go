@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/chromium"
 )
 
 var shots = flag.String("shots", "", "write pictures of the page into this `folder`")
@@ -16,11 +18,11 @@ func TestShots(t *testing.T) {
 	if *shots == "" {
 		t.Skip("use the flag -shots to write pictures")
 	}
-	b, c := newBrowser(t), startCluster(t)
-	ann := arrive(b, c, "ann")
+	b, c := chromium.Start(t), startCluster(t)
+	ann := arrive(t, b, c, "ann")
 	ann.photograph("sign-in")
 	ann.signIn().photograph("empty")
-	bob, cleo := arrive(b, c, "bob").signIn(), arrive(b, c, "cleo").signIn()
+	bob, cleo := arrive(t, b, c, "bob").signIn(), arrive(t, b, c, "cleo").signIn()
 	for _, channel := range [][2]string{
 		{"design", "Sketches and reviews"}, {"general", "Everything that has no other place"}, {"lunch", "Where and when"},
 		{"release", "What goes out on Thursday"},
@@ -55,7 +57,7 @@ func TestShots(t *testing.T) {
 		{"wide", "light", "", 1000, 590}, {"dark", "dark", "", 1280, 720}, {"narrow", "light", "", 390, 760},
 		{"narrow-menu", "dark", "#menu", 390, 760}, {"directory", "light", "#browse", 1000, 620},
 	} {
-		ann.screen(s.width, s.height, s.scheme)
+		ann.Screen(s.width, s.height, s.scheme)
 		cleo.until(`$("#text").dispatchEvent(new Event("input"))`)
 		ann.sees("#typing", "cleo is typing…")
 		if s.click != "" {
@@ -66,8 +68,6 @@ func TestShots(t *testing.T) {
 }
 
 func (p tab) photograph(name string) {
-	p.t.Helper()
-	var png struct{ Data []byte }
-	p.do("Page.captureScreenshot", nil, &png)
-	check(p.t, os.WriteFile(filepath.Join(*shots, "chat-"+name+".png"), png.Data, 0o644))
+	p.T.Helper()
+	check(p.T, os.WriteFile(filepath.Join(*shots, "chat-"+name+".png"), p.Photo(), 0o644))
 }

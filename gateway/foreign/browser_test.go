@@ -6,26 +6,25 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/test/chromium"
 )
 
 // TestBrowser opens testdata/js/page.html, which runs the scenario with the transports for
 // browsers. The page and the gateways have different origins.
 func TestBrowser(t *testing.T) {
-	chromium := program(t, "chromium", "chromium-browser", "google-chrome")
 	site := newSite(t)
 	o := open(t, gateway.WithCORS(site.URL))
 	closed := open(t)
 	wide := open(t, gateway.WithCORS(site.URL), gateway.WithTLS(certified(t)))
 
 	query := url.Values{"open": {o.here, o.elsewhere}, "closed": {closed.here, closed.elsewhere}, "wide": {"https://" + host(wide.here), "https://" + host(wide.elsewhere)}}
-	log := browse(t, chromium, site.URL+"/page.html?"+query.Encode())
+	log := browse(t, site.URL+"/page.html?"+query.Encode())
 	select {
 	case r := <-site.reports:
 		if len(r.Report) != 18 { // three transports to six gateways
@@ -95,12 +94,9 @@ func newSite(t *testing.T) *site {
 
 // browse opens a page in a headless browser. The returned function returns the browser's log. The
 // browser and all its processes are killed at the end of the test.
-func browse(t *testing.T, chromium, page string) (log func() string) {
+func browse(t *testing.T, page string) (log func() string) {
 	t.Helper()
-	// The sandbox of Chromium needs permissions that containers lack. The browser opens only this
-	// page.
-	cmd := exec.Command(chromium, "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
-		"--disable-component-update", "--disable-extensions", "--user-data-dir="+t.TempDir(), "--enable-logging=stderr", "--ignore-certificate-errors", page)
+	cmd := chromium.Command(t, "--enable-logging=stderr", "--ignore-certificate-errors", page)
 	group(cmd)
 	var errs lockedBuffer
 	cmd.Stderr = &errs

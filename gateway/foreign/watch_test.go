@@ -117,7 +117,6 @@ func TestCurlWatchesBehindNginx(t *testing.T) {
 // TestBrowserWatchesBehindNginx follows a log with the script and an EventSource, through a broken connection, until the authorizer
 // refuses them.
 func TestBrowserWatchesBehindNginx(t *testing.T) {
-	chromium := program(t, "chromium", "chromium-browser", "google-chrome")
 	thorough.Only(t, "an EventSource waits for seconds before it connects again")
 	reports := map[string]chan string{"script": make(chan string, 100), "events": make(chan string, 100)}
 	mux := http.NewServeMux()
@@ -141,7 +140,7 @@ func TestBrowserWatchesBehindNginx(t *testing.T) {
 			return "", nil
 		})))
 	t.Cleanup(server.Close)
-	log := browse(t, chromium, site.URL+"/watch.html?gateway="+behindNginx(t, server.URL))
+	log := browse(t, site.URL+"/watch.html?gateway="+behindNginx(t, server.URL))
 	want := func(readers string, texts ...string) {
 		t.Helper()
 		for reader := range strings.FieldsSeq(readers) {

@@ -48,7 +48,7 @@ func testCalls(t *testing.T, b *browser) {
 
 	p := b.open(t, desktop, site.URL+"/#/actors/lab.v1.Account/alice")
 	p.sees("Pay moves money")
-	p.eval(`document.querySelector("textarea").value = '{"to":"bob","cents":100}'`)
+	p.Eval(`document.querySelector("textarea").value = '{"to":"bob","cents":100}'`)
 	p.press("Preview")
 	p.sees("cents: 500 → 400")
 	p.audit("wcag2a", "wcag2aa", "best-practice")
@@ -66,13 +66,13 @@ func testCalls(t *testing.T, b *browser) {
 	if _, asking := approval.Ask(t.Context(), node, c, preview); cmp.Or(err, asking) != nil {
 		t.Fatal(err, asking)
 	}
-	p.eval(`location.hash = "#/approvals?all=1"`)
+	p.Eval(`location.hash = "#/approvals?all=1"`)
 	p.sees("<b>lamp</b>", "cents: 500 → 380", "sets the timer ask in 72h")
 	p.audit("wcag2a", "wcag2aa", "best-practice")
 	p.photograph("approval")
 	p.press("Approve these changes")
 	p.sees("By operator")
-	p.eval(`location.hash = "#/tables?kind=lab.v1.Account&where=cents>200&sort=cents&down=1"`)
+	p.Eval(`location.hash = "#/tables?kind=lab.v1.Account&where=cents>200&sort=cents&down=1"`)
 	p.sees("380", "1 to 5 of 5")
 	p.photograph("table")
 }

@@ -65,7 +65,7 @@ func testViews(t *testing.T, b *browser) {
 			p := b.open(t, desktop, s.address+"/#/"+address)
 			p.sees(texts...)
 			p.audit("wcag2a", "wcag2aa", "wcag21aa", "best-practice")
-			p.do("Emulation.setEmulatedMedia",
+			p.Do("Emulation.setEmulatedMedia",
 				map[string]any{"features": []any{map[string]any{"name": "prefers-color-scheme", "value": "dark"}}}, nil)
 			p.audit("wcag2aa")
 		})
@@ -75,33 +75,33 @@ func testViews(t *testing.T, b *browser) {
 // audit looks for barriers for people with disabilities, such as low contrast and fields without a name, if everything
 // runs.
 func (p *tab) audit(rules ...string) {
-	p.t.Helper()
+	p.T.Helper()
 	if !thorough.On() {
 		return
 	}
 	axe, err := os.ReadFile("../../ui/web/node_modules/axe-core/axe.min.js")
 	if err != nil {
-		p.t.Fatal(err)
+		p.T.Fatal(err)
 	}
-	p.eval(string(axe) + "; 0")
-	p.eval(`window.text = v => v.help + ": " + v.nodes.slice(0, 3).map(n => n.html + " " + n.failureSummary).join("; ")`)
-	found := p.eval(fmt.Sprintf(`axe.run({ runOnly: %q.split(" ") }).then(r => r.violations.map(text).join("\n"))`,
+	p.Eval(string(axe) + "; 0")
+	p.Eval(`window.text = v => v.help + ": " + v.nodes.slice(0, 3).map(n => n.html + " " + n.failureSummary).join("; ")`)
+	found := p.Eval(fmt.Sprintf(`axe.run({ runOnly: %q.split(" ") }).then(r => r.violations.map(text).join("\n"))`,
 		strings.Join(rules, " ")))
 	if found != "" {
-		p.t.Error(found)
+		p.T.Error(found)
 	}
 }
 
 func testTable(t *testing.T, b *browser) {
 	p := b.open(t, desktop, newShop(t).address+"/#/tables?kind=bank.v1.Account&where=cents>100")
 	p.press("cents")
-	p.until(`document.querySelector("[aria-sort=ascending]")?.innerText.includes("cents")`)
+	p.Until(`document.querySelector("[aria-sort=ascending]")?.innerText.includes("cents")`)
 	p.press("cents")
-	p.until(`document.querySelector("td")?.innerText == "acc-002"`)
-	p.eval(`URL.createObjectURL = blob => (blob.text().then(text => (window.csv = text)), "data:,"); 0`)
+	p.Until(`document.querySelector("td")?.innerText == "acc-002"`)
+	p.Eval(`URL.createObjectURL = blob => (blob.text().then(text => (window.csv = text)), "data:,"); 0`)
 	p.press("Download CSV")
-	p.until(`window.csv?.startsWith("key,cents,owner\nacc-002,240")`)
-	p.eval(`location.hash = "#/tables?where=nothing"`)
+	p.Until(`window.csv?.startsWith("key,cents,owner\nacc-002,240")`)
+	p.Eval(`location.hash = "#/tables?where=nothing"`)
 	p.sees("there is no such column")
 }
 
@@ -111,14 +111,14 @@ func testDeadLetters(t *testing.T, b *browser) {
 	p.press("Resend")
 	p.sees("Resend the call of Refund on shop.v1.Auction lamp?")
 	p.press("Cancel")
-	p.until(`!document.querySelector("dialog")`)
+	p.Until(`!document.querySelector("dialog")`)
 	if got := s.Changes(); len(got) > 0 {
 		t.Errorf("a cancelled dialog has changed %q", got)
 	}
 	p.press("Resend")
 	p.press("Resend")
 	p.sees("1 dead letter resent.")
-	p.until(`!document.body.innerText.includes("acc-0")`)
+	p.Until(`!document.body.innerText.includes("acc-0")`)
 	p.press("Discard all")
 	p.sees("This cannot be undone.")
 	p.press("Discard")
@@ -137,7 +137,7 @@ func testOperations(t *testing.T, b *browser) {
 	p.sees("Drain shop-0?", "hands over 42 shards")
 	p.press("Drain shop-0")
 	p.sees("shop-0 has begun")
-	p.eval(`location.hash = "#/actors/bank.v1.Account/a%2Fb%20%25"`)
+	p.Eval(`location.hash = "#/actors/bank.v1.Account/a%2Fb%20%25"`)
 	p.press("Passivate")
 	p.sees("Passivate a/b %?")
 	p.press("Passivate")
@@ -155,12 +155,12 @@ func testTimers(t *testing.T, b *browser) {
 	p.sees("Pause: the timer interest of acc-001?")
 	p.press("Pause")
 	p.sees("paused")
-	p.eval(`location.hash = "#/actors/bank.v1.Account/acc-001"`)
+	p.Eval(`location.hash = "#/actors/bank.v1.Account/acc-001"`)
 	p.sees("paused", "0 2 * * MON-FRI Europe/Berlin")
 	p.press("Resume")
 	p.sees("one call for all of them")
 	p.press("Resume")
-	p.until(`!document.body.innerText.includes("paused")`)
+	p.Until(`!document.body.innerText.includes("paused")`)
 	p.press("Skip")
 	p.press("Skip")
 	p.sees("Skip: done.")
@@ -180,13 +180,13 @@ func testPause(t *testing.T, b *browser) {
 	s.set(func(s *shop) { s.paused = true })
 	p := b.open(t, desktop, s.address)
 	for _, view := range []string{"", "nodes", "methods", "actors", "dead-letters", "timers", "events", "actors/bank.v1.Account/a"} {
-		p.eval(fmt.Sprintf(`location.hash = "#/%s"`, view))
-		p.until(`document.querySelector("[role=alert] .notice.bad")?.innerText.includes("Timers and stored messages are paused.")`)
+		p.Eval(fmt.Sprintf(`location.hash = "#/%s"`, view))
+		p.Until(`document.querySelector("[role=alert] .notice.bad")?.innerText.includes("Timers and stored messages are paused.")`)
 	}
 	p.press("Resume")
 	p.sees("Resume shop?", "with their effects on other systems")
 	p.press("Resume")
-	p.until(`!document.querySelector("[role=alert]")`)
+	p.Until(`!document.querySelector("[role=alert]")`)
 	if got := s.Changes(); !slices.Equal(got, []string{"resume"}) {
 		t.Errorf("changes %q", got)
 	}
@@ -206,9 +206,9 @@ func testOverload(t *testing.T, b *browser) {
 	})
 	p := b.open(t, desktop, s.address)
 	p.sees("shop-1 is overloaded (commits). It refuses calls of", "Auction.Bid, because commits wait: buy disks.")
-	p.eval(`location.hash = "#/nodes"`)
+	p.Eval(`location.hash = "#/nodes"`)
 	p.sees("overloaded: commits", "Auction.Bid", "345", "Atomically", "processor", "new actors", "memory")
-	p.until(`!document.body.innerText.includes("Brief")`)
+	p.Until(`!document.body.innerText.includes("Brief")`)
 }
 
 // testHostileKey checks that HTML in a key stays text in lists, links, titles and dialogs.
@@ -217,14 +217,14 @@ func testHostileKey(t *testing.T, b *browser) {
 	s.set(func(s *shop) { s.key = hostile })
 	p := b.open(t, desktop, s.address)
 	p.sees(hostile)
-	p.eval(`[...document.querySelectorAll("a")].find(a => a.innerText.includes("<img")).click()`)
-	p.until(fmt.Sprintf(`document.querySelector("h1").innerText === %q`, hostile))
+	p.Eval(`[...document.querySelectorAll("a")].find(a => a.innerText.includes("<img")).click()`)
+	p.Until(fmt.Sprintf(`document.querySelector("h1").innerText === %q`, hostile))
 	p.press("Passivate")
 	p.sees("Passivate " + hostile + "?")
-	if n := p.eval(`document.querySelectorAll("main img, dialog img").length`); n != 0.0 {
+	if n := p.Eval(`document.querySelectorAll("main img, dialog img").length`); n != 0.0 {
 		t.Errorf("the page has %v images from a key", n)
 	}
-	if title := fmt.Sprint(p.eval("document.title")); title != hostile+" · shop" {
+	if title := fmt.Sprint(p.Eval("document.title")); title != hostile+" · shop" {
 		t.Errorf("the title is %q", title)
 	}
 }
@@ -233,11 +233,11 @@ func testSearch(t *testing.T, b *browser) {
 	s := newShop(t)
 	p := b.open(t, desktop, s.address)
 	p.sees("36.3k")
-	p.key("/", "/")
-	p.write("Account/acc-12")
-	p.key("Enter", "\r")
-	p.until(`document.querySelectorAll("tbody tr").length === 10`)
-	if got := p.eval("location.hash"); got != "#/actors?kind=bank.v1.Account&key=acc-12" {
+	p.Key("/", "/")
+	p.Type("Account/acc-12")
+	p.Key("Enter", "\r")
+	p.Until(`document.querySelectorAll("tbody tr").length === 10`)
+	if got := p.Eval("location.hash"); got != "#/actors?kind=bank.v1.Account&key=acc-12" {
 		t.Errorf("the address is %v", got)
 	}
 }
@@ -255,13 +255,13 @@ func testOutage(t *testing.T, b *browser) {
 	p.sees("does not answer (HTTP status 503)", "The page shows data from", "24.1k")
 	late := b.open(t, v, s.address)
 	late.sees("does not answer")
-	late.until(`[...document.querySelectorAll(".figure strong")].every(e => e.innerText === "–")`)
-	p.do("Page.bringToFront", nil, nil) // a page behind another one is hidden
+	late.Until(`[...document.querySelectorAll(".figure strong")].every(e => e.innerText === "–")`)
+	p.Do("Page.bringToFront", nil, nil) // a page behind another one is hidden
 	s.set(func(s *shop) { s.down = http.StatusUnauthorized })
 	p.sees("Sign in first.")
 	s.set(func(s *shop) { s.down, s.missing = 0, "" })
 	p.sees("36.3k")
-	p.until(`!document.querySelector("[role=alert]")`)
+	p.Until(`!document.querySelector("[role=alert]")`)
 }
 
 func testHiddenData(t *testing.T, b *browser) {
@@ -269,7 +269,7 @@ func testHiddenData(t *testing.T, b *browser) {
 	s.set(func(s *shop) { s.blind = true })
 	p := b.open(t, desktop, s.address+"/#/actors")
 	p.sees("You do not have the permission to see keys.", "Account / hidden key")
-	p.eval(`location.hash = "#/actors/bank.v1.Account/acc-003"`)
+	p.Eval(`location.hash = "#/actors/bank.v1.Account/acc-003"`)
 	p.sees("you do not have the permission to see it")
 }
 
@@ -288,7 +288,7 @@ func testPolling(t *testing.T, b *browser) {
 		}
 	})
 	hide := func(hidden bool) {
-		p.eval(fmt.Sprintf(`Object.defineProperty(document, "hidden", { value: %t, configurable: true })
+		p.Eval(fmt.Sprintf(`Object.defineProperty(document, "hidden", { value: %t, configurable: true })
 			document.dispatchEvent(new Event("visibilitychange"))`, hidden))
 	}
 	total := func() (n int) {
@@ -309,14 +309,14 @@ func testPolling(t *testing.T, b *browser) {
 		})
 	}
 	before := total()
-	p.eval("new Promise(done => setTimeout(done, 60000))") // a minute of the page's time
+	p.Eval("new Promise(done => setTimeout(done, 60000))") // a minute of the page's time
 	if after := total(); after != before {
 		t.Errorf("a hidden page has made %d requests", after-before)
 	}
 	hide(false)
 	s.awaitStatistics(p, 2)
 	p.sees("36.3k")
-	if text := fmt.Sprint(p.eval("document.body.innerText")); strings.Contains(text, "does not answer") {
+	if text := fmt.Sprint(p.Eval("document.body.innerText")); strings.Contains(text, "does not answer") {
 		t.Error("the page reports an error after it was hidden")
 	}
 }

@@ -53,18 +53,18 @@ func testHistory(t *testing.T, b *browser) {
 
 	const section = `document.querySelector("[aria-labelledby=history]")`
 	p := b.open(t, view{width: 1280, height: 560, scheme: "light"}, site.URL+"/#/actors/audit.v1.Account/acc-007")
-	shows := func(text string) { p.until(section + "?.innerText.includes(`" + text + "`)") }
+	shows := func(text string) { p.Until(section + "?.innerText.includes(`" + text + "`)") }
 	shows("limit 50000 → 120000")
 	p.sees("approved by operator:olga", "pin (hidden) → (hidden)", "(activation)")
 	p.audit("wcag2a", "wcag2aa", "best-practice")
-	p.eval(`scrollTo(0, ` + section + `.offsetTop - 60)`)
+	p.Eval(`scrollTo(0, ` + section + `.offsetTop - 60)`)
 	p.photograph("history")
-	p.eval(section + `.querySelector("input").focus()`)
-	p.write("address.city")
-	p.key("Enter", "\r")
-	p.until(section + `.querySelectorAll("tbody tr").length === 2`)
+	p.Eval(section + `.querySelector("input").focus()`)
+	p.Type("address.city")
+	p.Key("Enter", "\r")
+	p.Until(section + `.querySelectorAll("tbody tr").length === 2`)
 
-	p.eval(`location.hash = "#/actors/audit.v1.Account/busy"`)
+	p.Eval(`location.hash = "#/actors/audit.v1.Account/busy"`)
 	shows("<i>eve</i>")
 	shows(`"<b>long`)
 	p.press("Show all")

@@ -96,23 +96,23 @@ func TestLiveCluster(t *testing.T) {
 	p.sees("three has left", "moved from three to")
 	p.photograph("live-overview")
 	for _, v := range [][]string{{"nodes", "one", "two", "leader"}, {"methods", "Greeter.Greet"}, {"actors", "greeter-"}} {
-		p.eval("location.hash = '#/" + v[0] + "'")
+		p.Eval("location.hash = '#/" + v[0] + "'")
 		p.sees(v[1:]...)
 		p.photograph("live-" + v[0])
 	}
-	p.until(`document.querySelector("a[href*='greeter.v1.Greeter/']")`)
-	p.eval(`document.querySelector("a[href*='greeter.v1.Greeter/']").click()`)
+	p.Until(`document.querySelector("a[href*='greeter.v1.Greeter/']")`)
+	p.Eval(`document.querySelector("a[href*='greeter.v1.Greeter/']").click()`)
 	p.sees("Greet", "ok")
 	p.photograph("live-actor")
 }
 
 // photograph writes a picture of the page with the flag -shots.
 func (p *tab) photograph(name string) {
-	p.t.Helper()
+	p.T.Helper()
 	if *shots == "" {
 		return
 	}
-	if err := os.WriteFile(filepath.Join(*shots, name+".png"), p.photo(), 0o600); err != nil {
-		p.t.Fatal(err)
+	if err := os.WriteFile(filepath.Join(*shots, name+".png"), p.Photo(), 0o600); err != nil {
+		p.T.Fatal(err)
 	}
 }

@@ -65,7 +65,7 @@ func testQueues(t *testing.T, b *browser) {
 
 	p := b.open(t, view{1280, 800, "light", 10}, site.URL+"/#/")
 	p.sees("blocked", hostile, "3 h", "next run in 2 h", "throttled", "at most 5 in 1 min")
-	p.until(`document.body.innerText.split("503 Service").length === 2`)
+	p.Until(`document.body.innerText.split("503 Service").length === 2`)
 	p.photograph("queues-overview")
 	p.press("All queues")
 	p.sees("All queues by method", "initech")
@@ -74,7 +74,7 @@ func testQueues(t *testing.T, b *browser) {
 
 	p = b.open(t, view{390, 1000, "dark", 1}, site.URL+"/#/queues")
 	p.sees("initech")
-	p.until(`document.documentElement.scrollWidth <= innerWidth`)
+	p.Until(`document.documentElement.scrollWidth <= innerWidth`)
 	p.photograph("queues-phone")
 
 	p = b.open(t, view{1280, 900, "light", 10}, site.URL+"/#/actors/queues.v1.Worker/acme")
@@ -82,7 +82,7 @@ func testQueues(t *testing.T, b *browser) {
 	p.photograph("queues-actor")
 	change := func(action string, want func(cajun.QueueStatus) bool) {
 		t.Helper()
-		p.until(`[...document.querySelectorAll("table[aria-label=Queues] tr")].find(r => r.innerText.includes("StrictProcess")).` +
+		p.Until(`[...document.querySelectorAll("table[aria-label=Queues] tr")].find(r => r.innerText.includes("StrictProcess")).` +
 			`querySelectorAll("button").values().find(b => b.innerText === "` + action + `").click() ?? true`)
 		p.sees("the queue StrictProcess of acme?")
 		p.press(action)

@@ -52,6 +52,6 @@ func TestShots(t *testing.T) {
 func (s *shop) awaitStatistics(p *tab, times int) {
 	s.set(func(s *shop) { s.requests["GetStatistics"] = 0 })
 	for n := 0; n < times; s.set(func(s *shop) { n = s.requests["GetStatistics"] }) {
-		p.eval("new Promise(requestAnimationFrame)")
+		p.Eval("new Promise(requestAnimationFrame)")
 	}
 }

@@ -56,14 +56,14 @@ func testWatch(t *testing.T, b *browser) {
 	lab.Put(t, c.Node(0), "alice", 500)
 	p := b.open(t, desktop, "http://"+address+"/#/actors/lab.v1.Account/alice")
 	p.sees(`"cents": "500"`)
-	p.eval(`{ const wait = setTimeout; window.setTimeout = (f, ms) => ms == 3000 ? 0 : wait(f, ms) }; 0`) // ends the polls
+	p.Eval(`{ const wait = setTimeout; window.setTimeout = (f, ms) => ms == 3000 ? 0 : wait(f, ms) }; 0`) // ends the polls
 	for cents := range int64(3) {
 		lab.Put(t, c.Node(0), "alice", 501+cents)
 		p.sees(fmt.Sprintf(`"cents": "%d"`, 501+cents))
 	}
 	watch := func() {
-		p.until(`document.querySelector("form select")`)
-		p.eval(`{ const s = document.querySelector("form select"); s.value = "Get"; s.dispatchEvent(new Event("change")) }`)
+		p.Until(`document.querySelector("form select")`)
+		p.Eval(`{ const s = document.querySelector("form select"); s.value = "Get"; s.dispatchEvent(new Event("change")) }`)
 		p.press("Watch")
 		watches(1)
 	}
@@ -79,15 +79,15 @@ func testWatch(t *testing.T, b *browser) {
 	watches(1)
 	lab.Put(t, c.Node(0), "alice", 7)
 	p.sees(`{"cents":"7"}`)
-	if text := p.eval(`document.querySelector(".results").innerText`).(string); strings.Count(text, "{") != 3 || strings.Contains(text, "4711") {
+	if text := p.Eval(`document.querySelector(".results").innerText`).(string); strings.Count(text, "{") != 3 || strings.Contains(text, "4711") {
 		t.Errorf("the results are\n%s", text)
 	}
 	p.audit("wcag2a", "wcag2aa", "best-practice")
-	p.eval(`document.querySelector(".results").scrollIntoView()`)
+	p.Eval(`document.querySelector(".results").scrollIntoView()`)
 	p.photograph("watch")
 
 	for _, hidden := range []bool{true, false} {
-		p.eval(fmt.Sprintf(`Object.defineProperty(document, "hidden", { value: %t, configurable: true })
+		p.Eval(fmt.Sprintf(`Object.defineProperty(document, "hidden", { value: %t, configurable: true })
 			document.dispatchEvent(new Event("visibilitychange"))`, hidden))
 		watches(map[bool]int{false: 1}[hidden])
 	}
@@ -95,9 +95,9 @@ func testWatch(t *testing.T, b *browser) {
 	watches(0)
 	for range 7 { // more than a browser has connections
 		watch()
-		p.eval(`location.hash = "#/nodes"`)
+		p.Eval(`location.hash = "#/nodes"`)
 		watches(0)
-		p.eval(`location.hash = "#/actors/lab.v1.Account/alice"`)
+		p.Eval(`location.hash = "#/actors/lab.v1.Account/alice"`)
 	}
 	watch()
 	isRevoked.Store(true)

@@ -30,7 +30,9 @@ type shell struct {
 func newShell(t *testing.T) *shell {
 	s := &shell{t: t, dir: usermodule.New(t).Dir}
 	for _, name := range []string{"bash", "curl", "psql"} {
-		program(t, name)
+		if _, err := exec.LookPath(name); err != nil {
+			thorough.Missing(t, name)
+		}
 	}
 	cmd := exec.Command("bash")
 	cmd.Dir = s.dir
@@ -70,17 +72,6 @@ func (s *shell) run(commands string) (output string, failures int) {
 	}
 	s.t.Fatalf("%v, after\n%s\n%s", err, commands, output)
 	return "", 0
-}
-
-// program returns the first of these programs that is installed.
-func program(t *testing.T, names ...string) string {
-	for _, name := range names {
-		if path, err := exec.LookPath(name); err == nil {
-			return path
-		}
-	}
-	thorough.Missing(t, names[0])
-	return ""
 }
 
 func pipe(t *testing.T) (r, w *os.File) {

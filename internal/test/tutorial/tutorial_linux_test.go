@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/chromium"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
@@ -67,7 +68,7 @@ func TestTutorial(t *testing.T) {
 type reader struct {
 	t       *testing.T
 	shell   *shell
-	browser *browser
+	browser *chromium.Tab
 }
 
 func (r *reader) run(line int, commands string) string {
@@ -132,11 +133,10 @@ func (r *reader) look(b block) {
 		if !strings.Contains(b.intro, "<"+b.marks[1]+">") {
 			r.t.Errorf("line %d: the paragraph before the block does not link to %s", b.line, b.marks[1])
 		}
-		r.browser = newBrowser(r.t, b.marks[1])
-		r.browser.submit(b.marks[2:])
+		r.browser = submitForm(r.t, b.marks[1], b.marks[2:])
 	}
 	var text string
-	if !soon(func() bool { text = r.browser.evaluate("document.body.innerText"); return b.shows(text) }) {
+	if !soon(func() bool { text = fmt.Sprint(r.browser.Eval("document.body.innerText")); return b.shows(text) }) {
 		r.t.Errorf("line %d: the browser shows\n%s\nbut the page has\n%s", b.line, text, b.text)
 	}
 }
