@@ -70,7 +70,7 @@ func (s format1Data) nextKind(ctx context.Context, after string) (string, error)
 	if after != "" {
 		from = clientv3.GetPrefixRangeEnd(s.keys.agendasOfKind(after))
 	}
-	found, err := s.latest().page(ctx, from, clientv3.GetPrefixRangeEnd(all), 1, clientv3.WithKeysOnly())
+	found, err := s.latestPage(ctx, keyPage{from: from, end: clientv3.GetPrefixRangeEnd(all), limit: 1, keysOnly: true})
 	if err != nil || len(found.Kvs) == 0 {
 		return "", err
 	}
@@ -83,7 +83,7 @@ func (s format1Data) upgradeRange(ctx context.Context, kind string, r keyRange, 
 	workers, ctx := errgroup.WithContext(ctx)
 	workers.SetLimit(upgradeWorkers)
 	for more := true; more && ctx.Err() == nil; {
-		found, err := s.latest().page(ctx, r.from, r.end, upgradeWorkers*upgradeActors)
+		found, err := s.latestPage(ctx, keyPage{from: r.from, end: r.end, limit: upgradeWorkers * upgradeActors})
 		if err != nil {
 			workers.Go(func() error { return err })
 			break
@@ -199,7 +199,7 @@ func (s format1Data) withOld(ctx context.Context, page []state.Entry, shard stat
 		return page, nil
 	}
 	all := s.keys.oldAgendasOf(shard)
-	found, err := s.latest().page(ctx, all+escape(after)+"\x00", clientv3.GetPrefixRangeEnd(all), limit)
+	found, err := s.latestPage(ctx, keyPage{from: all + escape(after) + "\x00", end: clientv3.GetPrefixRangeEnd(all), limit: limit})
 	if err != nil || len(found.Kvs) == 0 {
 		return page, err
 	}

@@ -36,7 +36,7 @@ func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, lim
 		return nil, err
 	}
 	from, end := s.keys.agendasAfter(shard, after)
-	found, err := s.latest().page(ctx, from, end, limit)
+	found, err := s.latestPage(ctx, keyPage{from: from, end: end, limit: limit})
 	if err != nil {
 		return nil, fmt.Errorf("state: the agendas of shard %s could not be listed: %w", shard, err)
 	}
@@ -127,14 +127,21 @@ func (v *view) read(ctx context.Context, ranges ...clientv3.Op) ([]*pb.RangeResp
 }
 
 // page reads the first keys of one range.
-func (v *view) page(ctx context.Context, from, end string, limit int,
-	options ...clientv3.OpOption) (*pb.RangeResponse, error) {
-	options = append(options, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)))
-	found, err := v.read(ctx, clientv3.OpGet(from, options...))
+func (v *view) page(ctx context.Context, p keyPage) (*pb.RangeResponse, error) {
+	found, err := v.first(ctx, p)
 	if err != nil {
 		return nil, err
 	}
 	return found[0], nil
+}
+
+// latestPage reads a page at the latest revision.
+func (s *Store) latestPage(ctx context.Context, p keyPage) (*pb.RangeResponse, error) {
+	for {
+		if found, err := s.latest().page(ctx, p); !errors.Is(err, rpctypes.ErrCompacted) { // the revision was removed between two requests
+			return found, err
+		}
+	}
 }
 
 // latest returns a view of the revision at its first request.
@@ -155,7 +162,7 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 	}
 }
 
-// find returns the entries in a range. An ascending page is one range read. For a descending one, see keys.
+// find returns the entries in a range.
 func (v *view) find(ctx context.Context, r state.Range) ([]state.Found, error) {
 	from, end := v.store.keys.indexRange(r)
 	if from >= end {
@@ -180,16 +187,20 @@ func (v *view) find(ctx context.Context, r state.Range) ([]state.Found, error) {
 // counting keys. Etcd counts in memory, and the first count covers the whole range. The search takes about one request
 // for each byte in which the last keys differ from the others. If the range has few keys, one request is enough.
 func (v *view) keys(ctx context.Context, from, end string, limit int, descending bool) (_ []*mvccpb.KeyValue, err error) {
-	options := []clientv3.OpOption{clientv3.WithKeysOnly()}
-	if descending {
-		options = append(options, clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend))
-		from, err = lastPart(from, end, limit, func(bounds []string) ([]int64, error) { return v.count(ctx, bounds...) })
-		if err != nil {
-			return nil, err
-		}
+	if !descending {
+		found, err := v.page(ctx, keyPage{from: from, end: end, limit: limit, keysOnly: true})
+		return found.GetKvs(), err
 	}
-	found, err := v.page(ctx, from, end, limit, options...)
-	return found.GetKvs(), err
+	from, err = lastPart(from, end, limit, func(bounds []string) ([]int64, error) { return v.count(ctx, bounds...) })
+	if err != nil {
+		return nil, err
+	}
+	found, err := v.read(ctx, clientv3.OpGet(from, clientv3.WithRange(end), clientv3.WithLimit(int64(limit)), clientv3.WithKeysOnly(),
+		clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend)))
+	if err != nil {
+		return nil, err
+	}
+	return found[0].Kvs, nil
 }
 
 // count returns the numbers of keys between neighbouring bounds.
@@ -280,7 +291,7 @@ func (s *Store) scan(ctx context.Context, shard state.Shard, after string, limit
 	from, end := clientv3.GetPrefixRangeEnd(all+escape(after)+terminator), clientv3.GetPrefixRangeEnd(all)
 	var list []state.Stored
 	for size := 0; ; {
-		found, err := v.page(ctx, from, end, scanKeys)
+		found, err := v.page(ctx, keyPage{from: from, end: end, limit: scanKeys})
 		if err != nil {
 			return nil, err
 		}
@@ -315,7 +326,7 @@ func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]sta
 	if after != (state.Shard{}) {
 		from = s.keys.fence(after) + "\x00"
 	}
-	found, err := s.latest().page(ctx, from, clientv3.GetPrefixRangeEnd(s.keys.fences()), limit)
+	found, err := s.latestPage(ctx, keyPage{from: from, end: clientv3.GetPrefixRangeEnd(s.keys.fences()), limit: limit})
 	if err != nil {
 		return nil, fmt.Errorf("state: the fences could not be listed: %w", err)
 	}
@@ -336,7 +347,7 @@ func (s *Store) Fences(ctx context.Context, after state.Shard, limit int) ([]sta
 }
 
 const (
-	// readPage is the number of index entries that Read finds at once. etcd counts the whole rest of a range for each page.
+	// readPage is the number of index entries that Read finds at once.
 	readPage = 4096
 	// readActors is the number of actors in one request. Each needs two of etcd's 128 operations.
 	readActors = 64
