@@ -182,7 +182,11 @@ func (p *progress) show(step string, s storecopy.Sum) {
 }
 
 func describe(s storecopy.Sum) string {
-	return fmt.Sprintf("%s actors, %s rows, %s index entries, %s in %s shards, hash %016x", humanize.Comma(s.Actors),
-		humanize.Comma(s.Rows), humanize.Comma(s.IndexEntries), humanize.IBytes(uint64(s.Bytes)), humanize.Comma(s.Shards),
+	own := ""
+	if s.OwnEntries > 0 {
+		own = fmt.Sprintf(" (%s of them in Cajun's own list of actors)", humanize.Comma(s.OwnEntries))
+	}
+	return fmt.Sprintf("%s actors, %s rows, %s index entries%s, %s in %s shards, hash %016x", humanize.Comma(s.Actors),
+		humanize.Comma(s.Rows), humanize.Comma(s.IndexEntries), own, humanize.IBytes(uint64(s.Bytes)), humanize.Comma(s.Shards),
 		s.Hash[0])
 }

@@ -83,7 +83,7 @@ func TestState(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if read.Shards != 4 || read.Actors != 4*actorsPerShard || read.IndexEntries != 2*read.Actors {
+	if read.Shards != 4 || read.Actors != 4*actorsPerShard || read.IndexEntries != 2*read.Actors || read.OwnEntries != read.Actors {
 		t.Errorf("read %+v", read)
 	}
 	if source, target := sumOf(t, from), sumOf(t, to); read != source || read != target {
