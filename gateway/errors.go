@@ -26,7 +26,7 @@ func publicError(err error) *connect.Error {
 	code, message := e.Code(), e.Message()
 	switch {
 	case status.GetInternalText():
-		message = actorFailed
+		message = actorFailed + passedLimit(code, message)
 		if isUnexpected(e) {
 			code = connect.CodeInternal
 		}
@@ -34,7 +34,7 @@ func publicError(err error) *connect.Error {
 	default:
 		message = publicText(e.Code(), message, rpc.ExceededIn(details).GetLimit())
 	}
-	if message != e.Message() && (message == actorFailed || message == notConfigured) {
+	if message != e.Message() && (strings.HasPrefix(message, actorFailed) || message == notConfigured) {
 		err = hide(err)
 	}
 	out := connect.NewError(code, message)
@@ -42,6 +42,21 @@ func publicError(err error) *connect.Error {
 		out = out.WithDetail(d)
 	}
 	return withOutcome(out, status.GetOutcome()).WithCause(err)
+}
+
+// passedLimit returns a fixed text for the limit whose error a handler has passed on, or "". Without it, a client would take the code
+// for overload, and repeat its call. The error's own text stays hidden, because it can contain the keys of other actors.
+func passedLimit(code connect.Code, internal string) string {
+	switch {
+	case code != connect.CodeResourceExhausted:
+	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_SIZE):
+		return ", because the call needs too many actors, rows or bytes: ask for less, because a repeat usually fails, too"
+	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_MESSAGES):
+		return ", because the call sends too many messages, or too many messages wait"
+	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_TIMERS):
+		return ", because an actor has too many timers"
+	}
+	return ""
 }
 
 // isUnexpected reports whether a handler has failed with an error that it did not write for its callers: an ordinary Go

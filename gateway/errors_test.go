@@ -116,6 +116,31 @@ func TestInterceptorCallsNextTwice(t *testing.T) {
 	})
 }
 
+// TestPassedLimit checks that a client learns which limit a handler has met, but not the text of its error.
+func TestPassedLimit(t *testing.T) {
+	o := open(t, gateway.WithLogger(discard()))
+	o.on("large", func(ctx context.Context) error {
+		_, err := deskv1cajun.NewDeskPid(o.Client(), "b").Try(ctx, &deskv1.TryRequest{Script: strings.Repeat("x", 5<<20)})
+		return fmt.Errorf("secret: %w", err)
+	})
+	o.on("nested", func(ctx context.Context) error {
+		_, err := deskv1cajun.NewDeskPid(o.Client(), "c").Try(ctx, &deskv1.TryRequest{Script: "large"})
+		return err
+	})
+	for script, limit := range map[string]cajunv1.Limit{"messages": cajunv1.Limit_LIMIT_MESSAGES, "timers": cajunv1.Limit_LIMIT_TIMERS} {
+		o.on(script, func(context.Context) error { return rpc.Exceeded(limit, "secret").Err() })
+	}
+	o.eachGateway(t, func(t *testing.T, base string) {
+		for script, text := range map[string]string{"large": "a repeat usually fails, too (log reference ", "nested": "rows or bytes",
+			"messages": "too many messages", "timers": "too many timers"} {
+			a := o.curl(base, "/actors/a/desk.v1.Desk/Try", `{"script": "`+script+`"}`)
+			if a.want(t, 429, "resource_exhausted", text); strings.Contains(string(a.body), "secret") {
+				t.Errorf("%s: %s", script, a.body)
+			}
+		}
+	})
+}
+
 // TestUnexpectedErrors checks that a handler's unexpected error is an internal error for the client, and that the log
 // has its text. Errors that the handler has chosen stay as they are.
 func TestUnexpectedErrors(t *testing.T) {

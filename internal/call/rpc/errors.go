@@ -189,6 +189,9 @@ func HandlerError(err error) *Failure {
 			}
 			f.Message = CleanText(whole)
 		}
+		if f.InternalText {
+			f.Message += limitNote(ExceededIn(e.Details()).GetLimit())
+		}
 		f.addDetails(e.Details())
 		return f.addPause(err)
 	}

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"errors"
+	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -132,6 +133,25 @@ func (f *Failure) limit() error {
 		return ErrMemoryFull
 	}
 	return nil
+}
+
+// limitNote returns the words that name a limit in the text of an error that a handler passes on, or "". The detail is not passed on,
+// because it would say that the call of that handler has exceeded the limit itself.
+func limitNote(l cajunv1.Limit) string {
+	switch l {
+	case cajunv1.Limit_LIMIT_SIZE:
+		return " (a limit of size)"
+	case cajunv1.Limit_LIMIT_MESSAGES:
+		return " (a limit of messages)"
+	case cajunv1.Limit_LIMIT_TIMERS:
+		return " (the limit of timers)"
+	}
+	return ""
+}
+
+// PassesOn reports whether this internal text is that of a handler which has failed with the error of a limit: of size, messages or timers.
+func PassesOn(text string, l cajunv1.Limit) bool {
+	return limitNote(l) != "" && strings.Contains(text, limitNote(l))
 }
 
 // RequestTooLarge returns the failure of a call whose request has more bytes than the limit.
