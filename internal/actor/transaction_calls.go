@@ -12,6 +12,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -240,6 +241,9 @@ func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
 		}
 	}
 	if err := s.view.Add(parts, limits); err != nil {
+		if many, ok := errors.AsType[*transaction.ActorsError](err); ok {
+			return tooManyActors(many, s.node.transactionLimits().Commits)
+		}
 		return notTogether(err)
 	}
 	s.storer.isChosen = s.storer.isChosen || s.storer.isAllowed && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() })
@@ -251,7 +255,15 @@ func notTogether(err error) *rpc.Failure {
 	if errors.As(err, new(*state.PartitionError)) {
 		return rpc.FailedPrecondition("%v", err)
 	}
-	return rpc.Refuse(connect.CodeResourceExhausted, "%v: change fewer actors at once, or send messages", err)
+	return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "%v: change less at once, or send messages", err)
+}
+
+// tooManyActors returns the failure of a call for whose actors its transaction has no room. most is the limit of the state store. That of
+// e is lower by the room that is kept for the first actor.
+func tooManyActors(e *transaction.ActorsError, most int) *rpc.Failure {
+	return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "%v. The first actor counts, and so do actors that are only read, and values of unique "+
+		"fields: call fewer actors, use a query or a watch to read many, or send messages to change many",
+		&transaction.ActorsError{Actors: e.Actors + most - e.Limit, Limit: most})
 }
 
 // callID implements scopeOwner.

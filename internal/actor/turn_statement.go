@@ -8,6 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -159,7 +160,7 @@ func roomForStatements(have, more []state.Statement) *rpc.Failure {
 		}
 	}
 	if n := len(have) + len(more); n > MaxStatements || size > MaxStatementBytes {
-		return rpc.Refuse(connect.CodeResourceExhausted, "the transaction has %d statements with %d bytes, and at most %d with %d "+
+		return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the transaction has %d statements with %d bytes, and at most %d with %d "+
 			"bytes are taken: write several rows with one statement, or send messages to actors that write the rest", n, size,
 			MaxStatements, MaxStatementBytes)
 	}

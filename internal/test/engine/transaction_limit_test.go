@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -219,6 +220,27 @@ func TestTransactionOfManyActors(t *testing.T) {
 				t.Errorf("%d actors besides the root: %v", n, err)
 			}
 		}
+	})
+}
+
+// TestRefusalOfManyActors checks that the refusal has the limit of the manual, and advice that also fits a read.
+func TestRefusalOfManyActors(t *testing.T) {
+	fakeTimeOnce(t, func(t *testing.T, w *world) {
+		var refusal error
+		read := 0
+		w.on("many", func(ctx context.Context, self *cajun.Self) error {
+			for read = 0; read < 70; read++ {
+				if _, refusal = counterFrom(self, fmt.Sprint("read ", read)).AddOnce(ctx, new(probev1.AddRequest)); refusal != nil {
+					break
+				}
+			}
+			return refusal
+		})
+		_, err := probev1cajun.NewCounterPid(w.Node(0), "root").AddOnce(testContext(t), &probev1.AddRequest{Script: "many"})
+		if read != 59 || !errors.Is(refusal, cajun.ErrTooLarge) {
+			t.Fatalf("after %d actors besides the first one: %v", read, refusal)
+		}
+		wantOutcome(t, err, guarantee.Answered, "61 actors; at most 60 are allowed", "first actor counts", "only read", "query")
 	})
 }
 
