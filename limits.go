@@ -25,6 +25,6 @@ const (
 	// MaxPending is how many bytes the stored calls and timers of one actor can take together.
 	MaxPending = 32 << 20
 	// MaxHops is how many stored one-way calls can follow from each other. The next one becomes a dead
-	// letter, because such a chain may be endless.
+	// letter, because such a chain may be endless. A timer, a queue and [Node.Resend] begin a new chain.
 	MaxHops = 100
 )

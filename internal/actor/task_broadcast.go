@@ -71,8 +71,8 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 // checkBroadcast refuses a broadcast that the receivers cannot get.
 func (t *Turn) checkBroadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 	if t.call.Hops >= storedtask.MaxHops {
-		return rpc.FailedPrecondition("nothing is sent, because the handler runs for the latest of a chain of %d messages: does it run in a "+
-			"circle?", storedtask.MaxHops)
+		return rpc.FailedPrecondition("nothing is sent, because the handler runs for the latest of a chain of %d messages: %s",
+			storedtask.MaxHops, chainAdvice)
 	}
 	if number := o.Method.Options.KeyField; number != 0 {
 		if request := o.Request.ProtoReflect(); request.Has(request.Descriptor().Fields().ByNumber(number)) {

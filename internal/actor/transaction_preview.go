@@ -124,6 +124,7 @@ func (c *call) adoptHook(hook *effects, replaces bool) {
 	e := c.turn.effects()
 	e.durable, e.hasActivated, e.hasReplaced = hook.durable, !replaces, replaces
 	e.reserved, e.outbox = append(e.reserved, hook.reserved...), append(e.outbox, hook.outbox...)
+	e.endless = append(e.endless, hook.endless...)
 	if e.changes = append(e.changes, hook.changes...); !replaces {
 		e.shown = hook.shown
 	}

@@ -31,6 +31,8 @@ type effects struct {
 	reserved []outbox.Reservation
 	outbox   []journal.Outgoing
 	changes  []journal.Change
+	// endless has the dead letters of chains that are too long. They are logged after the commit, because the turn may be undone.
+	endless []journal.Outgoing
 	// statements run on the program's tables in the commit of the transaction.
 	statements []state.Statement
 	// rows has the turn's changes of collections. It is nil until the handler uses one. shownRows describes them for a person.
@@ -120,7 +122,7 @@ func (e *effects) cancel(out *outbox.Outbox) {
 	for _, r := range e.reserved {
 		out.Sequencer.Finish(r.To, r.Sequence)
 	}
-	e.reserved, e.outbox, e.changes, e.statements, e.rows, e.shownRows = nil, nil, nil, nil, nil, nil
+	e.reserved, e.outbox, e.endless, e.changes, e.statements, e.rows, e.shownRows = nil, nil, nil, nil, nil, nil, nil
 }
 
 // lose releases the numbers of the messages after a commit that has failed with err.

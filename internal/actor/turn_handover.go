@@ -161,6 +161,9 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 			if e != nil && len(e.reserved) > 0 {
 				out.Add(key, e.outbox, false)
 			}
+			if e != nil {
+				out.LogUnsent(e.endless)
+			}
 			a.wakeBackground()
 		}
 	}

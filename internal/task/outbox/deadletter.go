@@ -94,6 +94,13 @@ func (o *Outbox) LogDeadLetter(row *statev1.StoredTask, failures int) {
 	o.logDeadLetter(row, strings.TrimPrefix(row.GetCallId(), o.ID.Kind+"/"+row.GetMessage().GetKey()+"/"), failures)
 }
 
+// LogUnsent is logDeadLetter for messages that have become dead letters without an attempt.
+func (o *Outbox) LogUnsent(letters []journal.Outgoing) {
+	for _, l := range letters {
+		o.logDeadLetter(l.Row, o.callID(l.Sequence), 1)
+	}
+}
+
 // logDeadLetter logs that the message with this call ID has become a dead letter, has failed again, or is given up. The
 // argument failures says how often this has happened to the dead letter.
 func (o *Outbox) logDeadLetter(row *statev1.StoredTask, callID string, failures int) {

@@ -68,6 +68,10 @@ func (r Rules) ChangeDeadLetters(kind link.TaskKind, numbers []uint64, archived 
 
 // changeDeadLetter adds the changes for one dead letter to d, unless it fails.
 func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint64, row *statev1.StoredTask, isArchived bool) *rpc.Failure {
+	if kind == link.TaskResend && row.GetMessage().GetHops() > 0 {
+		row = proto.CloneOf(row)
+		row.Message.Hops = 0 // a resend begins a new chain of messages, because a person has decided that it goes on
+	}
 	out, m := r.Outbox, row.GetMessage()
 	to, known := out.Shard.Receiver(m)
 	if kind == link.TaskResend && !row.GetInbox() && !known {
