@@ -161,6 +161,38 @@ func TestPaths(t *testing.T) {
 	}
 }
 
+// TestEventsOfLateNode checks that a node shows the changes from before its start, and each change once.
+func TestEventsOfLateNode(t *testing.T) {
+	t.Parallel()
+	s := open(t)
+	left := func(r *adminv1.WatchEventsRequest, most int) (n int) {
+		stream, err := s.client("", "").WatchEvents(t.Context(), r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer stream.Close()
+		for n < most {
+			reply, err := stream.Receive()
+			if err != nil {
+				break
+			}
+			if reply.GetEvent().GetType() == adminv1.EventType_EVENT_TYPE_MEMBER_LEFT {
+				n++
+			}
+		}
+		return n
+	}
+	s.Kill(1)
+	left(&adminv1.WatchEventsRequest{History: 100}, 1) // waits until the first node has noticed it
+	first, addr := s.url, freeAddress(t)
+	s.Add(console.With(addr))
+	for _, s.url = range []string{first, "http://" + addr} {
+		if n := left(&adminv1.WatchEventsRequest{History: 100, HistoryOnly: true}, 2); n != 1 {
+			t.Errorf("%s shows %d times that a member has left, want once", s.url, n)
+		}
+	}
+}
+
 // TestEvents checks that a client sees a new member, and that the stream ends when the node stops.
 func TestEvents(t *testing.T) {
 	t.Parallel()

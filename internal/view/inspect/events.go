@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"cmp"
+	"slices"
 	"sync"
 	"time"
 
@@ -59,6 +60,12 @@ func (es *Events) since(after uint64, limit int) *adminv1.NodeEventsReply {
 	defer es.mu.Unlock()
 	n := min(int(es.last-min(after, es.last)), limit, maxEvents, len(es.latest))
 	return &adminv1.NodeEventsReply{Last: es.last, Events: append([]*adminv1.Event(nil), es.latest[len(es.latest)-n:]...)}
+}
+
+// before returns the latest events before a time, up to the limit.
+func (es *Events) before(t time.Time, limit int) []*adminv1.Event {
+	list := slices.DeleteFunc(es.since(0, maxEvents).GetEvents(), func(e *adminv1.Event) bool { return !e.GetTime().AsTime().Before(t) })
+	return list[max(0, len(list)-limit):]
 }
 
 // pollPause is the time between two questions for new events.

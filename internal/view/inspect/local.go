@@ -77,6 +77,8 @@ type Local struct {
 	// watches counts the streams of Live.WatchCall.
 	watches atomic.Int64
 	cursors query.Cursors
+	// firstChanges has the changes that the node's first Cluster has recorded. It is nil if the node does not serve the API.
+	firstChanges atomic.Pointer[Events]
 }
 
 // NewLocal returns the Local of a node.
@@ -177,6 +179,9 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 	case *adminv1.NodeEvents:
 		reply := l.Events.since(r.GetAfter(), int(r.GetLimit()))
 		reply.Session = l.Session.ID()
+		if changes := l.firstChanges.Load(); changes != nil && r.GetChangesBeforeNanos() != 0 {
+			reply.Changes = changes.before(time.Unix(0, r.GetChangesBeforeNanos()), int(r.GetLimit()))
+		}
 		return reply, nil
 	}
 	return nil, unanswerable(string(request.ProtoReflect().Descriptor().FullName()))

@@ -85,9 +85,14 @@ func (a announced) repeats(e *adminv1.Event) bool {
 
 // newEvents returns the events of all nodes that are not in seen, ordered by time.
 func (c *Cluster) newEvents(ctx context.Context, seen map[string]uint64, sent announced, limit int) (events []*adminv1.Event) {
+	var before int64
+	if len(seen) == 0 {
+		before = c.begun.Add(noticeDelay).UnixNano()
+	}
 	answers, _ := askAll[adminv1.NodeEventsReply](ctx, c.Local, func(m *member.Member) proto.Message {
-		return &adminv1.NodeEvents{After: seen[m.Session], Limit: uint32(limit)}
+		return &adminv1.NodeEvents{After: seen[m.Session], Limit: uint32(limit), ChangesBeforeNanos: before}
 	})
+	events = c.earlierChanges(answers)
 	for _, a := range answers {
 		seen[a.GetSession()] = a.GetLast()
 		events = append(events, slices.DeleteFunc(a.GetEvents(), sent.repeats)...)
@@ -99,6 +104,29 @@ func (c *Cluster) newEvents(ctx context.Context, seen map[string]uint64, sent an
 		return x.GetTime().AsTime().Compare(y.GetTime().AsTime())
 	})
 	return events[max(0, len(events)-limit):]
+}
+
+// noticeDelay is how much later than another one a node may record the same change.
+const noticeDelay = time.Second
+
+// earlierChanges returns the changes from before this node has begun to record them, such as the end of its previous process. All
+// nodes notice the same changes, so it takes them from the node that has the most.
+func (c *Cluster) earlierChanges(answers []*adminv1.NodeEventsReply) (most []*adminv1.Event) {
+	for _, a := range answers {
+		if len(a.GetChanges()) == 0 {
+			continue
+		}
+		own := c.changes.before(c.begun.Add(2*noticeDelay), maxEvents)
+		earlier := slices.DeleteFunc(a.GetChanges(), func(e *adminv1.Event) bool {
+			return e.GetTime().AsTime().After(c.begun.Add(-noticeDelay)) && slices.ContainsFunc(own, func(o *adminv1.Event) bool {
+				return o.GetType() == e.GetType() && o.GetKind() == e.GetKind() && o.GetText() == e.GetText()
+			})
+		})
+		if len(earlier) > len(most) {
+			most = earlier
+		}
+	}
+	return most
 }
 
 // Follow records the changes of the members, the leader and the owners of shards until the node stops. Only nodes that

@@ -79,9 +79,11 @@ type NodeEvents struct {
 	// Only events with a higher number.
 	After uint64 `protobuf:"varint,1,opt,name=after,proto3" json:"after,omitempty"`
 	// At most this number of events, the latest ones.
-	Limit         uint32 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Limit uint32 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`
+	// Asks also for the changes of the cluster that the node has noticed before this time, in nanoseconds since 1970.
+	ChangesBeforeNanos int64 `protobuf:"varint,3,opt,name=changes_before_nanos,json=changesBeforeNanos,proto3" json:"changes_before_nanos,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *NodeEvents) Reset() {
@@ -128,6 +130,13 @@ func (x *NodeEvents) GetLimit() uint32 {
 	return 0
 }
 
+func (x *NodeEvents) GetChangesBeforeNanos() int64 {
+	if x != nil {
+		return x.ChangesBeforeNanos
+	}
+	return 0
+}
+
 // NodeEventsReply has events in their order.
 type NodeEventsReply struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -135,7 +144,9 @@ type NodeEventsReply struct {
 	// The number of the latest event.
 	Last uint64 `protobuf:"varint,2,opt,name=last,proto3" json:"last,omitempty"`
 	// The session of the node.
-	Session       string `protobuf:"bytes,3,opt,name=session,proto3" json:"session,omitempty"`
+	Session string `protobuf:"bytes,3,opt,name=session,proto3" json:"session,omitempty"`
+	// The changes of the members, the leader and the owners of shards, if the request has asked for them.
+	Changes       []*Event `protobuf:"bytes,4,rep,name=changes,proto3" json:"changes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -189,6 +200,13 @@ func (x *NodeEventsReply) GetSession() string {
 		return x.Session
 	}
 	return ""
+}
+
+func (x *NodeEventsReply) GetChanges() []*Event {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
 }
 
 // TakeTraffic asks a node for the calls of its shards with homes since the last such question. Only the leader asks.
@@ -1233,15 +1251,17 @@ var File_cajun_admin_v1_node_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x19cajun/admin/v1/node.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/admin.proto\x1a\x19cajun/admin/v1/home.proto\"8\n" +
+	"\x19cajun/admin/v1/node.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/admin.proto\x1a\x19cajun/admin/v1/home.proto\"j\n" +
 	"\n" +
 	"NodeEvents\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x14\n" +
-	"\x05limit\x18\x02 \x01(\rR\x05limit\"n\n" +
+	"\x05limit\x18\x02 \x01(\rR\x05limit\x120\n" +
+	"\x14changes_before_nanos\x18\x03 \x01(\x03R\x12changesBeforeNanos\"\x9f\x01\n" +
 	"\x0fNodeEventsReply\x12-\n" +
 	"\x06events\x18\x01 \x03(\v2\x15.cajun.admin.v1.EventR\x06events\x12\x12\n" +
 	"\x04last\x18\x02 \x01(\x04R\x04last\x12\x18\n" +
-	"\asession\x18\x03 \x01(\tR\asession\"\r\n" +
+	"\asession\x18\x03 \x01(\tR\asession\x12/\n" +
+	"\achanges\x18\x04 \x03(\v2\x15.cajun.admin.v1.EventR\achanges\"\r\n" +
 	"\vTakeTraffic\"^\n" +
 	"\x10TakeTrafficReply\x121\n" +
 	"\x05kinds\x18\x01 \x03(\v2\x1b.cajun.admin.v1.KindTrafficR\x05kinds\x12\x17\n" +
@@ -1367,24 +1387,25 @@ var file_cajun_admin_v1_node_proto_goTypes = []any{
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
 	18, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	5,  // 1: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
-	9,  // 2: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	8,  // 3: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	6,  // 4: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
-	8,  // 5: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	6,  // 6: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
-	9,  // 7: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	8,  // 8: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	16, // 9: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
-	0,  // 10: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
-	19, // 11: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
-	16, // 12: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
-	16, // 13: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
-	14, // [14:14] is the sub-list for method output_type
-	14, // [14:14] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	18, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
+	5,  // 2: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
+	9,  // 3: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	8,  // 4: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	6,  // 5: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
+	8,  // 6: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	6,  // 7: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
+	9,  // 8: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	8,  // 9: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	16, // 10: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
+	0,  // 11: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
+	19, // 12: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
+	16, // 13: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
+	16, // 14: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
