@@ -25,6 +25,7 @@ const commitTime = time.Millisecond
 type countingStore struct {
 	state.Store
 	commits, ends atomic.Int64
+	last          atomic.Pointer[state.Commit]
 }
 
 func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
@@ -33,6 +34,7 @@ func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) erro
 	for _, c := range commits {
 		if err == nil && c.Actor.Shard.Kind == orders.Name {
 			s.commits.Add(1)
+			s.last.Store(&c)
 			s.ends.Add(int64(min(len(c.DeletePrefixes), 1)))
 		}
 	}
@@ -185,6 +187,60 @@ func TestOperatorsSeeHeldStep(t *testing.T) {
 		r, err := c.Node(0).Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 		if err != nil || len(r.GetProcesses()) != 1 || len(r.GetProcesses()[0].GetSteps()) != 1 || store.commits.Load() != 1 {
 			t.Errorf("after %d commits, the processes are %v, %v", store.commits.Load(), r.GetProcesses(), err)
+		}
+	})
+}
+
+// TestHeldStepIsSlow has a long step whose commit is held. Operators must not miss it between its end and its commit.
+func TestHeldStepIsSlow(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store, passed, seen := new(countingStore), make(chan struct{}), make(chan struct{})
+		defer close(seen)
+		c, _ := startCounted(t, store, func(p *process) error {
+			for _, d := range []time.Duration{time.Second, 2 * time.Minute} {
+				if err := p.Step(d.String(), func(context.Context, string) error { time.Sleep(d); return nil }); err != nil {
+					return err
+				}
+				passed <- struct{}{}
+				<-seen
+			}
+			return nil
+		})
+		for _, want := range []string{"", "2m0s"} {
+			<-passed
+			r, err := c.Node(0).Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+			got := ""
+			for _, s := range r.GetSlowSteps() {
+				got += s.GetStep()
+			}
+			if err != nil || got != want {
+				t.Errorf("the slow steps are %q, %v; want %q", got, err, want)
+			}
+			seen <- struct{}{}
+		}
+	})
+}
+
+// TestDrainStoresHeldStep drains a shard with so little time that it cancels the run before the held result is due.
+func TestDrainStoresHeldStep(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store, outside, passed := new(countingStore), newServices(), make(chan struct{}, 2)
+		c, pid := startCounted(t, store, func(p *process) error {
+			if err := outside.note(p, "charge"); err != nil {
+				return err
+			}
+			passed <- struct{}{}
+			time.Sleep(time.Second)
+			return setEnd(p, true)
+		})
+		<-passed
+		ctx, cancel := context.WithTimeout(t.Context(), 8*time.Millisecond)
+		defer cancel()
+		last := store.last.Load()
+		c.Node(0).Runtime().Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
+		crash(c)
+		if await(t, pid, "end"); outside.count("charge") != 1 {
+			t.Errorf("the step has run %d times", outside.count("charge"))
 		}
 	})
 }
