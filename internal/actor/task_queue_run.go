@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"errors"
 	"sync/atomic"
 	"time"
 
@@ -20,9 +19,6 @@ import (
 //  2. nextInQueues makes the call of the next element. From there on, it is an accepted message. Its handler may start a process.
 //  3. runElement and grantProcesses let a run begin if the rate allows it.
 //  4. postQueues tells operators.
-
-// lookAgain is how often an actor looks whether its node has the method of a queue. The first owner with it may come with an update.
-const lookAgain = time.Minute
 
 // maxReadAhead is the number of elements that one read of a backlog returns at most. The first reads of an actor are shorter.
 const maxReadAhead = 512
@@ -146,7 +142,7 @@ func (d *durable) nextInQueues(now int64) (c *call, next int64) {
 		case row == nil:
 			next = storedtask.Earliest(next, wait)
 		case m == nil || m.queueRules == nil:
-			next = storedtask.Earliest(next, now+int64(lookAgain))
+			next = storedtask.Earliest(next, now+int64(process.LookAgain))
 		case m.process != nil || d.isStored(number, row): // the start of a process has no effect outside
 			c = d.taskCall(originMessage, storedtask.RunOf(number, row), row)
 			c.isElement = true
@@ -308,12 +304,6 @@ func (d *durable) postQueues(now int64, isBusy bool) {
 	}
 	clear(qs.runs)
 	qs.posted = now
-}
-
-// isFinal reports whether the handler of an element has returned an error that no retry can change.
-func isFinal(err error) bool {
-	_, is := errors.AsType[*process.Final](err)
-	return is
 }
 
 // QueuesAtWork returns the actors with a process of a queue that runs now, for tests. The store does not show such a process as due while

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
@@ -176,7 +177,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 		return false
 	}
 	attempt := storedFailure(fail, 0)
-	attempt.IsFinal = c.isElement && isFinal(fail.Cause)
+	attempt.IsFinal = c.isElement && process.IsFinal(fail.Cause)
 	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, attempt)})
 	return true
 }

@@ -37,7 +37,7 @@ func (r *Run) storeStep(name string, result func() *statev1.Step) (*statev1.Step
 		switch {
 		case err == nil:
 			return ended, nil
-		case errors.Is(err, errStopped), isFinal(err):
+		case errors.Is(err, errStopped), IsFinal(err):
 			return nil, err
 		}
 		r.process.Logger.Warn("the result of a step cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,

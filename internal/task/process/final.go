@@ -38,6 +38,12 @@ func Mistake(format string, args ...any) error {
 	return &Final{err: fmt.Errorf(format, args...), mistake: true}
 }
 
+// IsFinal reports whether an error contains a Final.
+func IsFinal(err error) bool {
+	_, ok := errors.AsType[*Final](err)
+	return ok
+}
+
 // Error implements error.
 func (f *Final) Error() string { return f.err.Error() }
 

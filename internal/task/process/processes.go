@@ -81,9 +81,9 @@ type process struct {
 	lingering map[uint32]bool
 }
 
-// lookAgain is how often a node looks whether it can run a process now. The first owner with its method may come with an
-// update.
-const lookAgain = time.Minute
+// LookAgain is how often a node looks whether it has the method of a process or a queue. The first owner with that method may come
+// with an update.
+const LookAgain = time.Minute
 
 // Start starts the processes of an actor that are due. Of each method, one runs at a time, or as many as its queue has at once.
 // It returns the time at which the next one is due, or 0. The caller holds the lock of j. If begin is not nil, the caller must call it
@@ -108,7 +108,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 		case at <= now && s.Method(method) != nil && !s.queued[key] && !admit(method, number):
 			next = now
 		case at <= now && (s.Method(method) == nil || !s.takePlace(key)):
-			at = now + int64(lookAgain)
+			at = now + int64(LookAgain)
 			fallthrough
 		case at > now:
 			if next == 0 || at < next {

@@ -170,7 +170,7 @@ func (b *Branch) runCode() {
 		defer r.mu.Unlock()
 		if cause != nil && r.over == nil {
 			result = r.panicked(cause)
-		} else if r.deferred != nil && (result == nil || isFinal(result)) {
+		} else if r.deferred != nil && (result == nil || IsFinal(result)) {
 			result = again{lessons{recovers: true}}
 		}
 		r.noteSpawned()
@@ -186,11 +186,6 @@ func (b *Branch) runCode() {
 		return
 	}
 	result = r.method.Run(b, req)
-}
-
-func isFinal(err error) bool {
-	_, ok := errors.AsType[*Final](err)
-	return ok
 }
 
 func (r *Run) panicked(cause any) error {
