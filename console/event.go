@@ -16,13 +16,10 @@ import (
 // maxEventValue bounds each part of an event that comes from the client, in characters.
 const maxEventValue = 300
 
-// eventOf returns the event for the request of a change, or nil for a preview or a watch. It reads the request by reflection, so
+// eventOf returns the event for the request of a change, or nil for a preview. It reads the request by reflection, so
 // that a new method of the API has its event, too.
 func eventOf(a admission, method string, request proto.Message) *adminv1.Event {
 	if r, ok := request.(*adminv1.CallActorRequest); ok && r.GetEffectId() == "" && !r.GetAnyEffect() {
-		return nil
-	}
-	if _, ok := request.(*adminv1.WatchCallRequest); ok {
 		return nil
 	}
 	e := &adminv1.Event{Type: adminv1.EventType_EVENT_TYPE_OPERATOR, Operator: cut(cmp.Or(a.operator.Name, "an operator"))}

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/console"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 )
 
 // post sends a request in JSON as the user Ädä.
@@ -70,6 +71,24 @@ func TestEveryChangeHasAnEvent(t *testing.T) {
 		if got := operatorEvents(t, s.url); len(got) != want || want > 0 && !strings.Contains(got[want-1], "Olga (user Ädä) asks to") {
 			t.Fatalf("after %s, the events are %q", m.Name(), got)
 		}
+	}
+}
+
+// TestReadIsNoChange calls a method without side effects as "cajun call" does, with and without --yes, and with a mistake.
+func TestReadIsNoChange(t *testing.T) {
+	s := openWatched(t)
+	s.put(new(labv1.State))
+	const call = `{"kind": "lab.v1.Account", "key": "secret-key", "method": `
+	for _, rest := range []string{`"Get"}`, `"Get", "anyEffect": true}`, `"Get", "requestJson": "?"}`} {
+		s.post(t, "CallActor", call+rest)
+	}
+	log := s.log.String()
+	if strings.Count(log, "an operator reads an actor") != 3 || strings.Contains(log, "change") || strings.Contains(log, "secret-key") {
+		t.Errorf("the log is\n%s", log)
+	}
+	s.post(t, "CallActor", call+`"Put", "anyEffect": true}`)
+	if got := operatorEvents(t, s.url); len(got) != 1 || !strings.Contains(got[0], "method Put") {
+		t.Errorf("the events are %q; want only that of the change", got)
 	}
 }
 

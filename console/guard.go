@@ -45,15 +45,20 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	method := spec.Procedure[strings.LastIndexByte(spec.Procedure, '/')+1:]
 	log := s.log.With("operator", a.operator.Name, "method", method, "user", cut(a.user))
 	var event *adminv1.Event
+	isRead := false
 	g.begin = func(request, public proto.Message) {
 		text, _ := protojson.Marshal(public) // it is empty if the message is not valid
+		if isRead = s.onlyReads(ctx, request); isRead {
+			log.Info("an operator reads an actor", "request", string(text))
+			return
+		}
 		log.Info("an operator changes the cluster", "request", string(text))
 		if event = eventOf(a, method, request); event != nil {
 			s.node.Runtime().Announce(event) // before the change, which may stop this node
 		}
 	}
 	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, g) // for the histories of actors
-	if err != nil {
+	if err != nil && !isRead {
 		log.Warn("the change of an operator failed", "error", err)
 	}
 	if err != nil && event != nil {
@@ -61,6 +66,21 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 		s.node.Runtime().Announce(event)
 	}
 	return err
+}
+
+// onlyReads reports whether a request is a watch, or calls a method without side effects. It needs the right to change all the same,
+// because it runs a handler.
+func (s *server) onlyReads(ctx context.Context, request proto.Message) bool {
+	switch r := request.(type) {
+	case *adminv1.WatchCallRequest:
+		return true
+	case *adminv1.CallActorRequest:
+		if kind, err := s.node.Runtime().Kind(ctx, r.GetKind()); err == nil {
+			m, _ := kind.Method(r.GetMethod())
+			return m != nil && m.NoSideEffects()
+		}
+	}
+	return false
 }
 
 // guarded is the stream of a call, with the rights of its operator.

@@ -81,7 +81,8 @@ func TestWatchHidesFieldsAndLeavesALine(t *testing.T) {
 	if first.GetReplyJson() != `{"cents":"1","inner":{}}` {
 		t.Fatalf("the first result is %q, %v", first.GetReplyJson(), err)
 	}
-	if log := s.log.String(); !strings.Contains(log, "operator=Olga method=WatchCall") || strings.Contains(log, "secret-key") {
+	if log := s.log.String(); !strings.Contains(log, `reads an actor"`) ||
+		!strings.Contains(log, "operator=Olga method=WatchCall") || strings.Contains(log, "secret-key") {
 		t.Errorf("the log is\n%s", log)
 	}
 	if events := operatorEvents(t, s.url); len(events) > 0 {
