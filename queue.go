@@ -20,12 +20,9 @@ import (
 type Queue struct{ queue dispatch.Queue }
 
 // QueueOf returns the queue of a method with the option queue. Pass the method of a Pid, such as endpoint.Deliver.
+// With any other function, also one that calls such a method, all methods of the queue return an error.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
-	if method == nil {
-		return Queue{}
-	}
-	var none Req
-	return Queue{dispatch.QueueOf(func(ctx context.Context) error { return method(ctx, none) })}
+	return Queue{dispatch.QueueOf(method)}
 }
 
 // QueueStatus describes a queue at one moment.

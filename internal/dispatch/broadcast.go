@@ -29,10 +29,10 @@ import (
 
 // SendAll stores a broadcast. method is a one-way method of the generated Pid type P.
 func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, context.Context, Req) error, req Req, to *actor.Audience) error {
-	c, options := new(capture), callOptionsFrom(ctx)
-	if options.isCaptured = true; method != nil && isMethodOf(reflect.TypeFor[P](), reflect.ValueOf(method)) {
+	c, capturing := newCapture(ctx, "")
+	if method != nil && isMethodOf(reflect.TypeFor[P](), reflect.ValueOf(method)) {
 		var none P
-		_ = method(none, context.WithValue(options.in(ctx), captureKey{}, c), req) // the error only ends the captured call
+		_ = method(none, capturing, req) // the error only ends the captured call
 	}
 	if c.spec == nil || !c.spec.OneWay || c.req != proto.Message(req) {
 		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+

@@ -69,7 +69,7 @@ type callOptions struct {
 	level   guarantee.Level
 	key     *callKey
 	headers map[string]string
-	// isCaptured is true if Schedule or CaptureRead takes the call, which is not made.
+	// isCaptured is true if a capture takes the call, which is not made.
 	isCaptured bool
 	// replayed is set if the reply was stored for an earlier call. See NoteReplay.
 	replayed *bool

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -21,11 +22,14 @@ func QueueNamed(from Caller, kind, key, method string) Queue {
 	return Queue{NewPid(from, &rpc.Kind{Name: kind}, key), method}
 }
 
-// QueueOf returns the queue of the method that f calls with the context that it gets. The call is not made.
-func QueueOf(f func(context.Context) error) Queue {
-	c, options := new(capture), callOptionsFrom(context.Background())
-	options.isCaptured = true
-	if _ = f(context.WithValue(options.in(context.Background()), captureKey{}, c)); c.spec == nil { // the error is that of the capture
+// QueueOf returns the queue of a method of a generated Pid. For other functions, it returns a queue that refuses all requests.
+func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
+	c, capturing := newCapture(context.Background(), "QueueOf")
+	if isMethodValue(method) {
+		var none Req
+		_ = method(capturing, none) // the error is that of the capture
+	}
+	if !c.isDirect {
 		return Queue{}
 	}
 	return Queue{c.pid, c.spec.Name}
@@ -46,7 +50,8 @@ func (q Queue) Change(ctx context.Context, change link.TaskKind, element uint64)
 
 func (q Queue) request(ctx context.Context, task link.Task) (*statev1.DeadList, error) {
 	if q.pid.kind == nil {
-		return nil, rpc.Refuse(connect.CodeInvalidArgument, "QueueOf got no method of a Pid: pass one such as pid.Deliver").Err()
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "QueueOf got no method of a Pid, and would leave out the code of another "+
+			"function: pass the method itself, such as pid.Deliver").Err()
 	}
 	task.Name = q.method
 	reply, err := q.pid.invokeTask(ctx, rpc.TaskMethod(q.pid.kind), new(statev1.Message), task)

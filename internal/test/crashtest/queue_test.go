@@ -25,6 +25,12 @@ var (
 	importMany = cajun.NewMethod[*number, *number](importers, "Fill", cajun.MethodOptions{})
 )
 
+type importerPid struct{ cajun.Pid }
+
+func (p importerPid) Import(ctx context.Context, n *number) error {
+	return importOne.Send(ctx, p.Pid, n)
+}
+
 const backlog, poisoned = 2000, 700
 
 type importer struct {
@@ -67,7 +73,7 @@ func TestPoisonInBacklog(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	queue := cajun.QueueOf(func(ctx context.Context, n *number) error { return importOne.Send(ctx, pid, n) })
+	queue := cajun.QueueOf(importerPid{pid}.Import)
 	must(queue.Pause(ctx))
 	for last := int64(100); last <= backlog; last += 100 {
 		_, err := importMany.Call(ctx, pid, wrapperspb.Int64(last))

@@ -237,13 +237,34 @@ func TestMistakesAreRefused(t *testing.T) {
 		ctx := w.t.Context()
 		for want, err := range map[string]error{
 			`no method "Plain" with the option queue`: cajun.QueueOf(w.worker.Plain).Pause(ctx),
-			"QueueOf got no method":                   cajun.QueueOf(func(context.Context, *queuesv1.Job) error { return nil }).Pause(ctx),
 			"a handler cannot manage": w.handle("w", func(ctx context.Context, a *queues.Worker) error {
 				return cajun.QueueOf(a.Pid.Loose).Pause(ctx)
 			}),
 		} {
 			if err == nil || !strings.Contains(err.Error(), want) {
 				w.t.Errorf("got %v, want %q", err, want)
+			}
+		}
+	})
+}
+
+// wrapper has a method around that of a Pid.
+type wrapper struct{ pid queuesv1cajun.WorkerPid }
+
+func (w wrapper) Loose(ctx context.Context, job *queuesv1.Job) error { return w.pid.Loose(ctx, job) }
+
+func TestQueueOfRefusesOtherFunctions(t *testing.T) {
+	inWorld(t, func(w world) {
+		for name, f := range map[string]method{
+			"nil":     nil,
+			"wrapper": wrapper{w.worker}.Loose,
+			"closure": func(ctx context.Context, job *queuesv1.Job) error {
+				w.t.Error("the closure has run")
+				return w.worker.Loose(ctx, job)
+			},
+		} {
+			if err := cajun.QueueOf(f).Pause(w.t.Context()); err == nil || !strings.Contains(err.Error(), "pass the method itself") {
+				w.t.Errorf("%s: got %v, want a refusal", name, err)
 			}
 		}
 	})

@@ -121,16 +121,17 @@ func TestQueuesOfHome(t *testing.T) {
 		w.client = w.Client()
 		to := func(key string) method {
 			return func(ctx context.Context, j *queuesv1.Job) error {
-				if j != nil {
-					j.Padding = make([]byte, 4000) // so that an export has several pages
-				}
+				j.Padding = make([]byte, 4000) // so that an export has several pages
 				return strict.Send(cajun.WithPrincipal(ctx, "secret"), cajun.NewPid(w.client, kind, key), j)
 			}
+		}
+		queue := func(key string) method {
+			return queues.Sender{Method: strict, Pid: cajun.NewPid(w.client, kind, key)}.Send
 		}
 		w.failing(cajun.Final(errAway), 1)
 		w.send(to("acme/blocked"), span(1, 300)...)
 		for _, key := range []string{"acme/paused", "acme/empty", "other/1"} {
-			w.pause(to(key))
+			w.pause(queue(key))
 		}
 		w.send(to("acme/paused"), span(2, 100)...)
 		w.send(to("other/1"), 2)

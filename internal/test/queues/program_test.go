@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/queues"
 )
 
 // This file has a program without generated code, so that a test can choose its rules, and deploy several versions of it.
@@ -50,9 +51,7 @@ func newProgram(run func(context.Context, *queuesv1.Job) error, handle func(cont
 	for i, r := range all {
 		m := cajun.NewOneWay[*queuesv1.Job](p.kind, string(rune('A'+i)), cajun.MethodOptions{Queue: r.queue,
 			Retry: guarantee.RetryPolicy{MaxAttempts: r.maxAttempts}})
-		p.work = append(p.work, func(pid cajun.Pid) method {
-			return func(ctx context.Context, job *queuesv1.Job) error { return m.Send(ctx, pid, job) }
-		})
+		p.work = append(p.work, func(pid cajun.Pid) method { return queues.Sender{Method: m, Pid: pid}.Send })
 		if !r.isProcess {
 			handlers = append(handlers, cajun.HandleOneWay(m, func(c *clerk, ctx context.Context, job *queuesv1.Job) error {
 				c.state.Numbers = append(c.state.Numbers, job.GetNumber())

@@ -184,3 +184,14 @@ type relay struct {
 func (r relay) Pass(ctx context.Context, job *queuesv1.Job) error {
 	return r.program.run(ctx, r.key, "Pass", "", job)
 }
+
+// Sender stands for a generated Pid, for a method that a test declares by hand. QueueOf accepts its method Send.
+type Sender struct {
+	Method *cajun.OneWay[*queuesv1.Job]
+	Pid    cajun.Pid
+}
+
+// Send calls the method.
+func (s Sender) Send(ctx context.Context, job *queuesv1.Job) error {
+	return s.Method.Send(ctx, s.Pid, job)
+}

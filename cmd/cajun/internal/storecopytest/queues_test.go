@@ -35,9 +35,7 @@ func TestQueues(t *testing.T) {
 				strict := cajun.NewOneWay[*queuesv1.Job](kind, "Strict", cajun.MethodOptions{Queue: &cajun.QueueOptions{StrictOrder: true}})
 				b.start(cajunpg.With(url), cajun.WithLogger(slog.New(slog.DiscardHandler)), p.Host(),
 					cajun.HostWithState(kind, p.NewWorker, cajun.HandleOneWay(strict, (*queues.Worker).Strict)))
-				return func(ctx context.Context, job *queuesv1.Job) error {
-					return strict.Send(ctx, cajun.NewPid(b.node, kind, mover()), job)
-				}
+				return queues.Sender{Method: strict, Pid: cajun.NewPid(b.node, kind, mover())}.Send
 			}
 			run := func(line string) string {
 				var out strings.Builder

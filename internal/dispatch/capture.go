@@ -1,0 +1,83 @@
+package dispatch
+
+import (
+	"context"
+	"reflect"
+	"runtime"
+	"strings"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+)
+
+// This file finds out which method of which actor a Go function stands for.
+
+// capture records the call that a function makes.
+type capture struct {
+	pid  Pid
+	spec *rpc.Method
+	req  proto.Message
+	// isDirect is true if the function named caller has called a method of a Pid, with no other function between them.
+	caller   string
+	isDirect bool
+}
+
+type captureKey struct{}
+
+// newCapture returns a context with which a call is recorded, and not made. caller names the generic function of this package that
+// needs isDirect, or is empty.
+func newCapture(ctx context.Context, caller string) (*capture, context.Context) {
+	c, options := &capture{caller: caller}, callOptionsFrom(ctx)
+	options.isCaptured = true
+	return c, context.WithValue(options.in(ctx), captureKey{}, c)
+}
+
+// take records a call instead of making it.
+func (c *capture) take(p Pid, spec *rpc.Method, req proto.Message) error {
+	c.pid, c.spec, c.req, c.isDirect = p, spec, req, c.caller != "" && isCalledBy(c.caller)
+	return rpc.Refuse(connect.CodeInternal, "the call was captured by Schedule or Watch").Err()
+}
+
+// isMethodValue reports whether a function is one such as pid.Balance. Only its name tells that. Stacks do not show these functions.
+func isMethodValue(f any) bool {
+	v := reflect.ValueOf(f)
+	return !v.IsNil() && strings.HasSuffix(runtime.FuncForPC(v.Pointer()).Name(), "-fm")
+}
+
+// isCalledBy reports whether caller has called a function that has itself called cajun.Method.Call or cajun.OneWay.Send, as generated code
+// does. A method of the program that wraps a Pid has one more function on the stack.
+func isCalledBy(caller string) bool {
+	var callers [16]uintptr
+	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers[:])])
+	for {
+		frame, more := frames.Next()
+		if strings.HasSuffix(frame.Function, "cajun.(*Method[...]).Call") || strings.HasSuffix(frame.Function, "cajun.(*OneWay[...]).Send") {
+			frames.Next() // the method of the Pid
+			frame, _ = frames.Next()
+			return strings.HasSuffix(frame.Function, "dispatch."+caller+"[...]")
+		}
+		if !more {
+			return false
+		}
+	}
+}
+
+// CaptureRead returns the call that a method of a generated Pid would make. It refuses other functions, because a watch would
+// leave out all that they do besides this call.
+func CaptureRead[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) (Read, error) {
+	c, capturing := newCapture(ctx, "CaptureRead")
+	if isMethodValue(method) {
+		_, _ = method(capturing, req)
+	}
+	if !c.isDirect || c.spec.OneWay {
+		return Read{}, rpc.Refuse(connect.CodeInvalidArgument, "Watch got a function that is no method of a Pid, and would leave out its "+
+			"code: pass the method itself, such as pid.Balance, and do the rest in the loop").Err()
+	}
+	read := Read{Pid: c.pid, Method: c.spec, Request: c.req}
+	if c.spec.Replies() {
+		read.Next = NextField(c.spec.Request().Descriptor(), c.spec.Reply().Descriptor())
+	}
+	return read, nil
+}
