@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -204,9 +205,16 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 			t.Errorf("a client that reads nothing is still there: %v", err)
 		}
 	})
-	// The time limits do not apply to slow actors.
+}
+
+// TestSlowActorsAreNotCutOff has longer limits, because a write that waits for a processor must not reach them.
+func TestSlowActorsAreNotCutOff(t *testing.T) {
+	t.Parallel()
+	const limit = 2 * time.Second
+	o := open(t, gateway.WithHeaderTimeout(limit), gateway.WithTransferTimeout(limit), gateway.WithIdleTimeout(limit))
+	head := "POST /actors/slow/desk.v1.Desk/Try HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
 	o.on("long", func(ctx context.Context) error {
-		timer := time.NewTimer(300 * time.Millisecond)
+		timer := time.NewTimer(limit * 5 / 4)
 		defer timer.Stop()
 		select {
 		case <-timer.C:
@@ -215,6 +223,16 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 			return ctx.Err()
 		}
 	})
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	for name, opts := range protocols {
+		client := clientFor(t, gateway.BaseURL(o.here, name), opts...)
+		calls.Go(func() {
+			if _, err := try(testContext(t), t, client, &deskv1.TryRequest{Script: "long"}); err != nil {
+				t.Errorf("%s: a slow actor: %v", name, err)
+			}
+		})
+	}
 	conn := dial(t, o.here)
 	for range 2 {
 		_, _ = io.WriteString(conn, head+"Content-Length: 17\r\n\r\n{\"script\":\"long\"}")
@@ -223,10 +241,5 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 			t.Fatalf("a slow actor: %v, %v", res, err)
 		}
 		res.Body.Close()
-	}
-	for name, opts := range protocols {
-		if _, err := try(testContext(t), t, clientFor(t, o.here+"/actors/long", opts...), &deskv1.TryRequest{Script: "long"}); err != nil {
-			t.Errorf("%s: a slow actor: %v", name, err)
-		}
 	}
 }
