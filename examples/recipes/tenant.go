@@ -100,15 +100,17 @@ type archive func(ctx context.Context, name string, write func(io.Writer) error)
 
 func (store archive) Run(p *cajun.Process[*departure], _ *emptypb.Empty) error {
 	home := p.Home("tenant", p.Key())
-	err := p.Step("close", func(ctx context.Context, _ string) error {
+	err := p.Step("close", func(ctx context.Context, key string) error {
+		_ = key // a second closing changes nothing
 		_, err := recipesv1cajun.NewTenantPid(p, p.Key()).Set(ctx, &recipesv1.TenantState{IsOpen: false})
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	name, err := cajun.Step(p, "export", func(ctx context.Context, _ string) (string, error) {
-		name := p.Key() + "/" + rand.Text() + ".jsonl" // an attempt that was given up may still write, so each has its own file
+	name, err := cajun.Step(p, "export", func(ctx context.Context, key string) (string, error) {
+		_ = key // an attempt that was given up may still write, so each has its own file
+		name := p.Key() + "/" + rand.Text() + ".jsonl"
 		return name, store(ctx, name, func(w io.Writer) error { return home.Export(ctx, w) })
 	})
 	if err != nil {
@@ -121,7 +123,11 @@ func (store archive) Run(p *cajun.Process[*departure], _ *emptypb.Empty) error {
 	if err != nil {
 		return err
 	}
-	if err := p.Step("delete", func(ctx context.Context, _ string) error { return home.Delete(ctx) }); err != nil {
+	err = p.Step("delete", func(ctx context.Context, key string) error {
+		_ = key // a second run deletes the rest
+		return home.Delete(ctx)
+	})
+	if err != nil {
 		return err
 	}
 	return p.Turn("deleted", func(_ context.Context, d *departure) error {

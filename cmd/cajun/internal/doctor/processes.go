@@ -92,7 +92,7 @@ func checkKeys(f codeFile, steps []step) (hints []Finding) {
 		hints = append(hints, Finding{
 			f.at(s.call),
 			"hint: has a step that ignores its key: the step can run again after a failure, and may do its work twice",
-			"pass the key to the outside service, if the service knows idempotency keys",
+			`pass the key to the outside service, if the service knows idempotency keys; if a second run does no harm, write "_ = key"`,
 		})
 	}
 	return hints
