@@ -292,8 +292,8 @@ func (it *items) LacksRoomForProcess() bool {
 }
 
 // NextInQueue returns the element of a queue that is handled next: the first one that is due, and has no failing one of the same
-// sender before it. With strict order, all elements have the same sender in this sense. If there is none, wait is the time at which
-// that changes in Unix nanoseconds, or 0 for never.
+// sender before it. With strict order, all elements have the same sender in this sense. So have the starts of processes, because a
+// crash can delay one that has not failed. If there is none, wait is the time at which that changes in Unix nanoseconds, or 0 for never.
 func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
 	opens := q.Opens()
 	if opens == UntilResumed || q.GetRules().GetIsProcess() && (len(it.Line(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess()) {
@@ -314,6 +314,9 @@ func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1
 			break
 		}
 		if !isPassed(row) {
+			if q.GetRules().GetIsProcess() {
+				break
+			}
 			if blocked == nil {
 				blocked = make(map[string]bool)
 			}
