@@ -56,8 +56,10 @@ func (h *held) release() { h.hold.exec("rollback") }
 
 // TestSealWaitsForCommit starts a seal while a commit under the old fence is running. The commit must be visible when
 // Seal returns, or never.
-func TestSealWaitsForCommit(t *testing.T) {
-	s, watch := open(t, newSchema(t)), admin(t)
+func TestSealWaitsForCommit(t *testing.T) { inBothWays(t, testSealWaitsForCommit) }
+
+func testSealWaitsForCommit(t *testing.T, s *Store) {
+	watch := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, aCommit(older, 0, "first"))
 	h := holdCommit(t, s, deadline(t), aCommit(older, 1, "second"))
@@ -106,8 +108,10 @@ func TestSealWaitsForCommit(t *testing.T) {
 
 // TestCommitWaitsForSeal checks that a commit that starts during a seal is refused, and that the error names the new
 // fence.
-func TestCommitWaitsForSeal(t *testing.T) {
-	s, under, watch := open(t, newSchema(t)), admin(t), admin(t)
+func TestCommitWaitsForSeal(t *testing.T) { inBothWays(t, testCommitWaitsForSeal) }
+
+func testCommitWaitsForSeal(t *testing.T, s *Store) {
+	under, watch := admin(t), admin(t)
 	mustSeal(t, s, older)
 	under.exec("begin")
 	under.exec(s.sql.seal, [][]byte{[]byte(testShard.Kind)}, []int64{int64(testShard.Number)},
@@ -272,8 +276,10 @@ func TestLockOrder(t *testing.T) {
 
 // TestTwoCreate runs two commits that create the same actor. An actor that does not exist cannot be locked, so the
 // second commit notices the conflict only when it writes.
-func TestTwoCreate(t *testing.T) {
-	s, watch := open(t, newSchema(t)), admin(t)
+func TestTwoCreate(t *testing.T) { inBothWays(t, testTwoCreate) }
+
+func testTwoCreate(t *testing.T, s *Store) {
+	watch := admin(t)
 	mustSeal(t, s, older)
 	h := holdCommit(t, s, deadline(t), aCommit(older, 0, "first"))
 	second := aCommit(older, 0, "second")

@@ -77,6 +77,9 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 		err = s.findCollections(ctx)
 	}
 	if err == nil {
+		err = s.findCommitOne(ctx)
+	}
+	if err == nil {
 		err = s.hooks.observe(ctx, conns)
 	}
 	if err != nil {

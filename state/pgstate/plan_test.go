@@ -64,6 +64,7 @@ func testPlans(t *testing.T, analyzed bool) {
 		}
 		planCommits(t, s, seals, round)
 		planRemovals(t, s, seals)
+		planShortWay(t, s, seals[1].Shard)
 	}
 	whole := regexp.MustCompile(`Seq Scan on (fences|actors|actor_rows|agendas|index_entries)|(Merge|Hash) (Left |Right |Semi |Anti )?Join`)
 	// An index scan without a condition reads the whole index. The condition is in the next line.
@@ -75,7 +76,7 @@ func testPlans(t *testing.T, analyzed bool) {
 		}
 	}
 	seen := fmt.Sprint(all)
-	for _, want := range []string{"fences_pkey", "actors_pkey", "actor_rows_pkey", "agendas_pkey", "index_entries_pkey", "LockRows",
+	for _, want := range []string{"fences_pkey", "actors_pkey", "actor_rows_pkey", "agendas_pkey", "index_entries_pkey", "LockRows", "(name >= ($11)[",
 		"(name >= p.first) AND (name < p.behind)", "(ROW(value, key) >= ROW($3, $4)) AND (ROW(value, key) < ROW($5, $6))"} {
 		if !strings.Contains(seen, want) {
 			t.Errorf("no plan has %s", want)
@@ -131,6 +132,15 @@ func planRemovals(t *testing.T, s *Store, seals []state.Seal) {
 	mustCommit(t, s, remove...)
 }
 
+// planShortWay runs the statements of commit_one_v6.
+func planShortWay(t *testing.T, s *Store, shard state.Shard) {
+	t.Helper()
+	a, entries := state.Actor{Shard: shard, Key: "alone"}, []state.IndexEntry{{Index: "i"}}
+	mustCommit(t, s, state.Commit{Actor: a, Fence: older, Put: []state.Row{{Name: "r"}}, PutIndex: entries, Agenda: &state.Agenda{Due: 1}})
+	mustCommit(t, s, state.Commit{Actor: a, Fence: older, Version: 1, Delete: []string{"r"}, DeleteIndex: entries, Agenda: new(state.Agenda)})
+	mustCommit(t, s, state.Commit{Actor: a, Fence: older, Version: 2, Remove: true})
+}
+
 // TestPagesCostTheSame reads pages at the beginning, in the middle and at the end of large lists. It counts the blocks
 // of the database that the server reads. The tables have no statistics yet.
 func TestPagesCostTheSame(t *testing.T) {
@@ -178,7 +188,7 @@ func TestPagesCostTheSame(t *testing.T) {
 // TestOnePlan checks that the server does not plan the statements of each commit again.
 func TestOnePlan(t *testing.T) {
 	s, plans := explained(t, "set auto_explain.log_verbose = on")
-	mustSeal(t, s, older)
+	mustSeal(t, withoutCommitOne(s), older)
 	for n := range uint64(10) {
 		plans()
 		mustCommit(t, s, aCommit(older, n, "x"))

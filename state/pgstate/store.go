@@ -68,6 +68,8 @@ type Store struct {
 	prepares bool
 	// noCollections is the reason why the store cannot use addition 4, or nil. It does not change after Open.
 	noCollections error
+	// hasCommitOne is true if the store can use addition 6. Without it, commits are only slower.
+	hasCommitOne bool
 }
 
 var _ state.Store = (*Store)(nil)
