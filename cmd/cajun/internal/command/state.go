@@ -63,6 +63,7 @@ The URL has the same form as for "cajun state copy", so it can also be a folder.
 				return err
 			}
 			fmt.Fprintln(cmd.OutOrStdout(), describe(sum))
+			explainCounts(cmd, sum)
 			if paused {
 				if err := pause.Begin(cmd.Context(), stores.State); err != nil {
 					return err
@@ -129,6 +130,7 @@ an actor has undelivered messages, or while an index or a refresh of the kind is
 				return err
 			}
 			fmt.Fprintf(cmd.OutOrStdout(), "copied and compared: %s\n", describe(sum))
+			explainCounts(cmd, sum)
 			for _, kind := range slices.Sorted(maps.Keys(homes)) {
 				fmt.Fprintf(cmd.OutOrStdout(), "%s needs the option home: %q in the target\n", kind, homes[kind])
 			}
@@ -182,11 +184,15 @@ func (p *progress) show(step string, s storecopy.Sum) {
 }
 
 func describe(s storecopy.Sum) string {
-	own := ""
-	if s.OwnEntries > 0 {
-		own = fmt.Sprintf(" (%s of them in Cajun's own list of actors)", humanize.Comma(s.OwnEntries))
-	}
-	return fmt.Sprintf("%s actors, %s rows, %s index entries%s, %s in %s shards, hash %016x", humanize.Comma(s.Actors),
-		humanize.Comma(s.Rows), humanize.Comma(s.IndexEntries), own, humanize.IBytes(uint64(s.Bytes)), humanize.Comma(s.Shards),
+	return fmt.Sprintf("%s actors, %s rows, %s index entries, %s in %s shards, hash %016x", humanize.Comma(s.Actors),
+		humanize.Comma(s.Rows), humanize.Comma(s.IndexEntries), humanize.IBytes(uint64(s.Bytes)), humanize.Comma(s.Shards),
 		s.Hash[0])
+}
+
+// explainCounts says why the counts of describe are higher than a user expects. Scripts compare the standard output, so it is not there.
+func explainCounts(cmd *cobra.Command, s storecopy.Sum) {
+	if s.OwnEntries > 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "These counts include Cajun's own records, such as schemas, stored replies and timers. "+
+			"Your actors with a state: %s.\n", humanize.Comma(s.OwnEntries))
+	}
 }

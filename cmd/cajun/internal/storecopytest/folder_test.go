@@ -32,6 +32,9 @@ func TestFolder(t *testing.T) {
 		if code := command.Run(t.Context(), args, &out, &out); code != 0 {
 			t.Fatalf("%q: exit code %d\n%s", args, code, &out)
 		}
+		if !strings.Contains(out.String(), "Your actors with a state: 50.") {
+			t.Errorf("%q does not tell the 50 counters from Cajun's own records:\n%s", args, &out)
+		}
 	}
 	refused := func(store cajun.Option, want string) {
 		t.Helper()
