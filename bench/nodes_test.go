@@ -3,6 +3,7 @@ package bench
 import (
 	"flag"
 	"fmt"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -30,6 +31,18 @@ func BenchmarkStartNodes(b *testing.B) {
 			b.Run("in-turn", func(b *testing.B) { startAndStop(b, count, 1) })
 		})
 	}
+}
+
+// BenchmarkIdleNode reports what each of 30 nodes without actors takes, with its part of the stores.
+func BenchmarkIdleNode(b *testing.B) {
+	const count = 30
+	bytes, goroutines := heap(), runtime.NumGoroutine()
+	nodes := startNodes(b, count, 16)
+	time.Sleep(2 * time.Second) // The nodes connect to those that they watch.
+	b.ReportMetric(float64(heap()-bytes)/count, "heap-B/node")
+	b.ReportMetric(float64(runtime.NumGoroutine()-goroutines)/count, "goroutines/node")
+	b.ReportMetric(0, "ns/op")
+	each(count, 16, func(i int) { nodes[i].Close() })
 }
 
 // startAndStop starts and stops count nodes, with at most atOnce of them at the same time.
