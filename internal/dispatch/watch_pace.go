@@ -15,8 +15,9 @@ import (
 
 const (
 	// The feeds of a busy actor begin their runs at common ticks. So the readers of a log get the same page, and share the next feed.
-	// Each reader adds tickPerReader to the time between ticks, which bounds the processor time for one actor.
-	firstTick, tickPerReader = 10 * time.Millisecond, 20 * time.Microsecond
+	// Each reader adds tickPerReader to the time between ticks, which bounds the processor time for one actor. It is about twice
+	// what a result costs a gateway, and ten times what it costs to wake a reader in Go.
+	firstTick, tickPerReader = 10 * time.Millisecond, 60 * time.Microsecond
 	// maxRuns and maxRunsPerActor bound the runs of a node at the same time. After slowRun, a run counts only for its actor, so that
 	// a node that hangs does not stop the watches of the others.
 	maxRuns, maxRunsPerActor = 64, 16

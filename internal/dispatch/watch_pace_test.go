@@ -12,6 +12,17 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
+// TestManyReadersGetFewerResults checks the time between the runs of a busy actor, and that a quiet one does not wait.
+func TestManyReadersGetFewerResults(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := new(pacer)
+		p.readers.Store(5000)
+		if quiet, busy := p.untilTick(), p.untilTick(); quiet != 0 || busy != 310*time.Millisecond {
+			t.Errorf("the first run waits for %v, and the next one for %v", quiet, busy)
+		}
+	})
+}
+
 // TestRunsGiveWayToOverload counts the runs of 1,000 feeds of different actors in one second.
 func TestRunsGiveWayToOverload(t *testing.T) {
 	for nodeWait, want := range map[time.Duration][2]int64{
