@@ -22,7 +22,7 @@ export interface Live {
     request: Request,
     callback: (reply: Reply | undefined, error: WatchError | undefined) => void,
   ): () => void;
-  /** Stops all watches. */
+  /** Stops all watches. Call it when the user changes, because a stream keeps its headers. Later watches open a new stream. */
   close(): void;
 }
 

@@ -113,22 +113,23 @@ class Stream {
       this.#openAfter(Math.random() * Math.min(FIRST_PAUSE_MS * 2 ** round, LONGEST_PAUSE_MS));
       this.#failed(error?.code && typeof error.code === "string" ? error : { code: "unavailable", message: String(error?.message ?? error) });
     };
-    const expectHeartbeat = () => {
+    const failAfterSilence = (reason = "the gateway has sent no heartbeat") => {
       clearTimeout(this.#silence);
-      this.#silence = setTimeout(fail, SILENCE_MS, "the gateway has sent no heartbeat");
+      this.#silence = setTimeout(fail, SILENCE_MS, reason);
     };
     try {
-      expectHeartbeat();
-      const headers = new Headers(await client.headers());
+      failAfterSilence("the function for the headers has not returned");
+      const headers = streamHeaders(await client.headers());
       if (request.signal.aborted) return;
-      headers.set("Content-Type", "application/connect+json");
+      failAfterSilence();
       const watches = [...this.watches].sort((a, b) => Boolean(a.tag) - Boolean(b.tag)); // the gateway begins them in this order
       this.#isChanged = false;
-      const body = envelope({ watches: watches.map(({ method, key, json, tag, resend }) => ({ method, key, json, tag, resend })) });
+      // Only a result shows that renewed headers work, so the gateway also has to send one that has not changed.
+      const body = envelope({ watches: watches.map(({ method, key, json, tag, resend, renewed }) => ({ method, key, json, tag, resend: resend || renewed })) });
       const response = await fetch(client.gateways[gateway] + "/cajun.watch.v1.WatchService/Watch", {
         method: "POST", headers, body, signal: request.signal,
       });
-      for await (const { updates = [] } of messages(response, () => request.signal.aborted || expectHeartbeat())) {
+      for await (const { updates = [] } of messages(response, () => request.signal.aborted || failAfterSilence())) {
         if (request.signal.aborted) return;
         if (!this.#isAnswered) {
           answeredAt = Date.now();
@@ -166,16 +167,16 @@ class Stream {
 
   #deliver(watch, { json, error, tag, last }) {
     if (!this.watches.has(watch)) return;
-    if (error?.code === "unauthenticated" && !watch.renewed) { // the token may have expired
+    if (error?.code !== "unauthenticated") {
+      watch.renewed = false;
+    } else if (!watch.renewed) { // the token may have expired
       for (const each of this.watches) each.renewed = true;
       this.#openAfter(0);
       return;
     }
     const reply = error ? undefined : JSON.parse(json);
-    if (!error) {
-      watch.renewed = false;
-      this.#failures = 0;
-    }
+    if (!error) this.#failures = 0;
+    if (tag === watch.tag && !watch.resend && !last) return; // the callback has had this result before the headers were renewed
     watch.tag = tag;
     watch.resend = false;
     if (last) this.#drop(watch);
@@ -190,6 +191,17 @@ function guard(callback, ...values) {
     callback(...values)?.catch?.(report);
   } catch (error) {
     report(error);
+  }
+}
+
+// streamHeaders adds the type of a stream to the page's headers. Its error does not quote them, because they may contain a token.
+function streamHeaders(given) {
+  try {
+    const headers = new Headers(given);
+    headers.set("Content-Type", "application/connect+json");
+    return headers;
+  } catch {
+    throw { code: "invalid_argument", message: "a header has a character that HTTP does not allow: encode it, for example with encodeURIComponent" };
   }
 }
 

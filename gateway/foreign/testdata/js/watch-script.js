@@ -96,6 +96,53 @@ const tests = {
       live.close();
     }
   },
+  async "headers are renewed a second time, although no result has changed in between"() {
+    await post("twice", "a");
+    const tokens = ["ann", "expired", "ann", "expired", "ann"], live = connect(first, { headers: () => ({ Authorization: tokens.shift() }) });
+    let updates = 0;
+    globalThis.fetch = async (url, init) => { // counts the replies that arrive in the latest stream
+      let text = "";
+      updates = 0;
+      const counter = new TransformStream({ transform(bytes, out) {
+        out.enqueue(bytes);
+        updates = (text += new TextDecoder().decode(bytes)).split('"json"').length - 1;
+      } });
+      return new Response((await realFetch(url, init)).body.pipeThrough(counter));
+    };
+    const counts = follow(live, "Count", "twice"), log = follow(live, "Notes", "twice");
+    await until(() => counts.length === 1 && log.length === 1);
+    for (const watches of [3, 4]) {
+      const other = follow(live, "Count", "other"); // opens the stream again, with an expired token
+      await until(() => other.length === 1 && updates === watches);
+    }
+    await post("twice", "b");
+    await until(() => counts.length > 1 && log.length > 1);
+    assert.deepEqual([tokens, counts.map((r) => r.count), log.map((page) => page.notes[0].text)], [[], [1, 2], ["a", "b"]]);
+    live.close();
+  },
+  async "after close, new watches have the headers of the new user"() {
+    let user;
+    const live = connect(first, { headers: () => ({ Authorization: user }) });
+    for (user of ["ann", "bob"]) {
+      const counts = follow(live, "Count", "token", { who: true });
+      await until(() => counts.length === 1);
+      assert.equal(counts[0].who, user + "/");
+      live.close();
+    }
+  },
+  async "invalid headers are told at once, and a function for them that hangs is named"() {
+    const live = connect(first, { headers: { Authorization: "secret\nline" } }), counts = follow(live, "Count", "token");
+    await until(() => counts.length === 1);
+    assert(counts[0].code === "invalid_argument" && !counts[0].message.includes("secret"));
+    live.close();
+    const timers = fakeTimers(), reasons = [];
+    const hanging = connect(first, { headers: () => new Promise(() => {}), onStatus: (_, reason) => reasons.push(reason.message) });
+    follow(hanging, "Count", "token");
+    await timers.fire();
+    await timers.fire();
+    assert.match(reasons[0], /headers/);
+    hanging.close();
+  },
   async "the headers can be an object"() {
     const live = connect(first, { headers: { Authorization: "ann" } }), counts = follow(live, "Count", "token", { who: true });
     await until(() => counts.length === 1);
