@@ -21,6 +21,7 @@ func headlines() []headline {
 	return []headline{
 		{"Calls to another process, 64 callers", "grpc-go", "figures", []string{"calls/s to another process ↑", "grpc-go"}, "64 callers"},
 		{"Transfers between any accounts, one node", "SQL transactions", "hot accounts", []string{"any account pays any other", "PostgreSQL, one node"}, "× SQL"},
+		{"The same on three nodes that share two cores", "SQL transactions", "hot accounts", []string{"any account pays any other", "PostgreSQL, three nodes"}, "× SQL"},
 		{"Transfers to one hot account, one node", "SQL transactions", "hot accounts", []string{"all accounts pay one", "PostgreSQL, one node"}, "× SQL"},
 		{"Processes of three steps, 20 at once", "fastest peer", "processes", []string{"cajun × fastest peer"}, "20 at once"},
 		{"Jobs from one queue with a backlog of a million", "faster peer", "queues", []string{"1, 1000000", "cajun, messages"}, "× faster peer"},

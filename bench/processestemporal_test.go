@@ -4,8 +4,11 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"testing"
 
+	"go.temporal.io/api/enums/v1"
+	"go.temporal.io/api/serviceerror"
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/log"
 	"go.temporal.io/sdk/worker"
@@ -54,12 +57,17 @@ func startTemporal(b *testing.B, isLocal bool) func(to string) error {
 	run := func(ctx context.Context, to string) error {
 		ctx, cancel := context.WithTimeout(ctx, peerTimeout)
 		defer cancel()
-		options := client.StartWorkflowOptions{ID: to, TaskQueue: "trips", EnableEagerStart: true, WorkflowTaskTimeout: peerTimeout}
-		started, err := c.ExecuteWorkflow(ctx, options, temporalTrip, to, isLocal)
-		if err != nil {
-			return err
+		options := client.StartWorkflowOptions{ID: to, TaskQueue: "trips", EnableEagerStart: true, WorkflowTaskTimeout: peerTimeout,
+			WorkflowIDReusePolicy: enums.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE}
+		for { // With many callers, single requests of the client time out. A repeat finds the workflow by its ID.
+			started, err := c.ExecuteWorkflow(ctx, options, temporalTrip, to, isLocal)
+			if err == nil {
+				err = started.Get(ctx, new(string))
+			}
+			if isLate := errors.As(err, new(*serviceerror.DeadlineExceeded)) || errors.Is(err, context.DeadlineExceeded); !isLate || ctx.Err() != nil {
+				return err
+			}
 		}
-		return started.Get(ctx, new(string))
 	}
 	s.await(func(ctx context.Context) error { return run(ctx, "first") })
 	return func(to string) error { return run(context.Background(), to) }

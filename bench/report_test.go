@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -79,12 +80,11 @@ func conclude(f figures, publish bool) error {
 		if part.text == "" { // the run contained no benchmark of the table
 			continue
 		}
-		text := part.text + "\n" + where
-		fmt.Print("\n", text, "\n")
+		fmt.Print("\n", part.text, "\n", where, "\n")
 		if !publish {
 			continue
 		}
-		if err := renew("README.md", part.name, text); err != nil {
+		if err := errors.Join(renew("README.md", part.name, part.text), renew("README.md", "versions", where)); err != nil {
 			return err
 		}
 		if part.draw == nil {
