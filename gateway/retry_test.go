@@ -115,24 +115,29 @@ func post(ctx context.Context, h http.Handler, key, method string, timeout time.
 func TestOverloadedNode(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		node := cajuntest.Start(t, 1, new(lab.Lab).Host(), cajun.WithState(lab.SlowStore(memstate.New())), cajun.WithLogger(discard())).Node(0)
-		var log strings.Builder
-		h := gateway.NewHandler(node, gateway.WithLogger(slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))))
 		defer lab.Flood(node, time.Second)()
 		time.Sleep(3 * time.Second)
-		refused := 0
-		for i := range 20 {
-			log.Reset()
-			w := post(t.Context(), h, fmt.Sprint(i), "Run", time.Second)
-			if time.Sleep(7 * time.Millisecond); w.Code != http.StatusTooManyRequests {
-				continue
-			}
-			refused++
-			if body := w.Body.String(); w.Header().Get("Retry-After") == "" || w.Header().Get(gateway.OutcomeHeader) != "NOT_EXECUTED" ||
-				!strings.Contains(body, "node is overloaded") || strings.Contains(body, node.Name()) || log.Len() > 0 {
-				t.Errorf("headers %v\nbody %s\nlog %s", w.Header(), body, &log)
-			}
+		var calls sync.WaitGroup
+		var refused atomic.Int32
+		// No call waits for the one before. It would begin right after a commit, which is when the node has room again.
+		for i := range 100 {
+			time.Sleep(7 * time.Millisecond)
+			calls.Go(func() {
+				var log strings.Builder
+				h := gateway.NewHandler(node, gateway.WithLogger(slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))))
+				w := post(t.Context(), h, fmt.Sprint(i), "Run", time.Second)
+				if w.Code != http.StatusTooManyRequests {
+					return
+				}
+				refused.Add(1)
+				if body := w.Body.String(); w.Header().Get("Retry-After") == "" || w.Header().Get(gateway.OutcomeHeader) != "NOT_EXECUTED" ||
+					!strings.Contains(body, "node is overloaded") || strings.Contains(body, node.Name()) || log.Len() > 0 {
+					t.Errorf("headers %v\nbody %s\nlog %s", w.Header(), body, &log)
+				}
+			})
 		}
-		if refused == 0 {
+		calls.Wait()
+		if t.Logf("%d of 100 calls were refused", refused.Load()); refused.Load() == 0 {
 			t.Error("no call was refused")
 		}
 	})

@@ -94,10 +94,12 @@ func (f *Folder) WithBuf() {
 	thorough.Only(f.t, "compiling buf takes minutes")
 	cmd := exec.Command("go", "tool", "-modfile=tools/go.mod", "-n", "buf")
 	cmd.Dir = Checkout(f.t)
-	out, err := cmd.CombinedOutput()
+	var messages strings.Builder // with an empty cache, these list the downloads
+	cmd.Stderr = &messages
+	out, err := cmd.Output()
 	binary := strings.TrimSpace(string(out))
 	if _, missing := os.Stat(binary); err != nil || missing != nil {
-		f.t.Fatalf("buf is not available (go tool -modfile=tools/go.mod buf): %v\n%s", err, out)
+		f.t.Fatalf("buf is not available (go tool -modfile=tools/go.mod buf): %v\n%s%s", err, &messages, out)
 	}
 	bin := f.t.TempDir()
 	if err := os.Symlink(binary, filepath.Join(bin, "buf")); err != nil {
