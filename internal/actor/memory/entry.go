@@ -126,10 +126,10 @@ func (k *Keeper) Entered() (finish func()) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.areLight {
-		k.release()
+		k.releaseActor()
 		return func() {}
 	}
-	return k.releaseWithin(firstTurn)
+	return k.releaseWithin(firstTurn, k.releaseActor)
 }
 
 // Storing reserves room for the commit of a new actor's first turn, because a state store makes several copies of the data. It
@@ -140,28 +140,35 @@ func (k *Keeper) Storing(size int) (finish func()) {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.loading, k.unread, k.areLight = k.loading+1, k.unread+1, false
-	return k.releaseWithin(firstCommit)
+	k.loading, k.unread = k.loading+1, k.unread+1
+	k.areLight, k.finished, k.allocated = false, 0, k.reading.Allocated // only later actors can show that actors are light again
+	return k.releaseWithin(firstCommit, k.release)
 }
 
-// releaseWithin ends a reservation when its result is called, and at the latest after d.
-func (k *Keeper) releaseWithin(d time.Duration) func() {
-	release := func() {
+// releaseWithin calls release under k.mu when its result is called, and at the latest after d.
+func (k *Keeper) releaseWithin(d time.Duration, release func()) func() {
+	locked := func() {
 		k.mu.Lock()
 		defer k.mu.Unlock()
-		k.release()
+		release()
 	}
-	timer := time.AfterFunc(d, release)
+	timer := time.AfterFunc(d, locked)
 	return func() {
 		if timer.Stop() {
-			release()
+			locked()
 		}
 	}
 }
 
+// releaseActor ends the reservation of a new actor, and counts it for the average size. The caller holds k.mu.
+func (k *Keeper) releaseActor() {
+	k.finished++
+	k.release()
+}
+
 // release ends a reservation. The caller holds k.mu.
 func (k *Keeper) release() {
-	k.loading, k.finished = k.loading-1, k.finished+1
+	k.loading--
 	k.admit()
 }
 

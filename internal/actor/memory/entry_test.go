@@ -1,0 +1,50 @@
+package memory
+
+import (
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/bubble"
+)
+
+// quietGauge is a process that allocates nothing.
+type quietGauge struct{}
+
+func (quietGauge) Read() Reading { return Reading{GoLimit: 1 << 30, Percent: 100} }
+func (quietGauge) Collect(bool)  {}
+
+// TestLargeCommitsAreNoLightActors lets many large commits end between two readings. Their memory was allocated before, so they must
+// not pass for actors that allocate little: all waiting actors would then enter at once.
+func TestLargeCommitsAreNoLightActors(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		k := New(Config{Gauge: quietGauge{}, Tick: func() int64 { return 0 }})
+		// keepsRoom lets an actor enter after a reading, and reports whether its first turn has a reservation.
+		keepsRoom := func() bool {
+			k.measure()
+			before := k.loading
+			if !k.TryEnter(Ordinary) {
+				t.Fatal("an actor got no room")
+			}
+			finish := k.Entered()
+			defer finish()
+			return k.loading > before
+		}
+		var commits []func()
+		for i := range 2 * sampleSize {
+			if commits = append(commits, k.Storing(lightSize)); !keepsRoom() {
+				t.Fatalf("the actor after large commit %d has no reservation", i)
+			}
+		}
+		for _, finish := range commits {
+			finish()
+		}
+		if !keepsRoom() {
+			t.Error("the actor after the end of the commits has no reservation")
+		}
+		for range sampleSize {
+			keepsRoom()
+		}
+		if keepsRoom() {
+			t.Error("small actors still have reservations")
+		}
+	})
+}
