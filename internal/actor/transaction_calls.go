@@ -27,6 +27,7 @@ import (
 // Join adds a call to the transaction of a function of Atomically. It returns nil if the call does not belong to the
 // transaction.
 func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
+	o.HasWaited = true // the call may first wait for other calls of the function, or for the state store
 	if s.IsShown() {
 		if fail := s.joinShown(o); fail != nil {
 			return nil, fail

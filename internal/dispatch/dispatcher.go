@@ -87,6 +87,7 @@ func (d *Dispatcher) Deliver(
 ) (latest guarantee.Outcome, fail *rpc.Failure) {
 	o := &outgoing{Call: *c, sequencer: from}
 	o.outcome, o.maybeSent, o.watch = guarantee.NotExecuted, c.Repeat, watch
+	o.HasWaited = true // watch may ask the metadata store before the first attempt
 	if end, bounded := ctx.Deadline(); bounded {
 		o.Grace = end.Sub(c.Deadline)
 	}

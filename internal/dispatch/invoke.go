@@ -219,7 +219,7 @@ func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) rpc.Res
 	}
 	o.target.metrics.Retried()
 	o.span.Event("cajun.retry", "the call is made again alone, because its handler may call other actors")
-	o.outcome, o.tries, o.HasWaited = guarantee.NotExecuted, 0, true
+	o.outcome, o.tries = guarantee.NotExecuted, 0
 	if r, _ = d.sendJoined(ctx, o, nil, o.Transaction.CallID); r.Fail != nil && r.Fail.Outcome == guarantee.NotExecuted {
 		r.Fail = new(*r.Fail).WithOutcome(guarantee.NotCommitted) // the handler may have run the first time
 	}

@@ -185,6 +185,25 @@ func TestCallsThatNestRunOnce(t *testing.T) {
 	})
 }
 
+// TestWaitingCallKeepsItsDeadline lets a call to another node wait for an earlier one. A call that did not count this wait would give its
+// handler too much time, and would be sent again too early.
+func TestWaitingCallKeepsItsDeadline(t *testing.T) {
+	inBothWays(t, 2, func(t *testing.T, s *scene, transact func(body) error) {
+		x := s.at(1, "x")
+		s.wantRounds(10, transact, beside(s.calling(x, takes(10*work)), func(ctx context.Context, from cajun.Caller) error {
+			want := time.Now().Add(20 * work)
+			ctx, cancel := context.WithDeadline(ctx, want)
+			defer cancel()
+			return s.add(ctx, from, x, 1, func(ctx context.Context, _ cajun.Caller) error {
+				if got, _ := ctx.Deadline(); !got.Equal(want) {
+					t.Errorf("the deadline of the handler is %v after that of its caller", got.Sub(want))
+				}
+				return nil
+			})
+		}))
+	})
+}
+
 // TestParallelCallLeavesTransaction lets a parallel call make a call at AT_MOST_ONCE, of an actor that another one has locked.
 func TestParallelCallLeavesTransaction(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
