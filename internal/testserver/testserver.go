@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// startTimeout is the time for a server to accept connections.
-const startTimeout = time.Minute
+// startTimeout is the time for a server to accept connections. RabbitMQ can take more than a minute if it shares two processors with compilers.
+const startTimeout = 3 * time.Minute
 
 // A Server is a process with its data in a temporary folder. It listens on a free port of the loopback interface.
 type Server struct {
