@@ -30,6 +30,9 @@ const (
 	maxReceiving = 16 << 10
 	// maxBroadcastReason bounds the text of a failure in a response, in bytes.
 	maxBroadcastReason = 240
+	// BroadcastGrace is how much longer than the timeout of its handlers a request waits. In this time, an actor whose handler has timed
+	// out stores the message. Otherwise the sender would ask again, and might have to wait for the next run of this handler, too.
+	BroadcastGrace = 500 * time.Millisecond
 )
 
 // broadcast is a request for some actors of this node. It is the Peer of their calls, whose IDs are the positions of the keys.
@@ -77,7 +80,7 @@ func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(co
 	b.accepting.task.Kind, b.accepting.skipsHandler = link.TaskAccept, true
 	return func(ctx context.Context) rpc.Result {
 		defer sys.receiving.Add(-n)
-		ctx, cancel := context.WithDeadline(ctx, b.deadline)
+		ctx, cancel := context.WithDeadline(ctx, b.deadline.Add(BroadcastGrace))
 		defer cancel()
 		return rpc.Result{Message: b.run(ctx, sys.node)}
 	}, nil

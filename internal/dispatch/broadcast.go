@@ -75,8 +75,8 @@ func (o *outgoing) checkKey() *rpc.Failure {
 const (
 	// maxSearches bounds how many owners one attempt of a broadcast looks for at the same time, and searchTimeout all its searches.
 	maxSearches, searchTimeout = 64, 5 * time.Second
-	// broadcastGrace is how much longer than the timeout of a request its sender waits for the response.
-	broadcastGrace = time.Second
+	// responseGrace is how much longer than the timeout of a request its sender waits for the response.
+	responseGrace = actor.BroadcastGrace + time.Second
 )
 
 // owner is the node of a shard, or the reason why there is none.
@@ -224,7 +224,7 @@ func (d *Dispatcher) askToBroadcast(ctx context.Context, session string, r *link
 	case to.Protocol < protocol.V4:
 		return nil, rpc.Unavailable("node %s runs %s, which does not know SendAll: update or stop that node", to.Name, to.Protocol)
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Duration(r.GetTimeoutNanos())+broadcastGrace)
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(r.GetTimeoutNanos())+responseGrace)
 	defer cancel()
 	result := peer.Call(ctx, d.Peers.Peer(session), rpc.NodeCall(ctx, link.TaskBroadcast, r, rpc.TypeOf[*linkv1.BroadcastResponse]()), nil)
 	response, _ := result.Message.(*linkv1.BroadcastResponse)

@@ -300,7 +300,7 @@ func TestHandlerThatHangs(t *testing.T) {
 			t.Errorf("the operator sees %v, %v", sent, err)
 		}
 		c.run("a", singToAll)
-		pass(15 * time.Second)
+		pass(9*time.Second + time.Microsecond) // the others wait for one timeout, and for no further attempt of the sender
 		c.wantAll(twoPages-1, 1, 2)
 		close(g.opened)
 		c.Advance(time.Minute)
