@@ -183,7 +183,10 @@ func TestQueuesThatWait(t *testing.T) {
 	if _, err := c.worker("sender").Run(t.Context(), new(queuesv1.Job)); err != nil {
 		t.Fatal(err)
 	}
+	// The pause keeps the queue from becoming empty between two jobs, which would reset its count of runs.
+	c.want(0, "queues pause Worker/rated RatedProcess --yes --new")
 	c.send(c.worker("rated").RatedProcess, 12)
+	c.want(0, "queues resume Worker/rated RatedProcess --yes")
 	c.Advance(10 * time.Second)
 	c.want(0, "waiting --longer-than 0s",
 		`Worker/failing StrictProcess \S+ 1h 2 queue failing, element \d+ has 1 failed run, next run in 59m\S*, 0 runs/s \(rate 10/1s\): .*503 Busy`,
