@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -133,9 +134,16 @@ func TestPauseIsForTheWholeCluster(t *testing.T) {
 			t.Fatal(err)
 		}
 		for range 2 {
-			if n, err := start(cajun.WithPause()); err == nil || !strings.Contains(err.Error(), "runs timers and stored messages already") {
-				t.Fatalf("beside a running node, Start returned %v, %v", n, err)
+			var starting sync.WaitGroup
+			starting.Go(func() {
+				if n, err := start(cajun.WithPause()); err == nil || !strings.Contains(err.Error(), "runs timers and stored messages already") {
+					t.Errorf("beside a running node, Start returned %v, %v", n, err)
+				}
+			})
+			if synctest.Wait(); paused(running) {
+				t.Error("the cluster is shown as paused, while the new node waits for the end of the running one")
 			}
+			starting.Wait()
 		}
 		if paused(running) {
 			t.Error("the refused node has paused the cluster")

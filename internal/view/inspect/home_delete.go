@@ -180,13 +180,3 @@ func (w *homeWalk) endRound(ctx context.Context) *rpc.Failure {
 	}
 	return nil
 }
-
-// isPaused reports whether a node delivers no stored messages.
-func (l *Local) isPaused() bool {
-	for m := range l.View.Snapshot().All() {
-		if m.Paused {
-			return true
-		}
-	}
-	return false
-}
