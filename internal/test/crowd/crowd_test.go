@@ -86,7 +86,7 @@ func (f *fan) Get(context.Context, *emptypb.Empty) (*crowdv1.FanState, error) { 
 
 func start(t *testing.T, nodes int, options ...cajun.Option) *crowd {
 	c := &crowd{t: t}
-	c.Cluster = cajuntest.Start(t, nodes, cajun.Options(options...), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+	c.Cluster = cajuntest.Start(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...),
 		crowdv1cajun.HostStage(func(self *cajun.Self, s *crowdv1.StageState) (*stage, error) {
 			return &stage{crowdv1cajun.NewStageCollections(self), self, s, c}, nil
 		}),

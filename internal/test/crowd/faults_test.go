@@ -1,12 +1,16 @@
 package crowd
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -72,6 +76,16 @@ func (s *shakyStore) Commit(ctx context.Context, commits []state.Commit) error {
 	return err
 }
 
+// crashLog is the log of nodes. It notes whether a third crash has hit one message.
+type crashLog struct{ hasThird atomic.Bool }
+
+func (l *crashLog) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte(" crashes=3")) {
+		l.hasThird.Store(true)
+	}
+	return len(line), nil
+}
+
 // TestFaults lets stages sing to the same fans while nodes die and join, frames get lost, commits have no result, and handlers fail. Each
 // fan must hear each song once, and those of one stage in their order.
 func TestFaults(t *testing.T) {
@@ -84,7 +98,8 @@ func singThroughFaults(t *testing.T, seed uint64) {
 	const stages, fans, songs, perStage = 12, 10, 10, 1000 // some stages share a shard, and not all shards fit into a record
 	random := rand.New(rand.NewPCG(seed, 1))
 	store := &shakyStore{Store: memstate.New(), random: rand.New(rand.NewPCG(seed, 2)), hasReceipts: make(map[state.Actor]bool)}
-	c := start(t, 3, cajun.WithState(store))
+	var crashes crashLog
+	c := start(t, 3, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(&crashes, nil))))
 	var failed sync.Map
 	c.whenHeard(func(ctx context.Context, f *fan, song int64) error {
 		// Only the last fan fails, because an ordinary message passes a failed one.
@@ -139,12 +154,19 @@ func singThroughFaults(t *testing.T, seed uint64) {
 					want = append(want, -i*perStage-song)
 				}
 			}
-			if got := slices.DeleteFunc(slices.Clone(heard), func(song int64) bool { return max(song, -song)/perStage != i }); !slices.Equal(got, want) {
+			got := slices.DeleteFunc(slices.Clone(heard), func(song int64) bool { return max(song, -song)/perStage != i })
+			if crashes.hasThird.Load() { // this message counts as failed, so those of SendAll and ordinary ones may pass each other
+				slices.SortStableFunc(got, bySign)
+				slices.SortStableFunc(want, bySign)
+			}
+			if !slices.Equal(got, want) {
 				t.Fatalf("%s has heard %v from stage %d", key, got, i)
 			}
 		}
 	}
 }
+
+func bySign(a, b int64) int { return cmp.Compare(a, 0) - cmp.Compare(b, 0) }
 
 // TestHandlerThatKills has a fan whose handler takes its node down each time. That must end, as for any other message.
 func TestHandlerThatKills(t *testing.T) {
