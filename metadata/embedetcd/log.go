@@ -6,9 +6,11 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 
+	"go.etcd.io/raft/v3"
 	"go.uber.org/zap"
 	"go.uber.org/zap/zapcore"
 )
@@ -32,6 +34,9 @@ func endProcess(dir string) []zap.Option {
 
 // OnWrite implements zapcore.CheckWriteHook.
 func (l *lastLine) OnWrite(e *zapcore.CheckedEntry, fields []zapcore.Field) {
+	if isEarlyElection(e.Message) {
+		return
+	}
 	l.once.Lock() // never unlocked, because other goroutines of etcd may fail at the same time
 	reason := e.Message
 	enc := zapcore.NewMapObjectEncoder()
@@ -46,6 +51,16 @@ func (l *lastLine) OnWrite(e *zapcore.CheckedEntry, fields []zapcore.Field) {
 	fmt.Fprintf(l.out, "embedetcd: the process ends because its etcd server has failed: %s (data folder %s)\n", reason,
 		l.dir)
 	l.exit(1)
+}
+
+// isEarlyElection reports whether message is a panic of raft after which a single server can safely continue.
+//
+// At a restart, etcd applies the entries of its log again. It can drop them from memory just before it tells raft that they
+// are applied. If the election begins in between, raft looks for a pending change of members in these entries, and panics
+// because they are gone. No setting of etcd v3.7 prevents that. If the logger returns, raft concludes that no change is
+// pending. That is true here: the only change is the first entry, and etcd drops only entries that it has applied.
+func isEarlyElection(message string) bool {
+	return strings.HasPrefix(message, "error scanning unapplied entries") && strings.HasSuffix(message, raft.ErrCompacted.Error())
 }
 
 // logCore passes etcd's log entries to slog. It always passes errors. It passes warnings only after the server is
@@ -79,7 +94,7 @@ func (c logCore) With(fields []zapcore.Field) zapcore.Core {
 
 // Check implements zapcore.Core.
 func (c logCore) Check(e zapcore.Entry, ce *zapcore.CheckedEntry) *zapcore.CheckedEntry {
-	if c.Enabled(e.Level) {
+	if c.Enabled(e.Level) && !isEarlyElection(e.Message) {
 		return ce.AddCore(e, c)
 	}
 	return ce
