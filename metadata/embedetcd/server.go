@@ -1,6 +1,6 @@
 // Package embedetcd runs an etcd server inside the process.
 //
-//	server, err := embedetcd.Start(ctx, "data/etcd")
+//	server, err := embedetcd.Start(ctx, "data")
 //	node, err := cajun.Start(ctx, cajunetcd.With(server.Config()))
 //
 // It runs a single server. Use it for development, for tests, and for small deployments in which one process may store
@@ -9,7 +9,7 @@
 // other cases, run an etcd cluster.
 //
 // To back up the server, stop the process and copy its folder. While the process runs, use the option WithClientAddress,
-// and take a snapshot. Restore it into a new folder, with exactly these names and addresses:
+// and take a snapshot. Restore it into the subfolder etcd of a new folder for Start, with exactly these names and addresses:
 //
 //	etcdctl --endpoints=127.0.0.1:2379 snapshot save cajun.db
 //	etcdutl snapshot restore cajun.db --data-dir=data/etcd --name=cajun \
@@ -27,7 +27,6 @@ import (
 	"path/filepath"
 	"sync"
 
-	"go.etcd.io/etcd/client/pkg/v3/fileutil"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.uber.org/zap"
@@ -93,8 +92,16 @@ func (s *Server) start(ctx context.Context, dir string, o options) error {
 	if err := s.lock(dir); err != nil {
 		return err
 	}
+	if s.scratch == "" { // a temporary folder has no next start
+		if err := ensureData(ctx, dir, o); err != nil {
+			return err
+		}
+		if err := syncNames(dir); err != nil {
+			return err
+		}
+	}
 	logs := newLogCore(o.logger)
-	cfg, err := config(filepath.Join(dir, "etcd"), o, zap.New(logs, endProcess(dir)...))
+	cfg, err := config(filepath.Join(dir, dataFolder), o, zap.New(logs, endProcess(dir)...))
 	if err != nil {
 		return err
 	}
@@ -128,23 +135,6 @@ func dialAddress(asked string, bound net.Addr) string {
 	}
 	_, port, _ := net.SplitHostPort(bound.String())
 	return net.JoinHostPort(host, port)
-}
-
-// lock prevents that two servers use the same folder. etcd itself would wait for the other server without a limit.
-func (s *Server) lock(dir string) error {
-	if err := os.MkdirAll(dir, fileutil.PrivateDirMode); err != nil {
-		return err
-	}
-	path := filepath.Join(dir, "lock")
-	file, err := fileutil.TryLockFile(path, os.O_WRONLY|os.O_CREATE, fileutil.PrivateFileMode)
-	if errors.Is(err, fileutil.ErrLocked) {
-		return fmt.Errorf("%w %s: close that one or choose another folder", ErrInUse, dir)
-	}
-	if err != nil {
-		return fmt.Errorf("lock %s: %w", path, err)
-	}
-	s.unlock = file.Close
-	return nil
 }
 
 // config returns etcd's configuration for a single durable member without peers.
