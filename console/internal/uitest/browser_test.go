@@ -48,11 +48,10 @@ func (p *tab) sees(texts ...string) {
 	}
 }
 
-// press clicks the first enabled button or link with a text.
+// press clicks the first enabled button or link with a text, only in the dialog if there is one. It finds and clicks in one step,
+// because the page can change between two.
 func (p *tab) press(text string) {
 	p.T.Helper()
-	find := fmt.Sprintf(`[...document.querySelectorAll("dialog[open] button, button, a")].find(e =>
-		!e.disabled && e.innerText.trim() === %q && (!document.querySelector("dialog[open]") || e.closest("dialog")))`, text)
-	p.Until(find + " !== undefined")
-	p.Eval(find + ".click()")
+	p.Until(fmt.Sprintf(`[...document.querySelectorAll($("dialog") ? "dialog[open] button" : "button, a")].find(e =>
+		!e.disabled && e.innerText.trim() === %q).click() ?? true`, text))
 }

@@ -291,15 +291,9 @@ func testPolling(t *testing.T, b *browser) {
 		p.Eval(fmt.Sprintf(`Object.defineProperty(document, "hidden", { value: %t, configurable: true })
 			document.dispatchEvent(new Event("visibilitychange"))`, hidden))
 	}
-	total := func() (n int) {
-		s.set(func(s *shop) {
-			for _, requests := range s.requests {
-				n += requests
-			}
-		})
-		return n
-	}
 	hide(true)
+	// The page counts, because an earlier request can still be on its way to the server.
+	p.Eval(`{ const send = fetch; window.requests = 0; window.fetch = (...args) => (requests++, send(...args)) }; 0`)
 	for running := 1; running > 0; { // the last answers, and the end of the stream
 		running = 0
 		s.set(func(s *shop) {
@@ -308,12 +302,12 @@ func testPolling(t *testing.T, b *browser) {
 			}
 		})
 	}
-	before := total()
 	p.Eval("new Promise(done => setTimeout(done, 60000))") // a minute of the page's time
-	if after := total(); after != before {
-		t.Errorf("a hidden page has made %d requests", after-before)
+	if n := p.Eval("requests"); n != 0.0 {
+		t.Errorf("a hidden page has made %v requests", n)
 	}
 	hide(false)
+	p.Until("requests > 0")
 	s.awaitStatistics(p, 2)
 	p.sees("36.3k")
 	if text := fmt.Sprint(p.Eval("document.body.innerText")); strings.Contains(text, "does not answer") {
