@@ -56,7 +56,8 @@ func testWatch(t *testing.T, b *browser) {
 	lab.Put(t, c.Node(0), "alice", 500)
 	p := b.open(t, desktop, "http://"+address+"/#/actors/lab.v1.Account/alice")
 	p.sees(`"cents": "500"`)
-	p.Eval(`{ const wait = setTimeout; window.setTimeout = (f, ms) => ms == 3000 ? 0 : wait(f, ms) }; 0`) // ends the polls
+	p.Eval(`window.polls = []; window.wait = setTimeout
+		window.setTimeout = (f, ms) => ms == 3000 ? (polls.push(f), 0) : wait(f, ms); 0`) // holds the polls back
 	for cents := range int64(3) {
 		lab.Put(t, c.Node(0), "alice", 501+cents)
 		p.sees(fmt.Sprintf(`"cents": "%d"`, 501+cents))
@@ -74,11 +75,15 @@ func testWatch(t *testing.T, b *browser) {
 	}
 	p.sees(`{"log":["<img src=x`)
 	c.Kill(1)
-	p.sees("connecting")
+	p.Eval(`window.setTimeout = wait; polls.forEach(poll => poll())`)
+	p.sees("connecting", "The page shows data from")
+	p.audit("wcag2a", "wcag2aa", "best-practice")
+	p.photograph("watch-outage")
 	c.Restart(1)
 	watches(1)
 	lab.Put(t, c.Node(0), "alice", 7)
 	p.sees(`{"cents":"7"}`)
+	p.Until(`!$("main.old")`)
 	if text := p.Eval(`document.querySelector(".results").innerText`).(string); strings.Count(text, "{") != 3 || strings.Contains(text, "4711") {
 		t.Errorf("the results are\n%s", text)
 	}
