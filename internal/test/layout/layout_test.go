@@ -43,7 +43,7 @@ var groups = []group{
 	{basics, []string{"proto", "gen", "guarantee", "member", "internal/backlog", "internal/column", "internal/deadline", "internal/homeclient",
 		"internal/ended", "internal/errorsort", "internal/goroutines", "internal/hosts", "internal/inflight", "internal/nanos", "internal/protocol",
 		"internal/protofile", "internal/rowspec", "internal/queuespec", "internal/servertls", "internal/sleep", "internal/sorted"}, nil},
-	{"test basics", []string{"internal/test/bubble", "internal/test/thorough", "internal/test/pgserver", "internal/testserver"}, nil},
+	{"test basics", []string{"internal/test/bubble", "internal/test/seed", "internal/test/thorough", "internal/test/pgserver", "internal/testserver"}, nil},
 
 	// Stores and links.
 	{"clients", []string{"internal/etcdclient", "internal/etcdonce", "internal/pgclient"}, nil},
