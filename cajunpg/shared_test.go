@@ -4,7 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,7 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -166,11 +168,10 @@ func (o *office) issueMany(ways []func(*office, order) (uint64, error), calls in
 	var mu sync.Mutex
 	answered := map[string]uint64{}
 	var all sync.WaitGroup
-	seed := rand.Uint64()
-	o.t.Log("seed", seed)
+	first := seed.First(o.t)
 	for caller := range 24 {
 		all.Go(func() {
-			random, stored := rand.New(rand.NewPCG(seed, uint64(caller))), ""
+			random, stored := seed.New(first, uint64(caller)), ""
 			for i := range calls {
 				r := order{[]guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce}[random.IntN(3)],
 					fmt.Sprint("customer", random.IntN(40)), fmt.Sprint(caller, "/", i), 1}
@@ -253,9 +254,9 @@ func TestSharedCommitsWithKills(t *testing.T) {
 	onTestServer(t)
 	o := newOffice(t, 3)
 	var ways []func(*office, order) (uint64, error)
-	for name, way := range shapes() {
+	for _, name := range slices.Sorted(maps.Keys(shapes())) {
 		if name != "only the counter" {
-			ways = append(ways, way)
+			ways = append(ways, shapes()[name])
 		}
 	}
 	var answered map[string]uint64

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 func TestResolve(t *testing.T) {
@@ -74,7 +76,7 @@ func TestPauseIsBoundedAndGrows(t *testing.T) {
 // TestWindowAgainstModel simulates one correct caller with reordered and repeated frames. It compares every verdict
 // with a model that forgets nothing.
 func TestWindowAgainstModel(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range seed.Range(t, 200) {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		var w Window[int]
 		answered := map[uint64]int{}
@@ -143,7 +145,7 @@ func TestWindowWithExceptions(t *testing.T) {
 		sequence, watermark uint64
 		open                []uint64
 	}
-	for seed := range uint64(200) {
+	for seed := range seed.Range(t, 200) {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		var w Window[uint64]
 		var open []uint64

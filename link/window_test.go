@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"testing"
 	"unsafe"
+
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // model is a simple implementation of Window's documentation.
@@ -23,7 +25,7 @@ func (m *model) admit(id uint64) bool {
 }
 
 func TestWindowAgainstModel(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range seed.Range(t, 200) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		spread := uint64(1) << random.IntN(15)
 		leaps := random.IntN(3) == 0

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -77,7 +78,7 @@ func unreliable(rng *rand.Rand) func(context.Context, metadata.Txn, commitFunc) 
 // end, every shard that was ever used must have one owner, and the loads must be balanced.
 func TestChaos(t *testing.T) {
 	const shards = 60
-	for seed := range uint64(8) {
+	for seed := range seed.Range(t, 8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			run(t, 3, shards, func(t *testing.T, c *cluster) {
 				rng := rand.New(rand.NewPCG(seed, 1))

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -297,7 +298,7 @@ func leastMoves(owners []string, cs []Candidate) int {
 // nothing. The order of the candidates must not matter. Moves beyond the minimum may only fill a share that was below
 // its limits.
 func TestPlanProperties(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := rand.New(rand.NewPCG(1+seed.First(t), 2))
 	for range thorough.Rounds(1000, 1000) {
 		cs := nodes(1 + rng.IntN(12))
 		for i := range cs {
@@ -425,7 +426,7 @@ func BenchmarkPlan(b *testing.B) {
 
 // TestPlannerIsExact checks that a Planner returns the same plans as a new one after members have joined and left.
 func TestPlannerIsExact(t *testing.T) {
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := rand.New(rand.NewPCG(3+seed.First(t), 4))
 	for range thorough.Rounds(20, 20) {
 		var cs []Candidate
 		owners := make([]string, 1+rng.IntN(600))

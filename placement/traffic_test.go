@@ -28,6 +28,8 @@ type simulation struct {
 }
 
 // simulate returns a cluster whose homes are divided by their counts. With apart, no two homes have the same shard.
+//
+// Its seeds do not follow CAJUN_SEED, because the tests have limits that noise passes with a small probability.
 func simulate(seed, nodes int, rates []float64, apart bool) *simulation {
 	s := &simulation{Rand: rand.New(rand.NewPCG(uint64(seed), 1)), convoy: homeConvoy(seed, nodes), owners: make([]string, 1024), rates: rates}
 	for home := range rates {

@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 
 // TestRun runs the whole example with each store.
 func TestRun(t *testing.T) {
-	args := []string{"-duration", "4s"}
+	args := []string{"-duration", "4s", "-seed", "1"}
 	t.Run("etcd", func(t *testing.T) { runWith(t, args...) })
 	t.Run("PostgreSQL", func(t *testing.T) {
 		thorough.Only(t, "a second store doubles the time")

@@ -30,7 +30,7 @@ func (f direct) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // startMarket starts a cluster of the shop.
 func startMarket(t *testing.T) (*cajuntest.Cluster, *demo.Market) {
-	m := demo.NewMarket()
+	m := demo.NewMarket(1)
 	c := cajuntest.Start(t, 3, hostShop(shop{http: http.Client{Transport: direct{m.Services()}}}))
 	m.Node = c.Client()
 	return c, m

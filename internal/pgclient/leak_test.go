@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
@@ -23,7 +24,7 @@ func TestNoLeak(t *testing.T) {
 		"host=db user=cajun password=%s dbname=app", "host=db password='%s' user=cajun", "password=%s host=db", "host=db user=cajun password=%s",
 		"cajun:%s@db/app", "jdbc:postgresql://db/app?user=cajun&password=%s", "host=db;password=%s;user=cajun", "host=db user= password=%s",
 	}
-	random := rand.New(rand.NewPCG(4, 7))
+	random := rand.New(rand.NewPCG(4+seed.First(t), 7))
 	seen := map[string]bool{}
 	for range thorough.Rounds(1500, 6000) {
 		parts := []string{words[random.IntN(len(words))]}

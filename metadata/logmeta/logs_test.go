@@ -31,7 +31,7 @@ func (r *repeating) Append(ctx context.Context, position int64, record []byte) (
 // cannot find out whether the commit was applied.
 func TestRepeatedAppendAfterCleaning(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		r := &repeating{log: &log{memory: m}}
 		a, err := logmeta.Open(t.Context(), r)
 		if err != nil {
@@ -68,7 +68,7 @@ func (hanging) Trim(ctx context.Context, _ int64) error {
 // TestHangingTrim checks that a database that does not finish to delete old records does not block renewals forever.
 func TestHangingTrim(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s, err := logmeta.Open(t.Context(), hanging{&log{memory: newMemory()}})
+		s, err := logmeta.Open(t.Context(), hanging{&log{memory: newMemory(t)}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -103,7 +103,7 @@ func (b *busy) Read(ctx context.Context, from int64) (int64, [][]byte, bool, err
 
 // TestBusyLog checks that a read does not wait for a moment without new records.
 func TestBusyLog(t *testing.T) {
-	b := &busy{log: &log{memory: newMemory()}}
+	b := &busy{log: &log{memory: newMemory(t)}}
 	b.records = [][]byte{nil}
 	s, err := logmeta.Open(t.Context(), b)
 	if err != nil {

@@ -3,11 +3,12 @@ package logmeta_test
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"slices"
 	"sync"
+	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/logmeta"
 )
@@ -18,6 +19,7 @@ type memory struct {
 	first   int64
 	records [][]byte
 	changed chan struct{}
+	random  seed.Random
 	// The share lossRate of the answers is lost after the request was executed. A client repeats the share repeatRate of
 	// its appends, as if it had lost the first answer.
 	lossRate, repeatRate float64
@@ -27,7 +29,9 @@ type memory struct {
 
 var errDown = errors.New("the database does not answer")
 
-func newMemory() *memory { return &memory{first: 1, changed: make(chan struct{})} }
+func newMemory(t testing.TB) *memory {
+	return &memory{random: seed.For(t), first: 1, changed: make(chan struct{})}
+}
 
 // log is the view of one node.
 type log struct {
@@ -79,9 +83,9 @@ func (l *log) Append(ctx context.Context, position int64, record []byte) (bool, 
 	close(l.changed)
 	l.changed = make(chan struct{})
 	switch {
-	case rand.Float64() < l.lossRate:
+	case l.random.Float64() < l.lossRate:
 		return false, errDown
-	case rand.Float64() < l.repeatRate:
+	case l.random.Float64() < l.repeatRate:
 		return false, nil
 	}
 	l.seen, l.last = position, slices.Clone(record)
@@ -104,7 +108,7 @@ func (l *log) Read(ctx context.Context, from int64) (int64, [][]byte, bool, erro
 		return from, nil, false, nil
 	}
 	some := l.records[from-l.first:]
-	some = slices.Clone(some[:min(len(some), 1+rand.IntN(20))])
+	some = slices.Clone(some[:min(len(some), 1+l.random.IntN(20))])
 	l.seen, l.last = from+int64(len(some))-1, some[len(some)-1]
 	return from, some, l.seen+1 < l.end(), nil
 }

@@ -35,7 +35,7 @@ func open(t testing.TB, m *memory) *logmeta.Store {
 func TestConformance(t *testing.T) {
 	thorough.Only(t, "the same suite runs in fake time")
 	metatest.Run(t, func(t testing.TB) metadata.Store {
-		m := newMemory()
+		m := newMemory(t)
 		m.repeatRate = 0.2
 		open(t, m)
 		return open(t, m)
@@ -43,7 +43,7 @@ func TestConformance(t *testing.T) {
 }
 
 func TestConformanceInFakeTime(t *testing.T) {
-	metatest.Run(t, func(t testing.TB) metadata.Store { return open(t, newMemory()) }, metatest.WithFakeTime())
+	metatest.Run(t, func(t testing.TB) metadata.Store { return open(t, newMemory(t)) }, metatest.WithFakeTime())
 }
 
 func put(t testing.TB, s metadata.Store, key string, value []byte, lease metadata.LeaseID) metadata.Result {
@@ -58,7 +58,7 @@ func put(t testing.TB, s metadata.Store, key string, value []byte, lease metadat
 // TestOutageEndsNoLease checks that a lease does not end while no node can renew it, and that it ends after that.
 func TestOutageEndsNoLease(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		a, b := open(t, m), open(t, m)
 		lease, err := a.Grant(t.Context(), 2*time.Second)
 		if err != nil {
@@ -84,7 +84,7 @@ func TestOutageEndsNoLease(t *testing.T) {
 // TestFullLogEndsNoLease checks that a lease does not end before its holder could renew it again.
 func TestFullLogEndsNoLease(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		holder := open(t, m)
 		open(t, m)
 		lease, err := holder.Grant(t.Context(), 3*time.Second)
@@ -109,7 +109,7 @@ func TestFullLogEndsNoLease(t *testing.T) {
 // TestCleaning checks that the log stays small, and that a new store finds everything in it.
 func TestCleaning(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		a, b := open(t, m), open(t, m)
 		lease, err := a.Grant(t.Context(), time.Hour)
 		if err != nil {
@@ -148,7 +148,7 @@ func TestCleaning(t *testing.T) {
 // TestCleaningLargestEntry checks that the cleaner can copy every entry that Commit accepts.
 func TestCleaningLargestEntry(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		s := open(t, m)
 		for size := logmeta.MaxRecord; ; size-- {
 			largest := metadata.Put("largest", make([]byte, size), 0)
@@ -170,7 +170,7 @@ func TestCleaningLargestEntry(t *testing.T) {
 // agree on the number, which counts each confirmed increment.
 func TestLostAnswers(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		var stores []*logmeta.Store
 		for range 4 {
 			stores = append(stores, open(t, m))
@@ -214,7 +214,7 @@ func TestLostAnswers(t *testing.T) {
 func TestLostRecords(t *testing.T) {
 	for _, refilled := range []bool{false, true} {
 		bubble.Test(t, func(t *testing.T) {
-			m := newMemory()
+			m := newMemory(t)
 			a, b := open(t, m), open(t, m)
 			kept := put(t, a, "kept", nil, 0)
 			changes := a.Watch(t.Context(), "", kept.Revision)
@@ -255,7 +255,7 @@ func TestLostRecords(t *testing.T) {
 // it can watch again, although the revisions have not reached the old ones.
 func TestLossBeforeWatch(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		m := newMemory()
+		m := newMemory(t)
 		a := open(t, m)
 		kept := put(t, a, "kept", nil, 0)
 		for range 50 {
@@ -291,7 +291,7 @@ func TestLossBeforeWatch(t *testing.T) {
 
 // TestLostLease checks that a lease which a failover has lost does not become the next lease that another node gets.
 func TestLostLease(t *testing.T) {
-	m := newMemory()
+	m := newMemory(t)
 	a, b := open(t, m), open(t, m)
 	_, before := m.bounds()
 	lost, err := a.Grant(t.Context(), time.Minute)
@@ -321,7 +321,7 @@ func (h unanswered) Append(ctx context.Context, position int64, record []byte) (
 // TestCloseDuringACommit checks that the error is not ErrClosed, because that promises that nothing was written.
 func TestCloseDuringACommit(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s, err := logmeta.Open(t.Context(), unanswered{&log{memory: newMemory()}})
+		s, err := logmeta.Open(t.Context(), unanswered{&log{memory: newMemory(t)}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -3,9 +3,9 @@ package metatest
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -189,9 +189,7 @@ func testMaxTxn(e *env) {
 
 // testModel runs random transactions in the store and in a map, and compares all results.
 func testModel(e *env) {
-	seed := rand.Uint64()
-	e.Logf("seed %d", seed)
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := seed.For(e)
 	model := make(map[string]metadata.Entry)
 	names := []string{"a", "b", "c", "d"}
 	pick := func() string { return e.key(names[random.IntN(len(names))]) }

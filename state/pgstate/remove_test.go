@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"strconv"
 	"sync"
@@ -16,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
@@ -141,7 +141,7 @@ func (d *deadlocks) TraceQueryEnd(_ context.Context, _ *pgx.Conn, data pgx.Trace
 func TestIndexStress(t *testing.T) {
 	t.Parallel()
 	const writers, actors = 8, 20
-	rounds := thorough.Rounds(10, 60)
+	rounds, random := thorough.Rounds(10, 60), seed.For(t)
 	var dead deadlocks
 	s := open(t, newSchema(t), func(c *pgxpool.Config) { c.ConnConfig.Tracer = &dead })
 	mustSeal(t, s, older)
@@ -153,7 +153,7 @@ func TestIndexStress(t *testing.T) {
 	for w := range writers {
 		wg.Go(func() {
 			for round := range rounds {
-				err := s.Commit(deadline(t), stressGroup(t, s, rand.Perm(actors)[:4], fmt.Sprintf("%d/%d", w, round)))
+				err := s.Commit(deadline(t), stressGroup(t, s, random, random.Perm(actors)[:4], fmt.Sprintf("%d/%d", w, round)))
 				var conflict *state.ConflictError
 				if err == nil {
 					applied.Add(1)
@@ -185,7 +185,7 @@ func change(a state.Actor, old state.Snapshot, record string) state.Commit {
 
 // stressGroup returns changes of actors, and removes some of them. It never creates an actor again, because a commit
 // for the first life could then match the second one. Instead, it creates another actor.
-func stressGroup(t *testing.T, s *Store, actors []int, value string) []state.Commit {
+func stressGroup(t *testing.T, s *Store, random seed.Random, actors []int, value string) []state.Commit {
 	var group []state.Commit
 	for _, n := range actors {
 		a := stressActor(n)
@@ -197,7 +197,7 @@ func stressGroup(t *testing.T, s *Store, actors []int, value string) []state.Com
 			a.Key = fmt.Sprint(n, " after ", value)
 		}
 		c := change(a, old, value)
-		if old.Version > 0 && rand.IntN(30) == 0 {
+		if old.Version > 0 && random.IntN(30) == 0 {
 			c.Remove, c.Record, c.PutIndex = true, nil, nil
 		}
 		group = append(group, c)

@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // randomFile returns a proto file whose messages have up to four fields with few numbers. So two files often declare a
@@ -221,9 +222,7 @@ func difference(written, read protoreflect.Message) (found string) {
 // change, the second program must read all values unchanged. After a rollback, the first program must read the values
 // of the second one unchanged, or CheckValues must refuse them.
 func TestRandomSchemas(t *testing.T) {
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
-	r := rand.New(rand.NewPCG(seed, 0))
+	r := seed.For(t).Rand
 	accepted, lossy, refusedValues := 0, 0, 0
 	hasAllCases := func() bool { return accepted >= 20 && lossy >= 100 && refusedValues >= 2 }
 	for round := 0; round < 600 || round < 6000 && !hasAllCases(); round++ { // a few seeds need more rounds
@@ -250,7 +249,7 @@ func TestRandomSchemas(t *testing.T) {
 				lossy++
 			}
 			if len(problems) == 0 && (diff != "" || checked != nil) {
-				t.Fatalf("seed %d: %s (%v)\nbefore:\n%s\nnow:\n%s", seed, diff, checked, file, later)
+				t.Fatalf("%s (%v)\nbefore:\n%s\nnow:\n%s", diff, checked, file, later)
 			}
 			if len(problems) > 0 {
 				continue
@@ -259,7 +258,7 @@ func TestRandomSchemas(t *testing.T) {
 			if checked != nil {
 				refusedValues++
 			} else if diff != "" {
-				t.Fatalf("seed %d: after a rollback: %s\nbefore:\n%s\nnow:\n%s", seed, diff, file, later)
+				t.Fatalf("after a rollback: %s\nbefore:\n%s\nnow:\n%s", diff, file, later)
 			}
 		}
 	}

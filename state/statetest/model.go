@@ -14,8 +14,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// SeedVariable is the environment variable that sets the seed of the suite's random test. Set it to repeat a failed
-// run.
+// SeedVariable is the environment variable that sets the seed of the suite's random test. Without it, the seed is that of
+// CAJUN_SEED, or 0.
 const SeedVariable = "CAJUN_STATETEST_SEED"
 
 // model implements the contract of state.Store with maps.
@@ -161,11 +161,13 @@ const (
 
 // testModel runs random valid and invalid operations on the store and on the model, and compares the results.
 func testModel(e *env) {
-	seed := rand.Uint64()
-	if s := os.Getenv(SeedVariable); s != "" {
-		var err error
-		if seed, err = strconv.ParseUint(s, 10, 64); err != nil {
-			e.Fatalf("%s: %v", SeedVariable, err)
+	var seed uint64
+	for _, variable := range []string{"CAJUN_SEED", SeedVariable} {
+		if s := os.Getenv(variable); s != "" {
+			var err error
+			if seed, err = strconv.ParseUint(s, 10, 64); err != nil {
+				e.Fatalf("%s: %v", variable, err)
+			}
 		}
 	}
 	e.Logf("to repeat this run: %s=%d", SeedVariable, seed)

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"log/slog"
 	"math"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -25,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // withHistory is a further file of the bank. It sets the option that docs/history.md adds to accounts.
@@ -84,11 +84,12 @@ func moveMoney(t *testing.T, client *cajun.Node) {
 		}
 	}
 	var orders atomic.Uint64
+	random := seed.For(t)
 	call := func(ctx context.Context) { // errors are part of the picture
-		pick := func() string { return names[int(math.Pow(rand.Float64(), 1.5)*float64(len(names)))] }
-		from, to, cents := pick(), pick(), 50*(1+rand.Int64N(100))
+		pick := func() string { return names[int(math.Pow(random.Float64(), 1.5)*float64(len(names)))] }
+		from, to, cents := pick(), pick(), 50*(1+random.Int64N(100))
 		account, ctx := bankv1cajun.NewAccountPid(client, from), cajun.WithPrincipal(ctx, from)
-		switch n := rand.N(100); {
+		switch n := random.IntN(100); {
 		case n < 50 || from == to:
 			_, _ = account.Statement(ctx, new(bankv1.StatementRequest))
 		case n < 52:
@@ -103,7 +104,7 @@ func moveMoney(t *testing.T, client *cajun.Node) {
 	t.Cleanup(callers.Wait)
 	for began, i := time.Now(), 0; i < 8; i++ {
 		callers.Go(func() {
-			for sleep.For(t.Context(), time.Duration((60+20*math.Sin(time.Since(began).Seconds()/15))*rand.ExpFloat64()*1e6)) {
+			for sleep.For(t.Context(), time.Duration((60+20*math.Sin(time.Since(began).Seconds()/15))*random.ExpFloat64()*1e6)) {
 				call(t.Context())
 			}
 		})

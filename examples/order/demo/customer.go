@@ -40,16 +40,17 @@ func (c *customer) card() string {
 }
 
 // buy makes the order. Half of the customers want their money back some time later, and a person approves most of that.
-func (c *customer) buy(ctx context.Context, node *cajun.Node) error {
+func (c *customer) buy(ctx context.Context, node *cajun.Node, seed uint64) error {
+	random := rand.New(rand.NewPCG(seed, uint64(c.number)))
 	order := shopv1cajun.NewOrderPid(node, c.order())
 	err := order.Fulfil(ctx, &shopv1.FulfilRequest{
 		Card: c.card(), Email: c.email(), Cents: c.cents(), ReturnPeriod: durationpb.New(returnPeriod),
 	})
-	if err != nil || c.isPoor() || rand.IntN(2) == 0 {
+	if err != nil || c.isPoor() || random.IntN(2) == 0 {
 		return err
 	}
-	sleep.For(ctx, rand.N(2*returnPeriod))
-	approved := rand.IntN(4) > 0
+	sleep.For(ctx, time.Duration(random.Int64N(int64(2*returnPeriod))))
+	approved := random.IntN(4) > 0
 	_, err = order.DecideRefund(ctx, &shopv1.DecideRefundRequest{Refund: approved})
 	if connect.CodeOf(err) == connect.CodeFailedPrecondition {
 		return nil // it is too late

@@ -30,8 +30,8 @@ func Run(args []string, start func(ctx context.Context, cluster cajun.Option, se
 // demonstrate runs the example: the shop, its customers, the kills, and the audit.
 func demonstrate(ctx context.Context, s settings) error {
 	began := time.Now()
-	harness.Say("Starting %d nodes of cluster %s …", s.Nodes, s.Cluster)
-	m := NewMarket()
+	harness.Say("Starting %d nodes of cluster %s; -seed %d …", s.Nodes, s.Cluster, s.seed)
+	m := NewMarket(s.seed)
 	services, stopServices, err := serveForeign(m.foreign)
 	if err != nil {
 		return err
@@ -56,7 +56,8 @@ func demonstrate(ctx context.Context, s settings) error {
 	harness.Say("Selling things, while a node is killed every %v …", s.KillEvery)
 	r, err := m.Open(ctx, nodes, func() error {
 		defer harness.ShowProgress(m.progress)()
-		return s.KillInRounds(ctx, func(int) error { return m.Kill(nodes[rand.IntN(len(nodes))].Kill) })
+		victims := rand.New(rand.NewPCG(s.seed, 0))
+		return s.KillInRounds(ctx, func(int) error { return m.Kill(nodes[victims.IntN(len(nodes))].Kill) })
 	})
 	if err != nil {
 		return err

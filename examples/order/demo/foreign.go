@@ -20,6 +20,7 @@ const (
 // foreign simulates the services of other companies. Half of the requests fail, and half of these have had their effect.
 type foreign struct {
 	mu       sync.Mutex
+	random   *rand.Rand
 	payments []payment
 	mails    []mail
 	// answers contains the answers of the service for cards by idempotency key. The service for mails ignores keys.
@@ -51,9 +52,12 @@ func (f *foreign) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	asked := time.Now()
-	time.Sleep(rand.N(slowest))
-	status, answer := f.handle(r, asked, rand.IntN(4))
-	time.Sleep(rand.N(slowest)) // the shop may die before it gets the answer
+	f.mu.Lock()
+	before, after, fate := f.random.Int64N(int64(slowest)), f.random.Int64N(int64(slowest)), f.random.IntN(4)
+	f.mu.Unlock()
+	time.Sleep(time.Duration(before))
+	status, answer := f.handle(r, asked, fate)
+	time.Sleep(time.Duration(after)) // the shop may die before it gets the answer
 	w.WriteHeader(status)
 	_, _ = io.WriteString(w, answer)
 }

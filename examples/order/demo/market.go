@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"net/http"
 	"slices"
 	"sync"
@@ -36,14 +38,17 @@ type Market struct {
 	// Node makes the calls of the customers.
 	Node    *cajun.Node
 	foreign *foreign
+	seed    uint64
 
 	mu        sync.Mutex
 	customers []*customer
 	kills     []kill
 }
 
-// NewMarket returns a market without a node.
-func NewMarket() *Market { return &Market{foreign: &foreign{answers: make(map[string]string)}} }
+// NewMarket returns a market without a node. The seed decides what customers want, and which requests to the services fail.
+func NewMarket(seed uint64) *Market {
+	return &Market{seed: seed, foreign: &foreign{answers: make(map[string]string), random: rand.New(rand.NewPCG(seed, math.MaxUint64))}}
+}
 
 // Services returns the services of other companies.
 func (m *Market) Services() http.Handler { return m.foreign }
@@ -88,7 +93,7 @@ func (m *Market) rush(ctx context.Context) error {
 			c.number += m.customers[n-1].number / 10 * 10
 		}
 		m.customers = append(m.customers, c)
-		if err := c.buy(ctx, m.Node); err != nil {
+		if err := c.buy(ctx, m.Node, m.seed); err != nil {
 			return fmt.Errorf("order %d: %w", c.number, err)
 		}
 	}
@@ -134,7 +139,7 @@ func (m *Market) sell(ctx, enough context.Context) error {
 		m.customers = append(m.customers, c)
 		m.mu.Unlock()
 		buying.Go(func() {
-			if err := c.buy(ctx, m.Node); err != nil {
+			if err := c.buy(ctx, m.Node, m.seed); err != nil {
 				m.mu.Lock()
 				defer m.mu.Unlock()
 				errs = append(errs, fmt.Errorf("order %d: %w", c.number, err))

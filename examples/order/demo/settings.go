@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"flag"
 	"io"
+	"math/rand/v2"
 	"time"
 
 	"github.com/cajun-go/cajun/examples/internal/harness"
@@ -15,6 +16,7 @@ const leaseTTL = 2 * time.Second
 // settings contains the flags.
 type settings struct {
 	harness.Settings
+	seed     uint64
 	services string // only for child processes
 }
 
@@ -25,6 +27,7 @@ func parse(args []string, help io.Writer) (settings, error) {
 	f.IntVar(&s.Nodes, "nodes", 3, "number of node processes, 2 or more")
 	f.DurationVar(&s.Duration, "duration", 15*time.Second, "how long to sell things and to kill nodes")
 	f.DurationVar(&s.KillEvery, "kill-every", time.Second, "how often a node is killed")
+	f.Uint64Var(&s.seed, "seed", 0, "seed for the customers, the failures of the services and the kills; 0 chooses a random seed")
 	f.StringVar(&s.Console, "console", "",
 		"address of the web console, such as 127.0.0.1:9090; the cluster then runs until Ctrl-C; default: no console")
 	f.BoolVar(&s.Verbose, "v", false, "write the logs of all nodes")
@@ -35,6 +38,9 @@ func parse(args []string, help io.Writer) (settings, error) {
 		return s, err
 	}
 	s.NewCluster("order")
+	for s.seed == 0 {
+		s.seed = rand.Uint64()
+	}
 	return s, cmp.Or(harness.CheckAddress("console", s.Console), s.CheckNodes(), s.CheckRounds(1, "a node is killed"),
 		harness.Refuse((s.Name == "") != (s.services == ""), "-name and -services are for child processes: remove them"),
 		s.Store.Check())

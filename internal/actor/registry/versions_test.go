@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -139,7 +140,7 @@ func (n *network) disturb(f frame) (isGivenUp bool) {
 // calls before it.
 func TestDeltaIsOnlyAnEncoding(t *testing.T) {
 	shortened, refused := 0, 0
-	for seed := range uint64(10) {
+	for seed := range seed.Range(t, 10) {
 		n := &network{T: t, Rand: rand.New(rand.NewPCG(seed, 0))}
 		for turn := range 4 {
 			n.steps = 100

@@ -15,6 +15,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -150,7 +151,7 @@ func (o *owner) fill(n int) {
 
 // TestEqualsMap does random steps to a collection and to a map, while commits are on their way or are refused.
 func TestEqualsMap(t *testing.T) {
-	for seed := range uint64(thorough.Rounds(60, 120)) {
+	for seed := range seed.Range(t, thorough.Rounds(60, 120)) {
 		rnd := rand.New(rand.NewPCG(seed, 1))
 		m := &model{owner: newOwner(t, []int64{1, 2 << 10, 8 << 10, 1 << 20}[seed%4], 12), rnd: rnd, seed: seed, keys: 10 + rnd.IntN(150)}
 		m.run()

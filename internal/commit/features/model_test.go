@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // This file checks the rules of the package with random orders of the steps of all nodes. For each rule, a run without
@@ -130,9 +132,9 @@ func (m *model) work(h *modelHost, shard *modelShard, n uint32) {
 
 // finds reports whether random runs find a complete index that misses an actor. It also returns how often the index was
 // completed.
-func finds(without rule) (found bool, completed uint64) {
-	for seed := range uint64(2000) {
-		m := &model{Rand: rand.New(rand.NewPCG(seed, 1)), record: Empty("kind"), without: without}
+func finds(first uint64, without rule) (found bool, completed uint64) {
+	for i := range uint64(2000) {
+		m := &model{Rand: rand.New(rand.NewPCG(first+i, 1)), record: Empty("kind"), without: without}
 		for i := range m.shards {
 			m.shards[i].misses = true
 		}
@@ -153,7 +155,7 @@ func finds(without rule) (found bool, completed uint64) {
 }
 
 func TestRules(t *testing.T) {
-	found, completed := finds(everyRule)
+	found, completed := finds(seed.First(t), everyRule)
 	if found {
 		t.Error("a complete index misses an actor")
 	}
@@ -161,7 +163,7 @@ func TestRules(t *testing.T) {
 		t.Errorf("the index was completed only %d times", completed)
 	}
 	for without := joinRule; without <= numberRule; without++ {
-		if found, _ := finds(without); !found {
+		if found, _ := finds(0, without); !found { // with fixed seeds, because others may miss a rare error
 			t.Errorf("the rules hold without rule %d, so the model cannot find errors in it", without)
 		}
 	}

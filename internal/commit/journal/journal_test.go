@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -131,7 +132,7 @@ func TestFindStored(t *testing.T) {
 // other turn must never appear.
 func TestRandomFates(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(30) {
+	for seed := range seed.Range(t, 30) {
 		bubble.Test(t, func(t *testing.T) {
 			b := newFixture(t)
 			a := b.load("a", mine)

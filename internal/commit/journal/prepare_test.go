@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -349,7 +350,7 @@ func TestLimitsTogether(t *testing.T) {
 func TestRandomTransfers(t *testing.T) {
 	t.Parallel()
 	const actors, each = 4, 100
-	for seed := range uint64(30) {
+	for seed := range seed.Range(t, 30) {
 		bubble.Test(t, func(t *testing.T) {
 			b, r := newFixture(t), rand.New(rand.NewPCG(seed, 1))
 			as, balances := make([]*journal.Actor, actors), make([]int, actors)

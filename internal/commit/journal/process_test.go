@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -51,7 +52,7 @@ func TestProcessRows(t *testing.T) {
 // TestProcessesLikeModel makes random changes in shared commits and in transactions, and compares them with a map, in
 // memory and after a load.
 func TestProcessesLikeModel(t *testing.T) {
-	for seed := range uint64(thorough.Rounds(20, 100)) {
+	for seed := range seed.Range(t, thorough.Rounds(20, 100)) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		b := newFixture(t)
 		a := b.load("a", mine)
@@ -180,7 +181,7 @@ func TestStepsDoNotWriteState(t *testing.T) {
 
 // TestStateBesideProcesses changes the state and the processes of an actor while the store hides, loses and delays commits.
 func TestStateBesideProcesses(t *testing.T) {
-	for seed := range uint64(thorough.Rounds(50, 400)) {
+	for seed := range seed.Range(t, thorough.Rounds(50, 400)) {
 		bubble.Test(t, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 2))
 			b := newFixture(t)

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -149,8 +150,7 @@ func TestMissingZones(t *testing.T) {
 func TestSlowSearch(t *testing.T) {
 	zones := []string{"UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Asia/Kathmandu", "Africa/Casablanca",
 		"America/Havana", "Asia/Tehran", "Pacific/Apia", "Atlantic/Azores", "Africa/Cairo", "America/St_Johns", "Antarctica/Troll"}
-	seed := rand.Uint64()
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := seed.For(t).Rand
 	for range thorough.Rounds(100, 1000) {
 		zone, cron := zones[random.IntN(len(zones))], randomCron(random)
 		c, err := Parse(cron, zone)
@@ -170,7 +170,7 @@ func TestSlowSearch(t *testing.T) {
 			got = append(got, at)
 		}
 		if !slices.EqualFunc(got, want, time.Time.Equal) {
-			t.Fatalf("seed %d: %s after %v: got %v, want %v", seed, c, begin, got, want)
+			t.Fatalf("%s after %v: got %v, want %v", c, begin, got, want)
 		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -25,8 +26,10 @@ import (
 
 // program is a random process. Its decisions come from the seed, so all runs make the same.
 type program struct {
-	seed  uint64
-	model *model
+	seed uint64
+	// chance decides what differs between runs: the results and the errors of steps.
+	chance seed.Random
+	model  *model
 	// version is the number of the code. Each version adds a step.
 	version *atomic.Int64
 	// got has the results of steps that the code of one run has got, by their names.
@@ -85,7 +88,7 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 		case 2, 3:
 			turns++
 			count, err := cajun.Turn(p, name, func(_ context.Context, o *order) (float64, error) {
-				if g.act(); rand.IntN(20) == 0 {
+				if g.act(); g.chance.IntN(20) == 0 {
 					return 0, errors.Join(o.set("turns", -1), errors.New("sometimes"))
 				}
 				return o.number("turns"), o.set("turns", o.number("turns")+1)
@@ -145,14 +148,14 @@ func (g program) step(p *process, name string) error {
 		g.act()
 		g.model.same(g.model.keys, "key", name, key)
 		g.model.same(g.model.owners, "step", key, name)
-		time.Sleep(time.Duration(rand.IntN(3)) * time.Millisecond)
-		switch rand.IntN(15) {
+		time.Sleep(time.Duration(g.chance.IntN(3)) * time.Millisecond)
+		switch g.chance.IntN(15) {
 		case 0:
 			return "", errors.New("sometimes")
 		case 1:
-			return "", cajun.Final(fmt.Errorf("never %d", rand.Int()))
+			return "", cajun.Final(fmt.Errorf("never %d", g.chance.Int()))
 		}
-		return fmt.Sprint(rand.Int()), ctx.Err()
+		return fmt.Sprint(g.chance.Int()), ctx.Err()
 	})
 	if errors.Is(err, cajun.ErrRunEnded) {
 		return err
@@ -175,7 +178,7 @@ func TestModel(t *testing.T) {
 	if bubble.RaceDetector { // it makes the search ten times as slow, so CI runs the long one without it
 		seeds = thorough.Rounds(2, 2)
 	}
-	for seed := range uint64(seeds) {
+	for seed := range seed.Range(t, seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { fakeTime(t, func(t *testing.T) { testModel(t, seed) }) })
 	}
 }
@@ -214,16 +217,17 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 	}
 }
 
-func testModel(t *testing.T, seed uint64) {
-	random := rand.New(rand.NewPCG(seed, 0))
-	lossy := statetest.Random(seed, 0.02)
+func testModel(t *testing.T, number uint64) {
+	random := rand.New(rand.NewPCG(number, 0))
+	lossy := statetest.Random(number, 0.02)
 	store := statetest.NewUnreliable(memstate.New(), func(w statetest.Write) statetest.Fate {
 		if len(w.Commits) == 0 || w.Commits[0].Actor.Shard.Kind != orders.Name {
 			return statetest.Deliver // a node does not start without its first writes
 		}
 		return lossy(w)
 	})
-	f := &fleet{program: program{seed: seed, model: newModel(), version: new(atomic.Int64)}, machines: [3]int{1, 2, 3}, faults: make(map[string]int),
+	f := &fleet{program: program{seed: number, chance: seed.New(number, 1<<32), model: newModel(), version: new(atomic.Int64)},
+		machines: [3]int{1, 2, 3}, faults: make(map[string]int),
 		Cluster: cajuntest.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store))}
 	for range 1 + len(f.machines) {
 		f.Add(host(f.program.run))
@@ -235,7 +239,7 @@ func testModel(t *testing.T, seed uint64) {
 		signals.Go(func() {
 			err := fulfil.Send(t.Context(), pids[a], wrapperspb.Int64(int64(a)))
 			for i := 0; i < 3 && err == nil; i++ {
-				time.Sleep(time.Duration(rand.IntN(300)) * time.Millisecond)
+				time.Sleep(time.Duration(f.chance.IntN(300)) * time.Millisecond)
 				_, err = signal.Call(t.Context(), pids[a], new(wrapperspb.BoolValue))
 			}
 			if err != nil {
@@ -247,8 +251,8 @@ func testModel(t *testing.T, seed uint64) {
 	var faults sync.WaitGroup
 	faults.Go(func() {
 		order := []string{"kill", "deployment", "drain", "kill", "deployment", "kill", "pause"}
-		for n := int(seed); sleep.For(running, time.Duration(30+random.IntN(100))*time.Millisecond); n++ {
-			f.disturb(t.Context(), order[n%len(order)], random)
+		for n := number; sleep.For(running, time.Duration(30+random.IntN(100))*time.Millisecond); n++ {
+			f.disturb(t.Context(), order[n%uint64(len(order))], random)
 		}
 	})
 	for a, pid := range pids {

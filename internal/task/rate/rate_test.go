@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -109,7 +110,7 @@ func (o *owner) work(t *testing.T, runs int) {
 }
 
 func TestNeverAboveTheRate(t *testing.T) {
-	for seed := range uint64(thorough.Rounds(200, 2000)) {
+	for seed := range seed.Range(t, thorough.Rounds(200, 2000)) {
 		o := newOwner(seed, []uint32{1, 2, 5, 40, 300}[seed%5])
 		per := o.rules.GetRatePerNanos()
 		o.commit, o.run = int64(pick(o.r, 0, 5*time.Millisecond, 3*time.Second)), pick(o.r, 0, per/1000, per/10, int64(2*time.Second))

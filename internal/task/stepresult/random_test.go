@@ -15,6 +15,8 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/structpb"
 	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 type maker struct {
@@ -106,7 +108,7 @@ func TestRandomResults(t *testing.T) {
 		time.Unix(1e9, 5).UTC(), time.Unix(1e12, 0).UTC(), time.Unix(1e9, 0).In(berlin(t)), time.Unix(0, 0).In(time.FixedZone("X", 61)),
 		wrapperspb.Int64(math.MaxInt64), new(wrapperspb.Int64Value), (*wrapperspb.Int64Value)(nil), structpb.NewStringValue("a"), withUnknown()}
 	counts := make(map[string]int)
-	for seed := range uint64(10_000) {
+	for seed := range seed.Range(t, 10_000) {
 		m := &maker{Rand: rand.New(rand.NewPCG(seed, 0)), samples: samples}
 		v := reflect.New(m.newType(3)).Elem()
 		m.fill(v, 2)

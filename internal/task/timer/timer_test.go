@@ -1,7 +1,6 @@
 package timer_test
 
 import (
-	"math/rand/v2"
 	"testing"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/internal/task/calendar"
 	"github.com/cajun-go/cajun/internal/task/timer"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -32,8 +32,7 @@ func TestEachDueTimeCounts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	seed := rand.Uint64()
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := seed.For(t)
 	begin := time.Date(2026, 3, 20, 0, 0, 0, 0, time.UTC)
 	for _, task := range []link.Task{
 		{Kind: link.TaskScheduleCalendar, Name: "t", Calendar: c.String()},
@@ -50,7 +49,7 @@ func TestEachDueTimeCounts(t *testing.T) {
 			}
 			n, next, err := timer.Ticks(row, now.UnixNano())
 			if err != nil || next <= now.UnixNano() {
-				t.Fatalf("seed %d: the next due time after %v is %v, %v", seed, now, time.Unix(0, next), err)
+				t.Fatalf("the next due time after %v is %v, %v", now, time.Unix(0, next), err)
 			}
 			row, total = timer.After(row, next, i+2), total+n
 		}
@@ -63,7 +62,7 @@ func TestEachDueTimeCounts(t *testing.T) {
 			}
 		}
 		if total != want {
-			t.Errorf("seed %d: the calls of %v stand for %d due times, want %d", seed, task, total, want)
+			t.Errorf("the calls of %v stand for %d due times, want %d", task, total, want)
 		}
 	}
 }

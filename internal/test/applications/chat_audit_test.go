@@ -2,7 +2,6 @@ package applications
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"testing"
 	"time"
@@ -13,14 +12,14 @@ import (
 	roomv1 "github.com/cajun-go/cajun/internal/test/applications/gen/room/v1"
 	"github.com/cajun-go/cajun/internal/test/applications/gen/room/v1/roomv1cajun"
 	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // TestChat checks that the history has exactly the last messages, and that a watcher gets each message once.
 func TestChat(t *testing.T) {
 	const users, posts, keep = 6, 150, 700
 	bubble.Test(t, func(t *testing.T) {
-		ctx, store := t.Context(), slow{memstate.New()}
+		ctx, store := t.Context(), newSlow(t)
 		c := start(t, store, hostChat())
 		room := roomv1cajun.NewRoomPid(c.Client(), "go")
 		for user := range users {
@@ -66,6 +65,7 @@ func TestChat(t *testing.T) {
 
 // watch reads all messages up to a number. It often ends its stream, and opens another one behind its last message.
 func watch(t *testing.T, room roomv1cajun.RoomPid, end int64) {
+	random := seed.For(t)
 	for last := int64(0); last < end && !t.Failed(); {
 		messages, err := room.Watch(t.Context(), &roomv1.WatchRequest{User: "0", After: last})
 		if err != nil {
@@ -82,7 +82,7 @@ func watch(t *testing.T, room roomv1cajun.RoomPid, end int64) {
 			if last++; m.Number != last {
 				t.Errorf("the watcher gets the message %d after %d", m.Number, last-1)
 			}
-			if last == end || rand.IntN(20) == 0 {
+			if last == end || random.IntN(20) == 0 {
 				break
 			}
 		}

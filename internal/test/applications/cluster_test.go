@@ -3,7 +3,6 @@ package applications
 import (
 	"context"
 	"log/slog"
-	"math/rand/v2"
 	"sync"
 	"testing"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -24,20 +24,26 @@ func start(t *testing.T, store state.Store, hosts cajun.Option) *cajuntest.Clust
 }
 
 // slow is a store in memory whose commits take time, so that handlers read rows whose commit is on its way.
-type slow struct{ *memstate.Store }
+type slow struct {
+	*memstate.Store
+	random seed.Random
+}
+
+func newSlow(t *testing.T) slow { return slow{memstate.New(), seed.For(t)} }
 
 func (slow) AllowsRows(state.Store) bool { return true }
 
 func (s slow) Commit(ctx context.Context, commits []state.Commit) error {
-	time.Sleep(rand.N(2 * time.Millisecond))
-	defer time.Sleep(rand.N(2 * time.Millisecond))
+	time.Sleep(s.random.Below(2 * time.Millisecond))
+	defer time.Sleep(s.random.Below(2 * time.Millisecond))
 	return s.Store.Commit(ctx, commits)
 }
 
 // whileNodesDie lets each client do its work so many times, on a link that repeats and reorders messages. Meanwhile it kills the owner of
 // an actor again and again: always when the first client has made another fifth of its rounds.
 func whileNodesDie(t *testing.T, c *cajuntest.Cluster, owner func() int, clients, rounds int, work func(client, round int)) {
-	c.Faults(link.Faults{Seed: 1, Duplicate: 0.02, Reorder: 0.02, Delay: time.Millisecond})
+	random := seed.For(t)
+	c.Faults(link.Faults{Seed: random.Uint64(), Duplicate: 0.02, Reorder: 0.02, Delay: time.Millisecond})
 	defer c.Faults(link.Faults{})
 	var working sync.WaitGroup
 	defer working.Wait()
@@ -56,7 +62,7 @@ func whileNodesDie(t *testing.T, c *cajuntest.Cluster, owner func() int, clients
 		})
 	}
 	for range due {
-		sleep.For(t.Context(), rand.N(3*time.Millisecond)) // The kill hits a call at any stage.
+		sleep.For(t.Context(), random.Below(3*time.Millisecond)) // The kill hits a call at any stage.
 		node := max(0, owner())
 		c.Kill(node)
 		c.Restart(node)

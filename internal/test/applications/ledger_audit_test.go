@@ -14,7 +14,6 @@ import (
 	ledgerv1 "github.com/cajun-go/cajun/internal/test/applications/gen/ledger/v1"
 	"github.com/cajun-go/cajun/internal/test/applications/gen/ledger/v1/ledgerv1cajun"
 	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 func second(n int) *timestamppb.Timestamp { return &timestamppb.Timestamp{Seconds: int64(n)} }
@@ -23,7 +22,7 @@ func second(n int) *timestamppb.Timestamp { return &timestamppb.Timestamp{Second
 func TestLedger(t *testing.T) {
 	const pairs, rounds = 3, 50
 	bubble.Test(t, func(t *testing.T) {
-		ctx, store := t.Context(), slow{memstate.New()}
+		ctx, store := t.Context(), newSlow(t)
 		c := start(t, store, hostLedger())
 		alice, bob := ledgerv1cajun.NewAccountPid(c.Client(), "alice"), ledgerv1cajun.NewAccountPid(c.Client(), "bob")
 		whileNodesDie(t, c, func() int { return c.Owner(alice) }, 2*pairs, rounds, func(client, i int) {

@@ -2,7 +2,6 @@ package applications
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"sync"
 	"testing"
@@ -16,8 +15,8 @@ import (
 	"github.com/cajun-go/cajun/internal/test/applications/gen/tpcc/v1/tpccv1cajun"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
@@ -29,6 +28,8 @@ const (
 
 // sales is what the clients of a warehouse were told.
 type sales struct {
+	random seed.Random
+
 	mu sync.Mutex
 	// orders has the orders of each district by their IDs, and taken the sold quantity of each item.
 	orders           [districts]map[int64]*tpccv1.Order
@@ -42,7 +43,7 @@ func districtPid(node *cajun.Node, i int) tpccv1cajun.DistrictPid {
 
 // sell fills a warehouse, and runs the transactions while nodes are killed. Their turns change only rows, and no state.
 func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *sales {
-	s, fill, warehouse := new(sales), new(tpccv1.FillRequest), tpccv1cajun.NewWarehousePid(client, "w")
+	s, fill, warehouse := &sales{random: seed.For(t)}, new(tpccv1.FillRequest), tpccv1cajun.NewWarehousePid(client, "w")
 	for item := range int32(items) {
 		fill.Stock = append(fill.Stock, &tpccv1.Stock{Item: item, Quantity: stocked, Price: int64(item)})
 	}
@@ -50,12 +51,12 @@ func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *s
 	for i := range s.orders {
 		s.orders[i] = map[int64]*tpccv1.Order{}
 	}
-	owner := func() int { return []int{c.Owner(warehouse), c.Owner(districtPid(client, 0))}[rand.IntN(2)] }
+	owner := func() int { return []int{c.Owner(warehouse), c.Owner(districtPid(client, 0))}[s.random.IntN(2)] }
 	whileNodesDie(t, c, owner, 6, rounds, func(int, int) {
-		i := rand.IntN(districts)
+		i := s.random.IntN(districts)
 		d := districtPid(client, i)
 		s.order(t, d, i)
-		if rand.IntN(2) == 0 {
+		if s.random.IntN(2) == 0 {
 			s.deliver(t, d, i)
 		} else if low := must(d.StockLevel(t.Context(), &tpccv1.StockLevelRequest{Below: 10})); low.Items != 0 {
 			t.Errorf("%d items are low", low.Items)
@@ -66,9 +67,9 @@ func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *s
 
 // order makes an order. Some have an item that does not exist.
 func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
-	req, cents, isValid := &tpccv1.NewOrderRequest{Customer: rand.Int32N(customers)}, int64(0), true
-	for range 5 + rand.IntN(11) {
-		line := &tpccv1.Line{Item: rand.Int32N(items + 2), Quantity: 1 + rand.Int32N(9)}
+	req, cents, isValid := &tpccv1.NewOrderRequest{Customer: s.random.Int32N(customers)}, int64(0), true
+	for range 5 + s.random.IntN(11) {
+		line := &tpccv1.Line{Item: s.random.Int32N(items + 2), Quantity: 1 + s.random.Int32N(9)}
 		req.Lines, cents, isValid = append(req.Lines, line), cents+int64(line.Item*line.Quantity), isValid && line.Item < items
 	}
 	order, err := d.NewOrder(t.Context(), req)
@@ -114,7 +115,7 @@ func (s *sales) deliver(t *testing.T, d tpccv1cajun.DistrictPid, district int) b
 // TestTPCC checks that the numbers of the orders have no gap, that each order is delivered once, and that the stock lacks what was sold.
 func TestTPCC(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := start(t, slow{memstate.New()}, hostTPCC())
+		c := start(t, newSlow(t), hostTPCC())
 		client := c.Client()
 		s, numbered := sell(t, c, client, 40), 0
 		for i, orders := range s.orders {

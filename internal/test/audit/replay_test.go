@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/audit"
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 )
@@ -31,12 +32,11 @@ const accounts = 5
 // TestReplay changes accounts at random while nodes are killed and frames are lost. The entries must then lead from the empty state to
 // the present one, and each old value must be the new one of an earlier entry.
 func TestReplay(t *testing.T) {
-	for range thorough.Rounds(2, 20) {
-		seed := rand.Uint64()
+	for seed := range seed.Range(t, thorough.Rounds(2, 20)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inBank(t, 3, func(b *bank) {
 				b.Construct = func(a *audit.Actor) { a.Limit = a.Cents%7 + 1 }
-				b.Faults(link.Faults{Loss: 0.01})
+				b.Faults(link.Faults{Seed: seed, Loss: 0.01})
 				var clients sync.WaitGroup
 				for client := range uint64(4) {
 					clients.Go(func() { b.callAtRandom(rand.New(rand.NewPCG(seed, client))) })

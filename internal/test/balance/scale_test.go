@@ -3,7 +3,6 @@ package balance
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -41,8 +41,9 @@ func (d slowDisk) Commit(ctx context.Context, commits []state.Commit) error {
 // shop implements Office. A request that names a home is an order: a transaction of the customer, five of ten stocks, and the home's
 // counter of orders.
 type shop struct {
-	self  *cajun.Self
-	state *officev1.Count
+	self   *cajun.Self
+	state  *officev1.Count
+	random seed.Random
 }
 
 func (s *shop) Add(ctx context.Context, r *officev1.AddRequest) (*officev1.Count, error) {
@@ -50,7 +51,7 @@ func (s *shop) Add(ctx context.Context, r *officev1.AddRequest) (*officev1.Count
 	for i := 0; i <= 5 && r.GetOther() != ""; i++ {
 		key := r.GetOther()
 		if i < 5 {
-			key = fmt.Sprint(key, "/", 2*i+rand.IntN(2))
+			key = fmt.Sprint(key, "/", 2*i+s.random.IntN(2))
 		}
 		if _, err := officev1cajun.NewOfficePid(s.self, key).Add(ctx, new(officev1.AddRequest)); err != nil {
 			return nil, err
@@ -70,6 +71,7 @@ func (s *shop) Tell(ctx context.Context, r *officev1.AddRequest) error {
 // node. In fake time, processors are infinitely fast. So the rate shows only the waits for the network, for locks and for the databases.
 func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
 	const window = 240 * time.Millisecond // about ten orders of each client
+	random := seed.New(1, 2)              // fixed, because the test compares rates
 	bubble.Test(t, func(t *testing.T) {
 		var commits, orders atomic.Int64
 		var stores []state.Store
@@ -77,11 +79,11 @@ func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
 			stores = append(stores, slowDisk{memstate.New(), make(chan struct{}, 1), &commits})
 		}
 		c := cajuntest.Start(t, nodes, cajun.WithState(spread.New(stores...)),
-			officev1cajun.HostOffice(func(self *cajun.Self, s *officev1.Count) (*shop, error) { return &shop{self, s}, nil }))
+			officev1cajun.HostOffice(func(self *cajun.Self, s *officev1.Count) (*shop, error) { return &shop{self, s, random}, nil }))
 		c.Faults(link.Faults{Delay: 500 * time.Microsecond})
 		made := make([]int64, 64*nodes)
 		stop := repeat(t, len(made), func(ctx context.Context, home int) error {
-			customer := officev1cajun.NewOfficePid(c.Node(rand.IntN(nodes)), tenant(home)+"/customer")
+			customer := officev1cajun.NewOfficePid(c.Node(random.IntN(nodes)), tenant(home)+"/customer")
 			_, err := customer.Add(ctx, &officev1.AddRequest{Other: tenant(home)})
 			made[home]++
 			orders.Add(1)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -20,12 +21,7 @@ func TestCampaign(t *testing.T) {
 	if *long > 0 {
 		length = *long
 	}
-	choices := *seed
-	if choices == 0 {
-		choices = rand.Uint64()
-	}
-	t.Logf("to repeat these faults: -crashtest.seed %d", choices)
-	rnd := rand.New(rand.NewPCG(choices, 0))
+	rnd := seed.For(t).Rand
 
 	c := start(t, nodes, ttl)
 	load := begin(c, 12, 60)

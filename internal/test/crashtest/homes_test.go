@@ -5,7 +5,6 @@ package crashtest
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -16,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -24,6 +24,7 @@ const tenants, desksPerTenant = 24, 3
 // tenancy is a load on homes. It knows what each actor must have counted.
 type tenancy struct {
 	c       *cluster
+	random  seed.Random
 	calls   atomic.Int64
 	offices [tenants]atomic.Int64
 	desks   [tenants][desksPerTenant]atomic.Int64
@@ -42,8 +43,8 @@ func (l *tenancy) desk(tenant, n int) officev1cajun.DeskPid {
 func (l *tenancy) change(tenant, n int) (err error) {
 	ctx, cancel := context.WithTimeout(l.c.t.Context(), process.Limit(callTimeout))
 	defer cancel()
-	desk, office, r := l.desk(tenant, n), tenant, &officev1.AddRequest{N: 1 + rand.Int64N(1<<32)}
-	switch other := rand.IntN(tenants); rand.IntN(10) {
+	desk, office, r := l.desk(tenant, n), tenant, &officev1.AddRequest{N: 1 + l.random.Int64N(1<<32)}
+	switch other := l.random.IntN(tenants); l.random.IntN(10) {
 	case 0:
 		office, r.Other = other, l.office(other).Key()
 		_, err = desk.Add(ctx, r)
@@ -68,7 +69,7 @@ func (l *tenancy) run() (stop func()) {
 	for worker := range 6 {
 		workers.Go(func() {
 			for i := worker; !stopped.Load(); i += 7 {
-				if err := l.change(i%tenants, rand.IntN(desksPerTenant)); err != nil {
+				if err := l.change(i%tenants, l.random.IntN(desksPerTenant)); err != nil {
 					l.c.t.Errorf("a change has failed: %v", err)
 					return
 				}
@@ -125,7 +126,7 @@ func TestHomes(t *testing.T) {
 	onEachStore(t, func(t *testing.T, m mortal) {
 		const nodes = 4
 		c := startOn(t, m.store, nodes, 2*time.Second)
-		l := &tenancy{c: c}
+		l := &tenancy{c: c, random: seed.For(t)}
 		stop := l.run()
 		defer stop()
 		c.eventually("the homes are together", func() bool { return l.areTogether(nodes) })
@@ -141,7 +142,7 @@ func TestHomes(t *testing.T) {
 			c.eventually("the new node has whole homes", func() bool { return l.areTogether(nodes) })
 			t.Logf("the homes were together %v after a kill, and %v after the start of a process", afterKill, time.Since(began))
 		}
-		random := rand.New(rand.NewPCG(rand.Uint64(), 0))
+		random := seed.For(t).Rand // the load has its own, so that it does not change the faults
 		for range thorough.Rounds(1, 2) {
 			c.injectFault(random)
 			l.goOn()

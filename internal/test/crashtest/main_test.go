@@ -10,10 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 )
 
-var (
-	long = flag.Duration("crashtest.long", 0, "duration of the campaign of random faults; default: a few seconds")
-	seed = flag.Uint64("crashtest.seed", 0, "seed of the campaign, as printed by an earlier run; default: a random seed")
-)
+var long = flag.Duration("crashtest.long", 0, "duration of the campaign of random faults; default: a few seconds")
 
 // TestMain also runs the child processes of the tests.
 func TestMain(m *testing.M) {

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -22,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -103,6 +103,8 @@ func use(ctx context.Context, services, order, step, key string) (string, error)
 
 // outside are the outside services. They recognize keys, as a card service does.
 type outside struct {
+	random seed.Random
+
 	mu sync.Mutex
 	// keys has the keys of each step of an order, with their numbers of calls, and owners has the step of each key.
 	keys   map[string]map[string]int
@@ -122,8 +124,8 @@ func (s *outside) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	s.owners[key] = step
 	s.mu.Unlock()
-	pause(rand.N(20 * time.Millisecond))
-	if rand.IntN(4) == 0 { // after the effect
+	pause(s.random.Below(20 * time.Millisecond))
+	if s.random.IntN(4) == 0 { // after the effect
 		http.Error(w, "sometimes", http.StatusInternalServerError)
 		return
 	}
@@ -137,23 +139,23 @@ func TestOrders(t *testing.T) {
 	thorough.Only(t, "random faults take half a minute")
 	onEachStore(t, func(t *testing.T, m mortal) {
 		const n = 100
-		services := &outside{keys: make(map[string]map[string]int), owners: make(map[string]string)}
+		services := &outside{random: seed.For(t), keys: make(map[string]map[string]int), owners: make(map[string]string)}
 		server := httptest.NewServer(services)
 		defer server.Close()
 		m.Services = server.URL
 		c := startOn(t, m.store, 3, 2*time.Second)
 		pid := func(i int) cajun.Pid { return cajun.NewPid(c.caller, orders, fmt.Sprint(i)) }
-		random := rand.New(rand.NewPCG(rand.Uint64(), 0))
+		random := seed.For(t).Rand
 		var work sync.WaitGroup
 		for i := range n {
 			work.Go(func() {
-				pause(rand.N(3 * time.Second))
+				pause(services.random.Below(3 * time.Second))
 				ctx, cancel := context.WithTimeout(t.Context(), process.Limit(callTimeout))
 				defer cancel()
 				if err := fulfil.Send(ctx, pid(i), wrapperspb.Bool(true)); err != nil {
 					t.Errorf("order %d does not start: %v", i, err)
 				}
-				pause(rand.N(2 * time.Second))
+				pause(services.random.Below(2 * time.Second))
 				if _, err := approve.Call(ctx, pid(i), wrapperspb.Bool(true)); err != nil {
 					t.Errorf("order %d cannot be approved: %v", i, err)
 				}

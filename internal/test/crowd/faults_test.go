@@ -21,6 +21,7 @@ import (
 	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -89,7 +90,7 @@ func (l *crashLog) Write(line []byte) (int, error) {
 // TestFaults lets stages sing to the same fans while nodes die and join, frames get lost, commits have no result, and handlers fail. Each
 // fan must hear each song once, and those of one stage in their order.
 func TestFaults(t *testing.T) {
-	for seed := range uint64(thorough.Rounds(3, 20)) {
+	for seed := range seed.Range(t, thorough.Rounds(3, 20)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { inBubble(t, func(t *testing.T) { singThroughFaults(t, seed) }) })
 	}
 }

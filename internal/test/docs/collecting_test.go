@@ -165,13 +165,14 @@ type model struct {
 	pid   bankv1cajun.AccountPid
 	cents []int64
 	ibans [size]string
+	*rand.Rand
 }
 
 func (m *model) change(t *testing.T, payees ...int) {
 	r := &bankv1.ChangeRequest{}
 	for _, i := range payees {
-		m.cents, m.ibans[i] = append(m.cents, rand.Int64()), fmt.Sprint(rand.Int64())
-		if len(payees) == 1 && rand.IntN(3) == 0 {
+		m.cents, m.ibans[i] = append(m.cents, m.Int64()), fmt.Sprint(m.Int64())
+		if len(payees) == 1 && m.IntN(3) == 0 {
 			m.ibans[i] = ""
 		}
 		r.Cents, r.Payees = append(r.Cents, m.cents[len(m.cents)-1]), append(r.Payees, &bankv1.Payee{Name: fmt.Sprint(i), Iban: m.ibans[i]})
@@ -204,12 +205,12 @@ func move(t *testing.T) {
 	defer load.Wait()
 	defer stop.Store(true)
 	for i := range accounts {
-		m := &model{pid: bankv1cajun.NewAccountPid(c.Client(), fmt.Sprint(i))}
+		m := &model{pid: bankv1cajun.NewAccountPid(c.Client(), fmt.Sprint(i)), Rand: rand.New(rand.NewPCG(1, uint64(i)))}
 		accounts[i] = m
-		m.change(t, rand.Perm(size)...)
+		m.change(t, m.Perm(size)...)
 		load.Go(func() {
 			for ; i%2 == 0 && !stop.Load() && !t.Failed(); time.Sleep(time.Second) { // nobody calls the other accounts
-				m.change(t, rand.IntN(10))
+				m.change(t, m.IntN(10))
 				m.compare(t, 10)
 			}
 		})
@@ -232,8 +233,9 @@ func move(t *testing.T) {
 	}
 	deploy(rows1.Host())
 	deploy(rows2.Host())
+	random := rand.New(rand.NewPCG(2, 0))
 	for _, m := range accounts[:8] { // some are moved in part, and some whole
-		for range 1 + rand.IntN(8) {
+		for range 1 + random.IntN(8) {
 			if _, err := movev1cajun.NewAccountPid(c.Client(), m.pid.Key()).Move(t.Context(), &movev1.MoveRequest{}); err != nil {
 				t.Fatal(err)
 			}

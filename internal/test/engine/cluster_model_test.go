@@ -2,7 +2,6 @@ package engine_test
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"math/rand/v2"
 	"sync"
@@ -15,10 +14,9 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 )
-
-var clusterSeed = flag.Uint64("cluster.seed", 0, "run the cluster campaigns only for this seed of a failed test")
 
 // seeds runs a campaign with fake time for each seed.
 func seeds(t *testing.T, campaign func(t *testing.T, rnd *rand.Rand)) {
@@ -27,24 +25,10 @@ func seeds(t *testing.T, campaign func(t *testing.T, rnd *rand.Rand)) {
 	})
 }
 
-// eachSeed runs a campaign for n random seeds, or for the seed of the flag.
+// eachSeed runs a campaign for n seeds. Campaigns with the same seed make different choices.
 func eachSeed(t *testing.T, n int, campaign func(t *testing.T, rnd *rand.Rand)) {
-	if *clusterSeed != 0 {
-		n = 1
-	}
-	for range n {
-		seed := *clusterSeed
-		if seed == 0 {
-			seed = rand.Uint64()
-		}
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			defer func() {
-				if t.Failed() {
-					t.Logf("to replay this failure, use -run %q -cluster.seed %d", t.Name(), seed)
-				}
-			}()
-			campaign(t, rand.New(rand.NewPCG(seed, 0)))
-		})
+	for number := range seed.Range(t, n) {
+		t.Run(fmt.Sprint(number), func(t *testing.T) { campaign(t, seed.For(t).Rand) })
 	}
 }
 

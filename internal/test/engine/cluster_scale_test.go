@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // manyKinds holds ten kinds whose actors return their requests, and a method of each kind.
@@ -46,9 +46,9 @@ func (k *manyKinds) host() cajun.Option {
 }
 
 // call calls a random actor of a random kind.
-func (k *manyKinds) call(ctx context.Context, from cajun.Caller) error {
-	i := rand.N(len(k.kinds))
-	pid := cajun.NewPid(from, k.kinds[i], fmt.Sprint("actor-", rand.N(200)))
+func (k *manyKinds) call(ctx context.Context, from cajun.Caller, random seed.Random) error {
+	i := random.IntN(len(k.kinds))
+	pid := cajun.NewPid(from, k.kinds[i], fmt.Sprint("actor-", random.IntN(200)))
 	if _, err := k.methods[i].Call(ctx, pid, &probev1.EchoRequest{Text: "hello"}); err != nil {
 		return fmt.Errorf("%v: %w", pid, err)
 	}
@@ -59,7 +59,7 @@ func (k *manyKinds) call(ctx context.Context, from cajun.Caller) error {
 // killed. The leader also hosts actors. With the race detector, the test starts fewer nodes.
 func TestManyNodesLoseTheirLeader(t *testing.T) {
 	nodes := rounds(50, 150)
-	kinds := newManyKinds()
+	kinds, random := newManyKinds(), seed.For(t)
 	c := cajuntest.Start(t, 5, kinds.host())
 	callers := []*cajun.Node{c.Client(), c.Node(1), c.Node(2), c.Node(3), c.Node(4)}
 
@@ -73,7 +73,7 @@ func TestManyNodesLoseTheirLeader(t *testing.T) {
 			pace := time.NewTicker(2 * time.Millisecond) // limits the CPU time that calls take from the nodes
 			defer pace.Stop()
 			for ; ctx.Err() == nil; <-pace.C {
-				if err := kinds.call(context.WithoutCancel(ctx), from); err != nil {
+				if err := kinds.call(context.WithoutCancel(ctx), from, random); err != nil {
 					t.Error(err)
 					return
 				}

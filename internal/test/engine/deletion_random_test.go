@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -22,15 +23,15 @@ import (
 func TestRandomDeletions(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 3)
+		w, random := newWorld(t, 3), seed.For(t)
 		keys := []string{"a", "b", "c", "d"}
 		const safe = "safe"
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
-			amount, to := rand.Int64N(100), keys[rand.IntN(len(keys))]
+			amount, to := random.Int64N(100), keys[random.IntN(len(keys))]
 			if err := counterFrom(self, self.Key()).NoteOnce(ctx, &probev1.AddRequest{Amount: -amount}); err != nil {
 				return err
 			}
-			if to == self.Key() || rand.IntN(2) == 0 {
+			if to == self.Key() || random.IntN(2) == 0 {
 				return counterFrom(self, to).NoteOnce(ctx, &probev1.AddRequest{Amount: amount})
 			}
 			_, err := counterFrom(self, to).AddOnce(ctx, &probev1.AddRequest{Amount: amount})
@@ -39,17 +40,16 @@ func TestRandomDeletions(t *testing.T) {
 		w.on("close", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })
 		w.on("close another", func(ctx context.Context, self *cajun.Self) error {
 			// The reply has the state before the deletion.
-			r, err := counterFrom(self, keys[rand.IntN(len(keys))]).AddOnce(ctx, &probev1.AddRequest{Script: "close"})
+			r, err := counterFrom(self, keys[random.IntN(len(keys))]).AddOnce(ctx, &probev1.AddRequest{Script: "close"})
 			if err != nil {
 				return err
 			}
-			if rand.IntN(4) == 0 {
+			if random.IntN(4) == 0 {
 				return errRehearsed
 			}
 			return counterFrom(self, safe).NoteOnce(ctx, &probev1.AddRequest{Amount: r.GetSum()})
 		})
-		rnd := rand.New(rand.NewPCG(1, 2))
-		w.Faults(anyFaults(rnd))
+		w.Faults(anyFaults(rand.New(rand.NewPCG(1+seed.First(t), 2))))
 		var all sync.WaitGroup
 		var mu sync.Mutex
 		given, taken := int64(0), int64(0)
@@ -57,9 +57,9 @@ func TestRandomDeletions(t *testing.T) {
 			all.Go(func() {
 				for range 60 {
 					ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-					pid := counterFrom(w.Node(0), keys[rand.IntN(len(keys))])
+					pid := counterFrom(w.Node(0), keys[random.IntN(len(keys))])
 					var err error
-					switch rand.IntN(4) {
+					switch random.IntN(4) {
 					case 0:
 						_, err = pid.AddOnce(ctx, &probev1.AddRequest{Amount: 10})
 						if err == nil {
@@ -85,12 +85,12 @@ func TestRandomDeletions(t *testing.T) {
 					if err != nil && !isExpected {
 						t.Errorf("a call failed: %v", err)
 					}
-					time.Sleep(time.Duration(rand.IntN(200)) * time.Millisecond)
+					time.Sleep(time.Duration(random.IntN(200)) * time.Millisecond)
 				}
 			})
 		}
 		for i := range 4 {
-			time.Sleep(time.Duration(1000+rand.IntN(1000)) * time.Millisecond)
+			time.Sleep(time.Duration(1000+random.IntN(1000)) * time.Millisecond)
 			w.Kill(1 + i%2)
 			w.Restart(1 + i%2)
 		}

@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
@@ -23,6 +22,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
@@ -206,7 +206,7 @@ func TestKeysOfMailboxShareARead(t *testing.T) {
 func TestKeysWithFaults(t *testing.T) {
 	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
 		w.seed(1000)
-		random := statetest.Random(1, 0.05)
+		random, chance := statetest.Random(1+seed.First(t), 0.05), seed.For(t)
 		w.faults.SetPlan(func(write statetest.Write) statetest.Fate {
 			if len(write.Commits) == 0 || write.Commits[0].Actor.Shard.Kind != probev1cajun.CounterKind {
 				return statetest.Deliver // a node must be able to start
@@ -214,7 +214,7 @@ func TestKeysWithFaults(t *testing.T) {
 			return random(write)
 		})
 		w.faults.SetReadPlan(func(context.Context, state.RowQuery, bool) error {
-			if time.Sleep(rand.N(3 * time.Millisecond)); rand.N(8) == 0 {
+			if time.Sleep(chance.Below(3 * time.Millisecond)); chance.IntN(8) == 0 {
 				return statetest.ErrReadLost
 			}
 			return nil
@@ -239,7 +239,7 @@ func TestKeysWithFaults(t *testing.T) {
 		for c, way := range ways {
 			clients.Go(func() {
 				for i := range 2 * n {
-					name := fmt.Sprint("old-", rand.N(1000))
+					name := fmt.Sprint("old-", chance.IntN(1000))
 					if i%2 == 0 {
 						name = fmt.Sprint("new-", (i/2+c)%n)
 					}
@@ -256,7 +256,7 @@ func TestKeysWithFaults(t *testing.T) {
 			})
 		}
 		for node := range 4 {
-			time.Sleep(rand.N(time.Second))
+			time.Sleep(chance.Below(time.Second))
 			w.Kill(1 + node%2)
 			w.Restart(1 + node%2)
 		}

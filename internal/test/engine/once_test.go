@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -344,7 +345,7 @@ func TestLimitOfUnfinishedCalls(t *testing.T) {
 // link loses and repeats frames. Each call must take effect once.
 func TestExactlyOnceDuringFailures(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(3) {
+	for seed := range seed.Range(t, 3) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -44,6 +45,8 @@ func (s *stage) hostVersion(fields ...protoreflect.FieldNumber) cajun.Option {
 // population is a set of counters that clients create and change.
 type population struct {
 	*world
+	random seed.Random
+
 	mu sync.Mutex
 	// stored are the keys of actors whose first call has succeeded.
 	stored []string
@@ -55,7 +58,7 @@ type population struct {
 // populate starts a cluster without nodes.
 func populate(t *testing.T) *population {
 	s := newStage()
-	return &population{world: &world{Cluster: cajuntest.Start(t, 0), stage: s, t: t}, limit: 300}
+	return &population{world: &world{Cluster: cajuntest.Start(t, 0), stage: s, t: t}, random: seed.For(t), limit: 300}
 }
 
 // create creates actors.
@@ -75,8 +78,8 @@ func (p *population) create(n int) {
 func (p *population) call() {
 	p.mu.Lock()
 	key := fmt.Sprintf("actor-%d", p.next)
-	if rand.N(len(p.stored)+1) > p.limit {
-		key = p.stored[rand.N(len(p.stored))]
+	if p.random.IntN(len(p.stored)+1) > p.limit {
+		key = p.stored[p.random.IntN(len(p.stored))]
 	} else {
 		p.next++
 	}
@@ -98,7 +101,7 @@ func (p *population) load(clients int) (stop func()) {
 		all.Go(func() {
 			for ctx.Err() == nil {
 				p.call()
-				time.Sleep(rand.N(100 * time.Millisecond))
+				time.Sleep(p.random.Below(100 * time.Millisecond))
 			}
 		})
 	}
@@ -130,7 +133,7 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 			found[key] = true
 		}
 		token = next
-		time.Sleep(rand.N(200 * time.Millisecond)) // the members may change meanwhile
+		time.Sleep(p.random.Below(200 * time.Millisecond)) // the members may change meanwhile
 	}
 	for _, key := range stored {
 		if !found[key] {
@@ -208,7 +211,7 @@ func TestIndexIsAddedUnderLoad(t *testing.T) {
 func TestCompleteIndexesMissNoActor(t *testing.T) {
 	t.Parallel()
 	versions := [][]protoreflect.FieldNumber{{}, {2}, {1, 2}, {2, 1}, {1}}
-	for seed := range uint64(rounds(1, 3)) {
+	for seed := range seed.Range(t, rounds(1, 3)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
@@ -219,7 +222,7 @@ func TestCompleteIndexesMissNoActor(t *testing.T) {
 				stop := p.load(4)
 				defer stop()
 				checks := 0
-				for range rounds(15, 30) {
+				for step := 0; step < rounds(15, 30) || checks == 0 && step < 300; step++ { // a few seeds need more steps
 					switch i := random.IntN(len(live)); {
 					case len(live) < 2 || len(live) < 4 && random.IntN(2) == 0:
 						live = append(live, p.Add(p.hostVersion(versions[random.IntN(len(versions))]...)))

@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -118,7 +119,7 @@ func (b booking) Tell(ctx context.Context, _ *probev1.ShelfRequest) error {
 // and states, rows, messages and statements agree with these results.
 func TestRefusalsAtRandom(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(thorough.Rounds(4, 24)) {
+	for seed := range seed.Range(t, thorough.Rounds(4, 24)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {

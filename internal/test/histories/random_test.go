@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 1, "the first seed")
-	seeds     = flag.Int("seeds", 0, "the number of seeds, instead of the default")
-	duration  = flag.Duration("for", 0, "start further seeds for this real time, instead of a fixed number")
-	folder    = flag.String("save", cmp.Or(os.Getenv("CAJUN_HISTORIES"), filepath.Join(os.TempDir(), "cajun-histories")),
+	seeds    = flag.Int("seeds", 0, "the number of seeds, instead of the default")
+	duration = flag.Duration("for", 0, "start further seeds for this real time, instead of a fixed number")
+	folder   = flag.String("save", cmp.Or(os.Getenv("CAJUN_HISTORIES"), filepath.Join(os.TempDir(), "cajun-histories")),
 		"the folder for the histories with findings")
 	saved = flag.String("check", "", "the file of a saved history for TestSavedHistory")
 )
@@ -24,7 +24,7 @@ var (
 func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
 
 // TestRandomHistories records and checks one history for each seed. A seed fixes the settings and the operations, but not the order
-// of goroutines. To repeat a failure, use -seed, -seeds 1 and -count.
+// of goroutines. To repeat a failure, use CAJUN_SEED, -seeds 1 and -count.
 func TestRandomHistories(t *testing.T) {
 	runSeeds(t, thorough.Rounds(24, 160), func(seed uint64, sum *summary) { runSeed(t, drawSettings(seed), nil, sum) })
 }
@@ -34,12 +34,12 @@ func TestRandomRows(t *testing.T) {
 	runSeeds(t, thorough.Rounds(8, 48), func(seed uint64, sum *summary) { runSeed(t, drawRowSettings(seed), nil, sum) })
 }
 
-// runSeeds calls run for count seeds, or for those of the flags.
+// runSeeds calls run for count seeds, or for those of the flags. The first one is CAJUN_SEED, or 1.
 func runSeeds(t *testing.T, count int, run func(seed uint64, sum *summary)) {
 	count, began := cmp.Or(*seeds, count), time.Now()
-	sum := &summary{first: *firstSeed, flaws: map[flaw]int{}}
+	sum := &summary{first: cmp.Or(seed.First(t), 1), flaws: map[flaw]int{}}
 	defer func() { t.Log(sum) }()
-	for seed := *firstSeed; *duration == 0 && sum.seeds < count || time.Since(began) < *duration; seed++ {
+	for seed := sum.first; *duration == 0 && sum.seeds < count || time.Since(began) < *duration; seed++ {
 		sum.seeds++
 		run(seed, sum) // The lines of subtests would follow the summary.
 	}

@@ -3,7 +3,6 @@ package histories
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -11,6 +10,7 @@ import (
 
 	collections "github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -28,6 +28,7 @@ type database struct {
 	backend
 	rows         *rowSettings
 	commit, load time.Duration
+	random       seed.Random
 	// stalled is set by the watchdog. Loads then take time, which ends most loops that have stopped the fake time.
 	stalled *atomic.Bool
 	// faulty makes some commits fail, and failed counts them.
@@ -100,43 +101,43 @@ func (c *connection) Load(ctx context.Context, a state.Actor, fence state.Fence)
 // Rows takes time before and after the read, so that commits end meanwhile. Some pages end early, as those of large rows do.
 func (c *connection) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	c.rowReads.Add(1)
-	time.Sleep(rand.N(c.commit / 2))
+	time.Sleep(c.random.Below(c.commit / 2))
 	if err := c.pass(ctx); err != nil {
 		return state.RowPage{}, err
 	}
-	defer time.Sleep(rand.N(c.commit / 2))
-	if c.faulty.Load() && rand.IntN(15) == 0 {
+	defer time.Sleep(c.random.Below(c.commit / 2))
+	if c.faulty.Load() && c.random.IntN(15) == 0 {
 		return state.RowPage{}, errLost
 	}
 	page, err := c.backend.Rows(ctx, q)
-	if n := len(page.Rows); n > 0 && rand.IntN(4) == 0 {
-		page.Rows, page.More = page.Rows[:1+rand.IntN(n)], true
+	if n := len(page.Rows); n > 0 && c.random.IntN(4) == 0 {
+		page.Rows, page.More = page.Rows[:1+c.random.IntN(n)], true
 	}
 	return page, err
 }
 
 // Commit takes time before and after the change. A few commits take much longer than the others.
 func (c *connection) Commit(ctx context.Context, commits []state.Commit) error {
-	if time.Sleep(rand.N(c.commit)); rand.IntN(20) == 0 {
-		time.Sleep(rand.N(10 * c.commit))
+	if time.Sleep(c.random.Below(c.commit)); c.random.IntN(20) == 0 {
+		time.Sleep(c.random.Below(10 * c.commit))
 	}
 	if err := c.pass(ctx); err != nil {
 		return err
 	}
-	defer time.Sleep(rand.N(c.commit))
+	defer time.Sleep(c.random.Below(c.commit))
 	c.note(commits)
 	isStart := commits[0].Actor.Shard.Kind == collections.GuardKind // cajuntest ends the test if a node cannot start
-	if !c.faulty.Load() || isStart || rand.IntN(15) > 0 {
+	if !c.faulty.Load() || isStart || c.random.IntN(15) > 0 {
 		return c.backend.Commit(ctx, commits)
 	}
 	c.failed.Add(1)
-	switch rand.IntN(3) {
+	switch c.random.IntN(3) {
 	case 0: // The answer is lost.
 		_ = c.backend.Commit(ctx, commits)
 	case 1: // The commit arrives after the error.
 		commits = slices.Clone(commits)
 		c.late.Go(func() {
-			time.Sleep(rand.N(10 * c.commit))
+			time.Sleep(c.random.Below(10 * c.commit))
 			_ = c.backend.Commit(context.Background(), commits)
 		})
 	}

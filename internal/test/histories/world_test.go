@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/histories/gen/v1/historiesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -66,7 +67,7 @@ func record(t *testing.T, s settings, on *server, load, probes []operation, dog 
 func newWorld(t *testing.T, h *history, on *server, load *workload, stalled *atomic.Bool) *world {
 	s := h.Settings
 	w := &world{settings: s, workload: load, database: &database{backend: on, rows: s.Rows, commit: s.Commit, load: s.Load, stalled: stalled,
-		written: map[collection]bool{}}}
+		random: seed.New(s.Seed, 300), written: map[collection]bool{}}}
 	if on == nil {
 		w.database.backend = memstate.New()
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -28,6 +29,8 @@ import (
 type account struct {
 	self  *cajun.Self
 	state *livev1.AccountState
+	// ids counts the payments of all accounts.
+	ids *atomic.Uint64
 }
 
 func (a *account) Add(_ context.Context, r *livev1.Amount) (*emptypb.Empty, error) {
@@ -38,7 +41,7 @@ func (a *account) Add(_ context.Context, r *livev1.Amount) (*emptypb.Empty, erro
 }
 
 func (a *account) Pay(ctx context.Context, r *livev1.Amount) (*livev1.Amount, error) {
-	r.Id = rand.Uint64() // each run has its own, so that one that was undone is found
+	r.Id = a.ids.Add(1) // each run has its own, so that one that was undone is found
 	_, _ = a.Add(ctx, &livev1.Amount{Cents: -r.GetCents(), Id: r.GetId()})
 	if _, err := livev1cajun.NewAccountPid(a.self, r.GetTo()).Add(ctx, r); err != nil {
 		return nil, err
@@ -68,17 +71,18 @@ func (a *account) Read(ctx context.Context, r *livev1.Keys) (*livev1.States, err
 // slowStore takes time for commits. While it fails, it refuses or loses some commits, and loses the answers to others.
 type slowStore struct {
 	*memstate.Store
-	fails atomic.Bool
+	random seed.Random
+	fails  atomic.Bool
 }
 
 func (s *slowStore) AllowsRows(state.Store) bool { return true }
 
 func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if <-time.After(rand.N(4 * time.Millisecond)); s.fails.Load() && rand.N(4) == 0 {
-		return []error{errors.New("the commit is lost"), state.ErrFull}[rand.N(2)]
+	if <-time.After(s.random.Below(4 * time.Millisecond)); s.fails.Load() && s.random.IntN(4) == 0 {
+		return []error{errors.New("the commit is lost"), state.ErrFull}[s.random.IntN(2)]
 	}
 	err := s.Store.Commit(ctx, commits)
-	if <-time.After(rand.N(2 * time.Millisecond)); s.fails.Load() && rand.N(8) == 0 {
+	if <-time.After(s.random.Below(2 * time.Millisecond)); s.fails.Load() && s.random.IntN(8) == 0 {
 		return errors.New("the answer is lost")
 	}
 	return err
@@ -87,13 +91,13 @@ func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
 // TestRandom makes transfers under faults. It compares each reply of each watch with the stored histories of the accounts. A reply
 // has to be stored, whole, and not older than the one before. The first one has to be fresh, and the last one current.
 func TestRandom(t *testing.T) {
-	for seed := range thorough.Rounds(2, 10) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+	for number := range seed.Range(t, thorough.Rounds(2, 10)) {
+		t.Run(fmt.Sprint(number), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &slowStore{Store: memstate.New()}
-				b := &bank{world: newWorld(t, cajun.WithState(store)), store: store, seed: uint64(seed), keys: keys(6),
-					random: rand.New(rand.NewPCG(uint64(seed), 1))}
+				store := &slowStore{Store: memstate.New(), random: seed.New(number, 2)}
+				b := &bank{world: newWorld(t, cajun.WithState(store)), store: store, seed: number, keys: keys(6),
+					random: rand.New(rand.NewPCG(number, 1)), chance: seed.New(number, 3)}
 				b.test()
 			})
 		})
@@ -103,9 +107,11 @@ func TestRandom(t *testing.T) {
 // bank is one run of TestRandom.
 type bank struct {
 	*world
-	store  *slowStore
-	seed   uint64
+	store *slowStore
+	seed  uint64
+	// random chooses the watches and the faults, and chance the calls.
 	random *rand.Rand
+	chance seed.Random
 	keys   []string
 	// heads has the positions of the readers of a log.
 	heads [3]atomic.Int64
@@ -148,14 +154,14 @@ func (b *bank) test() {
 	}
 	for range 3 {
 		writers.Go(func() {
-			for sleep.For(writing, rand.N([]time.Duration{20, 200}[b.seed%2]*time.Millisecond)) {
+			for sleep.For(writing, b.chance.Below([]time.Duration{20, 200}[b.seed%2]*time.Millisecond)) {
 				b.transfer(watching)
 			}
 		})
 	}
 	req := b.with(post)
 	writers.Go(func() {
-		for sleep.For(writing, rand.N(200*time.Millisecond)) {
+		for sleep.For(writing, b.chance.Below(200*time.Millisecond)) {
 			_, _ = b.room("log").Write(b.t.Context(), req)
 		}
 	})
@@ -173,14 +179,14 @@ func (b *bank) test() {
 // some returns n accounts.
 func (b *bank) some(n int) []string {
 	all := slices.Clone(b.keys)
-	rand.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	b.chance.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	return all[:n]
 }
 
 func (b *bank) transfer(ctx context.Context) {
 	pair := b.some(2)
-	amount := &livev1.Amount{To: pair[1], Cents: 1 + rand.Int64N(99), Fails: rand.N(5) == 0}
-	if paid, err := livev1cajun.NewAccountPid(b.client, pair[0]).Pay(ctx, amount); err == nil && rand.N(10) == 0 {
+	amount := &livev1.Amount{To: pair[1], Cents: 1 + b.chance.Int64N(99), Fails: b.chance.IntN(5) == 0}
+	if paid, err := livev1cajun.NewAccountPid(b.client, pair[0]).Pay(ctx, amount); err == nil && b.chance.IntN(10) == 0 {
 		b.read(ctx, &watcher{keys: pair[1:], node: b.client, paid: paid.GetId()}, 0)
 	}
 }

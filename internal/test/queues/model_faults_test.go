@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/sleep"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -29,6 +30,7 @@ var errLost = errors.New("the connection to the store is lost")
 // slowStore is a store whose requests take time, and fail while it is faulty.
 type slowStore struct {
 	*memstate.Store
+	random seed.Random
 	// commit is the usual time of a commit.
 	commit atomic.Int64
 	faulty atomic.Bool
@@ -43,16 +45,16 @@ func (s *slowStore) Close() error { return nil }
 func (s *slowStore) AllowsRows(state.Store) bool { return true }
 
 func (s *slowStore) wait(factor int64) {
-	time.Sleep(time.Duration(rand.Int64N(factor*s.commit.Load() + 1)))
+	time.Sleep(time.Duration(s.random.Int64N(factor*s.commit.Load() + 1)))
 }
 
 func (s *slowStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	if s.wait(1); s.faulty.Load() && rand.IntN(4) == 0 {
+	if s.wait(1); s.faulty.Load() && s.random.IntN(4) == 0 {
 		return state.RowPage{}, errLost
 	}
 	page, err := s.Store.Rows(ctx, q)
-	if n := len(page.Rows); n > 0 && rand.IntN(4) == 0 { // pages of large rows end early
-		page.Rows, page.More = page.Rows[:1+rand.IntN(n)], true
+	if n := len(page.Rows); n > 0 && s.random.IntN(4) == 0 { // pages of large rows end early
+		page.Rows, page.More = page.Rows[:1+s.random.IntN(n)], true
 	}
 	return page, err
 }
@@ -61,12 +63,12 @@ func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
 	s.wait(1)
 	defer s.wait(1)
 	isStart := commits[0].Actor.Shard.Kind == collection.GuardKind // cajuntest ends the test if a node cannot start
-	if !s.faulty.Load() || isStart || rand.IntN(6) > 0 {
+	if !s.faulty.Load() || isStart || s.random.IntN(6) > 0 {
 		return s.store(ctx, commits)
 	}
-	switch rand.IntN(8) {
+	switch s.random.IntN(8) {
 	case 0: // It hangs for longer than a grant holds.
-		time.Sleep(rand.N(3 * time.Second))
+		time.Sleep(s.random.Below(3 * time.Second))
 		return s.store(ctx, commits)
 	case 1, 2: // The answer is lost.
 		_ = s.store(ctx, commits)

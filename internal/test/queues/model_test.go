@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -40,7 +41,7 @@ func TestModel(t *testing.T) {
 	if bubble.RaceDetector { // it makes a seed ten times as slow
 		seeds = thorough.Rounds(2, 4)
 	}
-	for seed := range uint64(seeds) {
+	for seed := range seed.Range(t, seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
@@ -114,10 +115,10 @@ type request struct {
 	endedAt      time.Time
 }
 
-func newModel(t *testing.T, seed uint64) *model {
-	r := rand.New(rand.NewPCG(seed, 0))
-	m := &model{t: t, elements: []*element{nil}, store: &slowStore{Store: memstate.New()}}
-	m.program = newProgram(m.run, m.handle, randomRules(r, seed%2 == 0, false), randomRules(r, seed/2%2 == 0, r.IntN(4) > 0))
+func newModel(t *testing.T, number uint64) *model {
+	r := rand.New(rand.NewPCG(number, 0))
+	m := &model{t: t, elements: []*element{nil}, store: &slowStore{Store: memstate.New(), random: seed.New(number, 1<<32)}}
+	m.program = newProgram(m.run, m.handle, randomRules(r, number%2 == 0, false), randomRules(r, number/2%2 == 0, r.IntN(4) > 0))
 	m.cluster = cajuntest.Start(t, modelNodes, m.host, cajun.WithState(m.store), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		cajun.WithProcessReplay(false))
 	m.client = m.cluster.Client()

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 )
@@ -62,14 +63,14 @@ func TestRandomPreviews(t *testing.T) {
 	if thorough.On() {
 		seeds = 10_000 / (people * each)
 	}
-	for seed := range seeds {
+	for seed := range seed.Range(t, seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			inLab(t, map[string]lab.Script{"step": step}, func(s *site) {
 				h := &history{approved: make(map[string][][]string), stored: make(map[string]bool)}
-				s.Faults(link.Faults{Seed: uint64(seed), Delay: 3 * time.Millisecond, Duplicate: 0.02, Loss: 0.002})
+				s.Faults(link.Faults{Seed: seed, Delay: 3 * time.Millisecond, Duplicate: 0.02, Loss: 0.002})
 				var all sync.WaitGroup
 				for p := range people {
-					r := rand.New(rand.NewPCG(uint64(seed), uint64(p)))
+					r := rand.New(rand.NewPCG(seed, uint64(p)))
 					all.Go(func() {
 						for i := range each {
 							h.ask(s, r, fmt.Sprint(p*each+i))

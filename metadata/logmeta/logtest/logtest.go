@@ -195,11 +195,11 @@ func testAppendersCompete(e *env) {
 	var mu sync.Mutex
 	records := make([][]byte, total)
 	var running sync.WaitGroup
-	for range appenders {
+	for appender := range appenders {
 		log := e.open()
 		running.Go(func() {
-			for next := int64(1); next <= total && !e.Failed(); {
-				record := fmt.Appendf(nil, "%d %d", next, rand.Uint64())
+			for next, attempt := int64(1), 0; next <= total && !e.Failed(); attempt++ {
+				record := fmt.Appendf(nil, "%d %d %d", next, appender, attempt)
 				if !e.append(log, next, record) {
 					position := next
 					if _, _, next = e.read(log, next); next == position {
@@ -223,12 +223,12 @@ func testAppendersCompete(e *env) {
 }
 
 func testLargeRecords(e *env) {
-	log := e.open()
+	log, random := e.open(), rand.New(rand.NewPCG(1, 2))
 	var records [][]byte
 	for i, size := range []int{logmeta.MaxRecord, logmeta.MaxRecord, 1, logmeta.MaxRecord, 100_000, logmeta.MaxRecord} {
 		record := make([]byte, size)
 		for j := range record {
-			record[j] = byte(rand.Uint32())
+			record[j] = byte(random.Uint32())
 		}
 		records = append(records, record)
 		e.mustAppend(log, int64(i)+1, record)

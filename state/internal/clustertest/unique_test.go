@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -222,9 +223,10 @@ func TestUniqueWithKills(t *testing.T) {
 		const actors, names = 12, 6
 		var all sync.WaitGroup
 		var changed, taken atomic.Int64
+		first := seed.First(t)
 		for i := range 8 {
 			all.Go(func() {
-				r := rand.New(rand.NewPCG(uint64(i), 7))
+				r := rand.New(rand.NewPCG(first+uint64(i), 7))
 				for range thorough.Rounds(40, 80) {
 					method, name := u.rename, fmt.Sprint("name ", r.IntN(names))
 					switch r.IntN(6) {

@@ -11,6 +11,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/prototext"
 
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -24,7 +25,7 @@ var said = regexp.MustCompile(`^[^:]+\.proto(:\d+:\d+)?: .+|^package_suffix `)
 // positions, or write formatted Go code that compiles. Set -fuzzminimizetime=10x for long runs,
 // because one input takes milliseconds.
 func FuzzGenerate(f *testing.F) {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := rand.New(rand.NewPCG(1+seed.First(f), 2))
 	for range thorough.Rounds(10, 40) {
 		data := make([]byte, 60+random.IntN(300))
 		for i := range data {

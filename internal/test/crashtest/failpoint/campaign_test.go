@@ -13,18 +13,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
-
-func choices(t testing.TB) *rand.Rand {
-	t.Helper()
-	s := *seed
-	if s == 0 {
-		s = rand.Uint64()
-	}
-	t.Logf("to repeat these random choices: -failpoint.seed %d", s)
-	return rand.New(rand.NewPCG(s, 0))
-}
 
 func (p point) aim(rnd *rand.Rand) aim { return aim{point: p.name, hit: 1 + rnd.IntN(p.within)} }
 
@@ -46,7 +37,7 @@ const fewPoints = 6
 // TestEveryPoint makes nodes fail once at each point while they are called. Then it checks the guarantees. Each store
 // gets a random half of the points.
 func TestEveryPoint(t *testing.T) {
-	rnd := choices(t)
+	rnd := seed.For(t).Rand
 	order := rnd.Perm(len(points))
 	if !thorough.On() {
 		order = order[:stores*fewPoints]
@@ -95,7 +86,7 @@ func TestLongCampaign(t *testing.T) {
 	if failures == 0 {
 		t.Skip("a long campaign needs the flags -failpoint.kills 500 -timeout 0")
 	}
-	rnd := choices(t)
+	rnd := seed.For(t).Rand
 	chosen := points
 	if *only != "" {
 		chosen = nil

@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
@@ -19,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // cluster consists of node processes, which fail and are started again, and of nodes in this process, which only
@@ -26,6 +26,7 @@ import (
 type cluster struct {
 	t        testing.TB
 	settings settings
+	random   seed.Random
 	clients  []*cajun.Node
 	nodes    []*process.Process
 	deck     *deck
@@ -44,7 +45,7 @@ func startEtcd(t testing.TB) string {
 func startCluster(t testing.TB, nodes int, s settings) *cluster {
 	t.Helper()
 	s.Verbose = *verbose
-	c := &cluster{t: t, settings: s, progress: func() int64 { return 0 }}
+	c := &cluster{t: t, settings: s, random: seed.For(t), progress: func() int64 { return 0 }}
 	for i := range nodes {
 		c.nodes = append(c.nodes, c.launch(i, aim{}))
 	}
@@ -59,7 +60,7 @@ func startCluster(t testing.TB, nodes int, s settings) *cluster {
 
 func (c *cluster) launch(i int, a aim) *process.Process {
 	s := c.settings
-	s.Name, s.Aim = fmt.Sprint("node-", i), a.String()
+	s.Name, s.Aim, s.Seed = fmt.Sprint("node-", i), a.String(), c.random.Uint64()
 	return process.Launch(c.t, roleNode, s.Name, s)
 }
 
@@ -80,7 +81,7 @@ func (c *cluster) client(name string) *cajun.Node {
 }
 
 // anyClient returns one of the clients.
-func (c *cluster) anyClient() *cajun.Node { return c.clients[rand.IntN(len(c.clients))] }
+func (c *cluster) anyClient() *cajun.Node { return c.clients[c.random.IntN(len(c.clients))] }
 
 // fail makes nodes fail at the points of the deck. When it returns, all nodes run again.
 func (c *cluster) fail(d *deck) {

@@ -4,7 +4,6 @@ package failpoint
 
 import (
 	"context"
-	"math/rand/v2"
 	"slices"
 	"sync"
 
@@ -12,6 +11,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -22,6 +22,7 @@ type watchedTransport struct {
 	trap *trap
 	// repeats is the fraction of requests that arrive twice.
 	repeats float64
+	random  seed.Random
 }
 
 // Open implements link.Transport.
@@ -216,7 +217,7 @@ func (e *watchedEndpoint) Receive(from string, f link.Frame) {
 	for _, name := range names {
 		e.trap.at(name + ".after")
 	}
-	if f.Request != nil && rand.Float64() < e.transport.repeats {
+	if f.Request != nil && e.transport.random.Float64() < e.transport.repeats {
 		e.repeat(from, f.Request)
 	}
 }

@@ -5,7 +5,6 @@ package failpoint
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -16,6 +15,7 @@ import (
 	failpointv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/failpoint/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/gen/failpoint/v1/failpointv1cajun"
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 const (
@@ -51,6 +51,7 @@ type job struct {
 	place string
 	// worker is the number of the calling goroutine.
 	worker int
+	random seed.Random
 }
 
 // calls are the sorts of calls that a load makes in turn.
@@ -99,7 +100,8 @@ func (l *load) end() {
 
 // call makes the n-th call.
 func (l *load) call(worker, n int) {
-	j := &job{name: fmt.Sprintf("%s-%d", l.prefix, n), place: fmt.Sprintf("%s-%d-%d", l.prefix, n/l.groupSize, n%l.rows), worker: worker}
+	j := &job{name: fmt.Sprintf("%s-%d", l.prefix, n), place: fmt.Sprintf("%s-%d-%d", l.prefix, n/l.groupSize, n%l.rows), worker: worker,
+		random: l.c.random}
 	l.kinds[n%len(l.kinds)](l, j)
 }
 
@@ -170,7 +172,7 @@ func (l *load) enter(j *job) {
 	l.entry(scribe, j.name, perhaps)
 	if l.insist(j.name, call) {
 		l.entry(scribe, j.name, happened)
-		if rand.IntN(4) == 0 {
+		if j.random.IntN(4) == 0 {
 			l.insist(j.name, call)
 		}
 	}
@@ -229,8 +231,8 @@ func (l *load) chainLoosely(j *job) {
 // one calls both others.
 func (j *job) chain() (*failpointv1.ChainRequest, []string) {
 	scribes := []string{j.place + "-one", j.place + "-two", j.place + "-three"}
-	rand.Shuffle(len(scribes), func(i, k int) { scribes[i], scribes[k] = scribes[k], scribes[i] })
-	return &failpointv1.ChainRequest{Name: j.name, Next: scribes[1:], NoteTo: j.place + "-to", Spread: rand.IntN(2) == 0}, scribes
+	j.random.Shuffle(len(scribes), func(i, k int) { scribes[i], scribes[k] = scribes[k], scribes[i] })
+	return &failpointv1.ChainRequest{Name: j.name, Next: scribes[1:], NoteTo: j.place + "-to", Spread: j.random.IntN(2) == 0}, scribes
 }
 
 // post calls a scribe, which sends notes and sets a timer.
@@ -269,7 +271,7 @@ func (l *load) postLoosely(j *job) {
 func (j *job) post() (*failpointv1.PostRequest, string) {
 	return &failpointv1.PostRequest{
 		Name: j.name, To: []string{j.place + "-to", j.place + "-too"}, Notes: 3,
-		RingAfterNanos: int64(rand.N(300*time.Millisecond)) + 1, Witness: j.place + "-witness",
+		RingAfterNanos: int64(j.random.Below(300*time.Millisecond)) + 1, Witness: j.place + "-witness",
 	}, fmt.Sprintf("%s-from-%d", j.place, j.worker)
 }
 
@@ -300,7 +302,7 @@ func (l *load) noteUnderKey(j *job) {
 func (l *load) alarm(j *job) {
 	scribe, witness := j.place+"-alarm", j.place+"-witness"
 	l.entry(scribe, ringOf(j.name), perhaps)
-	timer := cajun.Timer{Name: j.name, After: rand.N(300 * time.Millisecond)}
+	timer := cajun.Timer{Name: j.name, After: j.random.Below(300 * time.Millisecond)}
 	if l.insist(j.name, func(ctx context.Context, from *cajun.Node) error {
 		return cajun.Schedule(ctx, scribeFor(from, scribe).Ring, &failpointv1.RingRequest{Name: j.name, Witness: witness}, timer)
 	}) {

@@ -12,7 +12,6 @@ import (
 
 var (
 	kills    = flag.Int("failpoint.kills", 0, "number of failures in the long campaign; 0 skips it")
-	seed     = flag.Uint64("failpoint.seed", 0, "seed of the random choices, printed by an earlier run; 0 for a new one")
 	only     = flag.String("failpoint.points", "", "points of the long campaign, separated by commas; empty for all")
 	lacking  = flag.String("failpoint.without", "", "protection to remove from the nodes of the long campaign")
 	controls = flag.Bool("failpoint.controls", false, "run TestProtections also with all protections in place")

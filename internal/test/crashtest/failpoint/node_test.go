@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link/connectlink"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
@@ -47,8 +48,9 @@ type settings struct {
 	Aim string
 	// Without is the protection that is removed from the node, or empty.
 	Without string
-	// Repeats is the fraction of requests that arrive twice.
+	// Repeats is the fraction of requests that arrive twice, and Seed chooses them.
 	Repeats float64
+	Seed    uint64
 	Verbose bool
 }
 
@@ -74,7 +76,8 @@ func nodeMain() int {
 	}
 	node, err := cajun.Start(ctx,
 		s.stores(trap),
-		cajun.WithTransport(withoutOnLink(s.Without, &watchedTransport{Transport: connectlink.New(), trap: trap, repeats: s.Repeats})),
+		cajun.WithTransport(withoutOnLink(s.Without, &watchedTransport{Transport: connectlink.New(), trap: trap, repeats: s.Repeats,
+			random: seed.New(s.Seed, 0)})),
 		cajun.WithInbound(trap.aroundHandlers),
 		cajun.WithCluster(s.Cluster), cajun.WithName(s.Name), cajun.WithLeaseTTL(s.TTL), hostScribes(),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: level}))),

@@ -105,9 +105,9 @@ func (p protected) round(c *cluster, name string, within time.Duration) []string
 	const callers, calls = 6, 200
 	l := begin(c, name, callers, 0, cmp.Or(p.groupSize, 40), cmp.Or(p.rows, 2), p.calls)
 	if at, known := pointNamed(p.fails); known {
-		rnd, aims := choices(c.t), make([]aim, 2)
+		aims := make([]aim, 2)
 		for i := range aims {
-			aims[i] = at.aim(rnd)
+			aims[i] = at.aim(c.random.Rand)
 			aims[i].stop = p.stop
 		}
 		c.fail(newDeck(aims))

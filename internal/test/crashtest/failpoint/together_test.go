@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"sync"
 
@@ -23,9 +22,9 @@ import (
 func (l *load) chainRefused(j *job) {
 	request, scribes := j.chain()
 	request.Spread = false
-	refusing := rand.IntN(len(scribes))
+	refusing := j.random.IntN(len(scribes))
 	request.Refusing = scribes[refusing]
-	request.Tolerant = refusing > 0 && rand.IntN(2) == 0
+	request.Tolerant = refusing > 0 && j.random.IntN(2) == 0
 	kept := 0
 	if request.GetTolerant() {
 		kept = refusing
@@ -76,7 +75,7 @@ func (j *job) trio() []string {
 // atomically calls two scribes in one transaction, in any order. Both make an entry, and the second one calls a third
 // scribe. Then the first one makes another entry. In one case of four, the transaction is given up after these calls.
 func (l *load) atomically(j *job) {
-	scribes, again, givesUp := j.trio(), j.name+"-again", rand.IntN(4) == 0
+	scribes, again, givesUp := j.trio(), j.name+"-again", j.random.IntN(4) == 0
 	book := func(f fate) {
 		l.entries(scribes, j.name, f)
 		l.entry(scribes[0], again, f)
@@ -87,7 +86,7 @@ func (l *load) atomically(j *job) {
 		book(perhaps)
 		l.together(j.name, scribes)
 	}
-	chainFirst := rand.IntN(2) == 0
+	chainFirst := j.random.IntN(2) == 0
 	if l.once("transaction "+j.name, func(ctx context.Context, from *cajun.Node) error {
 		err := cajun.Atomically(cajun.WithLevel(ctx, guarantee.ExactlyOnce), from, func(ctx context.Context) error {
 			for _, call := range j.callsTo(scribes, from, chainFirst) {
@@ -135,8 +134,8 @@ var errGivenUp = errors.New("given up after the calls")
 // change of the trio. So half of the transactions begin with a scribe that nobody changes.
 func (l *load) look(j *job) {
 	scribes := j.trio()
-	rand.Shuffle(len(scribes), func(i, k int) { scribes[i], scribes[k] = scribes[k], scribes[i] })
-	if rand.IntN(2) == 0 {
+	j.random.Shuffle(len(scribes), func(i, k int) { scribes[i], scribes[k] = scribes[k], scribes[i] })
+	if j.random.IntN(2) == 0 {
 		scribes = slices.Insert(scribes, 0, j.place+"-aside")
 	}
 	states := make(map[string]*failpointv1.ScribeState)
