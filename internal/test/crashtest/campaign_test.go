@@ -3,6 +3,7 @@
 package crashtest
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 	"time"
@@ -16,14 +17,14 @@ import (
 func TestCampaign(t *testing.T) {
 	t.Parallel()
 	thorough.Only(t, "random faults take half a minute")
-	const nodes, ttl = 4, 2 * time.Second
+	const nodes = 4
 	length := 5 * time.Second
 	if *long > 0 {
 		length = *long
 	}
 	rnd := seed.For(t).Rand
 
-	c := start(t, nodes, ttl)
+	c := start(t, nodes, usualTTL)
 	load := begin(c, 12, 60)
 	for end := time.Now().Add(length); time.Now().Before(end) && !t.Failed(); {
 		c.injectFault(rnd)
@@ -44,6 +45,7 @@ func (c *cluster) injectFault(rnd *rand.Rand) {
 		for _, i := range hit {
 			c.nodes[i].Stop()
 		}
+		stopped := time.Now()
 		pause(time.Duration(rnd.Int64N(int64(3 * c.ttl / 2))))
 		for _, i := range hit {
 			c.nodes[i].Resume()
@@ -51,8 +53,7 @@ func (c *cluster) injectFault(rnd *rand.Rand) {
 		c.t.Logf("stopped %v for a while", hit)
 		// A node that has lost its session ends by itself. Other nodes continue.
 		for _, i := range hit {
-			session := c.session(i)
-			if gone := c.hasEnded(i, session); gone {
+			if c.hasEnded(i, stopped) {
 				c.restart(i)
 			}
 		}
@@ -70,21 +71,23 @@ func (c *cluster) injectFault(rnd *rand.Rand) {
 	}
 }
 
-// hasEnded waits until a node that was stopped has either ended or renewed its lease. It returns
-// true if the node has ended.
-func (c *cluster) hasEnded(i int, session string) bool {
+// hasEnded waits until a node that was stopped at that time has either ended or renewed its lease. It returns true if the node has ended.
+func (c *cluster) hasEnded(i int, stopped time.Time) (ended bool) {
 	c.t.Helper()
-	if c.isMember(session) {
-		// The lease may have expired although the caller does not know it yet. A renewal takes a
-		// quarter of the TTL.
-		pause(c.ttl / 2)
+	node := c.nodes[i]
+	pause(c.ttl - time.Since(stopped)) // from now on, the node is ready only with a renewal after the stop
+	id := fmt.Sprint(stopped.UnixNano())
+	_ = node.TryTell("renewed %s", id) // it may have ended
+	c.eventually("the stopped node has renewed its lease or has ended", func() bool {
+		_, renewed, _ := node.Find("renewed " + id)
+		_, ended, _ = node.Find("ended ")
+		return renewed || ended
+	})
+	if ended {
+		node.Await("ended lost")
+		node.Wait(c.t.Context())
 	}
-	if c.isMember(session) {
-		return false
-	}
-	c.nodes[i].Await("ended lost")
-	c.nodes[i].Wait(c.t.Context())
-	return true
+	return ended
 }
 
 // pause waits for d. Some tests need real time to pass.

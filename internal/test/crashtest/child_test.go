@@ -94,6 +94,8 @@ func (c *child) runCommands(commands io.Reader) {
 			c.work.Go(func() { c.greet(words[1], words[2], words[3], words[4]) })
 		case "tally": // id, key
 			c.work.Go(func() { c.tally(words[1], words[2]) })
+		case "renewed": // id
+			c.work.Go(func() { c.awaitLease(words[1]) })
 		case "drain": // timeout
 			limit, _ := time.ParseDuration(words[1])
 			c.work.Go(func() { c.drain(limit) })
@@ -121,6 +123,18 @@ func (c *child) tally(id, key string) {
 		return
 	}
 	c.out.Say("result %s ok %d", id, reply.GetAtMostOnce())
+}
+
+// awaitLease tells the parent when the node has a valid lease. It tells nothing if the node ends first.
+func (c *child) awaitLease(id string) {
+	for c.node.Ready() != nil {
+		select {
+		case <-c.node.Done():
+			return
+		case <-time.After(2 * time.Millisecond):
+		}
+	}
+	c.out.Say("renewed %s", id)
 }
 
 func (c *child) drain(limit time.Duration) {

@@ -9,24 +9,23 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 )
 
-// maxFailover is the maximum time until another node hosts the actors of a killed node. It is far
-// below the TTL, so the other nodes must detect the death before the lease expires.
-const (
-	failoverTTL = 6 * time.Second
-	maxFailover = time.Second
-)
+// maxFailover is the maximum time until another node hosts the actors of a killed node.
+const maxFailover = time.Second
 
 // TestFailover kills nodes of every role under load. Other nodes must host their actors before the
 // lease has expired.
 func TestFailover(t *testing.T) {
 	t.Parallel()
-	onEachStore(t, func(t *testing.T, s mortal) { testFailover(t, startOn(t, s.store, 5, failoverTTL)) })
+	testFailovers(t, anyMachine)
 }
 
-func testFailover(t *testing.T, c *cluster) {
+func testFailovers(t *testing.T, m machine) {
+	onEachStore(t, func(t *testing.T, s mortal) { testFailover(t, startOn(t, s.store, 5, endlessTTL), m) })
+}
+
+func testFailover(t *testing.T, c *cluster, m machine) {
 	load := begin(c, 4, 100)
 	nodes := []int{0, 1, 2, 3, 4} // live nodes, sorted by age
 	pick := func(leads bool) int {
@@ -52,9 +51,7 @@ func testFailover(t *testing.T, c *cluster) {
 		nodes = slices.DeleteFunc(nodes, func(n int) bool { return n == node })
 		first, all := c.failover(node)
 		t.Logf("killed %s: first actor back after %v, all after %v", victim.role, first.Round(time.Millisecond), all.Round(time.Millisecond))
-		if all > process.Limit(maxFailover) {
-			t.Errorf("killed %s: its actors were away for %v to %v", victim.role, first, all)
-		}
+		m.within(t, "the actors of "+victim.role+" were back", all, maxFailover)
 		c.eventually("another leader", func() bool { l := c.caller.Cluster().Leader; return l != "" && c.isMember(l) })
 	}
 	load.end()

@@ -125,7 +125,7 @@ func TestHomes(t *testing.T) {
 	thorough.Only(t, "random faults take half a minute")
 	onEachStore(t, func(t *testing.T, m mortal) {
 		const nodes = 4
-		c := startOn(t, m.store, nodes, 2*time.Second)
+		c := startOn(t, m.store, nodes, usualTTL)
 		l := &tenancy{c: c, random: seed.For(t)}
 		stop := l.run()
 		defer stop()

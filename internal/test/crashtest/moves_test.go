@@ -13,7 +13,7 @@ import (
 // TestDrainAndJoin drains a node and starts another one under load. No call may fail, at any level.
 func TestDrainAndJoin(t *testing.T) {
 	thorough.Only(t, "moving all actors of real nodes takes long")
-	c := start(t, 3, 5*time.Second)
+	c := start(t, 3, usualTTL)
 	load := begin(c, 6, 100)
 	c.eventually("calls", func() bool { return load.made() > 500 })
 	for _, leaving := range []int{2, 0} { // an ordinary node, and the leader

@@ -143,7 +143,7 @@ func TestOrders(t *testing.T) {
 		server := httptest.NewServer(services)
 		defer server.Close()
 		m.Services = server.URL
-		c := startOn(t, m.store, 3, 2*time.Second)
+		c := startOn(t, m.store, 3, usualTTL)
 		pid := func(i int) cajun.Pid { return cajun.NewPid(c.caller, orders, fmt.Sprint(i)) }
 		random := seed.For(t).Rand
 		var work sync.WaitGroup

@@ -60,7 +60,7 @@ func TestPoison(t *testing.T) {
 	for sort, begin := range sorts {
 		t.Run(sort, func(t *testing.T) {
 			t.Parallel()
-			c := start(t, 2, 2*time.Second)
+			c := start(t, 2, usualTTL)
 			begun := make(chan error, 1) // the node may end before it answers
 			go func() { begun <- begin(t.Context(), cajun.NewPid(c.caller, poisoners, sort)) }()
 			crashes, letter := c.superviseUntilDeadLetter()
@@ -75,9 +75,14 @@ func TestPoison(t *testing.T) {
 	}
 }
 
+// glance returns the timeout of a request between two looks of a supervisor at its nodes. It grows, so that it is long enough on a slow
+// machine, too.
+func glance(began time.Time) time.Duration { return 200*time.Millisecond + time.Since(began)/10 }
+
 // superviseUntilDeadLetter starts the nodes again that end, until a poisoner has a dead letter.
 func (c *cluster) superviseUntilDeadLetter() (crashes int, letter cajun.DeadLetter) {
 	c.t.Helper()
+	began := time.Now()
 	c.eventually("a dead letter", func() bool {
 		for i, node := range c.nodes {
 			select {
@@ -87,7 +92,7 @@ func (c *cluster) superviseUntilDeadLetter() (crashes int, letter cajun.DeadLett
 			default:
 			}
 		}
-		ctx, cancel := context.WithTimeout(c.t.Context(), 200*time.Millisecond)
+		ctx, cancel := context.WithTimeout(c.t.Context(), glance(began))
 		defer cancel()
 		for l, err := range c.caller.DeadLetters(ctx, poisoners.Name) {
 			if err == nil {

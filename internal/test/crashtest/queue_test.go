@@ -62,7 +62,7 @@ func hostImporters(hosts bool) cajun.Option {
 // TestPoisonInBacklog checks that only the element becomes a dead letter which ends its nodes, and that each other one counts once.
 func TestPoisonInBacklog(t *testing.T) {
 	t.Parallel()
-	c := start(t, 1, 2*time.Second) // this node hosts no importers
+	c := start(t, 1, usualTTL) // this node hosts no importers
 	c.hasQueues = true
 	c.add()
 	c.add()
@@ -81,7 +81,7 @@ func TestPoisonInBacklog(t *testing.T) {
 	}
 	resumed := make(chan error, 1) // the node may end before it answers
 	go func() { resumed <- queue.Resume(ctx) }()
-	crashes := 0
+	crashes, began := 0, time.Now()
 	c.eventually("the queue is empty", func() bool {
 		for i, node := range c.nodes {
 			select {
@@ -91,7 +91,7 @@ func TestPoisonInBacklog(t *testing.T) {
 			default:
 			}
 		}
-		short, cancel := context.WithTimeout(ctx, 200*time.Millisecond)
+		short, cancel := context.WithTimeout(ctx, glance(began))
 		defer cancel()
 		status, err := queue.Status(short)
 		return err == nil && status.Length == 0

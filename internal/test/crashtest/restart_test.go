@@ -15,7 +15,11 @@ import (
 // TestRestartOfTheOnlyNode checks that a node that was killed and restarted does not wait for its
 // old lease, also if there is no other node.
 func TestRestartOfTheOnlyNode(t *testing.T) {
-	c := start(t, 1, 20*time.Second)
+	testRestartOfTheOnlyNode(t, anyMachine)
+}
+
+func testRestartOfTheOnlyNode(t *testing.T, m machine) {
+	c := start(t, 1, endlessTTL)
 	for life := range 3 {
 		if _, err := c.greet(t.Context(), guarantee.ExactlyOnce, "me", "1"); err != nil {
 			t.Fatal(err)
@@ -29,9 +33,7 @@ func TestRestartOfTheOnlyNode(t *testing.T) {
 		}
 		took := time.Since(began)
 		t.Logf("up %v after the restart, the actor back after %v", up, took)
-		if limit := process.Limit(3 * time.Second); took > limit {
-			t.Errorf("the actor was back after %v, want %v", took, limit)
-		}
+		m.within(t, "the actor was back", took, 3*time.Second)
 	}
 }
 
@@ -39,7 +41,11 @@ func TestRestartOfTheOnlyNode(t *testing.T) {
 // report the death of the old process, so the node must ask the kernel.
 func TestRestartWithoutOtherMembers(t *testing.T) {
 	thorough.Only(t, "TestRestartOfTheOnlyNode is similar")
-	s := settings{Name: "alone", Cluster: "alone", Store: startEtcd(t), TTL: time.Minute}
+	testRestartWithoutOtherMembers(t, anyMachine)
+}
+
+func testRestartWithoutOtherMembers(t *testing.T, m machine) {
+	s := settings{Name: "alone", Cluster: "alone", Store: startEtcd(t), TTL: endlessTTL}
 	for range 2 {
 		began := time.Now()
 		node := process.Spawn(t, roleNode, s.Name, s)
@@ -49,9 +55,7 @@ func TestRestartWithoutOtherMembers(t *testing.T) {
 		}
 		took := time.Since(began)
 		t.Logf("the first reply came after %v", took)
-		if limit := process.Limit(5 * time.Second); took > limit {
-			t.Errorf("the first reply came after %v, want at most %v", took, limit)
-		}
+		m.within(t, "the first reply came", took, 5*time.Second)
 		node.Kill()
 	}
 }
@@ -60,7 +64,11 @@ func TestRestartWithoutOtherMembers(t *testing.T) {
 // shards must have an owner again.
 func TestFullRestart(t *testing.T) {
 	thorough.Only(t, "a cluster of real nodes takes long")
-	c := start(t, 3, 20*time.Second)
+	testFullRestart(t, anyMachine)
+}
+
+func testFullRestart(t *testing.T, m machine) {
+	c := start(t, 3, endlessTTL)
 	load := begin(c, 8, 60)
 	c.eventually("calls", func() bool { return load.made() > 500 })
 	for _, n := range c.nodes {
@@ -79,15 +87,17 @@ func TestFullRestart(t *testing.T) {
 	load.checkAnswered(t, false)
 	load.audit(t)
 	t.Logf("%d shards had owners; the last call under way was answered %v after the kill", claimed, took)
-	if limit := process.Limit(5 * time.Second); took > limit {
-		t.Errorf("calls waited %v for the restarted nodes, want at most %v", took, limit)
-	}
+	m.within(t, "the last call was answered", took, 5*time.Second)
 }
 
 // TestOrphanedShardsAreClaimed restarts all nodes while there are no calls.
 func TestOrphanedShardsAreClaimed(t *testing.T) {
 	thorough.Only(t, "a cluster of real nodes takes long")
-	c := start(t, 3, 20*time.Second)
+	testOrphanedShardsAreClaimed(t, anyMachine)
+}
+
+func testOrphanedShardsAreClaimed(t *testing.T, m machine) {
+	c := start(t, 3, endlessTTL)
 	for i := range c.nodes {
 		c.place(i, 20)
 	}
@@ -105,9 +115,7 @@ func TestOrphanedShardsAreClaimed(t *testing.T) {
 	c.eventually("every shard has an owner among the new nodes", func() bool { return c.orphans() == 0 })
 	took := time.Since(began)
 	t.Logf("%d shards were claimed unasked, %v after the kill", claimed, took)
-	if limit := process.Limit(5 * time.Second); took > limit {
-		t.Errorf("orphans were claimed %v after the kill, want at most %v", took, limit)
-	}
+	m.within(t, "the orphans were claimed", took, 5*time.Second)
 }
 
 // orphans counts the shards whose owner is not a live node.
@@ -130,12 +138,15 @@ func (c *cluster) orphans() int {
 // nodes suspend and resume, and no node loses its session.
 func TestStoreRestart(t *testing.T) {
 	t.Parallel()
-	onEachStore(t, testStoreRestart)
+	testStoreRestarts(t, anyMachine)
 }
 
-func testStoreRestart(t *testing.T, s mortal) {
-	const ttl = 2 * time.Second
-	c := startOn(t, s.store, 3, ttl)
+func testStoreRestarts(t *testing.T, m machine) {
+	onEachStore(t, func(t *testing.T, s mortal) { testStoreRestart(t, s, m) })
+}
+
+func testStoreRestart(t *testing.T, s mortal, m machine) {
+	c := startOn(t, s.store, 3, usualTTL)
 	load := begin(c, 8, 60)
 	for _, suspended := range []bool{false, true} {
 		before := load.made()
@@ -154,15 +165,11 @@ func testStoreRestart(t *testing.T, s mortal) {
 		}
 		took := time.Since(up)
 		t.Logf("the store was away for %v; calls succeeded %v after its restart", up.Sub(began), took)
-		if limit := process.Limit(time.Second); took > limit {
-			t.Errorf("calls succeeded only %v after the restart of the store", took)
-		}
+		m.within(t, "calls succeeded again", took, time.Second)
 	}
 	began := time.Now()
 	load.end()
-	if took := time.Since(began); took > process.Limit(5*time.Second) {
-		t.Errorf("calls waited %v longer than the store was away", took)
-	}
+	m.within(t, "the calls from the time without the store were answered", time.Since(began), 5*time.Second)
 	load.checkAnswered(t, false)
 	load.audit(t)
 	for i, n := range c.nodes {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 )
 
 // TestStoppedOwner stops a node with SIGSTOP for longer than its lease, and then resumes it. Some
@@ -17,8 +16,11 @@ import (
 // session.
 func TestStoppedOwner(t *testing.T) {
 	t.Parallel()
-	const ttl = 2 * time.Second
-	c := start(t, 3, ttl)
+	testStoppedOwner(t, anyMachine)
+}
+
+func testStoppedOwner(t *testing.T, m machine) {
+	c := start(t, 3, usualTTL)
 	const stopped = 1
 	node := c.nodes[stopped]
 	keys := c.place(stopped, 8)
@@ -73,9 +75,7 @@ func TestStoppedOwner(t *testing.T) {
 	gone := c.eventually("the stopped node's lease ends", func() bool { return !c.isMember(session) })
 	first, all := c.back(stopped, append([]string{read}, other[2:]...), began)
 	t.Logf("stopped: out of the members after %v, first actor back after %v, all after %v", gone, first, all)
-	if limit := ttl + process.Limit(time.Second); all > limit {
-		t.Errorf("its actors were away for %v, want at most %v", all, limit)
-	}
+	m.within(t, "counted from the end of the lease, its actors were back", all-usualTTL, time.Second)
 	if _, err := c.greet(ctx, guarantee.AtMostOnce, read, "65536"); err != nil {
 		t.Error("the actor that was taken over:", err)
 	}

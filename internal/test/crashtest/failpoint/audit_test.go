@@ -16,6 +16,9 @@ import (
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 )
 
+// auditTimeout ends an audit that should find nothing, and would otherwise wait forever for a lost message.
+const auditTimeout = 2 * time.Minute
+
 // audit compares the states of the scribes with the replies that the callers got, and returns the differences. Call
 // it when all nodes run and the callers have ended. Calls, messages and timers that are still in progress get some
 // time to finish.

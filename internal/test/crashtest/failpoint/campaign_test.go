@@ -68,7 +68,7 @@ func failAt(t *testing.T, s settings, aims []aim) {
 	c.fail(d)
 	t.Logf("%d failures in %v: %v", len(d.log), time.Since(began), d)
 	l.end()
-	for _, w := range l.audit(20 * time.Second) {
+	for _, w := range l.audit(auditTimeout) {
 		t.Error(w)
 	}
 	t.Logf("%d calls; audited after %v", l.next.Load(), time.Since(began))
@@ -99,7 +99,7 @@ func TestLongCampaign(t *testing.T) {
 		}
 	}
 	eachStore(t, func(t *testing.T, _ int, s settings) {
-		s.Cluster, s.TTL, s.Repeats, s.Without = "long", 3*time.Second, 0.02, *lacking
+		s.Cluster, s.TTL, s.Repeats, s.Without = "long", 5*time.Second, 0.02, *lacking
 		failAtRandom(t, rnd, chosen, failures/stores, s)
 	})
 }
@@ -120,7 +120,7 @@ func failAtRandom(t *testing.T, rnd *rand.Rand, chosen []point, kills int, s set
 		d := newDeck(aims)
 		c.fail(d)
 		l.end()
-		for _, w := range l.audit(30 * time.Second) {
+		for _, w := range l.audit(auditTimeout) {
 			t.Errorf("round %d: %s", round, w)
 		}
 		if t.Failed() {

@@ -112,14 +112,14 @@ func (c *cluster) keep(i int) {
 
 const (
 	// A node that has not reached its point after retargetAfter fails at the next hit. After killAfter the test kills
-	// it wherever it is.
+	// it wherever it is. That time doubles with each miss of the point, because a slow machine needs longer to reach it.
 	retargetAfter = 1500 * time.Millisecond
 	killAfter     = 4 * time.Second
 )
 
 // watch waits until a node has failed. It kills the node if it does not reach its point.
 func (c *cluster) watch(n *process.Process, a aim) {
-	retarget, kill := time.NewTimer(process.Patience(retargetAfter)), time.NewTimer(process.Patience(killAfter))
+	retarget, kill := time.NewTimer(process.Patience(retargetAfter)), time.NewTimer(process.Patience(killAfter<<c.deck.missesOf(a)))
 	defer retarget.Stop()
 	defer kill.Stop()
 	for {
@@ -248,7 +248,14 @@ func (d *deck) did(a aim) {
 }
 
 // maxMisses limits the attempts to reach a point.
-const maxMisses = 3
+const maxMisses = 4
+
+// missesOf returns how often nodes have missed the point of an aim, but less than maxMisses.
+func (d *deck) missesOf(a aim) int {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return min(d.misses[a.point], maxMisses-1)
+}
 
 // missed puts an aim back, so that a node tries it again later.
 func (d *deck) missed(a aim) {

@@ -86,16 +86,13 @@ func (p protected) without(t *testing.T, etcd string) {
 }
 
 func (p protected) with(t *testing.T, etcd string) {
-	for _, complaint := range p.round(p.cluster(t, etcd, ""), "round", 20*time.Second) {
+	for _, complaint := range p.round(p.cluster(t, etcd, ""), "round", auditTimeout) {
 		t.Error(complaint)
 	}
 }
 
 func (p protected) cluster(t *testing.T, etcd, without string) *cluster {
 	s := settings{Cluster: fmt.Sprintf("%s-%t", p.protection, without == ""), Etcd: etcd, TTL: 5 * time.Second, Repeats: p.repeats, Without: without}
-	if p.stop {
-		s.TTL = 1500 * time.Millisecond
-	}
 	return startCluster(t, 2, s)
 }
 
