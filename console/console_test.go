@@ -5,7 +5,6 @@ import (
 	"crypto/tls"
 	"io"
 	"log/slog"
-	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -22,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
@@ -64,7 +64,7 @@ func open(t *testing.T, opts ...console.Option) *site {
 		return greeter{}, nil
 	}),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(s.log, nil))))
-	addr := freeAddress(t)
+	addr := testserver.FreeAddress(t)
 	s.Cluster = cajuntest.Start(t, 0)
 	s.Add(host, console.With(addr, opts...))
 	s.Add(host)
@@ -74,17 +74,6 @@ func open(t *testing.T, opts ...console.Option) *site {
 		t.Fatal(err)
 	}
 	return s
-}
-
-// freeAddress returns a loopback address with a free port.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 // get sends a GET request, and returns the status and the body.
@@ -184,7 +173,7 @@ func TestEventsOfLateNode(t *testing.T) {
 	}
 	s.Kill(1)
 	left(&adminv1.WatchEventsRequest{History: 100}, 1) // waits until the first node has noticed it
-	first, addr := s.url, freeAddress(t)
+	first, addr := s.url, testserver.FreeAddress(t)
 	s.Add(console.With(addr))
 	for _, s.url = range []string{first, "http://" + addr} {
 		if n := left(&adminv1.WatchEventsRequest{History: 100, HistoryOnly: true}, 2); n != 1 {

@@ -10,12 +10,13 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
 
 // TestDeleteOfNewActor deletes an actor whose state is only in memory, because its constructor has filled it. An operator
 // who has mistyped a key must learn that nothing was stored.
 func TestDeleteOfNewActor(t *testing.T) {
-	addr := freeAddress(t)
+	addr := testserver.FreeAddress(t)
 	s := &site{Cluster: cajuntest.Start(t, 1, console.With(addr), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		greeterv1cajun.HostGreeter(func(_ *cajun.Self, state *greeterv1.GreeterState) (greeter, error) {
 			state.AtMostOnce = 100

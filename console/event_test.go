@@ -16,6 +16,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
 
 // post sends a request in JSON as the user Ädä.
@@ -95,7 +96,7 @@ func TestReadIsNoChange(t *testing.T) {
 // TestEventOutlastsItsNode also checks that an event has no request of a call, which may contain secrets.
 func TestEventOutlastsItsNode(t *testing.T) {
 	s := open(t, console.WithAuthorize(olga))
-	other := freeAddress(t)
+	other := testserver.FreeAddress(t)
 	s.Add(console.With(other))
 	s.post(t, "ChangeTimer", `{"kind": "K", "key": "a", "name": "interest", "change": "TIMER_CHANGE_RUN"}`)
 	s.post(t, "CallActor", `{"kind": "K", "key": "a", "method": "Pay", "requestJson": "secret", "effectId": "e"}`)

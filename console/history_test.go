@@ -19,13 +19,14 @@ import (
 	"github.com/cajun-go/cajun/internal/test/audit"
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // TestHistoryNamesOperators changes actors by a call, by approvals and by a deletion.
 func TestHistoryNamesOperators(t *testing.T) {
 	const kind = auditv1cajun.AccountKind
-	ctx, program, addr := t.Context(), new(audit.Program), freeAddress(t)
+	ctx, program, addr := t.Context(), new(audit.Program), testserver.FreeAddress(t)
 	s := &site{Cluster: cajuntest.Start(t, 0), url: "http://" + addr}
 	s.Add(approval.Host(), console.With(addr, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		name, _, _ := r.BasicAuth()

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
 
 // watched is a site with accounts. Its console runs on a node that hosts none.
@@ -31,7 +32,7 @@ type watched struct {
 }
 
 func openWatched(t *testing.T) *watched {
-	addr := freeAddress(t)
+	addr := testserver.FreeAddress(t)
 	s := &watched{site: site{Cluster: cajuntest.Start(t, 0), url: "http://" + addr, log: new(records)}, t: t}
 	s.operator.Store(&console.Operator{Name: "Olga", Data: true, Changes: true})
 	s.Add(new(lab.Lab).Host())

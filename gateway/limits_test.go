@@ -144,10 +144,13 @@ func TestBodyEndsWithItsTimeout(t *testing.T) {
 	}
 }
 
+// briefLimit is a timeout whose end a test waits for, and which a prompt client does not reach on a slow machine.
+const briefLimit = time.Second
+
 // TestSlowClientsAreCutOff checks clients that send nothing, or one byte at a time.
 func TestSlowClientsAreCutOff(t *testing.T) {
 	t.Parallel()
-	o := open(t, gateway.WithHeaderTimeout(100*time.Millisecond), gateway.WithTransferTimeout(100*time.Millisecond), gateway.WithIdleTimeout(100*time.Millisecond))
+	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit), gateway.WithIdleTimeout(briefLimit))
 	head := "POST /actors/slow/desk.v1.Desk/Try HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
 	t.Run("idle", func(t *testing.T) {
 		if rest, err := io.ReadAll(dial(t, o.here)); err != nil {

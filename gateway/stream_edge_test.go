@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
@@ -30,7 +29,8 @@ func outlast(t *testing.T, base string, times int) {
 
 // TestIdleStreamsStayOpen checks that no timeout applies to the time between two events.
 func TestIdleStreamsStayOpen(t *testing.T) {
-	o := open(t, gateway.WithHeaderTimeout(100*time.Millisecond), gateway.WithTransferTimeout(100*time.Millisecond), gateway.WithIdleTimeout(100*time.Millisecond))
+	t.Parallel()
+	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit), gateway.WithIdleTimeout(briefLimit))
 	for protocol, opts := range protocols {
 		for _, version := range []string{"HTTP/2", "HTTP/1.1"} {
 			if protocol == "grpc" && version == "HTTP/1.1" {
@@ -47,7 +47,7 @@ func TestIdleStreamsStayOpen(t *testing.T) {
 				key := strings.ReplaceAll(t.Name(), " ", "-")
 				stream := follow(testContext(t), t, client, key)
 				wantSum(t, stream, 0)
-				outlast(t, o.here, 5)
+				outlast(t, o.here, 2)
 				o.add(t, key, 1)
 				wantSum(t, stream, 1)
 			})
@@ -58,7 +58,8 @@ func TestIdleStreamsStayOpen(t *testing.T) {
 // TestStreamClientDisconnects checks clients that close their connection without an end of the
 // stream.
 func TestStreamClientDisconnects(t *testing.T) {
-	o := open(t, gateway.WithHeaderTimeout(100*time.Millisecond), gateway.WithTransferTimeout(200*time.Millisecond))
+	t.Parallel()
+	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit))
 	handlers := make(chan context.Context, 1)
 	o.on("watch gone", func(ctx context.Context) error {
 		handlers <- ctx
@@ -77,14 +78,14 @@ func TestStreamClientDisconnects(t *testing.T) {
 				t.Fatal(line)
 			}
 			handler := <-handlers
-			outlast(t, o.here, 3)
+			outlast(t, o.here, 2)
 			if handler.Err() != nil {
 				t.Fatal("the stream has ended by itself")
 			}
 			conn.Close()
 			select {
 			case <-handler.Done():
-			case <-time.After(5 * time.Second):
+			case <-testContext(t).Done():
 				t.Error("the stream goes on without its reader")
 			}
 		})

@@ -129,6 +129,7 @@ func TestRefusedStreams(t *testing.T) {
 // TestStreamClientCancels checks that the handler's context ends when the client cancels, and at
 // the client's deadline.
 func TestStreamClientCancels(t *testing.T) {
+	t.Parallel()
 	o := open(t)
 	handlers := make(chan context.Context, 1)
 	o.on("watch left", func(ctx context.Context) error {
@@ -149,12 +150,12 @@ func TestStreamClientCancels(t *testing.T) {
 		case <-testContext(t).Done():
 			t.Fatal("the stream goes on without its reader")
 		}
-		ctx, cancel = context.WithTimeout(t.Context(), 300*time.Millisecond)
+		ctx, cancel = context.WithTimeout(t.Context(), briefLimit)
 		defer cancel()
 		stream = follow(ctx, t, clientFor(t, base), "left")
 		wantSum(t, stream, 0)
 		handler = <-handlers
-		if d, ok := handler.Deadline(); !ok || time.Until(d) > 300*time.Millisecond {
+		if d, ok := handler.Deadline(); !ok || time.Until(d) > briefLimit {
 			t.Errorf("the handler's deadline is %v, %v", d, ok)
 		}
 		if err := stream.Receive(new(deskv1.AddResponse)); connect.CodeOf(err) != connect.CodeDeadlineExceeded {
@@ -170,7 +171,7 @@ func TestStreamClientCancels(t *testing.T) {
 
 // TestStreamEndsWithItsActor drains the node of the actor, and then closes the node of the gateway.
 func TestStreamEndsWithItsActor(t *testing.T) {
-	o := open(t)
+	o := open(t, gateway.WithGrace(time.Hour)) // Close must not wait for it
 	client := clientFor(t, o.elsewhere)
 	stream := follow(testContext(t), t, client, "moving")
 	wantSum(t, stream, 0)
@@ -184,15 +185,17 @@ func TestStreamEndsWithItsActor(t *testing.T) {
 	}
 	stream = follow(testContext(t), t, client, "moving")
 	wantSum(t, stream, 0)
-	began := time.Now()
 	closed := make(chan error, 1)
 	go func() { closed <- o.Node(2).Close() }()
 	err = stream.Receive(new(deskv1.AddResponse))
 	if e := new(connect.Error); !errors.As(err, &e) || e.Code() != connect.CodeUnavailable {
 		t.Fatalf("got %v", err)
 	}
-	if err := <-closed; err != nil || time.Since(began) > gateway.DefaultGrace {
-		t.Errorf("closing took %v: %v", time.Since(began), err)
+	select {
+	case err := <-closed:
+		must(t, err)
+	case <-testContext(t).Done():
+		t.Error("the stream holds the gateway")
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strconv"
+	"testing"
 	"time"
 )
 
@@ -143,6 +144,17 @@ func (s *Server) Kill() {
 func (s *Server) Stop() {
 	s.Kill()
 	_ = os.RemoveAll(s.Dir)
+}
+
+// FreeAddress returns a loopback address on which a test can listen later, and also again after a restart. The system would give a
+// port of its own choice to any connection meanwhile.
+func FreeAddress(t testing.TB) string {
+	t.Helper()
+	port, err := freePort()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return net.JoinHostPort("127.0.0.1", strconv.Itoa(port))
 }
 
 // freePort returns a port below those that the system gives to other programs, because a server may need seconds until it

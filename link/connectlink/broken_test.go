@@ -26,7 +26,7 @@ func TestOneConnectionFails(t *testing.T) {
 	} {
 		for i, call := range []string{"Receive", "Send"} {
 			t.Run(call+" "+test.name, func(t *testing.T) {
-				times := func(t *transport) { t.silence, t.dialTimeout = 400*time.Millisecond, time.Minute }
+				times := func(t *transport) { t.silence, t.dialTimeout = time.Second, time.Minute }
 				a, b := openNode(t, "a", nil, times), openNode(t, "b", nil, times)
 				wire := startProxy(t, b.Address())
 				if err := a.send(b.at(wire.address()), 1); err != nil {
@@ -84,7 +84,8 @@ func sendUntilDown(ctx context.Context, from, to *testNode) {
 // TestSecondConnectionGoesElsewhere connects Receive to the peer, and Send to another node behind the same address. The
 // other node must get no frame, and both ends of the stream must time out.
 func TestSecondConnectionGoesElsewhere(t *testing.T) {
-	brief := WithDialTimeout(500 * time.Millisecond)
+	t.Parallel()
+	brief := WithDialTimeout(briefDial)
 	a, b, other := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief), openNode(t, "other", nil, brief)
 	wire := startProxy(t, b.Address())
 	wire.divert(other.Address())

@@ -213,7 +213,7 @@ func TestEndlessHeader(t *testing.T) {
 	})
 	defer serving.Wait()
 	defer listener.Close()
-	node := openNode(t, "node", nil, WithDialTimeout(time.Second))
+	node := openNode(t, "node", nil, WithDialTimeout(patience/2))
 	err = node.probe(link.Peer{Session: "peer", Address: listener.Addr().String()})
 	if err == nil || errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("Probe says %v", err)
@@ -241,8 +241,12 @@ func TestSilentServerTimesOut(t *testing.T) {
 	}
 }
 
+// briefDial is a timeout whose end a test waits for, and which leaves a slow machine the time for a handshake.
+const briefDial = 2 * time.Second
+
 func TestSilentClientTimesOut(t *testing.T) {
-	node := openNode(t, "node", nil, WithDialTimeout(100*time.Millisecond))
+	t.Parallel()
+	node := openNode(t, "node", nil, WithDialTimeout(briefDial))
 	for name, begin := range map[string]func(*rawStream) connect.ClientStream{
 		"no Hello": func(w *rawStream) connect.ClientStream {
 			send := w.call(sendSpec())

@@ -49,7 +49,7 @@ func testGrant(e *env) {
 
 func testExpires(e *env) {
 	began := time.Now()
-	lease := e.grant(shortTTL)
+	lease := e.grant(4 * shortTTL) // it must outlast two commits on a slow machine
 	r := e.bind("bound", lease.ID)
 	e.bind("bound too", lease.ID)
 	e.put("free", "v")

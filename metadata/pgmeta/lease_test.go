@@ -46,10 +46,14 @@ func TestEndedOnce(t *testing.T) {
 	}
 	w := all[0].Watch(ctx, "", 1)
 	for i := range leases {
-		lease := grant(t, all[i%stores], time.Second)
+		lease := grant(t, all[i%stores], time.Hour)
 		put(t, all[i%stores], fmt.Sprint(i, "/a"), "", lease.ID)
 		put(t, all[i%stores], fmt.Sprint(i, "/b"), "", lease.ID)
 	}
+	// Now that they have their entries, the first lease gets one more second. The others keep their distances from it.
+	a := pgtest.Connect(t, pgtest.Server(t))
+	a.Do(pgclient.InSchema(schema, `update {schema}.metadata_leases set deadline = deadline + 1000 +
+	(select passed from {schema}.metadata_upkeep) - (select min(deadline) from {schema}.metadata_leases)`))
 	var commits sync.WaitGroup
 	for i, s := range all {
 		commits.Go(func() {
@@ -90,7 +94,6 @@ func TestEndedOnce(t *testing.T) {
 			t.Errorf("the entries of a lease were deleted at revisions %d and %d", a, b)
 		}
 	}
-	a := pgtest.Connect(t, pgtest.Server(t))
 	if n := a.Number(pgclient.InSchema(schema, "select count(*) from {schema}.metadata_leases")); n != 0 {
 		t.Errorf("%d leases are left", n)
 	}
@@ -152,8 +155,8 @@ func TestClockSteps(t *testing.T) {
 				return a.Number(pgclient.InSchema(schema, `
 select deadline - passed from {schema}.metadata_upkeep, {schema}.metadata_leases`)) < 2000
 			})
-			a.Do(pgclient.InSchema(schema, "update {schema}.metadata_upkeep set seen = seen + $1"), c.step.Milliseconds())
 			stepped := time.Now()
+			a.Do(pgclient.InSchema(schema, "update {schema}.metadata_upkeep set seen = seen + $1"), c.step.Milliseconds())
 			b := <-s.Watch(pgtest.Deadline(t), "k", r.Revision)
 			if len(b.Events) != 1 || !b.Events[0].Deleted {
 				t.Fatalf("got %+v, want the deletion", b)

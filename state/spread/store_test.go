@@ -159,6 +159,10 @@ func (d down) Seal(ctx context.Context, seals []state.Seal) []error {
 
 // TestOneStoreDown checks that a store without an answer affects only its own shards.
 func TestOneStoreDown(t *testing.T) {
+	bubble.Test(t, testOneStoreDown)
+}
+
+func testOneStoreDown(t *testing.T) {
 	s := spread.New(memstate.New(), down{memstate.New()})
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()

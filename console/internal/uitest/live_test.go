@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
@@ -82,7 +83,7 @@ func TestLiveCluster(t *testing.T) {
 	thorough.Only(t, "a cluster of real nodes takes long")
 	b := newBrowser(t)
 	g := newGreeters(t)
-	address := freeAddress(t)
+	address := testserver.FreeAddress(t)
 	g.start(t, "node is up", "-serve", "-name", "one", "-console", address)
 	g.start(t, "node is up", "-serve", "-name", "two")
 	victim := g.start(t, "node is up", "-serve", "-name", "three")

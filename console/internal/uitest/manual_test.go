@@ -25,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
 
 // withHistory is a further file of the bank. It sets the option that docs/history.md adds to accounts.
@@ -116,7 +117,7 @@ func TestManual(t *testing.T) {
 	if *shots == "" {
 		t.Skip("use the flag -shots to write pictures")
 	}
-	address, b := freeAddress(t), newBrowser(t)
+	address, b := testserver.FreeAddress(t), newBrowser(t)
 	moveMoney(t, startBank(t, address))
 	p := b.open(t, view{1280, 890, "light", 2}, "http://"+address+"/#/")
 	sleep.For(t.Context(), 150*time.Second) // the plots fill

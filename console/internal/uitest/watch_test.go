@@ -5,7 +5,6 @@ package uitest
 import (
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -17,22 +16,14 @@ import (
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
-
-func freeAddress(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
-}
 
 // testWatch follows an actor on a real console, whose node does not host it.
 func testWatch(t *testing.T, b *browser) {
 	var isRevoked atomic.Bool
 	var events atomic.Int64
-	address, c := freeAddress(t), cajuntest.Start(t, 0)
+	address, c := testserver.FreeAddress(t), cajuntest.Start(t, 0)
 	c.Add(new(lab.Lab).Host())
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		if strings.HasSuffix(r.URL.Path, "WatchEvents") {

@@ -3,7 +3,6 @@
 package crashtest
 
 import (
-	"net"
 	"testing"
 	"time"
 
@@ -177,15 +176,4 @@ func testStoreRestart(t *testing.T, s mortal, m machine) {
 			t.Errorf("node %d lost its session; its events were %q", i, n.Said())
 		}
 	}
-}
-
-// freeAddress returns a free loopback address.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer listener.Close()
-	return listener.Addr().String()
 }

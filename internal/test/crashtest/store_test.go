@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
@@ -48,7 +49,7 @@ type mortal struct {
 // onEachStore runs a test with an etcd and with a PostgreSQL, which are processes of their own.
 func onEachStore(t *testing.T, test func(*testing.T, mortal)) {
 	t.Run("etcd", func(t *testing.T) {
-		s := process.EtcdSettings{Dir: t.TempDir(), Address: freeAddress(t)}
+		s := process.EtcdSettings{Dir: t.TempDir(), Address: testserver.FreeAddress(t)}
 		etcd := process.Spawn(t, process.RoleEtcd, "etcd", s)
 		test(t, mortal{store{Etcd: etcd.Ready()}, func() { etcd.Kill() },
 			func() { etcd = process.Spawn(t, process.RoleEtcd, "etcd", s) }})

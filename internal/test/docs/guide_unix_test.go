@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
 
 // The test replaces these addresses of the guide by its own.
@@ -31,7 +32,7 @@ const (
 // A block with the mark "serve" runs until the block with the mark "stopped". The block with the mark "postgres" gets a database.
 func TestGuide(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
-	f, console := usermodule.NewWithRepository(t), freeAddress(t)
+	f, console := usermodule.NewWithRepository(t), testserver.FreeAddress(t)
 	f.Set("CAJUN_ADDR", console)
 	f.Set("CAJUN_TOKEN", "")
 	printed, typed, written, stop := "", 0, 0, func() {}

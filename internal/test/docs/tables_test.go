@@ -1,13 +1,13 @@
 package docs
 
 import (
-	"net"
 	"strings"
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/test/pgserver"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/testserver"
 )
 
 // tablesTest registers users with the program of tables.md.
@@ -126,7 +126,7 @@ func main() {
 func TestQueries(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
 	f, checkout := bankModule(t)
-	server, gateway, console := pgtest.New(t, "").Conn, freeAddress(t), freeAddress(t)
+	server, gateway, console := pgtest.New(t, "").Conn, testserver.FreeAddress(t), testserver.FreeAddress(t)
 	var statements []string
 	for _, b := range blocks(t, read(t, "queries.md")) {
 		switch b.language {
@@ -152,13 +152,4 @@ func TestQueries(t *testing.T) {
 	if n := db.Number("select sum::int from (" + statements[0] + ") report"); n != 210 {
 		t.Errorf("the report has %d of 210 cents", n)
 	}
-}
-
-func freeAddress(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }

@@ -60,7 +60,7 @@ func (k *manyKinds) call(ctx context.Context, from cajun.Caller, random seed.Ran
 func TestManyNodesLoseTheirLeader(t *testing.T) {
 	nodes := rounds(50, 150)
 	kinds, random := newManyKinds(), seed.For(t)
-	c := cajuntest.Start(t, 5, kinds.host())
+	c := cajuntest.Start(t, 5, kinds.host(), cajun.WithLeaseTTL(time.Hour)) // so many nodes keep a slow machine from renewing
 	callers := []*cajun.Node{c.Client(), c.Node(1), c.Node(2), c.Node(3), c.Node(4)}
 
 	var calls atomic.Int64

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/link"
 )
@@ -55,6 +56,10 @@ func (g *generation) pid(from cajun.Caller, key string) cajun.Pid {
 // The call is never sent to a node of the old version.
 func TestNewMethodsRunOnUpgradedNodes(t *testing.T) {
 	t.Parallel()
+	bubble.Test(t, testNewMethodsRunOnUpgradedNodes)
+}
+
+func testNewMethodsRunOnUpgradedNodes(t *testing.T) {
 	ctx := testContext(t)
 	older, newer := newGeneration("probe.v1.Grown", nil), newGeneration("probe.v1.Grown", nil, "More")
 	wire := newTap()
@@ -119,6 +124,10 @@ func TestNewMethodsRunOnUpgradedNodes(t *testing.T) {
 // the called method.
 func TestNewActorsStartWhereMethodExists(t *testing.T) {
 	t.Parallel()
+	bubble.Test(t, testNewActorsStartWhereMethodExists)
+}
+
+func testNewActorsStartWhereMethodExists(t *testing.T) {
 	ctx := testContext(t)
 	older, newer := newGeneration("probe.v1.Grown", nil), newGeneration("probe.v1.Grown", nil, "More")
 	c := cajuntest.Start(t, 0)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"net/http"
 	"strings"
 	"testing"
@@ -21,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/mcp"
@@ -30,17 +30,6 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
 )
-
-// freeAddress returns a loopback address with a free port.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
-}
 
 // post returns the body of the response, without white space.
 func post(t *testing.T, url, body string) string {
@@ -66,7 +55,7 @@ func post(t *testing.T, url, body string) string {
 // TestCallersWithoutTheOption reaches one actor from a node that hosts nothing, without generated code or with an earlier one. That
 // node knows the homes only from the cluster's record of the kind.
 func TestCallersWithoutTheOption(t *testing.T) {
-	web, admin := freeAddress(t), freeAddress(t)
+	web, admin := testserver.FreeAddress(t), testserver.FreeAddress(t)
 	c := cajuntest.Start(t, 0)
 	c.Add(Host())
 	edge := c.Node(c.Add(gateway.With(web, mcp.Serve(mcp.SingleUser())), console.With(admin)))

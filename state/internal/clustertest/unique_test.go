@@ -21,6 +21,7 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -193,6 +194,10 @@ func TestUnique(t *testing.T) {
 // TestUniqueInLargeTransactions checks that a transaction that gives names to too many actors is refused at once.
 func TestUniqueInLargeTransactions(t *testing.T) {
 	t.Parallel()
+	bubble.Test(t, testUniqueInLargeTransactions)
+}
+
+func testUniqueInLargeTransactions(t *testing.T) {
 	u := newUsers(true)
 	c := cajuntest.Start(t, 1, u.host())
 	for _, n := range []int{28, 29, 45, 62} { // a store in memory takes 60 commits
