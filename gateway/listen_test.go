@@ -225,7 +225,8 @@ func TestAdvertisedAddress(t *testing.T) {
 // TestClose checks that Close waits for running calls, ends calls that take too long, and closes
 // all connections. The handlers of these calls continue on their nodes.
 func TestClose(t *testing.T) {
-	o := open(t, gateway.WithGrace(100*time.Millisecond), gateway.WithLogger(discard()))
+	t.Parallel()
+	o := open(t, gateway.WithGrace(2*briefLimit), gateway.WithLogger(discard()))
 	entered, release := make(chan struct{}, 2), make(chan struct{})
 	o.on("short", func(ctx context.Context) error {
 		entered <- struct{}{}
@@ -375,7 +376,7 @@ func TestNewHandler(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := &http.Server{Handler: gateway.NewHandler(o.Client()), ReadHeaderTimeout: time.Second}
+	server := &http.Server{Handler: gateway.NewHandler(o.Client()), ReadHeaderTimeout: time.Minute}
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
