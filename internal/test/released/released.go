@@ -2,8 +2,14 @@
 package released
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -30,6 +36,54 @@ func All(t testing.TB) (all []Release) {
 		}
 	}
 	return all
+}
+
+// Each runs a subtest for each release since a version. The subtest has the name of the release, so -run and -skip can select it.
+func Each(t *testing.T, since string, test func(*testing.T, Release)) {
+	t.Helper()
+	all := All(t)
+	for _, r := range all[slices.Index(all, Find(t, since)):] {
+		t.Run(r.Version, func(t *testing.T) { test(t, r) })
+	}
+}
+
+// Checkout returns a folder with the files of the release, which must not be changed. It is the one of .ci/compatible. Its path is always
+// the same, so the go command compiles its packages only once.
+func (r Release) Checkout(t testing.TB) string {
+	t.Helper()
+	home, err := os.UserHomeDir()
+	cache := os.Getenv("XDG_CACHE_HOME")
+	if cache == "" && err != nil {
+		t.Fatal(err)
+	}
+	folder := filepath.Join(cmp.Or(cache, filepath.Join(home, ".cache")), "cajun-released", r.Commit)
+	if _, err := os.Stat(folder); err == nil {
+		return folder
+	}
+	if err := r.extract(usermodule.Checkout(t), folder); err != nil {
+		t.Fatalf("the files of %s cannot be written; a shallow clone needs git fetch --unshallow: %v", r.Version, err)
+	}
+	return folder
+}
+
+// extract writes the files of the release. The folder gets its name when it is complete, because other tests may do the same.
+func (r Release) extract(repository, folder string) error {
+	if err := os.MkdirAll(filepath.Dir(folder), 0o755); err != nil {
+		return err
+	}
+	part, err := os.MkdirTemp(filepath.Dir(folder), "new")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(part)
+	const script = `git -C "$0" archive -o "$2/tar" "$1"; mkdir "$2/files"; tar -xf "$2/tar" -C "$2/files"`
+	if out, err := exec.Command("sh", "-ec", script, repository, r.Commit, part).CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, out)
+	}
+	if err := os.Rename(filepath.Join(part, "files"), folder); !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return nil
 }
 
 // Newest returns the newest release.

@@ -68,11 +68,13 @@ git ls-files link metadata state | sed -n 's|/go.mod$||p'`))
 }
 
 // TestAdaptersBuild builds the adapters' modules of the newest release with this Cajun. They import some of its internal packages.
-func TestAdaptersBuild(t *testing.T) {
+func TestAdaptersBuild(t *testing.T) { Each(t, Newest(t).Version, buildAdapters) }
+
+func buildAdapters(t *testing.T, r Release) {
 	thorough.Only(t, "it compiles the clients of five systems")
 	f := usermodule.New(t)
 	f.Set("CHECKOUT", usermodule.Checkout(t))
-	f.Set("COMMIT", Newest(t).Commit)
+	f.Set("COMMIT", r.Commit)
 	modules := strings.Fields(f.Run(`git -C "$CHECKOUT" archive "$COMMIT" link metadata state | tar -x
 find . -name go.mod | sed 's|/go.mod$||'`))
 	if len(modules) < 5 {

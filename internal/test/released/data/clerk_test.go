@@ -16,20 +16,26 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
+	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
-// TestClerksInEtcd starts a node with the clerks of v0.3.0, after one due time of their timers with calendars.
-func TestClerksInEtcd(t *testing.T) {
-	cfg, client := etcd(t, "v0.3.0/clerks-etcd.txt")
-	node := startAt(t, cfg, client, time.Date(2026, 12, 26, 18, 0, 0, 0, time.UTC), HostClerks("this version"))
+// TestClerksInEtcd starts a node with the clerks of a release, after one due time of their timers with calendars.
+func TestClerksInEtcd(t *testing.T) { released.Each(t, "v0.3.0", clerksInEtcd) }
+
+func clerksInEtcd(t *testing.T, r released.Release) {
+	cfg, client := etcd(t, r.Version+"/clerks-etcd.txt")
+	evening := soonAfter(t, r).Add(8 * time.Hour).Truncate(24 * time.Hour).Add(18 * time.Hour)
+	node := startAt(t, cfg, client, evening, HostClerks("this version"))
 	checkClerks(t, node)
 	awaitClerk(t, node, "timed", "0 [ring 1 for 17:00 UTC]") // the paused timer was due an hour earlier
 }
 
-// TestClerksInPostgres starts a node with the clerks of v0.3.0. The dump has no metadata, so the start is a recovery.
-func TestClerksInPostgres(t *testing.T) {
-	server := postgres(t, "v0.3.0/clerks-postgres.sql")
+// TestClerksInPostgres starts a node with the clerks of a release. It gets no metadata, so the start is a recovery.
+func TestClerksInPostgres(t *testing.T) { released.Each(t, "v0.3.0", clerksInPostgres) }
+
+func clerksInPostgres(t *testing.T, r released.Release) {
+	server := postgres(t, r.Version+"/clerks-postgres.sql")
 	cfg, _ := etcd(t, "")
 	options := cajun.Options(cajun.WithCluster("postgres"), cajunetcd.Metadata(cfg), HostClerks("this version"),
 		cajunpg.State(server, cajunpg.WithSchema(pgstate.DefaultSchema)), cajun.WithLogger(slog.New(slog.DiscardHandler)))

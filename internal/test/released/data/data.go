@@ -14,6 +14,9 @@
 //
 // Since v0.3.0, four more files with the prefix "clerks-" have processes, unique fields and timers with calendars.
 //
+// Since v0.4.0, the files with the prefix "forum-" have rows, homes, history, and unfinished work in queues and in a SendAll.
+// Each postgres.sql then also has a postgres.metadata, with the keys of its cluster in etcd.
+//
 // The folder of v0.1.0 also has unfinished.txt, the keys after a node was killed inside a handler.
 package data
 
@@ -40,6 +43,8 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
+	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
+	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -96,7 +101,7 @@ func Describe(ctx context.Context, store state.Store) (string, error) {
 	slices.SortFunc(fences, func(a, b state.Seal) int { return strings.Compare(a.Shard.String(), b.Shard.String()) })
 	var b strings.Builder
 	for _, f := range fences {
-		if strings.HasPrefix(f.Shard.Kind, "cajun.state.") {
+		if strings.HasPrefix(f.Shard.Kind, "cajun.") {
 			continue // the framework's own records
 		}
 		actors, err := store.Scan(ctx, f.Shard, "", 10_000)
@@ -117,11 +122,15 @@ func Describe(ctx context.Context, store state.Store) (string, error) {
 				agenda := agendas[i].Agenda
 				fmt.Fprintf(&b, "  agenda: due %s, %d dead letters\n", moment(agenda.Due*1e6), agenda.Dead)
 			}
-			whole, err := withArchive(ctx, store, state.Actor{Shard: f.Shard, Key: stored.Key}, a)
+			id := state.Actor{Shard: f.Shard, Key: stored.Key}
+			whole, err := withArchive(ctx, store, id, a)
+			if err == nil {
+				describeActor(&b, f.Shard.Kind, whole, stored)
+				err = describeForum(ctx, &b, store, id, whole)
+			}
 			if err != nil {
 				return "", fmt.Errorf("actor %s: %w", stored.Key, err)
 			}
-			describeActor(&b, f.Shard.Kind, whole, stored)
 		}
 	}
 	return b.String(), nil
@@ -159,6 +168,13 @@ func describeActor(b *strings.Builder, kind string, a wholeActor, stored state.S
 	case keepv1cajun.ClerkKind:
 		s = new(keepv1.ClerkState)
 		defer describeWork(b, a)
+	case forumv1cajun.SiteKind:
+		s = new(forumv1.SiteState)
+	case forumv1cajun.BoardKind:
+		s = new(forumv1.BoardState)
+	case forumv1cajun.ReaderKind, forumv1cajun.MailerKind:
+		s = new(forumv1.Received)
+		defer describeWork(b, a)
 	}
 	fmt.Fprintf(b, "  state: %s\n", text(a.State(), s))
 	record := new(statev1.ActorRecord)
@@ -193,7 +209,7 @@ func describeActor(b *strings.Builder, kind string, a wholeActor, stored state.S
 	}
 }
 
-// describeWork describes what only clerks have: calendars, and processes with their steps and their history.
+// describeWork describes what only clerks and mailers have: calendars, and processes with their steps and their history.
 func describeWork(b *strings.Builder, a wholeActor) {
 	for name, t := range a.Timers {
 		fmt.Fprintf(b, "  calendar of %s: %q\n", name, t.GetMessage().GetCalendar())

@@ -2,7 +2,6 @@ package data
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -23,6 +22,8 @@ import (
 	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/released"
+	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/etcdstate"
@@ -32,6 +33,24 @@ import (
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 
 const prefix = "/cajun/" + cajun.DefaultCluster + "/"
+
+// first is the first release.
+const first = "v0.1.0"
+
+// soonAfter returns a time some minutes after the databases of a release were written.
+func soonAfter(t *testing.T, r released.Release) time.Time {
+	t.Helper()
+	at, found := map[string]time.Time{
+		"v0.1.0": time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC),
+		"v0.2.0": time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC),
+		"v0.3.0": time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC),
+		"v0.4.0": time.Date(2026, 12, 29, 3, 5, 0, 0, time.UTC),
+	}[r.Version]
+	if !found {
+		t.Fatalf("add the time of %s to this function: it is after the timer soon in its etcd.want", r.Version)
+	}
+	return at
+}
 
 // etcd starts an etcd with the keys of a dump.
 func etcd(t *testing.T, dump string) (clientv3.Config, *clientv3.Client) {
@@ -107,33 +126,41 @@ func upgrade(t *testing.T, store interface {
 		return true
 	}
 	err := errors.Join(state.Agendas(t.Context(), store, keepv1cajun.KeeperKind, state.Actor{}, count),
-		state.Agendas(t.Context(), store, keepv1cajun.ClerkKind, state.Actor{}, count))
+		state.Agendas(t.Context(), store, keepv1cajun.ClerkKind, state.Actor{}, count),
+		state.Agendas(t.Context(), store, forumv1cajun.MailerKind, state.Actor{}, count))
 	if err != nil || found == 0 {
 		t.Errorf("%d agendas, %v", found, err)
 	}
 	return converted
 }
 
+// eachDump runs a subtest for each release, and in that one for each of its files that match a pattern.
+func eachDump(t *testing.T, pattern string, test func(t *testing.T, dump string)) {
+	released.Each(t, first, func(t *testing.T, r released.Release) {
+		dumps, err := filepath.Glob(filepath.Join(r.Version, pattern))
+		if err != nil || len(dumps) == 0 {
+			t.Fatal("no databases:", err)
+		}
+		for _, dump := range dumps {
+			t.Run(filepath.Base(dump), func(t *testing.T) { test(t, dump) })
+		}
+	})
+}
+
 // TestEtcd opens the databases of all releases as the tools for stopped clusters do, and then as a node.
 func TestEtcd(t *testing.T) {
-	dumps, err := filepath.Glob("*/*.txt")
-	if err != nil || len(dumps) == 0 {
-		t.Fatal("no databases:", err)
-	}
-	for _, dump := range dumps {
-		t.Run(filepath.ToSlash(dump), func(t *testing.T) {
-			_, client := etcd(t, dump)
-			want := strings.TrimSuffix(dump, "txt") + "want"
-			store := etcdStore(t, client)
-			compare(t, store, want)
-			upgrade(t, store)
-			compare(t, store, want)
-			compare(t, etcdStore(t, client), want)
-			if again := upgrade(t, etcdStore(t, client)); again != 0 {
-				t.Errorf("a second conversion has found %d old actors", again)
-			}
-		})
-	}
+	eachDump(t, "*.txt", func(t *testing.T, dump string) {
+		_, client := etcd(t, dump)
+		want := strings.TrimSuffix(dump, "txt") + "want"
+		store := etcdStore(t, client)
+		compare(t, store, want)
+		upgrade(t, store)
+		compare(t, store, want)
+		compare(t, etcdStore(t, client), want)
+		if again := upgrade(t, etcdStore(t, client)); again != 0 {
+			t.Errorf("a second conversion has found %d old actors", again)
+		}
+	})
 }
 
 // postgres restores a dump until the end of the test, and returns the connection string of the server.
@@ -158,52 +185,32 @@ func postgres(t *testing.T, dump string) string {
 
 // TestPostgres opens the databases of all releases.
 func TestPostgres(t *testing.T) {
-	dumps, err := filepath.Glob("*/*.sql")
-	if err != nil || len(dumps) == 0 {
-		t.Fatal("no databases:", err)
-	}
-	for _, dump := range dumps {
-		t.Run(filepath.ToSlash(dump), func(t *testing.T) {
-			server := postgres(t, dump)
-			store, err := pgstate.Open(t.Context(), server)
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer store.Close()
-			want := strings.TrimSuffix(dump, "sql") + "want"
-			upgrade(t, store)
-			compare(t, store, want)
-			if again := upgrade(t, store); again != 0 {
-				t.Errorf("a second conversion has found %d old actors", again)
-			}
-		})
-	}
+	eachDump(t, "*.sql", func(t *testing.T, dump string) {
+		server := postgres(t, dump)
+		store, err := pgstate.Open(t.Context(), server)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer store.Close()
+		want := strings.TrimSuffix(dump, "sql") + "want"
+		upgrade(t, store)
+		compare(t, store, want)
+		if again := upgrade(t, store); again != 0 {
+			t.Errorf("a second conversion has found %d old actors", again)
+		}
+	})
 }
 
-// start starts a node with the actors of the databases. For the cluster, it is the day on which they were written, so the
-// test does not depend on the clock of the machine.
+// start starts a node with the actors of the databases of the first release.
 func start(t *testing.T, cfg clientv3.Config, client *clientv3.Client) *cajun.Node {
 	t.Helper()
-	return startAt(t, cfg, client, time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC), Hosts())
+	return startAt(t, cfg, client, soonAfter(t, released.Find(t, first)), Hosts())
 }
 
 // startAt starts a node at a time of the cluster.
 func startAt(t *testing.T, cfg clientv3.Config, client *clientv3.Client, at time.Time, hosts cajun.Option) *cajun.Node {
 	t.Helper()
-	now, record := at.UnixNano(), new(statev1.ClusterTime)
-	stored, err := client.Get(t.Context(), prefix+"time")
-	if err == nil && len(stored.Kvs) > 0 {
-		err = proto.Unmarshal(stored.Kvs[0].Value, record)
-	}
-	record = &statev1.ClusterTime{NowNanos: now, WallNanos: now, IdleNanos: record.GetIdleNanos(),
-		BeganNanos: cmp.Or(record.GetBeganNanos(), now)}
-	value, failed := proto.Marshal(record)
-	if err = errors.Join(err, failed); err == nil {
-		_, err = client.Put(t.Context(), prefix+"time", string(value))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	setTime(t, client, prefix, at)
 	node, err := cajun.Start(t.Context(), cajunetcd.With(cfg), hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	if err != nil {
 		t.Fatal(err)
@@ -212,8 +219,29 @@ func startAt(t *testing.T, cfg clientv3.Config, client *clientv3.Client, at time
 	return node
 }
 
+// setTime sets the time of a stopped cluster, as if it had stopped just now. So a test does not depend on the date of the machine.
+func setTime(t *testing.T, client *clientv3.Client, prefix string, at time.Time) {
+	t.Helper()
+	now, record := at.UnixNano(), new(statev1.ClusterTime)
+	stored, err := client.Get(t.Context(), prefix+"time")
+	if err == nil && len(stored.Kvs) > 0 {
+		err = proto.Unmarshal(stored.Kvs[0].Value, record)
+	}
+	record = &statev1.ClusterTime{NowNanos: now, WallNanos: time.Now().UnixNano(), IdleNanos: record.GetIdleNanos(),
+		BeganNanos: cmp.Or(record.GetBeganNanos(), now)}
+	value, failed := proto.Marshal(record)
+	if err = errors.Join(err, failed); err == nil {
+		_, err = client.Put(t.Context(), prefix+"time", string(value))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 // TestOldWorkRuns starts a node with data of v0.1.0. Timers and messages must run although nobody calls their actors.
-func TestOldWorkRuns(t *testing.T) {
+func TestOldWorkRuns(t *testing.T) { t.Run(first, oldWorkRuns) }
+
+func oldWorkRuns(t *testing.T) {
 	cfg, client := etcd(t, "v0.1.0/etcd.txt")
 	node := start(t, cfg, client)
 	store := etcdStore(t, client)
@@ -247,14 +275,11 @@ func TestOldWorkRuns(t *testing.T) {
 
 // TestLaterWorkRuns starts nodes with the data of later releases, soon after it was written. Its timers, idempotency keys and
 // indexes must work.
-func TestLaterWorkRuns(t *testing.T) {
-	t.Run("v0.2.0", func(t *testing.T) { checkWork(t, "v0.2.0/etcd.txt", time.Date(2026, 12, 24, 11, 0, 0, 0, time.UTC)) })
-	t.Run("v0.3.0", func(t *testing.T) { checkWork(t, "v0.3.0/etcd.txt", time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC)) })
-}
+func TestLaterWorkRuns(t *testing.T) { released.Each(t, "v0.2.0", laterWorkRuns) }
 
-func checkWork(t *testing.T, dump string, at time.Time) {
-	cfg, client := etcd(t, dump)
-	node := startAt(t, cfg, client, at, Hosts())
+func laterWorkRuns(t *testing.T, release released.Release) {
+	cfg, client := etcd(t, release.Version+"/etcd.txt")
+	node := startAt(t, cfg, client, soonAfter(t, release), Hosts())
 	store := etcdStore(t, client)
 	waitFor(t, func() error {
 		now, err := Describe(t.Context(), store)
@@ -289,7 +314,9 @@ func findKeepers(t *testing.T, node *cajun.Node, sum int64, want string) error {
 
 // TestUnfinishedTurn starts a node after a node of v0.1.0 was killed inside a handler. The handler had taken 30 from its
 // actor in memory, and had given them to another one.
-func TestUnfinishedTurn(t *testing.T) {
+func TestUnfinishedTurn(t *testing.T) { t.Run(first, unfinishedTurn) }
+
+func unfinishedTurn(t *testing.T) {
 	cfg, client := etcd(t, "v0.1.0/unfinished.txt")
 	node := start(t, cfg, client)
 	get := func(key string, want int64) {
@@ -313,17 +340,7 @@ func TestUnfinishedTurn(t *testing.T) {
 // waitFor waits until holds returns nil.
 func waitFor(t *testing.T, holds func() error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
-	defer cancel()
-	for {
-		err := holds()
-		if err == nil {
-			return
-		}
-		select {
-		case <-time.After(50 * time.Millisecond):
-		case <-ctx.Done():
-			t.Fatal(fmt.Errorf("%w: %w", ctx.Err(), err))
-		}
+	if err := await(t.Context(), holds); err != nil {
+		t.Fatal(err)
 	}
 }

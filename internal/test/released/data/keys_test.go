@@ -16,7 +16,9 @@ import (
 )
 
 // TestKeyAmongMany hides an idempotency key of v0.3.0 behind more keys than a load returns. It must be honoured, and deleted a day later.
-func TestKeyAmongMany(t *testing.T) {
+func TestKeyAmongMany(t *testing.T) { t.Run("v0.3.0", keyAmongMany) }
+
+func keyAmongMany(t *testing.T) {
 	cfg, client := etcd(t, "v0.3.0/etcd.txt")
 	at := time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC)
 	node, store := startAt(t, cfg, client, at, Hosts()), etcdStore(t, client)

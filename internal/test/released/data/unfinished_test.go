@@ -76,7 +76,9 @@ func numbered(prefix string, n uint64) string {
 }
 
 // TestUnfinishedTurns starts a node after several actors had unfinished turns. Each call must have its effect once.
-func TestUnfinishedTurns(t *testing.T) {
+func TestUnfinishedTurns(t *testing.T) { t.Run(first, unfinishedTurns) }
+
+func unfinishedTurns(t *testing.T) {
 	cfg, client := etcd(t, "v0.1.0/etcd.txt")
 	o := old{t, etcdStore(t, client)}
 

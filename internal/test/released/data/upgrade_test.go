@@ -133,7 +133,9 @@ func checkUpgraded(t *testing.T, store state.Store, actors int) {
 	}
 }
 
-func TestUpgradeManyEtcd(t *testing.T) {
+func TestUpgradeManyEtcd(t *testing.T) { t.Run(first, upgradeManyEtcd) }
+
+func upgradeManyEtcd(t *testing.T) {
 	actors := thorough.Rounds(600, 20_000)
 	_, client := etcd(t, "")
 	storeOld(t, etcdStore(t, client), actors)
@@ -156,7 +158,9 @@ func TestUpgradeManyEtcd(t *testing.T) {
 	checkUpgraded(t, etcdStore(t, client), actors)
 }
 
-func TestUpgradeManyPostgres(t *testing.T) {
+func TestUpgradeManyPostgres(t *testing.T) { t.Run(first, upgradeManyPostgres) }
+
+func upgradeManyPostgres(t *testing.T) {
 	server, schema := pgtest.Server(t), pgtest.Schema(t)
 	open := func() *pgstate.Store {
 		store, err := pgstate.Open(t.Context(), server, pgstate.WithSchema(schema))

@@ -1,9 +1,10 @@
 // Package programs compiles and runs programs of earlier releases with this version of the framework. Each folder of
 // testdata is a program of a user, with the code that the generator of that release has written. .ci/unchanged refuses changes
-// of these folders.
+// of these folders. Each test of a program has a subtest with the name of its release.
 package programs
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,7 +17,19 @@ import (
 )
 
 // TestMain starts PostgreSQL, if it is installed. The programs find it in the variable CAJUN_POSTGRES.
-func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
+func TestMain(m *testing.M) {
+	var err error
+	if generators, err = os.MkdirTemp("", "cajun-generators"); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	code := pgtest.Main(m)
+	os.RemoveAll(generators)
+	os.Exit(code)
+}
+
+// generators is the folder with the commands of this version. All tests share it, so that the go command links them once.
+var generators string
 
 // folderOf returns the folder that the program of a release has in the module example.com/programs. That is the version, but
 // the programs until v0.3.0 have the commit in their import paths.
@@ -32,42 +45,38 @@ func folderOf(t *testing.T, r released.Release) string {
 	return r.Version
 }
 
-// copyPrograms copies the programs of all releases to the folders that their import paths name.
-func copyPrograms(t *testing.T, f *usermodule.Folder) {
+// copyProgram copies the program of a release into a module of its own. It returns the folder, which its import paths name.
+func copyProgram(t *testing.T, f *usermodule.Folder, r released.Release) (folder string) {
 	t.Helper()
-	for _, r := range released.All(t) {
-		if err := os.CopyFS(filepath.Join(f.Dir, folderOf(t, r)), os.DirFS(filepath.Join("testdata", r.Version))); err != nil {
-			t.Fatal(err)
-		}
+	folder = folderOf(t, r)
+	if err := os.CopyFS(filepath.Join(f.Dir, folder), os.DirFS(filepath.Join("testdata", r.Version))); err != nil {
+		t.Fatal(err)
 	}
+	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t))
+	return folder
 }
 
-// TestPrograms runs the tests of the programs in a module of their own, first with their old generated code.
+// TestPrograms runs the tests of the programs with their old generated code.
 func TestPrograms(t *testing.T) {
-	f := usermodule.New(t)
-	copyPrograms(t, f)
-	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t) + " && go mod tidy && go test ./...")
+	released.Each(t, "v0.1.0", func(t *testing.T, r released.Release) {
+		f := usermodule.New(t)
+		folder := copyProgram(t, f, r)
+		f.Run("go mod tidy && go test -vet=off ./" + folder)
+	})
 }
 
 // TestProgramsGeneratedAgain runs the tests of the programs with the code of the present generator.
 func TestProgramsGeneratedAgain(t *testing.T) {
-	f := withGenerators(t)
-	pgtest.Server(t) // without it, the programs would skip tests
-	copyPrograms(t, f)
-	f.Run("go mod init example.com/programs && go mod edit " + usermodule.Use(t) + `
-for release in */proto; do (
-	cd "$release/.."
-	rm -r gen
-	cajun generate
-) done
-go mod tidy
-go vet ./...
-go test ./...`)
-
-	// The flag leaves buf.gen.yaml of the program as it is.
-	folder := folderOf(t, released.Find(t, "v0.2.0"))
-	f.Write(folder+"/query.go", queryOf(folder))
-	f.Run("cd " + folder + "\nrm -r gen\ncajun generate --signatures v0.2\ngo vet ./...\ngo test ./...")
+	released.Each(t, "v0.1.0", func(t *testing.T, r released.Release) {
+		f := withGenerators(t)
+		pgtest.Server(t) // without it, the programs would skip tests
+		folder := copyProgram(t, f, r)
+		f.Run("cd " + folder + "\nrm -r gen\ncajun generate\ngo mod tidy\ngo vet ./...\ngo test .")
+		if r.Version == "v0.2.0" { // the flag leaves buf.gen.yaml of the program as it is
+			f.Write("query.go", queryOf(folder))
+			f.Run("rm -r gen\ncajun generate --signatures v0.2\ngo vet ./...\ngo test .")
+		}
+	})
 }
 
 // queryOf returns code for the program of v0.2.0 that compiles only with the signatures of that release.
@@ -87,7 +96,9 @@ func byOwner(from cajun.Caller) cajun.Query[bankv1cajun.AccountPid, string] {
 }
 
 // TestDoctorNamesSignatures updates the program of v0.2.0 as a user does, and asks cajun doctor after each step.
-func TestDoctorNamesSignatures(t *testing.T) {
+func TestDoctorNamesSignatures(t *testing.T) { t.Run("v0.2.0", doctorNamesSignatures) }
+
+func doctorNamesSignatures(t *testing.T) {
 	f := withGenerators(t)
 	if err := os.CopyFS(f.Dir, os.DirFS("testdata/v0.2.0")); err != nil {
 		t.Fatal(err)
@@ -145,10 +156,10 @@ protoc-gen-cajun -options third_party`)
 func withGenerators(t *testing.T) *usermodule.Folder {
 	t.Helper()
 	thorough.Only(t, "this test compiles the generators")
-	f, bin := usermodule.New(t), t.TempDir()
+	f, bin := usermodule.New(t), generators
 	f.Set("CHECKOUT", usermodule.Checkout(t))
 	f.Set("BIN", bin)
-	f.Run(`go -C "$CHECKOUT" build -o "$BIN/" ./cmd/cajun ./cmd/protoc-gen-cajun google.golang.org/protobuf/cmd/protoc-gen-go`)
+	f.Run(`go -C "$CHECKOUT" build -ldflags="-s -w" -o "$BIN/" ./cmd/cajun ./cmd/protoc-gen-cajun google.golang.org/protobuf/cmd/protoc-gen-go`)
 	f.WithPath(bin)
 	return f
 }

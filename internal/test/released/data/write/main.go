@@ -54,10 +54,13 @@ func write(ctx context.Context, folder string) error {
 	if err := (database{prefix, data.Hosts(), data.Fill}).write(ctx); err != nil {
 		return err
 	}
-	return database{prefix + "clerks-", data.HostClerks("the release"), data.FillClerks}.write(ctx)
+	if err := (database{prefix + "clerks-", data.HostClerks("the release"), data.FillClerks}).write(ctx); err != nil {
+		return err
+	}
+	return database{prefix + "forum-", data.HostForum(), data.FillForum}.write(ctx)
 }
 
-// write writes the four files of the database, with new servers.
+// write writes the files of the database, with new servers.
 func (d database) write(ctx context.Context) error {
 	etcd, closeEtcd, err := startEtcd(ctx)
 	if err != nil {
@@ -125,6 +128,9 @@ func (d database) writePostgres(ctx context.Context, etcd clientv3.Config, conn 
 		cajunpg.State(conn, cajunpg.WithSchema(pgstate.DefaultSchema))); err != nil {
 		return err
 	}
+	if err := writeMetadata(ctx, etcd, d.prefix+"postgres.metadata"); err != nil {
+		return err
+	}
 	dump, err := exec.CommandContext(ctx, "pg_dump", "--no-owner", "--no-privileges", "--schema", pgstate.DefaultSchema,
 		conn).Output()
 	if err != nil {
@@ -137,6 +143,20 @@ func (d database) writePostgres(ctx context.Context, etcd clientv3.Config, conn 
 	}
 	defer store.Close()
 	return writeFiles(ctx, store, d.prefix+"postgres", "sql", dump)
+}
+
+// writeMetadata writes the keys of the cluster whose state is in PostgreSQL.
+func writeMetadata(ctx context.Context, etcd clientv3.Config, path string) error {
+	client, err := clientv3.New(etcd)
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	dump, err := data.DumpEtcd(ctx, client, "/cajun/postgres/")
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, dump, 0o644)
 }
 
 // writeFiles writes a dump, and the description of its store.
