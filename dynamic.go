@@ -62,7 +62,7 @@ func (m *DynamicMethod) NoSideEffects() bool { return (*schema.Method)(m).NoSide
 
 // Level returns the delivery level of calls through the node. A caller can raise it with [WithLevel].
 func (m *DynamicMethod) Level(n *Node) guarantee.Level {
-	return (*schema.Method)(m).Level(n.engine.Dispatcher())
+	return (*schema.Method)(m).Level(n.engine)
 }
 
 // NewRequest returns an empty message to decode a request into. With binary, the request must be in protobuf's binary
@@ -97,5 +97,5 @@ func (m *DynamicMethod) Open(ctx context.Context, from Caller, key string, req p
 // the request.
 func (m *DynamicMethod) Watch(ctx context.Context, from Caller, key string, req proto.Message) iter.Seq2[proto.Message, error] {
 	read, err := (*schema.Method)(m).ReadOf(engineOf(from), key, req)
-	return follow[proto.Message](ctx, read, err)
+	return follow(ctx, read, err)
 }

@@ -129,12 +129,17 @@ func (m *Stream[Req, Event]) Open(ctx context.Context, p Pid, req Req) (iter.Seq
 	if err != nil {
 		return nil, err
 	}
-	return func(yield func(Event, error) bool) {
-		events(func(message proto.Message, err error) bool {
-			event, _ := message.(Event)
-			return yield(event, err)
+	return typed[Event](events), nil
+}
+
+// typed returns messages as their type M. An error comes with the zero value.
+func typed[M proto.Message](messages iter.Seq2[proto.Message, error]) iter.Seq2[M, error] {
+	return func(yield func(M, error) bool) {
+		messages(func(message proto.Message, err error) bool {
+			m, _ := message.(M)
+			return yield(m, err)
 		})
-	}, nil
+	}
 }
 
 // Handler is a method together with the function of the actor type A that handles it.
@@ -218,8 +223,7 @@ func HostIfPossible(host Option) Option {
 // NewQuery returns a query of kind.Indexes[index]. The function pid makes the Pids of the result. The values equal
 // belong to the first fields of the index.
 func NewQuery[V, P any](from Caller, kind *Kind, index int, pid func(Caller, string) P, equal ...any) Query[P, V] {
-	return Query[P, V]{query.New(engineOf(from), kind, kind.Indexes[index], equal...),
-		func(key string) P { return pid(from, key) }}
+	return Query[P, V]{selectByIndex(from, kind, index, equal), func(key string) P { return pid(from, key) }}
 }
 
 // NewStateQuery is NewQuery for actors with a state of the type S.
@@ -230,7 +234,7 @@ func NewStateQuery[V any, S proto.Message, P any](from Caller, kind *Kind, index
 
 // NewKeyQuery returns a query of all actors of a kind that have a stored state. Their values are their keys.
 func NewKeyQuery[S proto.Message, P any](from Caller, kind *Kind, pid func(Caller, string) P) StateQuery[P, string, S] {
-	return StateQuery[P, string, S]{Query[P, string]{query.ByKey(engineOf(from), kind), func(key string) P { return pid(from, key) }}}
+	return StateQuery[P, string, S]{Query[P, string]{selectByKey(from, kind), func(key string) P { return pid(from, key) }}}
 }
 
 // List returns the Pids of the stored actors of a kind, in the order of their keys.

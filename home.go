@@ -5,6 +5,7 @@ import (
 	"io"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/homeclient"
 )
 
@@ -40,7 +41,12 @@ func (n *Node) Home(option, name string) Home {
 // Home is [Node.Home] for the steps of a process. So an export or a deletion goes on after a crash. The actor of the process must not be in
 // a home that it deletes, because its deletion ends the process.
 func (p *Process[A]) Home(option, name string) Home {
-	return Home{homeclient.Home{Service: p.caller().Dispatcher().Homes(), Option: option, Name: name}}
+	return homeOf(p.caller(), option, name)
+}
+
+//go:noinline
+func homeOf(from dispatch.Caller, option, name string) Home {
+	return Home{homeclient.Home{Service: dispatch.Of(from).Homes(), Option: option, Name: name}}
 }
 
 // WithProgress returns the same home, whose methods call report every few seconds and at their end, in the goroutine of their caller.

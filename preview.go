@@ -5,6 +5,7 @@ import (
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // Effect is what a transaction changes. The page docs/preview.md describes it. It is a protobuf message with these fields:
@@ -23,8 +24,10 @@ var ErrNoPreview = effect.ErrNoPreview
 // at AT_MOST_ONCE. What a handler does outside of actors really happens.
 //
 // The name identifies the calls of fn, for example by a request number. Their handlers get the same [Call].ID in each run with this name.
+//
+//go:noinline
 func Preview(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error) (*Effect, error) {
-	return n.engine.Effects().Preview(ctx, name, fn)
+	return engine.PartsOf(n.engine).Effects().Preview(ctx, name, fn)
 }
 
 // AtomicallyIf is [Preview], but stores the changes if check returns nil. The actors are locked while check runs. Runs with the same
@@ -36,6 +39,8 @@ func Preview(ctx context.Context, n *Node, name string, fn func(ctx context.Cont
 //		}
 //		return nil
 //	})
+//
+//go:noinline
 func AtomicallyIf(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error, check func(*Effect) error) error {
-	return n.engine.Effects().StoreIf(ctx, name, fn, check)
+	return engine.PartsOf(n.engine).Effects().StoreIf(ctx, name, fn, check)
 }

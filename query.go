@@ -7,6 +7,9 @@ import (
 	"github.com/cajun-go/cajun/internal/view/query"
 )
 
+// The methods of Query and StateQuery are not inlined, because the compiler wraps each of them several times in each package that
+// names the query. A selection does their work.
+
 // Query finds stored actors by an index over fields of their state. Generated functions, such as AccountsByOwner,
 // return it as a part of a [StateQuery]. P is the type of the Pids. V is the type of the last field of the index, which orders the actors:
 //
@@ -17,45 +20,58 @@ import (
 //
 // The page docs/queries.md describes what a query sees of changes at the same time.
 type Query[P, V any] struct {
-	query query.Query
+	query selection
 	pid   func(key string) P
 }
 
 // Is selects the actors whose field equals v.
-func (q Query[P, V]) Is(v V) Query[P, V] { return q.with(q.query.Is(v)) }
+//
+//go:noinline
+func (q Query[P, V]) Is(v V) Query[P, V] { return Query[P, V]{q.query.is(v), q.pid} }
 
 // From selects the actors whose field is at least v.
-func (q Query[P, V]) From(v V) Query[P, V] { return q.with(q.query.From(v, true)) }
+//
+//go:noinline
+func (q Query[P, V]) From(v V) Query[P, V] { return Query[P, V]{q.query.from(v, true), q.pid} }
 
 // After selects the actors whose field is greater than v.
-func (q Query[P, V]) After(v V) Query[P, V] { return q.with(q.query.From(v, false)) }
+//
+//go:noinline
+func (q Query[P, V]) After(v V) Query[P, V] { return Query[P, V]{q.query.from(v, false), q.pid} }
 
 // UpTo selects the actors whose field is at most v.
-func (q Query[P, V]) UpTo(v V) Query[P, V] { return q.with(q.query.To(v, true)) }
+//
+//go:noinline
+func (q Query[P, V]) UpTo(v V) Query[P, V] { return Query[P, V]{q.query.to(v, true), q.pid} }
 
 // Before selects the actors whose field is less than v.
-func (q Query[P, V]) Before(v V) Query[P, V] { return q.with(q.query.To(v, false)) }
+//
+//go:noinline
+func (q Query[P, V]) Before(v V) Query[P, V] { return Query[P, V]{q.query.to(v, false), q.pid} }
 
 // Prefix selects the actors whose field begins with v. The field is a string or bytes; otherwise the query fails with the code
 // InvalidArgument. Upper and lower case differ.
-func (q Query[P, V]) Prefix(v V) Query[P, V] { return q.with(q.query.Prefix(v)) }
+//
+//go:noinline
+func (q Query[P, V]) Prefix(v V) Query[P, V] { return Query[P, V]{q.query.prefix(v), q.pid} }
 
 // Descending reverses the order: the greatest value comes first.
-func (q Query[P, V]) Descending() Query[P, V] { return q.with(q.query.Descending()) }
+//
+//go:noinline
+func (q Query[P, V]) Descending() Query[P, V] { return Query[P, V]{q.query.descending(), q.pid} }
 
 // Limit sets the maximum number of actors that All returns, or the size of a page. A page has 100 actors by default,
 // and at most 1,000.
-func (q Query[P, V]) Limit(n int) Query[P, V] { return q.with(q.query.Limit(n)) }
-
-func (q Query[P, V]) with(changed query.Query) Query[P, V] {
-	q.query = changed
-	return q
-}
+//
+//go:noinline
+func (q Query[P, V]) Limit(n int) Query[P, V] { return Query[P, V]{q.query.limit(n), q.pid} }
 
 // All returns the selected actors in the order of the index. Actors with equal values have the order of their keys. All
 // reads the index in pages, so the result can be large. After an error, the loop ends.
+//
+//go:noinline
 func (q Query[P, V]) All(ctx context.Context) iter.Seq2[P, error] {
-	return pids(q.query.All(ctx), q.pid)
+	return pids(q.query.all(ctx), q.pid)
 }
 
 // Page returns one page of the selected actors, and the token of the next page. Begin with an empty token. An empty
@@ -63,8 +79,10 @@ func (q Query[P, V]) All(ctx context.Context) iter.Seq2[P, error] {
 //
 // A client may keep the token and send it back, for example as a part of a link. A token from another query is refused
 // with the code InvalidArgument. The token contains the key of an actor in readable form.
+//
+//go:noinline
 func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next string, err error) {
-	keys, next, err := q.query.Page(ctx, token)
+	keys, next, err := q.query.page(ctx, token)
 	for _, key := range keys {
 		actors = append(actors, q.pid(key))
 	}
@@ -72,7 +90,9 @@ func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next s
 }
 
 // Count returns the number of the selected actors, at most the Limit.
-func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.Count(ctx) }
+//
+//go:noinline
+func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.count(ctx) }
 
 // IndexBuildingError is the error of a query whose index is being built, because it was added to a kind that already
 // has data. Find it with errors.As. The error of the query has the code Unavailable, so try again later.

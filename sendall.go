@@ -22,13 +22,18 @@ type Keys []string
 
 func (k Keys) audience() (*actor.Audience, *rpc.Failure) { return &actor.Audience{Keys: k}, nil }
 
+//go:noinline
 func (r Range[K, R]) audience() (*actor.Audience, *rpc.Failure) {
-	if r.limit != 0 || r.query.Descending {
+	return r.rows.audience(*new(K))
+}
+
+// audience names the rows as receivers. field is a value of the type of their keys.
+func (r rowRange) audience(field any) (*actor.Audience, *rpc.Failure) {
+	if r.limit != 0 || r.descending {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll takes neither Limit nor Descending: "+
 			"select the rows by their keys, or read them and pass cajun.Keys")
 	}
-	var field K
-	return &actor.Audience{Rows: &r.of, Prefix: r.prefix, Span: r.query.Span, Field: field}, nil
+	return &actor.Audience{Rows: &r.of, Prefix: r.prefix, Span: r.span, Field: field}, nil
 }
 
 // SendAll sends one message from a handler to many actors of one kind:

@@ -5,7 +5,6 @@ import (
 	"iter"
 
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/view/query"
 )
@@ -25,39 +24,55 @@ type Stored[P any, S proto.Message] struct {
 }
 
 // Is is [Query.Is].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) Is(v V) StateQuery[P, V, S] { return StateQuery[P, V, S]{q.Query.Is(v)} }
 
 // From is [Query.From].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) From(v V) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.From(v)}
 }
 
 // After is [Query.After].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) After(v V) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.After(v)}
 }
 
 // UpTo is [Query.UpTo].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) UpTo(v V) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.UpTo(v)}
 }
 
 // Before is [Query.Before].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) Before(v V) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.Before(v)}
 }
 
 // Prefix is [Query.Prefix].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) Prefix(v V) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.Prefix(v)}
 }
 
 // Descending is [Query.Descending].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) Descending() StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.Descending()}
 }
 
 // Limit is [Query.Limit].
+//
+//go:noinline
 func (q StateQuery[P, V, S]) Limit(n int) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.Limit(n)}
 }
@@ -66,10 +81,12 @@ func (q StateQuery[P, V, S]) Limit(n int) StateQuery[P, V, S] {
 // actor. So in a handler, it does not see the changes of the running transaction, and the states can change before its commit.
 //
 // The loop must end within a minute; then it gets an error with the code DeadlineExceeded. After an error, the loop ends.
+//
+//go:noinline
 func (q StateQuery[P, V, S]) States(ctx context.Context) iter.Seq2[Stored[P, S], error] {
 	return func(yield func(Stored[P, S], error) bool) {
-		for a, err := range q.query.States(ctx, q.stateType()) {
-			if !yield(q.stored(a), err) {
+		for a, err := range q.query.states(ctx, *new(S)) {
+			if !yield(storedOf[S](a, q.pid), err) {
 				return
 			}
 		}
@@ -77,22 +94,19 @@ func (q StateQuery[P, V, S]) States(ctx context.Context) iter.Seq2[Stored[P, S],
 }
 
 // StatesPage is [Query.Page] with the states. Each page is as of a moment of its own, and ends early after 3 MiB.
+//
+//go:noinline
 func (q StateQuery[P, V, S]) StatesPage(ctx context.Context, token string) (actors []Stored[P, S], next string, err error) {
-	page, next, err := q.query.StatesPage(ctx, q.stateType(), token)
+	page, next, err := q.query.statesPage(ctx, *new(S), token)
 	for _, a := range page {
-		actors = append(actors, q.stored(a))
+		actors = append(actors, storedOf[S](a, q.pid))
 	}
 	return actors, next, err
 }
 
-func (StateQuery[P, V, S]) stateType() protoreflect.MessageType {
-	var none S
-	return none.ProtoReflect().Type()
-}
-
-func (q StateQuery[P, V, S]) stored(a query.Stored) (s Stored[P, S]) {
+func storedOf[S proto.Message, P any](a query.Stored, pid func(key string) P) (s Stored[P, S]) {
 	if a.State != nil {
-		s = Stored[P, S]{Pid: q.pid(a.Key), State: a.State.(S)}
+		s = Stored[P, S]{Pid: pid(a.Key), State: a.State.(S)}
 	}
 	return s
 }

@@ -23,29 +23,30 @@ import (
 // each page once. Watch copies req, and each loop over its result begins with that copy. The page docs/live.md has all rules.
 func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) iter.Seq2[Res, error] {
 	read, err := dispatch.CaptureRead(ctx, method, req)
-	return follow[Res](ctx, read, err)
+	return typed[Res](follow(ctx, read, err))
 }
 
 // follow returns the results of a watch, or only the refusal if that is not nil. Each loop begins a new watch.
-func follow[Res proto.Message](ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[Res, error] {
+//
+//go:noinline
+func follow(ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[proto.Message, error] {
 	read.Request = proto.Clone(read.Request) // the caller may change it before the loop
-	return func(yield func(Res, error) bool) {
-		var none Res
+	return func(yield func(proto.Message, error) bool) {
 		var reader *dispatch.Reader
 		err := refusal
 		if err == nil {
 			reader, err = dispatch.Watch(ctx, read, sleep.NewBell())
 		}
 		if err != nil {
-			yield(none, err)
+			yield(nil, err)
 			return
 		}
 		defer reader.Close()
 		for {
 			u := reader.Next(ctx)
-			reply, ok := u.Reply.(Res)
-			if ok && !read.Method.Options.Immutable {
-				reply = proto.CloneOf(reply) // other readers have the same update
+			reply := u.Reply
+			if reply != nil && !read.Method.Options.Immutable {
+				reply = proto.Clone(reply) // other readers have the same update
 			}
 			if !yield(reply, u.Err) || u.IsLast {
 				return

@@ -35,6 +35,8 @@ import (
 //
 // All keys begin with "/cajun/<cluster>/". The role of the etcd user needs only the permission
 // readwrite for this prefix.
+//
+//go:noinline
 func With(cfg clientv3.Config) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
@@ -53,6 +55,8 @@ func With(cfg clientv3.Config) cajun.Option {
 
 // Metadata stores only the metadata in etcd. Use it with cajun.WithState, or for clusters without
 // stored state.
+//
+//go:noinline
 func Metadata(cfg clientv3.Config) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, _ string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
@@ -68,6 +72,8 @@ func Metadata(cfg clientv3.Config) cajun.Option {
 // State stores only the actors' state in etcd. Use it with another option for the metadata:
 //
 //	cajun.Start(ctx, cajunpg.Metadata(url), cajunetcd.State(etcd), …)
+//
+//go:noinline
 func State(cfg clientv3.Config) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {

@@ -73,7 +73,12 @@ func With[D Database](db D, opts ...Option) cajun.Option {
 
 // Metadata stores only the metadata in a database. Use it with another option for the state, or for clusters without
 // stored state.
-func Metadata[D Database](db D, opts ...Option) cajun.Option {
+func Metadata[D Database](db D, opts ...Option) cajun.Option { return withMetadata(db, opts) }
+
+// withMetadata is Metadata without a type parameter, so that programs do not compile it again, with the generic code of pgx.
+//
+//go:noinline
+func withMetadata(db any, opts []Option) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, _ *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
 		cfg, schema, err := prepare(db, cluster, opts)
@@ -94,7 +99,12 @@ func Metadata[D Database](db D, opts ...Option) cajun.Option {
 // State stores only the actors' state in a database. Use it with another option for the metadata:
 //
 //	cajun.Start(ctx, cajunetcd.Metadata(etcd), cajunpg.State(url), …)
-func State[D Database](db D, opts ...Option) cajun.Option {
+func State[D Database](db D, opts ...Option) cajun.Option { return withState(db, opts) }
+
+// withState is State without a type parameter, so that programs do not compile it again, with the generic code of pgx.
+//
+//go:noinline
+func withState(db any, opts []Option) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, _ *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
 		cfg, schema, err := prepare(db, cluster, opts)
@@ -112,8 +122,8 @@ func State[D Database](db D, opts ...Option) cajun.Option {
 	})
 }
 
-// prepare returns a configuration that the caller may change, and the name of the cluster's schema.
-func prepare[D Database](db D, cluster string, opts []Option) (*pgxpool.Config, string, error) {
+// prepare returns a configuration that the caller may change, and the name of the cluster's schema. db is a [Database].
+func prepare(db any, cluster string, opts []Option) (*pgxpool.Config, string, error) {
 	var s settings
 	for _, o := range opts {
 		o(&s)
@@ -125,7 +135,7 @@ func prepare[D Database](db D, cluster string, opts []Option) (*pgxpool.Config, 
 				"set the schema with cajunpg.WithSchema", cluster)
 		}
 	}
-	switch db := any(db).(type) {
+	switch db := db.(type) {
 	case string:
 		cfg, err := pgclient.Parse(db, DefaultMaxConns)
 		if err != nil {

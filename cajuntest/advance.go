@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -131,7 +132,7 @@ func (h *host) isReachable() bool {
 	case <-h.node.Done():
 		return false
 	default:
-		return h.gate.isOpen() && h.node.Err() == nil && h.node.Runtime().Actors().Clock != nil
+		return h.gate.isOpen() && h.node.Err() == nil && engine.PartsOf(h.node.Runtime()).Actors().Clock != nil
 	}
 }
 
@@ -149,7 +150,7 @@ type advance struct {
 // now returns the cluster's time in Unix nanoseconds, or 0 if no node runs.
 func (c *Cluster) now() (latest int64) {
 	for _, n := range c.reachable() {
-		latest = max(latest, n.Runtime().Actors().Clock.Now())
+		latest = max(latest, engine.PartsOf(n.Runtime()).Actors().Clock.Now())
 	}
 	return latest
 }
@@ -161,7 +162,7 @@ func (a *advance) jump(at int64) {
 	ctx, cancel := context.WithTimeout(context.Background(), workTimeout)
 	defer cancel()
 	for _, n := range a.c.reachable() {
-		err := n.Runtime().Actors().Clock.AdvanceTo(ctx, at)
+		err := engine.PartsOf(n.Runtime()).Actors().Clock.AdvanceTo(ctx, at)
 		if err != nil && slices.Contains(a.c.reachable(), n) { // the node was not killed meanwhile
 			a.c.t.Fatalf("cajuntest: %s: %v", n.Name(), err)
 		}
@@ -209,11 +210,11 @@ func (a *advance) finishTurns() {
 	nodes, sawLock := a.c.reachable(), false
 	isOpen := func(id transaction.ID) bool { // a fault may hold the decision back
 		sawLock = true
-		return a.c.isDisturbed() || slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return n.Runtime().Actors().Decision(id, false).Open })
+		return a.c.isDisturbed() || slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return engine.PartsOf(n.Runtime()).Actors().Decision(id, false).Open })
 	}
 	await := func() {
 		for _, n := range nodes {
-			a.isStuck = a.isStuck || !n.Runtime().Actors().AwaitFinished(ctx, isOpen)
+			a.isStuck = a.isStuck || !engine.PartsOf(n.Runtime()).Actors().AwaitFinished(ctx, isOpen)
 		}
 	}
 	if await(); sawLock { // the root of its transaction may have finished after the look at the locked actor
@@ -228,7 +229,9 @@ func (a *advance) keepUp(due []journal.Work) (isServed bool) {
 	for _, w := range due {
 		is, asked := served[w.Actor.Shard]
 		if !asked {
-			is = slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return n.Runtime().Actors().KeepUpShard(w.Actor.Shard, &running) })
+			is = slices.ContainsFunc(nodes, func(n *cajun.Node) bool {
+				return engine.PartsOf(n.Runtime()).Actors().KeepUpShard(w.Actor.Shard, &running)
+			})
 			served[w.Actor.Shard] = is
 		}
 		if is {
@@ -253,7 +256,7 @@ func (a *advance) passivate() {
 	for began := time.Now(); time.Since(began) < faultTimeout; <-time.After(firstPause) {
 		leaving := 0
 		for _, n := range a.c.reachable() {
-			leaving += n.Runtime().Actors().PassivateIdle()
+			leaving += engine.PartsOf(n.Runtime()).Actors().PassivateIdle()
 		}
 		if leaving == 0 {
 			return
@@ -267,7 +270,7 @@ func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 	defer cancel()
 	stores, idle := a.c.stores(), int64(0)
 	if nodes := a.c.reachable(); len(nodes) > 0 {
-		clock := nodes[0].Runtime().Actors().Clock
+		clock := engine.PartsOf(nodes[0].Runtime()).Actors().Clock
 		idle = clock.Now() - clock.Elapsed()
 	}
 	// Work can pass from a shard that is not read yet to one that was read. So only a look without commits proves that none is due.
@@ -292,7 +295,7 @@ func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 // atWork returns the work that runs, although the store may not show it as due.
 func (a *advance) atWork() (running []journal.Work) {
 	for _, n := range a.c.reachable() {
-		for _, actor := range n.Runtime().Actors().QueuesAtWork() {
+		for _, actor := range engine.PartsOf(n.Runtime()).Actors().QueuesAtWork() {
 			running = append(running, journal.Work{Actor: actor})
 		}
 	}
@@ -312,7 +315,7 @@ func (c *Cluster) stores() map[string]state.Store {
 		if h.gate.given.Link.Transport != c.transport {
 			c.agendas.forget() // nodes that the test has started itself may commit, too
 		}
-		for kind := range h.node.Runtime().Actors().Kinds {
+		for kind := range engine.PartsOf(h.node.Runtime()).Actors().Kinds {
 			if stores[kind] == nil {
 				stores[kind] = h.gate.state
 			}

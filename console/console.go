@@ -35,6 +35,8 @@ const (
 // With adds a console to a node. It listens on addr, as "host:port"; port 0 selects a free port. The address must be a
 // loopback address, such as "127.0.0.1:9090", unless the options WithTLS and WithAuthorize protect the console. The
 // node does not start if the console cannot start.
+//
+//go:noinline
 func With(addr string, opts ...Option) cajun.Option {
 	return cajun.WithService(func(n *cajun.Node) (cajun.Service, error) { return listen(n, addr, newConfig(opts)) })
 }

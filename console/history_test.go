@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestHistoryNamesOperators changes actors by a call, by approvals and by a deletion.
@@ -59,7 +60,7 @@ func TestHistoryNamesOperators(t *testing.T) {
 		if c.Method, _ = described.Method("Change"); principal != "" {
 			c.Headers = map[string]string{"cajun-principal": principal}
 		}
-		preview, err := s.Node(0).Runtime().Effects().Try(ctx, c)
+		preview, err := engine.PartsOf(s.Node(0).Runtime()).Effects().Try(ctx, c)
 		id, asking := approval.Ask(ctx, s.Node(0), c, preview)
 		_, deciding := api.DecideApproval(ctx, &adminv1.DecideApprovalRequest{Id: id, EffectId: preview.ForOperators})
 		check(t, "the approval", cmp.Or(err, asking, deciding), 0)

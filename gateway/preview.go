@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // These begin the paths of previews. A header would not do, because an old gateway or a proxy could drop it, and so execute the call.
@@ -77,7 +78,7 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 	r.Body = t
 	got := record(h, r, a, Detour{Via: ViaPreview, Call: func(ctx context.Context, c DetouredCall) (_ proto.Message, err error) {
 		c.Approved = approved
-		if result, err = h.node.Effects().Try(ctx, c.Proposal); err == nil {
+		if result, err = engine.PartsOf(h.node).Effects().Try(ctx, c.Proposal); err == nil {
 			result.Effect = c.ForClient(result.Effect)
 		}
 		return result.Reply, err

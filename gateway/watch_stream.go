@@ -10,6 +10,7 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -147,7 +148,7 @@ func (s *watchStream) round(ctx context.Context) (left int, err error) {
 // step lets a watch begin or take a result. An error ends the stream.
 func (s *watchStream) step(ctx context.Context, w *watch, began time.Time) (u *update, err error) {
 	if w.reader == nil {
-		if s.node.Dispatcher().Context.Err() != nil { // the handler of NewHandler outlives its node
+		if dispatch.Of(s.node).Context.Err() != nil { // the handler of NewHandler outlives its node
 			return nil, errClosing
 		}
 		if !w.beginAt.After(began) && (time.Since(began) < beginsFor || !s.lastBegin.Equal(began)) {

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // question is the name of the one question that a user gets, and of its one field.
@@ -98,7 +99,7 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 	if c.permit != nil {
 		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized, e) }
 	}
-	result, err := c.node.Runtime().Effects().Try(ctx, call.Proposal)
+	result, err := engine.PartsOf(c.node.Runtime()).Effects().Try(ctx, call.Proposal)
 	switch {
 	case err != nil:
 		return nil, err

@@ -38,7 +38,7 @@ type Host struct {
 	// stored state, which is nil without State.
 	Spawn func(*Self, proto.Message) (any, error)
 	// Aliases is the result of NewAliases, or nil without State. The nodes that share a Host share what it learns.
-	Aliases func() *alias.Finder
+	Aliases Aliases
 	// State returns the type of the state. It is nil for actors without state.
 	State     func() protoreflect.MessageType
 	Handlers  []Handler
@@ -49,9 +49,15 @@ type Host struct {
 	ComparesReads bool
 }
 
+// Aliases returns an *alias.Finder. It hides that type from the programs that hold a Host, see "Compile time" in
+// docs/architecture.md.
+type Aliases func() any
+
 // NewAliases returns Host.Aliases. constructor is the function of the program that Spawn calls. Only its name is used.
-func NewAliases(state func() protoreflect.MessageType, constructor any) func() *alias.Finder {
-	return sync.OnceValue(func() *alias.Finder { return alias.NewFinder(state().New().Interface(), constructor) })
+//
+//go:noinline
+func NewAliases(state func() protoreflect.MessageType, constructor any) Aliases {
+	return sync.OnceValue(func() any { return alias.NewFinder(state().New().Interface(), constructor) })
 }
 
 // Check returns an error if a node cannot host the kind. hasState is true if the node has a state
@@ -79,7 +85,7 @@ func (h *Host) Check(hasState bool) error {
 		return fmt.Errorf("cajun: the collections of %s are invalid: %w", h.Kind.Name, err)
 	}
 	for _, handler := range h.Handlers {
-		if m := handler.spec; handler.process != nil && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
+		if m := handler.spec; handler.code != nil && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
 		}
 	}
@@ -149,7 +155,7 @@ func NewHosted(host Host, identity string) *Hosted {
 	k.rows.writer = make(slots.Slots, 1)
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
-		k.aliases = host.Aliases
+		k.aliases = func() *alias.Finder { return host.Aliases().(*alias.Finder) }
 		k.index = indexEntries(host.Kind.Indexes)
 		for _, x := range host.Kind.Indexes {
 			if x.IsUnique() {
@@ -190,8 +196,9 @@ type run func(ctx context.Context, actor any, req proto.Message) (proto.Message,
 type Handler struct {
 	spec *rpc.Method
 	run  run
-	// process is the code of a process, if run only starts it.
-	process *process.Method
+	// code is the processCode of a process, if run only starts it. The interface hides its type from the programs that hold a
+	// Handler, see "Compile time" in docs/architecture.md.
+	code any
 }
 
 // NewHandler returns a Handler that calls f for each call of m. f returns a nil reply for one-way
@@ -223,7 +230,9 @@ func NewStreamHandler(
 // hostedMethod is a method that this node can run.
 type hostedMethod struct {
 	Handler
-	inline inlinePolicy
+	// process is nil unless the method starts a process.
+	process *process.Method
+	inline  inlinePolicy
 	// lane admits new calls. It is nil for tasks that name no method.
 	lane *admission.Lane
 	// metrics counts the calls. It is nil without metrics.
@@ -249,8 +258,8 @@ func newHostedMethod(h Handler) *hostedMethod {
 			return canBeInvalid(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool))
 		}),
 	}
-	if h.process != nil {
-		m.process = &process.Method{Spec: h.process.Spec, Run: h.process.Run} // each node has metrics of its own
+	if h.code != nil {
+		m.process = &process.Method{Spec: h.spec, Run: h.code.(processCode)} // each node has metrics of its own
 	}
 	return m
 }

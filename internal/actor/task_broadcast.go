@@ -81,7 +81,7 @@ func (t *Turn) checkBroadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		}
 	}
 	if to.Rows != nil {
-		return to.Rows.check(t, false)
+		return checkRows(*to.Rows, t, false)
 	}
 	kind, _ := t.call.activation.shard.node.Table.Kind(o.Kind)
 	for _, key := range to.Keys {

@@ -29,14 +29,17 @@ import (
 // MaxProcesses limits the processes of one actor, including those that are dead letters.
 const MaxProcesses = 1024
 
+// processCode is the function of a process.
+type processCode = func(b *process.Branch, req proto.Message) error
+
 // NewProcess returns a Handler of a one-way method that starts a process. The call only stores the start. So a process
 // begins in the same way after a call, a message and a timer.
-func NewProcess(m *rpc.Method, f func(b *process.Branch, req proto.Message) error) Handler {
+func NewProcess(m *rpc.Method, f processCode) Handler {
 	start := func(ctx context.Context, _ any, req proto.Message) (proto.Message, error) {
 		t := TurnFrom(ctx)
 		return nil, t.change("a process", func(e *effects) *rpc.Failure { return t.call.startProcess(e, req) }).Err()
 	}
-	return Handler{spec: m, run: start, process: &process.Method{Spec: m, Run: f}}
+	return Handler{spec: m, run: start, code: f}
 }
 
 // startProcess adds a process to the effects of its call.

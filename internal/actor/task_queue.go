@@ -25,7 +25,7 @@ func (h *Host) checkQueues(hasState bool) error {
 		if m.Options.Queue == nil {
 			continue
 		}
-		if err := m.Options.Queue.Check(handler.process != nil); err != nil {
+		if err := m.Options.Queue.Check(handler.code != nil); err != nil {
 			return fmt.Errorf("cajun: the queue of %s is invalid: %w", m.Path(), err)
 		}
 		switch other := backlogs[collection.BacklogOf(m.Name)]; {

@@ -57,7 +57,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)
 	if !joins {
-		a.shard.kind.rehearsal.makeFinal(t.call)
+		t.call.makeFinal(a.shard.kind.rehearsal)
 	}
 	o.HasWaited = true                                             // the call may first wait for the state store
 	if d := t.call.durable; !joins || d != nil && d.sends.Load() { // see followMessages

@@ -17,9 +17,9 @@ type Rehearsal struct {
 	isFinal map[string]bool
 }
 
-// begin begins the first run of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
+// beginRehearsal begins the first run of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
 // That one undoes it and runs it again, and the runs would double at each level.
-func (r *Rehearsal) begin(c *call) bool {
+func (c *call) beginRehearsal(r *Rehearsal) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, path := range c.Chain {
@@ -49,7 +49,7 @@ func (r *Rehearsal) end(path string) {
 }
 
 // makeFinal makes the present run of a call count, and the runs of the handlers that wait for it. r may be nil.
-func (r *Rehearsal) makeFinal(c *call) {
+func (c *call) makeFinal(r *Rehearsal) {
 	if r == nil {
 		return
 	}
@@ -69,12 +69,12 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 	case r == nil:
 	case a.shard.kind.newState == nil:
 		if !c.method.spec.Options.NoSideEffects {
-			r.makeFinal(c) // nothing of an actor without a state is undone
+			c.makeFinal(r) // nothing of an actor without a state is undone
 		}
 	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isShown() &&
-		!c.isWatched() && r.begin(c):
+		!c.isWatched() && c.beginRehearsal(r):
 		defer r.end(a.path())
-		if reply, counts, err := r.rehearse(ctx, c, req); counts {
+		if reply, counts, err := c.rehearse(ctx, r, req); counts {
 			return reply, err
 		}
 	}
@@ -82,7 +82,7 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 }
 
 // rehearse runs a handler and undoes it. The run counts instead if it fails, which undoes it anyway, or if it cannot be undone.
-func (r *Rehearsal) rehearse(ctx context.Context, c *call, req proto.Message) (reply proto.Message, counts bool, err error) {
+func (c *call) rehearse(ctx context.Context, r *Rehearsal, req proto.Message) (reply proto.Message, counts bool, err error) {
 	a, t := c.activation, &c.turn
 	reply, err = c.method.run(ctx, a.actor, proto.Clone(req)) // the handler may change its request, or keep it
 	if !r.canUndo(a.path()) || err != nil || t.interruption() != nil {

@@ -24,18 +24,24 @@ import (
 // This file gives handlers the collections of their actor.
 
 // Collection is a collection of one actor. Its methods need the context of a turn of this actor.
+//
+// Programs hold this type, so neither its fields nor its methods name an activation or a turn. See "Compile time" in
+// docs/architecture.md.
 type Collection struct {
-	activation *activation
+	// owner is an *activation, or nil if the actor has none.
+	owner owner
 	// spec is nil if the actor's kind does not have the collection.
 	spec *rowspec.Spec
 }
 
 // Collection returns the collection that a field of a message declares.
 func (s *Self) Collection(rows protoreflect.MessageDescriptor, number uint32) (c Collection) {
-	if c.activation, _ = s.owner.(*activation); c.activation == nil {
+	a, _ := s.owner.(*activation)
+	if a == nil {
 		return c
 	}
-	if spec := c.activation.shard.kind.collections[number]; spec != nil && spec.Field != nil && spec.Field.ContainingMessage() == rows {
+	c.owner = a
+	if spec := a.shard.kind.collections[number]; spec != nil && spec.Field != nil && spec.Field.ContainingMessage() == rows {
 		c.spec = spec
 	}
 	return c
@@ -46,7 +52,8 @@ func (c Collection) Identity() string {
 	if c.spec == nil {
 		return ""
 	}
-	return fmt.Sprintf("%q %q %d", c.activation.shard.kind.identity, c.activation.self.key, c.spec.Number)
+	a := c.owner.(*activation)
+	return fmt.Sprintf("%q %q %d", a.shard.kind.identity, a.self.key, c.spec.Number)
 }
 
 // access is a collection during one operation of a handler.
@@ -59,13 +66,13 @@ type access struct {
 	reading context.Context
 }
 
-// use calls f with the collection as the turn of ctx sees it.
-func (c Collection) use(ctx context.Context, writes bool, f func(access) error) error {
+// useRows calls f with a collection as the turn of ctx sees it.
+func useRows(ctx context.Context, c Collection, writes bool, f func(access) error) error {
 	t := TurnFrom(ctx)
-	if fail := c.check(t, writes); fail != nil {
+	if fail := checkRows(c, t, writes); fail != nil {
 		return fail.Err()
 	}
-	a := c.activation
+	a := t.call.activation
 	run := func(e *effects) *rpc.Failure {
 		if e.closed || t.IsOver() {
 			return turnHasEnded()
@@ -94,15 +101,16 @@ func (c Collection) use(ctx context.Context, writes bool, f func(access) error) 
 	return t.withEffects(run).Err()
 }
 
-// check returns a failure if a turn, which may be nil, cannot use the collection.
-func (c Collection) check(t *Turn, writes bool) *rpc.Failure {
+// checkRows returns a failure if a turn, which may be nil, cannot use a collection.
+func checkRows(c Collection, t *Turn, writes bool) *rpc.Failure {
+	a, _ := c.owner.(*activation)
 	switch {
-	case c.activation == nil:
+	case a == nil:
 		return rpc.FailedPrecondition("the collection belongs to no actor of a node: create it in the actor's constructor with the " +
 			"generated function, and test the actor with cajuntest")
 	case c.spec == nil:
-		return rpc.FailedPrecondition("%s does not have this collection: use the generated function of its own kind", c.activation.self.Kind())
-	case t == nil || t.call.activation != c.activation || t.call.durable == nil:
+		return rpc.FailedPrecondition("%s does not have this collection: use the generated function of its own kind", a.self.Kind())
+	case t == nil || t.call.activation != a || t.call.durable == nil:
 		return rpc.FailedPrecondition("the collection %s cannot be used with this context: use that of a handler of the same actor. In a "+
 			"process, use it within a turn. For a stream, read the rows before the handler returns", c.spec.Name)
 	case writes && t.call.origin == originHook:
@@ -173,7 +181,7 @@ func (a *activation) unreadRows(err error) *rpc.Failure {
 
 // Get returns the encoded rows that exist of some keys. Nobody may modify them.
 func (c Collection) Get(ctx context.Context, keys []string) (found map[string][]byte, err error) {
-	err = c.use(ctx, false, func(a access) (err error) {
+	err = useRows(ctx, c, false, func(a access) (err error) {
 		found, err = a.Get(a.reading, a.spec.Number, keys, func() []string { return a.call.guessKeys(a.spec, keys[0]) })
 		return err
 	})
@@ -182,7 +190,7 @@ func (c Collection) Get(ctx context.Context, keys []string) (found map[string][]
 
 // Next returns the next encoded row of a loop. Nobody may modify it.
 func (c Collection) Next(ctx context.Context, cursor *collection.Cursor) (row state.Row, ok bool, err error) {
-	err = c.use(ctx, false, func(a access) (err error) {
+	err = useRows(ctx, c, false, func(a access) (err error) {
 		cursor.Number = a.spec.Number
 		row, ok, err = a.Next(a.reading, cursor)
 		return err
@@ -192,7 +200,7 @@ func (c Collection) Next(ctx context.Context, cursor *collection.Cursor) (row st
 
 // LastNumber returns the highest number that a row of a log has had.
 func (c Collection) LastNumber(ctx context.Context) (last int64, err error) {
-	err = c.use(ctx, false, func(a access) error {
+	err = useRows(ctx, c, false, func(a access) error {
 		last = a.Header(a.spec.Number).Last
 		return nil
 	})
@@ -201,12 +209,12 @@ func (c Collection) LastNumber(ctx context.Context) (last int64, err error) {
 
 // Put stores a copy of a row, whose key must begin with prefix.
 func (c Collection) Put(ctx context.Context, prefix string, row proto.Message) error {
-	return c.use(ctx, true, func(a access) error { return a.put(prefix, row, false) })
+	return useRows(ctx, c, true, func(a access) error { return a.put(prefix, row, false) })
 }
 
 // Append gives a row the next number, and stores a copy.
 func (c Collection) Append(ctx context.Context, row proto.Message) error {
-	return c.use(ctx, true, func(a access) (err error) {
+	return useRows(ctx, c, true, func(a access) (err error) {
 		m, key, last := row.ProtoReflect(), a.spec.Key[0], a.Header(a.spec.Number).Last
 		if last == math.MaxInt64 {
 			return errors.New("the log has no number left, because a row has had the highest one")
@@ -251,7 +259,7 @@ func (a access) put(prefix string, row proto.Message, isAppended bool) error {
 
 // Delete deletes the row with a key, if there is one.
 func (c Collection) Delete(ctx context.Context, key string) error {
-	return c.use(ctx, true, func(a access) error {
+	return useRows(ctx, c, true, func(a access) error {
 		return a.changeRow(key, nil, false, func() error { return a.Delete(a.spec.Number, key) })
 	})
 }
@@ -278,7 +286,7 @@ func (a access) changeRow(key string, after []byte, isAppended bool, change func
 
 // DeleteAll deletes the rows in a span.
 func (c Collection) DeleteAll(ctx context.Context, span state.Span) error {
-	return c.use(ctx, true, func(a access) error {
+	return useRows(ctx, c, true, func(a access) error {
 		found, err := a.DeleteAll(a.reading, a.spec.Number, span)
 		if found && err == nil && a.call.isShown() {
 			a.effects.shownRows = append(a.effects.shownRows,

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -95,7 +96,7 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 	}
 	c.Key, c.Approved, c.IsUnasked, c.Principal = r.GetKey(), r.GetEffectId(), r.GetAnyEffect(), rpc.OperatorPrincipal(a.Operator(ctx))
 	c.IsOperator, c.Headers = true, map[string]string{rpc.PrincipalHeader: c.Principal}
-	result, err := a.Node.Runtime().Effects().Try(ctx, c)
+	result, err := engine.PartsOf(a.Node.Runtime()).Effects().Try(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -197,7 +198,7 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 		_, err := pid.Decide(ctx, decided)
 		return err
 	}
-	result, err := n.Runtime().Effects().Try(ctx, c)
+	result, err := engine.PartsOf(n.Runtime()).Effects().Try(ctx, c)
 	if err != nil || result.IsStored {
 		return decided, err
 	}
@@ -240,7 +241,7 @@ func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*a
 		return reply, err
 	}
 	err = erase(ctx, h.Node, func(kind, key string) bool {
-		info, _ := h.Node.Runtime().Shards().Kind(kind)
+		info, _ := engine.PartsOf(h.Node.Runtime()).Shards().Kind(kind)
 		return info.Home == r.GetOption() && state.HomeOf(key) == r.GetName()
 	})
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -61,11 +62,11 @@ func idOf(n *cajun.Node, c effect.Proposal, day time.Time) (string, error) {
 		return "", err
 	}
 	var stores state.Limits
-	for m := range n.Runtime().Members().All() { // this node may have no state store
+	for m := range engine.PartsOf(n.Runtime()).Members().All() { // this node may have no state store
 		stores.Partitions = max(stores.Partitions, int(m.Databases))
 	}
 	databaseOf := func(kind, key string) int {
-		if info, ok := n.Runtime().Shards().Kind(kind); ok {
+		if info, ok := engine.PartsOf(n.Runtime()).Shards().Kind(kind); ok {
 			return stores.Partition(state.Shard{Number: info.ShardOf(key)})
 		}
 		return 0
@@ -142,7 +143,7 @@ func subjects(actors []state.Actor) (all []*approvalv1.Subject) {
 
 // seal encrypts what is needed to make a call later.
 func seal(ctx context.Context, n *cajun.Node, id string, c effect.Proposal) ([]byte, error) {
-	aead, err := n.Runtime().Effects().Cipher(ctx)
+	aead, err := engine.PartsOf(n.Runtime()).Effects().Cipher(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +161,7 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 	if c, err = newCall(ctx, n, r.GetKind(), r.GetMethod()); err != nil {
 		return c, err
 	}
-	aead, err := n.Runtime().Effects().Cipher(ctx)
+	aead, err := engine.PartsOf(n.Runtime()).Effects().Cipher(ctx)
 	if err != nil {
 		return c, err
 	}

@@ -34,7 +34,12 @@ func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, conte
 		var none P
 		_ = method(none, capturing, req) // the error only ends the captured call
 	}
-	if c.spec == nil || !c.spec.OneWay || c.req != proto.Message(req) {
+	return sendAll(ctx, c, req, to)
+}
+
+// sendAll stores the captured call as a broadcast.
+func sendAll(ctx context.Context, c *capture, req proto.Message, to *actor.Audience) error {
+	if c.spec == nil || !c.spec.OneWay || c.req != req {
 		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+
 			"pass a one-way method of a generated Pid type, such as chatv1cajun.UserPid.Notify").Err()
 	}
@@ -43,7 +48,7 @@ func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, conte
 		return rpc.FailedPrecondition("nothing is sent, because the message of SendAll is stored with the actor that sends it: " +
 			"call SendAll in a handler, or in a turn of a process, with the context that it gets").Err()
 	}
-	d := turn.Network().(Caller).Dispatcher()
+	d := Of(turn.Network().(Caller))
 	o := d.calls.Get().(*outgoing)
 	defer d.recycle(o)
 	o.Method, o.Request, o.options, o.audience = c.spec, req, callOptionsFrom(ctx), to

@@ -71,6 +71,11 @@ func CaptureRead[Req, Res proto.Message](ctx context.Context, method func(contex
 	if isMethodValue(method) {
 		_, _ = method(capturing, req)
 	}
+	return c.read()
+}
+
+// read returns the captured call for a watch.
+func (c *capture) read() (Read, error) {
 	if !c.isDirect || c.spec.OneWay {
 		return Read{}, rpc.Refuse(connect.CodeInvalidArgument, "Watch got a function that is no method of a Pid, and would leave out its "+
 			"code: pass the method itself, such as pid.Balance, and do the rest in the loop").Err()

@@ -36,7 +36,7 @@ type DeadLetter struct {
 
 // DeadLetters lists the dead letters that the actors of a kind store, by shard and actor.
 func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLetter, error] {
-	d := from.Dispatcher()
+	d := Of(from)
 	return func(yield func(DeadLetter, error) bool) {
 		var failed error
 		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor, _ uint32) bool {
@@ -59,7 +59,7 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 // CountDeadLetters returns the number of the dead letters that the actors of a kind store.
 func CountDeadLetters(ctx context.Context, from Caller, kind string) (int, error) {
 	total := 0
-	err := from.Dispatcher().eachWithDeadLetters(ctx, kind, func(_ state.Actor, n uint32) bool {
+	err := Of(from).eachWithDeadLetters(ctx, kind, func(_ state.Actor, n uint32) bool {
 		total += int(n)
 		return true
 	})

@@ -135,10 +135,10 @@ func (d *Dispatcher) StoreTransaction(ctx context.Context, s *actor.Scope, to st
 
 // Atomically runs fn, and stores the changes of all its calls together. See package actor.
 func Atomically(ctx context.Context, from Caller, fn func(ctx context.Context) error) error {
-	if from == nil || from.Dispatcher() == nil {
+	d := Of(from)
+	if d == nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "Atomically has no node to call through: pass a running Node").Err()
 	}
-	d := from.Dispatcher()
 	ctx, span := d.Tracer.StartTransaction(ctx)
 	err := d.Actors.Atomically(ctx, fn)
 	span.EndWith(err)

@@ -16,37 +16,37 @@ import (
 
 // Invoke calls a method of an actor. All generated code uses it. The reply is nil for one-way methods.
 func (p Pid) Invoke(ctx context.Context, spec *rpc.Method, req proto.Message) (proto.Message, error) {
-	o, err := p.newCall(ctx, spec, req, link.TaskCall)
+	d, o, err := newCall(ctx, p, spec, req, link.TaskCall)
 	if err != nil {
 		return nil, err
 	}
-	defer p.from.recycle(o)
-	return p.from.call(ctx, o)
+	defer d.recycle(o)
+	return d.call(ctx, o)
 }
 
 // invokeTask is Invoke for a request with another task for the actor's owner than to run the method.
 func (p Pid) invokeTask(ctx context.Context, spec *rpc.Method, req proto.Message, task link.Task) (proto.Message, error) {
-	o, err := p.newCall(ctx, spec, req, task.Kind)
+	d, o, err := newCall(ctx, p, spec, req, task.Kind)
 	if err != nil {
 		return nil, err
 	}
-	defer p.from.recycle(o)
+	defer d.recycle(o)
 	o.Task = task
-	return p.from.call(ctx, o)
+	return d.call(ctx, o)
 }
 
-// newCall returns a call of the actor with the options of ctx. Pass the call to recycle after its end.
-func (p Pid) newCall(ctx context.Context, spec *rpc.Method, req proto.Message, task link.TaskKind) (*outgoing, error) {
-	options := callOptionsFrom(ctx)
+// newCall returns a call of an actor with the options of ctx, and its dispatcher. Pass the call to recycle after its end.
+func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task link.TaskKind) (*Dispatcher, *outgoing, error) {
+	d, options := deref(p.from), callOptionsFrom(ctx)
 	switch {
 	case options.isCaptured && task == link.TaskCall:
-		return nil, ctx.Value(captureKey{}).(*capture).take(p, spec, req)
-	case p.from == nil || p.kind == nil:
-		return nil, p.unusable()
+		return nil, nil, ctx.Value(captureKey{}).(*capture).take(p, spec, req)
+	case d == nil || p.kind == nil:
+		return nil, nil, p.unusable()
 	}
-	o := p.from.calls.Get().(*outgoing)
+	o := d.calls.Get().(*outgoing)
 	o.Method, o.Key, o.Request, o.options = spec, p.key, req, options
-	return o, nil
+	return d, o, nil
 }
 
 // call makes a call in these stages:

@@ -8,7 +8,7 @@ import (
 
 // Pid is the address of an actor, together with the node that makes the calls.
 type Pid struct {
-	from *Dispatcher // nil if the Caller has no node
+	from Ref
 	kind *rpc.Kind
 	key  string
 }
@@ -38,14 +38,40 @@ func (p Pid) Key() string { return p.key }
 
 // Caller is a Node or a Self. The calls of a Pid go through its Caller.
 type Caller interface {
-	// Dispatcher makes the calls. It returns nil if the Caller has no node.
-	Dispatcher() *Dispatcher
+	// Dispatcher refers to the dispatcher that makes the calls. It returns the zero Ref if the Caller has no node.
+	Dispatcher() Ref
+}
+
+// Ref refers to a Dispatcher, or to none. It hides that type from the compiler of each package that has a Pid or a Caller. For
+// the same reason, no method of Ref, Pid, Queue or Read names a Dispatcher. See "Compile time" in docs/architecture.md.
+type Ref struct{ dispatcher any }
+
+// RefTo returns the Ref to d, which may be nil.
+func RefTo(d *Dispatcher) Ref {
+	if d == nil {
+		return Ref{}
+	}
+	return Ref{d}
+}
+
+// Of returns the dispatcher of a caller. It returns nil if the caller is nil, or has no node.
+func Of(from Caller) *Dispatcher {
+	if from == nil {
+		return nil
+	}
+	return deref(from.Dispatcher())
+}
+
+// deref undoes RefTo.
+func deref(r Ref) *Dispatcher {
+	d, _ := r.dispatcher.(*Dispatcher)
+	return d
 }
 
 // ResolveKind returns the dispatcher of a caller, and the identity under which its cluster stores the actors of a kind.
 func ResolveKind(from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, err error) {
 	p := NewPid(from, kind, "")
-	if d = p.from; d == nil || kind == nil {
+	if d = deref(p.from); d == nil || kind == nil {
 		return nil, "", p.unusable()
 	}
 	info, ok := d.kindInfo(kind)

@@ -14,8 +14,10 @@ import (
 )
 
 // Open calls a method of an actor that replies with a stream, and returns the events.
+//
+//go:noinline
 func (p Pid) Open(ctx context.Context, m *rpc.Method, req proto.Message) (iter.Seq2[proto.Message, error], error) {
-	r, err := p.openStream(ctx, m, req)
+	r, err := openStream(ctx, p, m, req)
 	if err != nil {
 		return nil, err
 	}
@@ -23,14 +25,14 @@ func (p Pid) Open(ctx context.Context, m *rpc.Method, req proto.Message) (iter.S
 }
 
 // openStream calls a method that replies with a stream, and returns its reader.
-func (p Pid) openStream(ctx context.Context, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
-	o, err := p.newCall(ctx, spec, req, link.TaskCall)
+func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
+	d, o, err := newCall(ctx, p, spec, req, link.TaskCall)
 	if err != nil {
 		return nil, err
 	}
-	defer p.from.recycle(o)
+	defer d.recycle(o)
 	o.openCtx = ctx
-	if _, err := p.from.call(ctx, o); err != nil {
+	if _, err := d.call(ctx, o); err != nil {
 		if o.events != nil { // an interceptor has returned an error although the stream is open
 			o.events.Close()
 		}

@@ -329,7 +329,7 @@ func (s *eventStream) open() {
 	}
 	spec := s.transport.typed(s.spec, s.desc, req, nil)
 	pid := NewPid(s.transport.from, spec.Kind, s.transport.key)
-	if s.reader, s.err = pid.openStream(s.options(), spec, req); s.err != nil {
+	if s.reader, s.err = openStream(s.options(), pid, spec, req); s.err != nil {
 		s.end()
 	}
 }

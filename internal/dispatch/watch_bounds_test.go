@@ -61,7 +61,7 @@ func watchDraft(t *testing.T, from *cajun.Node, key string) (*dispatch.Reader, e
 func TestWatchesOfANodeAreBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		host, _, _ := startDrafts(t)
-		readers, _ := host.Runtime().Dispatcher().WatchCounts()
+		readers, _ := dispatch.Of(host.Runtime()).WatchCounts()
 		readers.Store(watchBound - 1)
 		for range 2 { // neither the end of a watch nor a refusal keeps a place
 			last, err := watchDraft(t, host, "a")
@@ -85,7 +85,7 @@ func TestFeedsAboveTheBoundOfQuestionsPoll(t *testing.T) {
 			synctest.Wait()
 			return reads.Load() - before
 		}
-		_, questions := host.Runtime().Dispatcher().WatchCounts()
+		_, questions := dispatch.Of(host.Runtime()).WatchCounts()
 		const others = watchBound - 2 // a question counts for a moment after its answer, when the next one may already come
 		questions.Store(others)
 		r, err := watchDraft(t, client, "a")

@@ -72,7 +72,7 @@ type feedResult struct {
 
 // startFeed starts a feed with the reader's ID. The caller holds the mutex of watches.
 func (r *Reader) startFeed() *feed {
-	d := r.read.Pid.from
+	d := deref(r.read.Pid.from)
 	f := &feed{Dispatcher: d, id: r.id, read: r.read, pacer: d.watches.pacerOf(r.read.Pid), wanted: sleep.NewBell(),
 		readers: make(map[*Reader]uint64)}
 	f.result.Store(new(feedResult))

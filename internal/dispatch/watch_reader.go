@@ -77,7 +77,7 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", read.Method.Path(), err).Err()
 	}
-	d := read.Pid.from
+	d := deref(read.Pid.from)
 	if d.watches.readers.Add(1) > maxReaders {
 		d.watches.readers.Add(-1)
 		return nil, rpc.Refuse(connect.CodeResourceExhausted, "node %s already has %d watches, which is the maximum: use more nodes",
@@ -100,7 +100,7 @@ func (read Read) check(ctx context.Context) error {
 	case !m.Replies() || !m.Options.NoSideEffects:
 		return rpc.Refuse(connect.CodeInvalidArgument, "%s cannot be watched: a method needs one reply, and the option "+
 			"idempotency_level = NO_SIDE_EFFECTS", m.Path()).Err()
-	case p.from == nil || p.kind == nil:
+	case deref(p.from) == nil || p.kind == nil:
 		return p.unusable()
 	case read.Request == nil || !read.Request.ProtoReflect().IsValid():
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s is nil: pass an empty message instead", m.Path()).Err()
@@ -134,7 +134,7 @@ func describeHeaders(headers map[string]string) string {
 // join moves the reader to the feed with its ID, and asks for a run. The reader takes no result of an earlier run, which could be
 // older than what it knows. isNew is true if the watch begins.
 func (r *Reader) join(isNew bool) {
-	w := &r.read.Pid.from.watches
+	w := &deref(r.read.Pid.from).watches
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	f := w.feeds[r.id]
@@ -165,7 +165,7 @@ func (w *watches) leave(r *Reader) {
 
 // Take returns the latest update, or nil if there is no new one. After a page of a log, the watch continues with its next request.
 func (r *Reader) Take() *Update {
-	if d := r.read.Pid.from; d.Context.Err() != nil {
+	if d := deref(r.read.Pid.from); d.Context.Err() != nil {
 		return &Update{Err: rpc.Unavailable("node %s is closed and makes no more calls", d.Node).WithCause(rpc.ErrClosed).Err(), IsLast: true}
 	}
 	u, isPersonal := r.feed.resultSince(r.first)
@@ -214,7 +214,7 @@ func (r *Reader) Close() {
 	if r.forgetContext != nil {
 		r.forgetContext()
 	}
-	w := &r.read.Pid.from.watches
+	w := &deref(r.read.Pid.from).watches
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.leave(r)

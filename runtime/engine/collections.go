@@ -9,7 +9,7 @@ import (
 
 // hasCollections reports whether the program declares a collection or a queue, whose backlog is one.
 // It returns an error if the state store cannot keep it.
-func (n *Node) hasCollections(ctx context.Context) (bool, error) {
+func (n *Parts) hasCollections(ctx context.Context) (bool, error) {
 	for _, k := range n.hosted {
 		what := "collections"
 		if len(k.Collections()) == 0 {

@@ -14,11 +14,11 @@ import (
 // Drain moves all shards to other nodes and then stops the node. Calls wait for the new owners, and
 // no call fails because of the drain. If ctx ends first, Drain returns an error, and the node
 // continues to run and takes shards again.
-func (n *Node) Drain(ctx context.Context) error {
+func (n *Parts) Drain(ctx context.Context) error {
 	return rpc.CallerError(ctx, time.Time{}, n.drain(ctx))
 }
 
-func (n *Node) drain(ctx context.Context) error {
+func (n *Parts) drain(ctx context.Context) error {
 	n.drainMu.Lock()
 	defer n.drainMu.Unlock()
 	if n.closed() {
@@ -48,7 +48,7 @@ func (n *Node) drain(ctx context.Context) error {
 const operatorDrain = 10 * time.Minute
 
 // drainForOperator drains the node because an operator has asked for it.
-func (n *Node) drainForOperator() {
+func (n *Parts) drainForOperator() {
 	ctx, cancel := context.WithTimeout(context.Background(), operatorDrain)
 	defer cancel()
 	if err := n.Drain(ctx); err != nil {
@@ -58,10 +58,10 @@ func (n *Node) drainForOperator() {
 
 // Draining reports whether the node will soon stop because of Drain. Services of the node can then
 // send their clients to other nodes.
-func (n *Node) Draining() bool { return n.draining.Load() }
+func (n *Parts) Draining() bool { return n.draining.Load() }
 
 // undoDrain lets the node take shards again. It retries until the metadata store accepts that.
-func (n *Node) undoDrain() {
+func (n *Parts) undoDrain() {
 	n.draining.Store(false)
 	n.logger.Info("node stays up: not all of its shards were handed over", "shards", len(n.manager.Owned()))
 	undo := func() error {
@@ -97,7 +97,7 @@ const drainLinger = 250 * time.Millisecond
 const maxLinger = 5 * time.Second
 
 // linger keeps the node running after the drain. See drainLinger and maxLinger.
-func (n *Node) linger(ctx context.Context) {
+func (n *Parts) linger(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maxLinger)
 	defer cancel()
 	defer context.AfterFunc(n.ctx, cancel)()

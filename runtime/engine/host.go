@@ -25,28 +25,26 @@ type Host struct {
 // Pids from it.
 type Self struct {
 	*actor.Self
-	dispatcher *dispatch.Dispatcher
+	dispatcher dispatch.Ref
 }
 
 // NewSelf returns a Self for tests of handlers that run without a node's activation. Its Epoch is
 // 0. Passivate and Delete do nothing.
 func NewSelf(from dispatch.Caller, kind, key string) Self {
 	logger := slog.Default()
-	var d *dispatch.Dispatcher
-	if from != nil {
-		if d = from.Dispatcher(); d != nil {
-			logger = d.Logger
-		}
+	d := dispatch.Of(from)
+	if d != nil {
+		logger = d.Logger
 	}
-	return Self{actor.NewSelf(logger, kind, key), d}
+	return Self{actor.NewSelf(logger, kind, key), dispatch.RefTo(d)}
 }
 
 // Dispatcher implements dispatch.Caller.
-func (s Self) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }
+func (s Self) Dispatcher() dispatch.Ref { return s.dispatcher }
 
-// on returns the host for actors on a node.
-func (h Host) on(n *Node) actor.Host {
-	h.Host.Spawn = func(s *actor.Self, state proto.Message) (any, error) { return h.Spawn(Self{s, n.dispatcher}, state) }
+// host returns the host for actors on this node.
+func (n *Parts) host(h Host) actor.Host {
+	h.Host.Spawn = func(s *actor.Self, state proto.Message) (any, error) { return h.Spawn(Self{s, n.Dispatcher()}, state) }
 	h.Host.Rehearsal, h.Host.ComparesReads = n.config.Rehearsal, n.config.ComparesReads
 	h.Host.Processes = process.Options{Replay: n.config.Replay, SkipsWaits: n.config.SkipsWaits,
 		KeepsPast: n.config.Telemetry.ProcessHistory, Caller: n}

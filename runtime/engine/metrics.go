@@ -47,7 +47,7 @@ var (
 )
 
 // observeMetrics registers the values that are read from the parts of a node.
-func (n *Node) observeMetrics() {
+func (n *Parts) observeMetrics() {
 	value := func(yield func(telemetry.Sample), m *telemetry.Metric, v float64, attributes ...attribute.KeyValue) {
 		yield(telemetry.Sample{Metric: m, Value: v, Attributes: attributes})
 	}

@@ -33,9 +33,9 @@ import (
 // Version is the version of the framework. Members publish it.
 const Version = protocol.Release
 
-// Node hosts the actors of one process and calls the actors of all nodes. Its methods are safe for
-// concurrent use.
-type Node struct {
+// Parts is the inside of a [Node]. Its methods are safe for concurrent use.
+type Parts struct {
+	node   *Node
 	config *Config
 	logger *slog.Logger
 	lifecycle
@@ -94,42 +94,39 @@ type lifecycle struct {
 var ErrStarting = errors.New("cajun: the node is starting")
 
 // Dispatcher implements dispatch.Caller.
-func (n *Node) Dispatcher() *dispatch.Dispatcher {
-	if n == nil {
-		return nil
-	}
-	return n.dispatcher
-}
+func (n *Parts) Dispatcher() dispatch.Ref { return dispatch.RefTo(n.dispatcher) }
 
 // Kind returns the kind with this full name or alias. See schema.Registry.
-func (n *Node) Kind(ctx context.Context, name string) (*schema.Kind, error) {
+func (n *Parts) Kind(ctx context.Context, name string) (*schema.Kind, error) {
 	return n.kinds.Kind(ctx, name)
 }
 
 // Admin returns the API for operators, which shows and changes the whole cluster. It does not check the caller. Call it
 // once per server, because it records the changes of the cluster until the node stops.
-func (n *Node) Admin() adminv1connect.AdminServiceHandler {
+func (n *Parts) Admin() adminv1connect.AdminServiceHandler {
 	c := inspect.NewCluster(n.inspector, n.leader, n.refresher)
 	n.tasks.Go(c.Follow)
 	return c
 }
 
 // Collections returns the API with which operators read rows and histories. It does not check the caller.
-func (n *Node) Collections() adminv1connect.CollectionServiceHandler {
+func (n *Parts) Collections() adminv1connect.CollectionServiceHandler {
 	return inspect.Collections{Local: n.inspector}
 }
 
 // Homes returns the part of the API for operators that works on whole homes. It does not check the caller.
-func (n *Node) Homes() adminv1connect.HomeServiceHandler { return inspect.NewHomes(n.inspector) }
+func (n *Parts) Homes() adminv1connect.HomeServiceHandler { return inspect.NewHomes(n.inspector) }
 
 // Queues returns the part of the API for operators that works on the queues of methods. It does not check the caller.
-func (n *Node) Queues() adminv1connect.QueueServiceHandler { return inspect.Queues{Local: n.inspector} }
+func (n *Parts) Queues() adminv1connect.QueueServiceHandler {
+	return inspect.Queues{Local: n.inspector}
+}
 
 // Live returns the part of the API for operators that follows the changes of an actor. It does not check the caller.
-func (n *Node) Live() adminv1connect.LiveServiceHandler { return inspect.Live{Local: n.inspector} }
+func (n *Parts) Live() adminv1connect.LiveServiceHandler { return inspect.Live{Local: n.inspector} }
 
 // ClusterTime returns the cluster's time. It returns false for a node that cannot host actors, because that has no such clock.
-func (n *Node) ClusterTime() (now time.Time, isKnown bool) {
+func (n *Parts) ClusterTime() (now time.Time, isKnown bool) {
 	if n.clock == nil {
 		return now, false
 	}
@@ -137,36 +134,36 @@ func (n *Node) ClusterTime() (now time.Time, isKnown bool) {
 }
 
 // Announce adds an event about an operator to the events of all nodes.
-func (n *Node) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
+func (n *Parts) Announce(e *adminv1.Event) { n.inspector.Announce(e) }
 
 // Effects runs calls whose changes people see and approve.
-func (n *Node) Effects() *effect.Runner { return n.effects }
+func (n *Parts) Effects() *effect.Runner { return n.effects }
 
 // Actors returns the actors of this node.
-func (n *Node) Actors() *actor.System { return n.actors }
+func (n *Parts) Actors() *actor.System { return n.actors }
 
 // Indexes tells which indexes are complete, and starts passes over all actors of a kind.
-func (n *Node) Indexes() *refresh.Refresher { return n.refresher }
+func (n *Parts) Indexes() *refresh.Refresher { return n.refresher }
 
 // KindNames returns the sorted names of the kinds that live nodes host, without aliases.
-func (n *Node) KindNames() []string { return n.kinds.Names() }
+func (n *Parts) KindNames() []string { return n.kinds.Names() }
 
 // ID returns the ID of the node's session. Each start of a node begins a new session.
-func (n *Node) ID() string { return n.session.ID() }
+func (n *Parts) ID() string { return n.session.ID() }
 
 // Name returns the node's name, which logs and error messages contain.
-func (n *Node) Name() string { return n.config.Name }
+func (n *Parts) Name() string { return n.config.Name }
 
 // Logger returns the node's logger. Services of the node use it, too.
-func (n *Node) Logger() *slog.Logger { return n.logger }
+func (n *Parts) Logger() *slog.Logger { return n.logger }
 
 // Metrics returns the recorder of the node's metrics. It is nil if the metrics are off.
-func (n *Node) Metrics() *telemetry.Recorder { return n.metrics }
+func (n *Parts) Metrics() *telemetry.Recorder { return n.metrics }
 
 // Ready returns nil if the node can host actors and make calls. Otherwise it returns ErrClosed,
 // ErrStarting, ErrUnreachable, or member.ErrSuspended while the node's lease is not confirmed. Use
 // it for readiness probes.
-func (n *Node) Ready() error {
+func (n *Parts) Ready() error {
 	switch {
 	case n.closed():
 		return rpc.ErrClosed
@@ -180,23 +177,23 @@ func (n *Node) Ready() error {
 }
 
 // Cluster returns the name of the cluster, and the session of its leader. That is empty without a leader.
-func (n *Node) Cluster() (name, leader string) {
+func (n *Parts) Cluster() (name, leader string) {
 	leader, _ = n.leader.Leader()
 	return n.config.Cluster, leader
 }
 
 // Members returns the live nodes, as far as this node knows.
-func (n *Node) Members() *member.Snapshot { return n.view.Snapshot() }
+func (n *Parts) Members() *member.Snapshot { return n.view.Snapshot() }
 
 // Shards returns the node's copy of the shard records.
-func (n *Node) Shards() *placement.Table { return n.table }
+func (n *Parts) Shards() *placement.Table { return n.table }
 
 // Done returns a channel that is closed when the node has stopped.
-func (n *Node) Done() <-chan struct{} { return n.done }
+func (n *Parts) Done() <-chan struct{} { return n.done }
 
 // Err returns the reason why the node has stopped, such as member.ErrLost. It returns nil while the
 // node runs, and after Close or Drain.
-func (n *Node) Err() error {
+func (n *Parts) Err() error {
 	select {
 	case <-n.done:
 		return n.err
@@ -205,19 +202,19 @@ func (n *Node) Err() error {
 	}
 }
 
-func (n *Node) closed() bool { return n.ctx.Err() != nil }
+func (n *Parts) closed() bool { return n.ctx.Err() != nil }
 
 // Close stops the node at once and cancels the contexts of running handlers. Callers of interrupted
 // calls learn from the outcome whether the changes were stored. Other nodes can claim the node's
 // shards as soon as its lease is revoked. Repeated calls of Close have no further effect.
-func (n *Node) Close() error {
+func (n *Parts) Close() error {
 	n.stop(nil)
 	return nil
 }
 
 // Run blocks until ctx ends, usually because of a signal. Then it drains the node, and closes it
 // after grace at the latest. Run returns nil if the node has handed over all its shards.
-func (n *Node) Run(ctx context.Context, grace time.Duration) error {
+func (n *Parts) Run(ctx context.Context, grace time.Duration) error {
 	select {
 	case <-n.done:
 		return n.err
@@ -231,7 +228,7 @@ func (n *Node) Run(ctx context.Context, grace time.Duration) error {
 
 // watchSession stops the node when its session is lost. Other nodes then take over its shards, so
 // the actors in memory are outdated.
-func (n *Node) watchSession() {
+func (n *Parts) watchSession() {
 	select {
 	case <-n.session.Done():
 	case <-n.ctx.Done():
@@ -245,7 +242,7 @@ func (n *Node) watchSession() {
 
 // stop stops the node. Err returns the err of the first call. Later calls wait until the node has
 // stopped.
-func (n *Node) stop(err error) {
+func (n *Parts) stop(err error) {
 	n.stopping.Do(func() {
 		n.err = err
 		for _, s := range slices.Backward(n.services) {
@@ -275,14 +272,14 @@ func (n *Node) stop(err error) {
 }
 
 // warnIf logs the error of a part that stops, unless it is nil.
-func (n *Node) warnIf(err error, text string) {
+func (n *Parts) warnIf(err error, text string) {
 	if err != nil {
 		n.logger.Warn(text, "error", err)
 	}
 }
 
 // logStop logs the end of a node that has started. Start returns the error of other nodes.
-func (n *Node) logStop() {
+func (n *Parts) logStop() {
 	switch {
 	case !n.ready.Load():
 	case n.err != nil:
@@ -295,7 +292,7 @@ func (n *Node) logStop() {
 // stopCluster leaves the cluster. First it stops following the members and the shards. Other nodes
 // often stop at the same time, and this node need not react to them. Then it stops the other parts
 // in the reverse order of start.
-func (n *Node) stopCluster() {
+func (n *Parts) stopCluster() {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	if n.view != nil {

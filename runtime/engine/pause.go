@@ -20,7 +20,7 @@ const resumeInterval = time.Second
 // The node is a member already, and owns no shard yet. Each node becomes a member before it reads whether the cluster is
 // paused. A node that begins the pause writes this before it looks for other members. So of two nodes that start at the
 // same time, one notices the other.
-func (n *Node) joinPause(ctx context.Context) (paused bool, err error) {
+func (n *Parts) joinPause(ctx context.Context) (paused bool, err error) {
 	c := n.config
 	if c.State == nil {
 		if c.Recovery.Pause {
@@ -67,7 +67,7 @@ func (n *Node) joinPause(ctx context.Context) (paused bool, err error) {
 }
 
 // syncView waits until the node's view of the members has everything that is stored now.
-func (n *Node) syncView(ctx context.Context) error {
+func (n *Parts) syncView(ctx context.Context) error {
 	now, err := n.config.Metadata.List(ctx, n.space.Member(n.ID()))
 	if err == nil {
 		_, err = n.view.Sync(ctx, now.Revision)
@@ -77,7 +77,7 @@ func (n *Node) syncView(ctx context.Context) error {
 
 // findUnpaused returns the name of another node that runs timers and stored messages, or "". It waits for the end of
 // nodes that may have been killed, because a restored metadata store still contains them.
-func (n *Node) findUnpaused(ctx context.Context) (name string, err error) {
+func (n *Parts) findUnpaused(ctx context.Context) (name string, err error) {
 	if err := n.syncView(ctx); err != nil {
 		return "", err
 	}
@@ -99,7 +99,7 @@ func (n *Node) findUnpaused(ctx context.Context) (name string, err error) {
 }
 
 // awaitResume waits until an operator has ended the pause. Then the node runs its timers and stored messages.
-func (n *Node) awaitResume() {
+func (n *Parts) awaitResume() {
 	n.logger.Warn(`timers and stored messages are paused; "cajun resume" continues them`)
 	for sleep.For(n.ctx, resumeInterval) {
 		ctx, cancel := context.WithTimeout(n.ctx, startStepTimeout)

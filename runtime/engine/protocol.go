@@ -16,7 +16,7 @@ const leaveMargin = 2 * time.Second
 
 // followMembers begins to follow the members as soon as there is a metadata store, and does nothing later. It returns an
 // error if a member cannot work with this version. So it must run before this node changes a store.
-func (n *Node) followMembers(ctx context.Context) (err error) {
+func (n *Parts) followMembers(ctx context.Context) (err error) {
 	c := n.config
 	if n.view != nil || c.Metadata == nil {
 		return nil
@@ -43,7 +43,7 @@ func (n *Node) followMembers(ctx context.Context) (err error) {
 // checkMembersForHomes returns an error if this node hosts a kind with homes, and a member does not know homes. That member could not
 // call the actors, and as the leader it would not move their shards. It must run before the kinds are registered, because older
 // nodes cannot start afterwards.
-func (n *Node) checkMembersForHomes(ctx context.Context) error {
+func (n *Parts) checkMembersForHomes(ctx context.Context) error {
 	i := slices.IndexFunc(n.config.Hosts, func(h Host) bool { return h.Kind.Home != "" })
 	if i < 0 {
 		return nil
@@ -58,7 +58,7 @@ func (n *Node) checkMembersForHomes(ctx context.Context) error {
 }
 
 // awaitMembers returns the error of check for a member, unless that member ends as soon as a killed node would.
-func (n *Node) awaitMembers(ctx context.Context, check func(*member.Member) error) error {
+func (n *Parts) awaitMembers(ctx context.Context, check func(*member.Member) error) error {
 	mismatch := firstMismatch(n.view.Snapshot(), check)
 	if mismatch == nil {
 		return nil

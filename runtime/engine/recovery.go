@@ -18,7 +18,7 @@ var ErrMetadataLost = errors.New("cajun: the state store belongs to a cluster th
 
 // bindState binds the state store, if the node has one, to the ID of its cluster. The store then refuses other
 // clusters.
-func (n *Node) bindState(ctx context.Context) error {
+func (n *Parts) bindState(ctx context.Context) error {
 	if n.config.State == nil {
 		return nil
 	}
@@ -57,7 +57,7 @@ func refuseIncompleteCopy(ctx context.Context, store state.Store) error {
 }
 
 // clusterID returns the cluster's ID. The first node creates it.
-func (n *Node) clusterID(ctx context.Context) (string, error) {
+func (n *Parts) clusterID(ctx context.Context) (string, error) {
 	store, key := n.config.Metadata, n.space.ClusterID()
 	for {
 		// A node writes the ID into the metadata store before it binds the state store.
@@ -98,7 +98,7 @@ func (n *Node) clusterID(ctx context.Context) (string, error) {
 // newClusterID returns the ID for a metadata store without one. It is a new ID, or the ID of the
 // state store if the user has confirmed that with WithRecovery. The parameter bound is the ID of
 // the state store, or "".
-func (n *Node) newClusterID(bound string) (string, error) {
+func (n *Parts) newClusterID(bound string) (string, error) {
 	wanted := n.config.Recovery.Cluster
 	switch {
 	case bound == "" && wanted == "":

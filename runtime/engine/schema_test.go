@@ -80,7 +80,7 @@ func TestLargeSchemasAreNotPublished(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer node.Close()
-		if written, err := store.List(t.Context(), node.space.Schema("")); len(written.Entries) > 0 || err != nil {
+		if written, err := store.List(t.Context(), PartsOf(node).space.Schema("")); len(written.Entries) > 0 || err != nil {
 			t.Errorf("a schema over the limit was written: %v", err)
 		}
 		if _, err := node.Kind(t.Context(), "large.Echo"); err != nil {
@@ -106,7 +106,7 @@ func TestSchemasAreRemovedAfterTheirNodes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			space = node.space
+			space = PartsOf(node).space
 			return node
 		}
 		schemas := func() int {

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // testCalls uses the table, the form for calls and the approvals of a real node.
@@ -62,7 +63,7 @@ func testCalls(t *testing.T, b *browser) {
 	kind, _ := node.Runtime().Kind(t.Context(), "lab.v1.Account")
 	m, _ := kind.Method("Run")
 	c := effect.Proposal{Kind: kind, Method: m, Key: "alice", Request: &labv1.Script{Name: "order", Text: "<b>lamp</b>"}, Principal: "alice", Name: "tool"}
-	preview, err := node.Runtime().Effects().Try(t.Context(), c)
+	preview, err := engine.PartsOf(node.Runtime()).Effects().Try(t.Context(), c)
 	if _, asking := approval.Ask(t.Context(), node, c, preview); cmp.Or(err, asking) != nil {
 		t.Fatal(err, asking)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -237,7 +238,7 @@ func TestDrainStoresHeldStep(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 8*time.Millisecond)
 		defer cancel()
 		last := store.last.Load()
-		c.Node(0).Runtime().Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
+		engine.PartsOf(c.Node(0).Runtime()).Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
 		crash(c)
 		if await(t, pid, "end"); outside.count("charge") != 1 {
 			t.Errorf("the step has run %d times", outside.count("charge"))

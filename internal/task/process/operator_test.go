@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // change changes the first process of order 17 with this status for an operator.
@@ -183,7 +184,7 @@ func TestSlowStep(t *testing.T) {
 		if all := slow(); len(all) > 0 {
 			t.Errorf("after less than a minute, the slow steps are %v", all)
 		}
-		clock := c.Node(c.Owner(pid)).Runtime().Actors().Clock
+		clock := engine.PartsOf(c.Node(c.Owner(pid)).Runtime()).Actors().Clock
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(2*time.Minute)); err != nil {
 			t.Fatal(err)
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // waitsForApproval is a process that only waits for Approve.
@@ -114,7 +115,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })
 	c.Kill(0) // without a restart, because the moves after it would end runs
 	began = time.Now()
-	clock := c.Node(1).Runtime().Actors().Clock
+	clock := engine.PartsOf(c.Node(1).Runtime()).Actors().Clock
 	if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(31*day)); err != nil {
 		t.Fatal(err)
 	}

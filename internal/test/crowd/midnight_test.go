@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestMidnight has more timers at one time than a node keeps actors for. Those with a second timer soon after must stay all the same.
@@ -38,7 +39,7 @@ func TestMidnight(t *testing.T) {
 		})
 		pass(midnight.Sub(c.Now()) + 45*time.Second)
 		inMemory := 0
-		for range (actor.Inspector{System: c.Node(0).Runtime().Actors()}).Actors(crowdv1cajun.FanKind) {
+		for range (actor.Inspector{System: engine.PartsOf(c.Node(0).Runtime()).Actors()}).Actors(crowdv1cajun.FanKind) {
 			inMemory++
 		}
 		if inMemory != kept {

@@ -54,6 +54,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/runtime/engine"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/state"
 
@@ -93,7 +94,7 @@ func TestMove(t *testing.T) {
 	c.Kill(0)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	indexes := c.Client().Runtime().Indexes()
+	indexes := engine.PartsOf(c.Client().Runtime()).Indexes()
 	if _, err := indexes.Request(ctx, bankv1cajun.AccountKind, false); err != nil {
 		t.Fatal(err)
 	}

@@ -12,8 +12,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // streams tests readers of actors whose sums grow by one at a time.
@@ -211,8 +213,8 @@ func (s *streams) run(rnd *rand.Rand, disturb, calm func()) {
 	during(time.Minute)
 	for i := range s.nodes {
 		n := s.node(i)
-		reading, feeding := n.Runtime().Dispatcher().Peers.Streams()
-		if feeds := n.Runtime().Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+		reading, feeding := dispatch.Of(n.Runtime()).Peers.Streams()
+		if feeds := engine.PartsOf(n.Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 			s.t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 		}
 	}

@@ -100,8 +100,8 @@ func TestCallByDescriptor(t *testing.T) {
 			}
 		}
 		m := dynamic(t, from, probev1cajun.CounterKind, "NoteSure")
-		if !m.OneWay() || m.Level(from.Runtime().Dispatcher()) != guarantee.AtLeastOnce {
-			t.Errorf("NoteSure has one-way %v and level %v, want true and AT_LEAST_ONCE", m.OneWay(), m.Level(from.Runtime().Dispatcher()))
+		if !m.OneWay() || m.Level(from.Runtime()) != guarantee.AtLeastOnce {
+			t.Errorf("NoteSure has one-way %v and level %v, want true and AT_LEAST_ONCE", m.OneWay(), m.Level(from.Runtime()))
 		}
 		reply, err := m.Call(testContext(t), from.Runtime(), "noted"+from.Name(), request(t, m, true, &probev1.AddRequest{Amount: 2}))
 		if _, empty := reply.Message.(*emptypb.Empty); err != nil || !empty {

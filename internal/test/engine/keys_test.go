@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
@@ -419,7 +420,7 @@ func benchmarkKeys(b *testing.B, store state.Store, n int) {
 	call("first")
 	copyKey(b, store, probev1cajun.NoteKind, "bench", n)
 	call("second")
-	id, actors := findStored(b, store, probev1cajun.NoteKind, "bench"), node.Runtime().Actors()
+	id, actors := findStored(b, store, probev1cajun.NoteKind, "bench"), engine.PartsOf(node.Runtime()).Actors()
 	// The keys have no plan, so the actor sweeps now.
 	awaitSweep := func(isOver func(state.Agenda) bool) {
 		for tick := time.Tick(10 * time.Millisecond); ; <-tick {

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -120,7 +121,7 @@ func (s *stage) refuses(key string) bool {
 // storedWith returns the number of stored counters with a label, and the sum of all versions.
 func (p *population) storedWith(label string) (actors int, versions uint64) {
 	p.t.Helper()
-	store := p.Client().Runtime().Indexes().State
+	store := engine.PartsOf(p.Client().Runtime()).Indexes().State
 	for n := range uint32(64) {
 		for after := ""; ; {
 			page, err := store.Scan(testContext(p.t), state.Shard{Kind: probev1cajun.CounterKind, Number: n}, after, 100)
@@ -149,7 +150,7 @@ func (p *population) storedWith(label string) (actors int, versions uint64) {
 // pass returns the latest pass over the counters.
 func (p *population) pass() *statev1.RefreshPass {
 	p.t.Helper()
-	all, err := p.Client().Runtime().Indexes().Status(testContext(p.t))
+	all, err := engine.PartsOf(p.Client().Runtime()).Indexes().Status(testContext(p.t))
 	if err != nil || len(all) != 1 {
 		p.t.Fatalf("the status of the kinds is %v (%v)", all, err)
 	}
@@ -158,7 +159,7 @@ func (p *population) pass() *statev1.RefreshPass {
 
 func (p *population) refresh() {
 	p.t.Helper()
-	if started, err := p.Client().Runtime().Indexes().Request(testContext(p.t), probev1cajun.CounterKind, false); err != nil || !started {
+	if started, err := engine.PartsOf(p.Client().Runtime()).Indexes().Request(testContext(p.t), probev1cajun.CounterKind, false); err != nil || !started {
 		p.t.Fatalf("the refresh did not start: %v", err)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 func nothing() *probev1.GetRequest { return new(probev1.GetRequest) }
@@ -178,7 +179,7 @@ func TestRefusalAfterResend(t *testing.T) {
 // TestCallerRefusesForFullNode checks that a node sends an overloaded one hardly more calls than that can finish.
 func TestCallerRefusesForFullNode(t *testing.T) {
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
-		client, node := w.Client(), w.Node(0).Runtime().Actors()
+		client, node := w.Client(), engine.PartsOf(w.Node(0).Runtime()).Actors()
 		s.commit.Store(int64(perActor))
 		var early, late uint64
 		refused := func() uint64 { return node.Lanes()[0].Refused["commits"] }

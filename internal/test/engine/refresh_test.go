@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -174,7 +175,7 @@ func TestNewKindIsComplete(t *testing.T) {
 
 // isComplete reports whether an index of the counters is complete.
 func isComplete(t *testing.T, node *cajun.Node, index string) bool {
-	complete, _, _, err := node.Runtime().Indexes().While(testContext(t), probev1cajun.CounterKind, index,
+	complete, _, _, err := engine.PartsOf(node.Runtime()).Indexes().While(testContext(t), probev1cajun.CounterKind, index,
 		func(*state.Witness, func() bool) error { return nil })
 	return complete && err == nil
 }

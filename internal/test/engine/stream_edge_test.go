@@ -14,10 +14,12 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestOpeningStreamDoesNotBlockActor checks that an actor serves other calls although the node that opens a stream
@@ -270,7 +272,7 @@ func TestFailedStreamHandlerLeavesNothing(t *testing.T) {
 					t.Errorf("the handler ran %d times, want 1", runs.Load())
 				}
 				w.hasSoon(t, counterFrom(w.Node(0), "called"), 0)
-				if n := w.Node(0).Runtime().Actors().Streams(); n != 0 {
+				if n := engine.PartsOf(w.Node(0).Runtime()).Actors().Streams(); n != 0 {
 					t.Errorf("%d streams are left, want 0", n)
 				}
 			})
@@ -374,8 +376,8 @@ func TestIteratorThatIgnoresItsContext(t *testing.T) {
 		late.wantEnd(connect.CodeUnavailable, "left")
 		time.Sleep(time.Minute)
 		for i := range 3 {
-			reading, feeding := w.Node(i).Runtime().Dispatcher().Peers.Streams()
-			if feeds := w.Node(i).Runtime().Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+			reading, feeding := dispatch.Of(w.Node(i).Runtime()).Peers.Streams()
+			if feeds := engine.PartsOf(w.Node(i).Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 				t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 			}
 		}

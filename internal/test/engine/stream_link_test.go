@@ -11,10 +11,12 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestFlowControlWithUnevenEvents sends small and large events in turn. A large event must not wait after its reader
@@ -174,8 +176,8 @@ func TestFailedStreamsLeaveNothing(t *testing.T) {
 				}
 				time.Sleep(2 * time.Minute)
 				for i := range 2 {
-					reading, feeding := w.Node(i).Runtime().Dispatcher().Peers.Streams()
-					if feeds := w.Node(i).Runtime().Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+					reading, feeding := dispatch.Of(w.Node(i).Runtime()).Peers.Streams()
+					if feeds := engine.PartsOf(w.Node(i).Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 						t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 					}
 				}
@@ -224,8 +226,8 @@ func TestInvalidStreamFrames(t *testing.T) {
 		s.stop()
 		time.Sleep(time.Minute)
 		for i := range 2 {
-			reading, feeding := w.Node(i).Runtime().Dispatcher().Peers.Streams()
-			if feeds := w.Node(i).Runtime().Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+			reading, feeding := dispatch.Of(w.Node(i).Runtime()).Peers.Streams()
+			if feeds := engine.PartsOf(w.Node(i).Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 				t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 			}
 		}

@@ -18,6 +18,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -149,7 +150,7 @@ func TestRowsWaitForOlderNode(t *testing.T) {
 
 func wantOldestHost(t *testing.T, node *cajun.Node, want protocol.Version) {
 	t.Helper()
-	if kind, _ := node.Runtime().Shards().Kind(probev1cajun.ShelfKind); kind.OldestHost != want {
+	if kind, _ := engine.PartsOf(node.Runtime()).Shards().Kind(probev1cajun.ShelfKind); kind.OldestHost != want {
 		t.Errorf("hosts need %v, want %v", kind.OldestHost, want)
 	}
 }
@@ -196,7 +197,7 @@ func TestOlderProgramKeepsRows(t *testing.T) {
 				must(key, note, 0)
 			}
 		}
-		if _, err := client.Runtime().Indexes().Request(ctx, probev1cajun.ShelfKind, false); err != nil {
+		if _, err := engine.PartsOf(client.Runtime()).Indexes().Request(ctx, probev1cajun.ShelfKind, false); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // world is a cluster with the stage of its actors.
@@ -38,7 +39,7 @@ func newWorld(t testing.TB, nodes int, opts ...cajun.Option) *world {
 func (w *world) now() time.Time {
 	latest := int64(0)
 	for i := range w.Size() {
-		latest = max(latest, w.Node(i).Runtime().Actors().Clock.Now())
+		latest = max(latest, engine.PartsOf(w.Node(i).Runtime()).Actors().Clock.Now())
 	}
 	return time.Unix(0, latest)
 }
@@ -49,7 +50,7 @@ func (w *world) skip(d time.Duration) {
 	w.t.Helper()
 	end := w.now().Add(d).UnixNano()
 	for i := range w.Size() {
-		actors := w.Node(i).Runtime().Actors()
+		actors := engine.PartsOf(w.Node(i).Runtime()).Actors()
 		if err := actors.Clock.AdvanceTo(w.t.Context(), end); err != nil {
 			w.t.Fatal(err)
 		}

@@ -68,8 +68,8 @@ var groups = []group{
 	{"cajuntest", []string{"cajuntest"}, []string{"cajun", "engine", "commit", "link", "metadata", "state"}},
 	{"cajunpgtest", []string{"cajunpg/cajunpgtest"}, []string{"cajuntest", "stores", "cajun", "clients", "test basics"}},
 	{"gateway", []string{"gateway"}, []string{"cajun", "engine", "view", "dispatch", "call"}},
-	{"approval", []string{"internal/approval"}, []string{"cajun", "view", "call", "state"}},
-	{"mcp", []string{"mcp"}, []string{"approval", "gateway", "cajun", "view"}},
+	{"approval", []string{"internal/approval"}, []string{"cajun", "engine", "view", "call", "state"}},
+	{"mcp", []string{"mcp"}, []string{"approval", "gateway", "cajun", "engine", "view"}},
 	{"console", []string{"console"}, []string{"approval", "cajun", "call"}},
 
 	// Programs.

@@ -287,15 +287,11 @@ func TestWatchedActorsLeaveUnderPressure(t *testing.T) {
 	}, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
 }
 
-type dispatcherOf struct{ *cajun.Node }
-
-func (n dispatcherOf) Dispatcher() *dispatch.Dispatcher { return n.Runtime().Dispatcher() }
-
 // TestReadersWithoutGoroutines follows a log without its generated types, with many readers in one goroutine.
 func TestReadersWithoutGoroutines(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		kind, encoded := &rpc.Kind{Name: livev1cajun.RoomKind}, rpc.TypeOf[*emptypb.Empty]()
-		read := dispatch.Read{Pid: dispatch.NewPid(dispatcherOf{w.client}, kind, "log"), Request: new(emptypb.Empty),
+		read := dispatch.Read{Pid: dispatch.NewPid(w.client.Runtime(), kind, "log"), Request: new(emptypb.Empty),
 			Method: rpc.NewMethod(kind, "Messages", rpc.MethodOptions{NoSideEffects: true}, encoded, encoded),
 			Next:   dispatch.NextField(new(livev1.After).ProtoReflect().Descriptor(), new(livev1.Page).ProtoReflect().Descriptor())}
 		bell, readers := sleep.NewBell(), make([]*dispatch.Reader, 5000)

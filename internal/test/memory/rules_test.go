@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestLeastRecentlyUsedLeave scans ten times the limit in two kinds. Hot actors and those without a state stay.
@@ -61,7 +62,7 @@ func TestCallersWaitForRoom(t *testing.T) {
 					callers.Go(func() { w.add(w.other, i, strings.Replace(script, "nested", fmt.Sprint("nested", i), 1), 1) })
 				}
 				during(100 * time.Millisecond)
-				if got := w.node.Runtime().Actors().MemoryPressure(); got != memory.Delaying {
+				if got := engine.PartsOf(w.node.Runtime()).Actors().MemoryPressure(); got != memory.Delaying {
 					t.Errorf("the pressure is %v, want Delaying", got)
 				}
 				callers.Wait()
@@ -123,7 +124,7 @@ func TestRefusal(t *testing.T) {
 			t.Errorf("the removal of a timer is refused: %v", err)
 		}
 		during(time.Minute)
-		if got := w.node.Runtime().Actors().MemoryPressure(); got != memory.Refusing || w.metric("cajun_memory_refusals_total") != 2 ||
+		if got := engine.PartsOf(w.node.Runtime()).Actors().MemoryPressure(); got != memory.Refusing || w.metric("cajun_memory_refusals_total") != 2 ||
 			w.metric("cajun_memory_limit_bytes") != 100*mib || w.metric("cajun_memory_used_bytes") < 75*mib {
 			t.Errorf("the pressure is %v, or the metrics are wrong", got)
 		}

@@ -27,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
 )
@@ -105,7 +106,7 @@ func TestApprovalsWithSeveralDatabases(t *testing.T) {
 		for i := range 12 {
 			call := effect.Proposal{Kind: kind, Key: fmt.Sprintf("t%d/1", i), Name: "tool", Request: one()}
 			call.Method, _ = kind.Method("Add")
-			preview, previewing := node.Runtime().Effects().Try(ctx, call)
+			preview, previewing := engine.PartsOf(node.Runtime()).Effects().Try(ctx, call)
 			id, asking := approval.Ask(ctx, node, call, preview)
 			_, deciding := operators.DecideApproval(ctx, &adminv1.DecideApprovalRequest{Id: id, EffectId: preview.ForOperators})
 			answer, finding := approval.Find(ctx, c.Client(), call)

@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/queues"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestPreviewOfElement calls methods with a queue as operators and agents do. The call adds an element, and runs no handler.
@@ -57,7 +58,7 @@ func TestPreviewOfElement(t *testing.T) {
 
 			proposal := effect.Proposal{Kind: kind, Key: "w", Principal: "agent", Name: "tool", Request: job(102)}
 			proposal.Method, _ = kind.Method(name)
-			preview, err := node.Runtime().Effects().Try(ctx, proposal)
+			preview, err := engine.PartsOf(node.Runtime()).Effects().Try(ctx, proposal)
 			w.check(err)
 			id, err := approval.Ask(ctx, node, proposal, preview)
 			w.check(err)

@@ -23,6 +23,7 @@ import (
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -91,7 +92,7 @@ func (s *site) call(node int, line string) effect.Proposal {
 func (s *site) try(node int, line, approved string) (effect.TryResult, error) {
 	c := s.call(node, line)
 	c.Approved = approved
-	return s.Node(node).Runtime().Effects().Try(s.Context(), c)
+	return engine.PartsOf(s.Node(node).Runtime()).Effects().Try(s.Context(), c)
 }
 
 // preview returns the effect of a call, and checks that nothing is stored.
@@ -255,7 +256,7 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 		id := s.preview(pay).GetId()
 		other := s.call(0, pay)
 		other.Principal, other.Approved = "bob", id
-		if result, err := s.Node(0).Runtime().Effects().Try(s.Context(), other); result.IsStored || err != nil {
+		if result, err := engine.PartsOf(s.Node(0).Runtime()).Effects().Try(s.Context(), other); result.IsStored || err != nil {
 			s.Errorf("another principal has used the ID: %v", err)
 		}
 		for i := 0; i < len(id); i += 7 {

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 const accounts = 6
@@ -95,7 +96,7 @@ func TestRandomPreviews(t *testing.T) {
 func (h *history) ask(s *site, r *rand.Rand, id string) {
 	c := s.call(3, fmt.Sprintf(`Account/%d Run {"name":"step","text":"%s %d 0"}`, r.IntN(accounts), id, r.IntN(1e6)))
 	for range 1 + 3*r.IntN(2) {
-		result, err := s.Node(r.IntN(4)).Runtime().Effects().Try(s.Context(), c)
+		result, err := engine.PartsOf(s.Node(r.IntN(4)).Runtime()).Effects().Try(s.Context(), c)
 		time.Sleep(time.Duration(r.IntN(60)) * time.Millisecond)
 		h.mu.Lock()
 		if h.stored[id] = h.stored[id] || result.IsStored; err == nil && !result.IsStored && r.IntN(2) == 0 {

@@ -20,6 +20,7 @@ import (
 	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/club/v1/clubv1cajun"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -65,7 +66,7 @@ func (s *rooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
 	if err := proto.Unmarshal(encoded, c.Request); err != nil {
 		s.Fatal(err)
 	}
-	result, err := s.other.Runtime().Effects().Try(s.Context(), c)
+	result, err := engine.PartsOf(s.other.Runtime()).Effects().Try(s.Context(), c)
 	if err != nil {
 		s.Fatal(err)
 	}

@@ -36,7 +36,7 @@ type Runner struct {
 }
 
 // Dispatcher implements dispatch.Caller.
-func (r *Runner) Dispatcher() *dispatch.Dispatcher { return r.Calls }
+func (r *Runner) Dispatcher() dispatch.Ref { return dispatch.RefTo(r.Calls) }
 
 // ErrNoPreview is the cause of the error of a call whose effect cannot be shown.
 var ErrNoPreview = actor.ErrNotShown

@@ -85,7 +85,7 @@ type Local struct {
 func NewLocal(c Config) *Local { return &Local{Config: c, started: time.Now()} }
 
 // Dispatcher implements dispatch.Caller.
-func (l *Local) Dispatcher() *dispatch.Dispatcher { return l.Calls }
+func (l *Local) Dispatcher() dispatch.Ref { return dispatch.RefTo(l.Calls) }
 
 // Handle answers a request of another node.
 func (l *Local) Handle(from *peer.Peer, r *link.Request) *rpc.Failure {

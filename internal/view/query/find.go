@@ -18,7 +18,7 @@ const maxFound = 1024
 // find returns the first entries in a range of the index, at most size and maxFound. A shorter list contains the last entries.
 func (q Query) find(ctx context.Context, r state.Range, size int) (found []state.Found, err error) {
 	r.Limit = min(size, maxFound)
-	err = q.runSearch(ctx, r, 0, func(ctx context.Context, s *search) (fail *rpc.Failure) {
+	err = runSearch(ctx, q, r, 0, func(ctx context.Context, s *search) (fail *rpc.Failure) {
 		found, fail = s.find(ctx)
 		return fail
 	}, func(ctx context.Context, s *search) *rpc.Failure {
@@ -62,7 +62,7 @@ func AnswerFind(ctx context.Context, d *dispatch.Dispatcher, r *adminv1.FindActo
 // count returns the number of entries in a range of the index. It ignores r.Limit.
 func (q Query) count(ctx context.Context, r state.Range) (n int, err error) {
 	r.Limit = 1
-	err = q.runSearch(ctx, r, maxReading, func(ctx context.Context, s *search) (fail *rpc.Failure) {
+	err = runSearch(ctx, q, r, maxReading, func(ctx context.Context, s *search) (fail *rpc.Failure) {
 		n, fail = s.count(ctx)
 		return fail
 	}, func(ctx context.Context, s *search) *rpc.Failure {

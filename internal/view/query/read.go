@@ -56,7 +56,7 @@ func (q Query) readEntries(ctx context.Context, r state.Range, yield func(entry)
 				"you need in the loop and work afterwards, or use StatesPage", q.kind.Name, maxReading)
 		}
 	}
-	return q.runSearch(ctx, r, maxReading, inTime((*search).read), inTime((*search).readElsewhere))
+	return runSearch(ctx, q, r, maxReading, inTime((*search).read), inTime((*search).readElsewhere))
 }
 
 // read is Query.readEntries with the node's state store.

@@ -52,9 +52,10 @@ type search struct {
 type searchFunc func(context.Context, *search) *rpc.Failure
 
 // runSearch answers a question with the node's state store, or else with the help of another node. It sets r.Kind and r.Index.
+// It is no method, so that a Query does not lead to the Dispatcher. See "Compile time" in docs/architecture.md.
 // The answer contains every change that was acknowledged before the call, and in a handler all earlier turns of its actor.
 // Without a timeout, that of calls applies.
-func (q Query) runSearch(ctx context.Context, r state.Range, timeout time.Duration, here, elsewhere searchFunc) error {
+func runSearch(ctx context.Context, q Query, r state.Range, timeout time.Duration, here, elsewhere searchFunc) error {
 	d, identity, err := dispatch.ResolveKind(q.caller, q.kind)
 	if err != nil {
 		return err

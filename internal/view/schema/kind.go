@@ -82,7 +82,9 @@ func (m *Method) OneWay() bool { return m.spec.OneWay }
 func (m *Method) NoSideEffects() bool { return m.spec.Options.NoSideEffects }
 
 // Level returns the delivery level of calls through d. A caller can raise it with Deliver.
-func (m *Method) Level(d *dispatch.Dispatcher) guarantee.Level { return m.spec.Declared(d.Delivery) }
+func (m *Method) Level(from dispatch.Caller) guarantee.Level {
+	return m.spec.Declared(dispatch.Of(from).Delivery)
+}
 
 // NewRequest returns an empty message to decode a request into. With binary, the request must be in
 // protobuf's binary form. If the types are not generated ones, the message is then an Empty, which

@@ -53,7 +53,8 @@ const (
 // Its methods are safe for concurrent use. They wait for up to three seconds when a type is
 // requested for the first time.
 type Types struct {
-	registry *Registry
+	// registry is a *Registry. The interface hides it from the users of cajun.DynamicKind, see "Compile time" in docs/architecture.md.
+	registry any
 	identity string
 	// schema has the types of a kind that is described by another node. It is nil if this program
 	// describes the kind. Then Types knows all types of this program.
@@ -118,6 +119,7 @@ func (t *Types) search(name protoreflect.FullName) (protoreflect.MessageType, er
 	if !name.IsValid() {
 		return nil, protoregistry.NotFound // the name may come from a client of a gateway, and the link does not check it
 	}
+	r := t.registry.(*Registry)
 	t.mu.Lock()
 	f := t.found[name]
 	if f == nil || f.expired() {
@@ -126,7 +128,7 @@ func (t *Types) search(name protoreflect.FullName) (protoreflect.MessageType, er
 		}
 		f = &foundType{done: make(chan struct{})}
 		t.found[name] = f
-		t.registry.Tasks.Go(func() {
+		r.Tasks.Go(func() {
 			defer close(f.done)
 			f.typ, f.err = t.fetch(name)
 			f.until = time.Now().Add(missingTypeTTL)
@@ -136,7 +138,7 @@ func (t *Types) search(name protoreflect.FullName) (protoreflect.MessageType, er
 	select {
 	case <-f.done:
 		return f.typ, f.err
-	case <-t.registry.Context.Done():
+	case <-r.Context.Done():
 		return nil, protoregistry.NotFound
 	}
 }
@@ -153,11 +155,12 @@ func (f *foundType) expired() bool {
 
 // fetch asks the hosts of the kind one after the other.
 func (t *Types) fetch(name protoreflect.FullName) (protoreflect.MessageType, error) {
-	ctx, cancel := context.WithTimeout(t.registry.Context, typeTimeout)
+	r := t.registry.(*Registry)
+	ctx, cancel := context.WithTimeout(r.Context, typeTimeout)
 	defer cancel()
 	asked := 0
-	for _, m := range describingMembers(t.identity, t.registry.View.Snapshot(), nil) {
-		if m.Session == t.registry.Session.ID() {
+	for _, m := range describingMembers(t.identity, r.View.Snapshot(), nil) {
+		if m.Session == r.Session.ID() {
 			if typ, err := protoregistry.GlobalTypes.FindMessageByName(name); err == nil {
 				return typ, nil // other hosts have another version of the program
 			}
@@ -166,11 +169,11 @@ func (t *Types) fetch(name protoreflect.FullName) (protoreflect.MessageType, err
 		if asked++; asked > maxTypeHosts || ctx.Err() != nil {
 			break
 		}
-		typ, err := t.registry.fetchType(ctx, m, t.identity, name)
+		typ, err := r.fetchType(ctx, m, t.identity, name)
 		if err == nil {
 			return typ, nil
 		}
-		t.registry.Logger.Debug("a node does not describe a type", "peer", m.Name, "type", name, "error", err)
+		r.Logger.Debug("a node does not describe a type", "peer", m.Name, "type", name, "error", err)
 	}
 	return nil, fmt.Errorf("no node that hosts %s knows the type %s", t.identity, name)
 }

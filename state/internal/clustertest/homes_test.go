@@ -25,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
@@ -204,7 +205,7 @@ func TestUniqueInHomeForExistingActors(t *testing.T) {
 	c.Add(u.host())
 	var failed string
 	pgtest.Until(t, "the pass has seen all shards", func() bool {
-		all, err := c.Client().Runtime().Indexes().Status(t.Context())
+		all, err := engine.PartsOf(c.Client().Runtime()).Indexes().Status(t.Context())
 		if err != nil || len(all) != 1 {
 			return false
 		}

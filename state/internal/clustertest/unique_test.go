@@ -27,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/etcdstate"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -296,7 +297,7 @@ func TestUniqueForExistingActors(t *testing.T) {
 	c.Kill(0)
 	c.Add(u.host())
 	failed := func() (errs []string, complete bool) {
-		all, err := c.Client().Runtime().Indexes().Status(t.Context())
+		all, err := engine.PartsOf(c.Client().Runtime()).Indexes().Status(t.Context())
 		if err != nil || len(all) != 1 {
 			return nil, false
 		}

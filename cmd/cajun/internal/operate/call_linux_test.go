@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // typing makes the answers the input of a terminal.
@@ -91,7 +92,7 @@ func TestApprovals(t *testing.T) {
 	ask := func(cents int64) string {
 		m, _ := kind.Method("Pay")
 		c := effect.Proposal{Kind: kind, Method: m, Key: "alice", Request: &labv1.PayRequest{To: "bob", Cents: cents}, Principal: "ann", Name: "tool"}
-		preview, first := node.Runtime().Effects().Try(t.Context(), c)
+		preview, first := engine.PartsOf(node.Runtime()).Effects().Try(t.Context(), c)
 		id, second := approval.Ask(t.Context(), node, c, preview)
 		if err := errors.Join(first, second); err != nil {
 			t.Fatal(err)

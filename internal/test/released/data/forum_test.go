@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/released/forum"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
@@ -204,7 +205,7 @@ func (f reopened) checkHistory() {
 
 // checkTTL checks that the rows of the release expire.
 func (f reopened) checkTTL() {
-	clock := f.node.Runtime().Actors().Clock
+	clock := engine.PartsOf(f.node.Runtime()).Actors().Clock
 	f.must(clock.AdvanceTo(f.Context(), clock.Now()+int64(30*time.Hour)))
 	waitFor(f.T, func() error {
 		s, err := f.board(blocked).Summarize(f.Context(), new(emptypb.Empty))

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -58,7 +59,7 @@ func keyAmongMany(t *testing.T) {
 	if n := keys(); n != journal.FirstRows+1 {
 		t.Fatalf("the store has %d keys", n)
 	}
-	clock := node.Runtime().Actors().Clock
+	clock := engine.PartsOf(node.Runtime()).Actors().Clock
 	if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
 		t.Fatal(err)
 	}

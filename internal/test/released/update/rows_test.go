@@ -27,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -167,7 +168,7 @@ func TestFirstCollection(t *testing.T) {
 
 // forgetExclusion takes back in both stores that released nodes must not host shelves.
 func (l *library) forgetExclusion(node *cajun.Node) {
-	stores, ctx := node.Runtime().Indexes(), l.t.Context()
+	stores, ctx := engine.PartsOf(node.Runtime()).Indexes(), l.t.Context()
 	space, err := metadata.NewSpace(cajun.DefaultCluster)
 	if err != nil {
 		l.t.Fatal(err)

@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // singingShelf has no rows, and tells a fan about each write.
@@ -107,7 +108,7 @@ func TestFirstSendAll(t *testing.T) {
 	if err != nil || len(got.GetHeard()) != 1 {
 		t.Errorf("the fan has %v, %v", got, err)
 	}
-	if kind, _ := node.Runtime().Actors().Table.Kind(crowdv1cajun.FanKind); kind.OldestHost != protocol.V4 {
+	if kind, _ := engine.PartsOf(node.Runtime()).Actors().Table.Kind(crowdv1cajun.FanKind); kind.OldestHost != protocol.V4 {
 		t.Errorf("%v may host the fans, and would drop their receipts", kind.OldestHost)
 	}
 }
