@@ -19,7 +19,7 @@ import (
 )
 
 // This file balances the calls of homes. Kinds without homes take no part: the hash spreads their actors over all shards, so equal
-// numbers of shards have about equal calls. Also, a leader of v0.3.0 would move their shards back.
+// numbers of shards have about equal calls.
 
 const (
 	// maxQuestions bounds how many members are asked at the same time.

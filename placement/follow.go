@@ -62,7 +62,7 @@ func kindInfo(identity string, stored *statev1.Kind) KindInfo {
 	if !slices.Contains(names, identity) {
 		names = append([]string{identity}, names...)
 	}
-	return KindInfo{Identity: identity, Names: names, Shards: int(stored.GetShards()), Home: stored.GetHome(), OldestHost: oldestHost(stored)}
+	return KindInfo{Identity: identity, Names: names, Shards: int(stored.GetShards()), Home: stored.GetHome()}
 }
 
 func (t *Table) publishKindsLocked(kinds map[string]*kindTable) {

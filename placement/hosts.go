@@ -1,15 +1,8 @@
 package placement
 
 import (
-	"context"
-	"fmt"
-	"maps"
-	"slices"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/protocol"
-	"github.com/cajun-go/cajun/metadata"
-	"github.com/cajun-go/cajun/state"
 )
 
 // This file keeps nodes of earlier releases from hosting a kind whose stored data they do not understand.
@@ -18,8 +11,10 @@ import (
 // refuses to host the kind, and its error contains the text. It can still call the actors. Released nodes compare the texts, so they
 // cannot change.
 const (
-	// hostsSinceV3 is in each kind that this version has hosted, because nodes before protocol 3 do not compare protocols.
+	// hostsSinceV3 is only written by earlier releases. This one copies it between the stores.
 	hostsSinceV3 = HashName + " and with processes or unique fields (this release of Cajun does not know them: use a newer one)"
+	// hostsSinceV4 is in each kind that this version has hosted. Any turn may store rows, queues or the receipts of SendAll, and an
+	// older node that starts while no newer one runs would not be refused otherwise.
 	hostsSinceV4 = HashName + " and with collections (this release of Cajun does not know them: use v0.4.0 or a newer one)"
 )
 
@@ -53,32 +48,4 @@ func excludeBefore(k *statev1.Kind, oldest protocol.Version) bool {
 		k.Hash = hostsSinceV3
 	}
 	return true
-}
-
-// ExcludeOlderHosts records in both stores that nodes with a lower protocol than oldest must not start as hosts of a kind. After an
-// error, one of the stores may be written, and a retry is safe. KindInfo.OldestHost changes last.
-func ExcludeOlderHosts(ctx context.Context, store metadata.Store, space metadata.Space, records state.Store, identity string,
-	oldest protocol.Version) error {
-	for {
-		known, guard, err := listKinds(ctx, store, space)
-		if err != nil {
-			return err
-		}
-		copied, version, err := loadKinds(ctx, records)
-		switch {
-		case err != nil:
-			return err
-		case known[identity] == nil || copied[identity] == nil:
-			return fmt.Errorf("placement: the kind %q is not registered", identity)
-		case excludeBefore(copied[identity], oldest):
-			err = copyKinds(ctx, records, version, copied, []string{identity}, slices.Collect(maps.Keys(copied)))
-		case excludeBefore(known[identity], oldest):
-			err = putKinds(ctx, store, space, guard, known, []string{identity})
-		default:
-			return nil
-		}
-		if err != nil { // a conflict is none
-			return err
-		}
-	}
 }

@@ -1,46 +1,47 @@
 package placement
 
 import (
-	"strings"
 	"testing"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// TestOlderHostsAreExcluded follows the records of a kind in both stores. No start and no loss of a store takes an exclusion back.
+// TestOlderHostsAreExcluded registers a new kind, and the kinds of earlier releases. Both stores must then refuse hosts before
+// protocol 4. No loss of a store takes that back, also if the next node does not host the kind.
 func TestOlderHostsAreExcluded(t *testing.T) {
-	records, ctx := memstate.New(), t.Context()
-	store, space := newStore(t)
-	start := func(store metadata.Store, records state.Store, want protocol.Version) {
-		t.Helper()
-		registerAs(t, store, space, records, KindSpec{Names: []string{"Account"}, Shards: 64})
-		known, _, err := listKinds(ctx, store, space)
-		copied, _, err2 := loadKinds(ctx, records)
-		if err != nil || err2 != nil || oldestHost(known["Account"]) != want || oldestHost(copied["Account"]) != want {
-			t.Fatalf("the stores have %v, %v and %v, %v; want hosts since %v", known, err, copied, err2, want)
-		}
-	}
-	released := map[string]*statev1.Kind{"Account": {Shards: 64, Hash: HashName, Names: []string{"Account"}}}
-	if err := putKinds(ctx, store, space, metadata.Unchanged(space.Kinds(), metadata.Entry{}, false), released, []string{"Account"}); err != nil {
-		t.Fatal(err)
-	}
-	start(store, records, protocol.V3)
-	for _, oldest := range []protocol.Version{protocol.V4, protocol.V3} {
-		if err := ExcludeOlderHosts(ctx, store, space, records, "Account", oldest); err != nil {
-			t.Fatal(err)
-		}
-		start(store, records, protocol.V4)
-	}
-	empty, _ := newStore(t)
-	start(empty, records, protocol.V4)
-	start(store, memstate.New(), protocol.V4)
-	err := ExcludeOlderHosts(ctx, store, space, records, "Unknown", protocol.V4)
-	if err == nil || !strings.Contains(err.Error(), "not registered") {
-		t.Errorf("an unknown kind: %v", err)
+	for name, hash := range map[string]string{"new": "", "v0.2.0": HashName, "v0.3.0": hostsSinceV3, "with rows": hostsSinceV4} {
+		t.Run(name, func(t *testing.T) {
+			records, ctx := memstate.New(), t.Context()
+			store, space := newStore(t)
+			start := func(store metadata.Store, records state.Store, specs ...KindSpec) {
+				t.Helper()
+				registerAs(t, store, space, records, specs...)
+				known, _, err := listKinds(ctx, store, space)
+				copied, _, err2 := loadKinds(ctx, records)
+				if err != nil || err2 != nil || known["Account"].GetHash() != hostsSinceV4 || copied["Account"].GetHash() != hostsSinceV4 {
+					t.Fatalf("the stores have %v, %v and %v, %v", known, err, copied, err2)
+				}
+			}
+			release := func(store metadata.Store) {
+				released := map[string]*statev1.Kind{"Account": {Shards: 64, Hash: hash, Names: []string{"Account"}}}
+				if hash == "" {
+					return
+				}
+				if err := putKinds(ctx, store, space, metadata.Unchanged(space.Kinds(), metadata.Entry{}, false), released, []string{"Account"}); err != nil {
+					t.Fatal(err)
+				}
+			}
+			release(store)
+			registerAs(t, store, space, records) // copies the record of the release to the state store
+			start(store, records, KindSpec{Names: []string{"Account"}, Shards: 64})
+			restored, _ := newStore(t)
+			release(restored)
+			start(restored, records)
+			start(store, memstate.New())
+		})
 	}
 }
 

@@ -44,8 +44,7 @@
 // # Rows
 //
 // A handler uses the collections of its actor through Collection (turn_rows.go). Their changes are effects of the turn, like its
-// messages. durable.keepUpRows removes deleted and old rows in the background (task_rows.go). Changes wait while a node
-// of an older release is a member (turn_rows_update.go).
+// messages. durable.keepUpRows removes deleted and old rows in the background (task_rows.go).
 //
 // The history of an actor is a collection, too. durable.recordTurn adds its entry after the handler (turn_history.go).
 //

@@ -52,9 +52,7 @@ type Hosted struct {
 	unique int
 	// canNest reports whether messages of the state's type can contain each other without a limit.
 	canNest func() bool
-	// rows says whether turns may change rows.
-	rows rowAdmission
-	rush rush
+	rush    rush
 	// hasGrown is true after the warning about a large state.
 	hasGrown atomic.Bool
 	// features computes the result of Features once.
@@ -196,6 +194,8 @@ func (k *Hosted) methodFor(kind, name string, want rpc.Shape, task link.TaskKind
 	switch {
 	case task == link.TaskCall:
 		return k.method(kind, name, want)
+	case task == link.TaskListDead:
+		return nil, rpc.Refuse(connect.CodeUnimplemented, "the actors of %s do not list their dead letters: read them from the state store", kind)
 	case task == link.TaskUnschedule, task == link.TaskStore, task == link.TaskDelete, task.IsAboutDeadLetters(),
 		task.ChangesTimer(), task.ChangesProcess(), task.IsAboutQueue():
 		return k.taskMethod, nil

@@ -19,7 +19,6 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
-	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -152,7 +151,6 @@ func NewHosted(host Host, identity string) *Hosted {
 		methods:    make(map[string]*hostedMethod, len(host.Handlers)),
 		taskMethod: &hostedMethod{Handler: Handler{spec: rpc.TaskMethod(host.Kind)}}, capacity: host.Kind.Mailbox(),
 		processes: host.Processes, shards: make([]atomic.Pointer[Shard], host.Kind.ShardCount())}
-	k.rows.writer = make(slots.Slots, 1)
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
 		k.aliases = func() *alias.Finder { return host.Aliases().(*alias.Finder) }

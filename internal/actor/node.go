@@ -25,7 +25,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/goroutines"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -98,9 +97,6 @@ type Network interface {
 	Inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error)
 	// AskAboutWait sends a question of a search for a circle to another node. It returns nil if there is no answer.
 	AskAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
-	// ExcludeOlderHosts records that nodes with a lower protocol must not start as hosts of a kind. After that, the View has each
-	// node that has joined before.
-	ExcludeOlderHosts(ctx context.Context, kind string, oldest protocol.Version) error
 }
 
 // Attempts watches the attempts to deliver a message.

@@ -160,9 +160,7 @@ func (a *activation) isUsed() bool {
 // kept it.
 func (a *activation) expire() {
 	turn, after := journal.Delta{Rows: a.durable.dropRows()}, a.whenStored(nil)
-	if a.durable.recordExpiry(&turn) != nil {
-		return // the actor stays due
-	}
+	a.durable.recordExpiry(&turn)
 	if turn.Rows != nil {
 		after = a.whenStored(a.wakeBackground)
 	}

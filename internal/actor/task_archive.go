@@ -89,19 +89,6 @@ func (a *activation) unreadArchive(err error) *rpc.Failure {
 	return rpc.Unavailable("the dead letters cannot be read now: %v", err).WithCause(err)
 }
 
-// listDead answers a node of release v0.3.0 that lists dead letters. Later releases read them from the store.
-func (d *durable) listDead() rpc.Result {
-	if fail := d.settleForRead(); fail != nil {
-		return rpc.Failed(fail)
-	}
-	s := d.activation.shard
-	list, err := storedtask.FirstDeadLetters(journal.ReadDeadLetters(s.ctx, s.node.State, state.Actor{Shard: s.id, Key: d.activation.self.key}, 0))
-	if err != nil {
-		return rpc.Failed(d.activation.unreadArchive(err))
-	}
-	return rpc.Result{Message: list}
-}
-
 // forgetPast makes one step of the search for old records of ended processes, if that is due. It returns when the actor has to look
 // again, or 0.
 func (d *durable) forgetPast() (next int64) {

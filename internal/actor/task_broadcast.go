@@ -50,10 +50,6 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		if !state.HasCollections(a.shard.node.State) {
 			return rpc.FailedPrecondition("nothing is sent, because SendAll needs a state store with collections: implement state.RowStore")
 		}
-		if fail := a.shard.kind.admitNew(a.shard.ctx, a.shard.node, broadcasts, func() { a.shard.node.workers.Yield(a) }); fail != nil {
-			t.retry(fail) // the refusal must not become a stored reply
-			return fail
-		}
 		if m.Audience, fail = e.audience(to); fail != nil || len(m.Audience.Keys)+len(m.Audience.Spans) == 0 {
 			return fail
 		}

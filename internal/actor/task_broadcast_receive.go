@@ -82,7 +82,7 @@ func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(co
 		defer sys.receiving.Add(-n)
 		ctx, cancel := context.WithDeadline(ctx, b.deadline.Add(BroadcastGrace))
 		defer cancel()
-		return rpc.Result{Message: b.run(ctx, sys.node)}
+		return rpc.Result{Message: b.run(ctx)}
 	}, nil
 }
 
@@ -97,21 +97,16 @@ func (n *node) hasMethod(kind, method string) bool {
 }
 
 // run makes the calls, and waits for them until ctx ends.
-func (b *broadcast) run(ctx context.Context, n *node) *linkv1.BroadcastResponse {
+func (b *broadcast) run(ctx context.Context) *linkv1.BroadcastResponse {
 	response := new(linkv1.BroadcastResponse)
 	b.results, b.failed = make([]*rpc.Failure, len(b.Keys)), make([]*rpc.Failure, len(b.Keys))
 	b.unanswered, b.open = rpc.Lost("the actor has not handled the message in time"), len(b.Keys)+1
-	refusal := b.host.admitNew(ctx, n, broadcasts, func() {})
 	for i := range b.results {
 		b.results[i] = b.unanswered
 	}
 	now := time.Now()
 	for i := range b.Keys {
-		if refusal != nil {
-			b.end(i, refusal)
-		} else {
-			b.call(i, b.Accepts, now)
-		}
+		b.call(i, b.Accepts, now)
 	}
 	b.end(-1, nil)
 	select {

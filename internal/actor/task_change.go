@@ -20,9 +20,6 @@ import (
 // reply are stored together.
 func (d *durable) changeTasks(c *call) rpc.Result {
 	a := d.activation
-	if c.task.Kind == link.TaskListDead {
-		return d.listDead()
-	}
 	if c.task.Kind == link.TaskReadQueue {
 		return d.readQueue(c.task.Name)
 	}
@@ -57,9 +54,9 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 		turn.Reply.Payload = foundReply(len(turn.Changes) > 0)
 	}
 	if len(turn.Changes) > 0 && isOfOperator {
-		fail = d.recordRequest(&turn, c)
+		d.recordRequest(&turn, c)
 	}
-	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
+	if fail := d.checkSize(turn); fail != nil {
 		if after != nil {
 			after(storedtask.ErrNotHandedOver)
 		}
@@ -84,8 +81,8 @@ func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	d.tasks().DropQueues(&turn, func(_ string, row *statev1.Queue) bool { row.Paused = false; return true })
 	d.participant.Unlock()
 	turn.Reply.Payload = foundReply(d.hasStoredState() || len(turn.Changes) > 0 || turn.Clear || turn.Rows != nil || d.keepsValues())
-	fail := d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
-	if fail = cmp.Or(fail, d.checkSize(turn)); fail != nil {
+	d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
+	if fail := d.checkSize(turn); fail != nil {
 		return rpc.Failed(fail)
 	}
 	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)

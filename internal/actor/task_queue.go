@@ -64,11 +64,8 @@ func (c *call) entersQueue() bool {
 	return c.method.queueRules != nil && c.origin == originCaller && c.task.Kind.RunsMethod() && c.activation.durable.isQueued(c.method)
 }
 
-// enqueue adds a message for the actor itself to a turn. It may wait for the stores.
+// enqueue adds a message for the actor itself to a turn.
 func (d *durable) enqueue(t *storedtask.Turn, method *hostedMethod, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
-	if fail := d.activation.admitRows(); fail != nil {
-		return fail
-	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	tasks := d.tasks()
@@ -96,14 +93,12 @@ func (d *durable) withRows(delta *journal.Delta, f func(*storedtask.Turn) *rpc.F
 }
 
 // enqueue adds a message for the actor itself to the effects of a turn. e.mu is held.
-func (e *effects) enqueue(c *call, method *hostedMethod, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
+func (e *effects) enqueue(method *hostedMethod, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
 	d := e.durable
 	rows := e.collections()
 	t := &storedtask.Turn{Changes: e.changes, Rows: func() *collection.Turn { return rows }}
 	fail := d.enqueue(t, method, m, from)
-	if e.changes = t.Changes; fail != nil && fail.RetryTransaction {
-		c.turn.retry(fail) // the refusal must not become a stored reply
-	}
+	e.changes = t.Changes
 	return fail
 }
 
@@ -116,16 +111,13 @@ func (c *call) enqueueInTransaction() *rpc.Failure {
 	}
 	return c.turn.change("an element of a queue", func(e *effects) *rpc.Failure {
 		c.noteTask(e, m, link.Task{})
-		return e.enqueue(c, c.method, m, from)
+		return e.enqueue(c.method, m, from)
 	})
 }
 
 // moveToQueue puts a timer, an accepted message or a dead letter into the queue of its method.
 func (d *durable) moveToQueue(c *call) taskResult {
 	a := d.activation
-	if a.admitRows() != nil {
-		return taskDelayed
-	}
 	var delta journal.Delta
 	d.participant.Lock()
 	fail := d.withRows(&delta, func(t *storedtask.Turn) *rpc.Failure {
@@ -171,9 +163,6 @@ func (d *durable) readQueue(method string) rpc.Result {
 // changeQueue adds what an operator asks for to a turn. after is nil, or gets the result of the commit.
 func (d *durable) changeQueue(c *call, turn *journal.Delta) (after func(error), fail *rpc.Failure) {
 	rules, fail := d.rulesOfQueue(c.task.Name)
-	if fail == nil {
-		fail = d.activation.admitRows()
-	}
 	if fail != nil {
 		return nil, fail
 	}

@@ -102,7 +102,7 @@ func (d *durable) adoptProcesses() {
 		}
 	}
 	d.participant.Unlock()
-	if changes != nil && a.admitRows() == nil {
+	if changes != nil {
 		d.stageUpkeep(journal.Delta{Changes: changes}, a.whenStored(nil))
 	}
 }

@@ -67,7 +67,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	if o.ActorID == a.id() && !isEndless && !(o.Task.Kind == link.TaskAccept && e.sendsToItself()) {
 		// A hook cannot change rows, so its messages take the way through the inbox.
 		if method := a.shard.kind.methods[m.GetMethod()]; method != nil && o.Task.Kind == link.TaskAccept && c.origin != originHook && d.isQueued(method) {
-			return e.enqueue(c, method, m, storedtask.Origin{})
+			return e.enqueue(method, m, storedtask.Origin{})
 		}
 		d.participant.Lock()
 		defer d.participant.Unlock()
@@ -131,8 +131,6 @@ const (
 	// deliveryGrace is how much longer than the message's deadline its sender waits. So the receiver can still
 	// answer that the handler has exceeded the deadline, which counts as a failed run.
 	deliveryGrace = time.Second
-	// lineProtocol is the first protocol whose nodes let suspects of crashes run apart.
-	lineProtocol = 4
 )
 
 var _ outbox.Shard = (*Shard)(nil)
@@ -193,8 +191,6 @@ type attempts struct {
 	node     *node
 	// at is the session of the node that the present attempt goes to, or empty.
 	at string
-	// hasNoLine is true if that node is of a release that runs all messages at once.
-	hasNoLine bool
 	// stopped is the reason why no further attempt was made, or nil.
 	stopped *outbox.FailedAttempt
 }
@@ -217,8 +213,7 @@ func (w *attempts) Begin(ctx context.Context, session string) *rpc.Failure {
 	if w.stopped != nil {
 		return rpc.FailedPrecondition("the sender of the message has to store something before the next attempt")
 	}
-	m := w.node.View.Find(session)
-	w.at, w.hasNoLine = session, m != nil && m.Protocol < lineProtocol
+	w.at = session
 	return nil
 }
 
@@ -236,7 +231,7 @@ func (w *attempts) Failed(f *rpc.Failure) {
 	case f.Outcome == guarantee.NotExecuted && f.Code != codeBehind: // for example, because the node has crashed
 	case f.Outcome != guarantee.MaybeExecuted:
 		*d.Whereabouts = outbox.Whereabouts{} // the node has answered
-	case d.Retry.GetCrashes() < outbox.AloneCrashes || d.FrontOn == w.at || w.hasNoLine:
+	case d.Retry.GetCrashes() < outbox.AloneCrashes || d.FrontOn == w.at:
 		d.RunsOn = w.at
 	}
 	w.at = ""

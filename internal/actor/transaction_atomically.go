@@ -182,8 +182,7 @@ func (f *function) takeStatements(err error, parts []transaction.Part) ([]state.
 	case err != nil || len(f.statements) == 0:
 		return nil, nil
 	case len(parts) == 0:
-		refused = rpc.FailedPrecondition("the statements were not run, because no called actor has a state, and their nodes run " +
-			"v0.3.0 of Cajun: update all nodes")
+		refused = rpc.FailedPrecondition("the statements were not run, because the transaction has no actor that stores them: call one in it")
 	default:
 		return f.statements, nil
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -137,11 +136,9 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 }
 
 // GoesTo prepares an attempt of a call for another node. isRetry is true if an earlier attempt went to any other node. GoesTo returns
-// a failure if the transaction has ended, because nobody would tell that node the decision, or if the call must run alone.
+// a failure if the transaction has ended, because nobody would tell that node the decision.
 func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failure {
 	switch {
-	case s.Watch != nil && to.Protocol < protocol.V4:
-		return hasNoStamps(to.Name)
 	case s.IsPolite():
 		return nil // no actor waits for a decision, and the call relies on no version
 	case !s.node.transactions.AddCalled(s.ID, to.Session):
@@ -149,9 +146,6 @@ func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failur
 	}
 	c := *o.Transaction // an earlier attempt on this node may still use it
 	o.Transaction, c.Delta, c.AllowsStorer = &c, nil, c.AllowsStorer && s.offerStorer()
-	if to.Protocol < protocol.V4 {
-		return s.goesToOlderNode()
-	}
 	if !c.IsParallel { // parallel calls may arrive in any order, and their lists are short
 		c.Delta = s.node.transactions.DeltaFor(&c, to.Session, isRetry)
 	}

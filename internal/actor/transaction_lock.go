@@ -141,10 +141,7 @@ func (a *activation) lockFor(info transaction.Info, place transaction.Place) *ac
 func (d *durable) lockWith(info transaction.Info, place transaction.Place, delta journal.Delta, e *effects, after func(error)) (
 	*actorLock, transaction.Part, *rpc.Failure,
 ) {
-	after, fail := d.recordOther(&delta, after)
-	if fail != nil {
-		return nil, transaction.Part{}, fail
-	}
+	after = d.recordOther(&delta, after)
 	d.participant.Lock()
 	p, err := d.journal.Prepare(delta)
 	d.participant.Unlock()

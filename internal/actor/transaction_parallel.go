@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -223,8 +222,6 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 	var told transaction.Changes
 	if r.Changes != nil {
 		told = *r.Changes
-	} else if r.Fail != nil && errors.Is(r.Fail.Cause, errOlderNode) {
-		told.HasCalled, told.MustRunAlone = true, true
 	}
 	s.mu.Lock()
 	l := &s.line
@@ -242,21 +239,6 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 		s.end(actor)
 	}
 	return isDropped
-}
-
-// errOlderNode is the cause of the failure of a call that has overlapped with others, and was not sent.
-var errOlderNode = errors.New("a node of v0.3.0 does not tell whether its handlers call actors")
-
-// goesToOlderNode keeps other calls from overlapping with one that goes to a node before protocol 4. If that is too late, it
-// returns a failure after which the call is made again alone.
-func (s *Scope) goesToOlderNode() *rpc.Failure {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.line.overlaps {
-		return rpc.FailedPrecondition("%v", errOlderNode).WithCause(errOlderNode)
-	}
-	s.line.isExclusive = true
-	return nil
 }
 
 // offerStorer reports whether the node of the first call may become the storer. That excludes calls that see the unstored changes of

@@ -63,10 +63,7 @@ func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts [
 	reply *group.HeldReply) *rpc.Failure {
 	a := d.activation
 	a.shard.node.workers.Yield(a) // the hand-over may wait for the state store
-	after, fail := d.recordOther(&t, after)
-	if fail != nil {
-		return notHandedOver(fail, after)
-	}
+	after = d.recordOther(&t, after)
 	var shared group.Joiner
 	var called []group.Called
 	if s != nil {

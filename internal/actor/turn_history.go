@@ -25,43 +25,42 @@ import (
 const byActivation, byTTL = "(activation)", "(ttl)"
 
 // recordTurn adds the entry of a handler that has changed something. e may be nil.
-func (d *durable) recordTurn(turn *journal.Delta, c *call, e *effects, deletes bool) *rpc.Failure {
+func (d *durable) recordTurn(turn *journal.Delta, c *call, e *effects, deletes bool) {
 	k := d.activation.shard.kind
 	if k.history == nil && !deletes {
-		return nil
+		return
 	}
 	entry := c.entryBy(c.method.spec.Name)
 	if e != nil && e.scope.Load() != nil {
 		entry.Transaction = e.scope.Load().name()
 	}
 	if deletes {
-		return d.recordDeletion(turn, entry)
+		d.recordDeletion(turn, entry)
+		return
 	}
 	if entry.Changes = historyentry.Changes(k.stateType, d.base, turn.State, k.collections, turn.Rows); len(entry.Changes) == 0 {
-		return nil
+		return
 	}
-	if fail := d.recordActivation(turn, d.base); fail != nil {
-		return fail
-	}
-	return d.appendEntry(turn, entry, collection.WithValues)
+	d.recordActivation(turn, d.base)
+	d.appendEntry(turn, entry, collection.WithValues)
 }
 
 // recordRequest adds the entry of an operator who has changed a timer, a process or a dead letter.
-func (d *durable) recordRequest(turn *journal.Delta, c *call) *rpc.Failure {
+func (d *durable) recordRequest(turn *journal.Delta, c *call) {
 	if d.activation.shard.kind.history == nil {
-		return nil
+		return
 	}
-	return d.appendEntry(turn, c.entryBy(requestName(c.task)), collection.WithoutValues)
+	d.appendEntry(turn, c.entryBy(requestName(c.task)), collection.WithoutValues)
 }
 
 // recordExpiry is recordDeletion for the ttl of the kind.
-func (d *durable) recordExpiry(turn *journal.Delta) *rpc.Failure {
-	return d.recordDeletion(turn, &historyv1.Entry{Method: byTTL})
+func (d *durable) recordExpiry(turn *journal.Delta) {
+	d.recordDeletion(turn, &historyv1.Entry{Method: byTTL})
 }
 
 // recordDeletion replaces the history by one entry without values. If there is nothing to delete, the entry of an earlier deletion
 // stays.
-func (d *durable) recordDeletion(turn *journal.Delta, entry *historyv1.Entry) *rpc.Failure {
+func (d *durable) recordDeletion(turn *journal.Delta, entry *historyv1.Entry) {
 	d.participant.Lock()
 	headers, hasState := d.journal.Headers(), len(d.journal.Latest()) > 0
 	d.participant.Unlock()
@@ -69,24 +68,21 @@ func (d *durable) recordDeletion(turn *journal.Delta, entry *historyv1.Entry) *r
 	case d.activation.shard.kind.history == nil: // an earlier program may have kept one
 		turn.Rows = turn.Rows.WithoutHistory(headers)
 	case hasState || turn.Clear || headers.AreLive() || headers.KeepValues():
-		return d.appendEntry(turn, entry, collection.Deletion)
+		d.appendEntry(turn, entry, collection.Deletion)
 	}
-	return nil
 }
 
 // recordOther completes each turn on its way to the journal. It returns the function for the result of the commit.
-func (d *durable) recordOther(turn *journal.Delta, after func(error)) (func(error), *rpc.Failure) {
+func (d *durable) recordOther(turn *journal.Delta, after func(error)) func(error) {
 	a := d.activation
 	if a.shard.kind.history == nil {
-		return after, nil
+		return after
 	}
 	if !turn.Rows.HasEntry() {
-		if fail := d.recordActivation(turn, turn.State); fail != nil {
-			return after, fail
-		}
+		d.recordActivation(turn, turn.State)
 	}
 	if !turn.Rows.HasEntry() || !turn.Rows.NeedsUpkeep() {
-		return after, nil
+		return after
 	}
 	return func(err error) {
 		if after != nil {
@@ -95,27 +91,24 @@ func (d *durable) recordOther(turn *journal.Delta, after func(error)) (func(erro
 		if err == nil {
 			a.wakeBackground()
 		}
-	}, nil
+	}
 }
 
 // recordActivation adds an entry if the activation has left this state, and the history has not reached it.
-func (d *durable) recordActivation(turn *journal.Delta, activated []byte) *rpc.Failure {
+func (d *durable) recordActivation(turn *journal.Delta, activated []byte) {
 	k, latest := d.activation.shard.kind, d.latestState()
 	if bytes.Equal(latest, activated) {
-		return nil
+		return
 	}
 	changes := historyentry.Changes(k.stateType, latest, activated, nil, nil)
 	if len(changes) == 0 {
-		return nil
+		return
 	}
-	return d.appendEntry(turn, &historyv1.Entry{Method: byActivation, Changes: changes}, collection.WithValues)
+	d.appendEntry(turn, &historyv1.Entry{Method: byActivation, Changes: changes}, collection.WithValues)
 }
 
-func (d *durable) appendEntry(turn *journal.Delta, entry *historyv1.Entry, sort collection.EntrySort) *rpc.Failure {
+func (d *durable) appendEntry(turn *journal.Delta, entry *historyv1.Entry, sort collection.EntrySort) {
 	a := d.activation
-	if fail := a.admitRows(); fail != nil {
-		return fail
-	}
 	now := time.Unix(0, a.shard.node.Clock.Now())
 	d.participant.Lock()
 	headers, room := d.journal.OpenRows(), historyentry.Room(d.journal.FreeBytes(*turn))
@@ -124,7 +117,6 @@ func (d *durable) appendEntry(turn *journal.Delta, entry *historyv1.Entry, sort 
 		entry.Number, entry.At = number, timestamppb.New(now)
 		return historyentry.Encode(entry, room)
 	})
-	return nil
 }
 
 // entriesOfTurn returns how many entries the present turn adds at most.

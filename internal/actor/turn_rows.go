@@ -80,12 +80,6 @@ func useRows(ctx context.Context, c Collection, writes bool, f func(access) erro
 		if ctx.Err() != nil {
 			return t.rowsInterrupted(ctx)
 		}
-		if writes {
-			if fail := a.admitRows(); fail != nil {
-				t.retry(fail) // the refusal must not become a stored reply
-				return fail
-			}
-		}
 		rows := access{e.collections(), c.spec, t.call, e, a.shard.ctx}
 		err := f(rows)
 		if errors.Is(err, collection.ErrGaps) {

@@ -170,9 +170,7 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 		c.addReply(&delta, r)
 	}
 	if changes || deletes || delta.Rows != nil {
-		if unstorable = d.recordTurn(&delta, c, e, deletes); unstorable != nil {
-			return delta, false, unstorable
-		}
+		d.recordTurn(&delta, c, e, deletes)
 	}
 	return delta, c.isRemembered() || changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(), nil
 }

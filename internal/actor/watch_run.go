@@ -74,18 +74,6 @@ func joinWatched(o *rpc.Call) *rpc.Failure {
 	return nil
 }
 
-// hasNoStamps returns the failure of a call that would go to a node before protocol 4. It travels like a retry.
-func hasNoStamps(node string) *rpc.Failure {
-	f := rpc.Refuse(connect.CodeUnimplemented, "node %s runs v0.3.0 of Cajun, which does not know watches", node)
-	f.RetryTransaction = true
-	return f
-}
-
-// NeedsOlderNode reports whether a run has failed because one of its actors is on a node before protocol 4.
-func (r *WatchResult) NeedsOlderNode() bool {
-	return r.Fail != nil && r.Fail.RetryTransaction && r.Fail.Code == connect.CodeUnimplemented
-}
-
 // stampResult is prepare for a run of a watch. The result contains the stamps of the actor and of the handler's own calls.
 func (c *call) stampResult(r rpc.Result) rpc.Result {
 	a := c.activation

@@ -20,7 +20,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 )
@@ -223,11 +222,8 @@ func (d *Dispatcher) askToBroadcast(ctx context.Context, session string, r *link
 		result := run(ctx)
 		return result.Message.(*linkv1.BroadcastResponse), nil
 	}
-	switch to := d.View.Find(session); {
-	case to == nil:
+	if d.View.Find(session) == nil {
 		return nil, rpc.Unavailable("the node of the receivers has left the cluster")
-	case to.Protocol < protocol.V4:
-		return nil, rpc.Unavailable("node %s runs %s, which does not know SendAll: update or stop that node", to.Name, to.Protocol)
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(r.GetTimeoutNanos())+responseGrace)
 	defer cancel()

@@ -135,15 +135,10 @@ func ChangeDeadLetters(ctx context.Context, from Caller, kind, key string, chang
 		return 0, 0, err
 	}
 	reply, err := deadLetterTask(ctx, from, kind, key, link.Task{Kind: change, Sequence: numbers[0]}, further)
-	switch {
-	case err != nil:
+	if err != nil {
 		return 0, 0, err
-	case reply.GetDone() > 0:
-		return min(int(reply.GetDone()), len(numbers)), int(reply.GetChanged()), nil
-	case reply.GetFound(): // the actor's node runs release v0.3.0
-		return 1, 1, nil
 	}
-	return 1, 0, nil
+	return min(max(int(reply.GetDone()), 1), len(numbers)), int(reply.GetChanged()), nil
 }
 
 func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task, payload []byte) (*statev1.DeadList, error) {

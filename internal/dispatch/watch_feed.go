@@ -259,10 +259,6 @@ func (f *feed) runOnce(ctx context.Context, run actor.WatchRun) (*Update, actor.
 		return f.checkStamps(ctx, seen.Stamps)
 	}
 	r := f.Actors.RunWatch(ctx, run)
-	if r.NeedsOlderNode() {
-		r.Seen = transaction.Seen{IsPolled: true, IsPersonal: true} // older nodes do not tell who asks for headers
-		reply, r.Fail, err = f.preview(ctx)
-	}
 	if f.watches.counts.add(run, r); r.Fail != nil {
 		return nil, r
 	}
@@ -277,27 +273,4 @@ func (f *feed) invoke(ctx context.Context) (proto.Message, error) {
 		return nil, rpc.Unreadable(err).Err()
 	}
 	return f.read.Pid.Invoke(ctx, f.read.Method, req)
-}
-
-// errPreviewed ends the transaction of feed.preview, which then stores nothing.
-var errPreviewed = errors.New("the watch has its result")
-
-// preview takes the place of a run that needs a node of v0.3.0. All calls belong to the transaction of a preview, too, so the result
-// shows one moment. fail is the reason why it does not count.
-func (f *feed) preview(ctx context.Context) (reply proto.Message, fail *rpc.Failure, err error) {
-	f.watches.counts.fallbacks.Add(1)
-	end := f.Actors.Show(ctx, "watch", transaction.Shown, func(ctx context.Context) error {
-		reply, err = f.invoke(ctx)
-		return errPreviewed
-	})
-	switch code := connect.CodeOf(err); {
-	case errors.Is(end, actor.ErrNotShown):
-		return nil, nil, end
-	case end != errPreviewed:
-		return nil, rpc.Unavailable("%v", end), nil
-	case err != nil && (ctx.Err() != nil || rpc.OutcomeOf(err) != guarantee.Answered &&
-		(code == connect.CodeUnavailable || code == connect.CodeDeadlineExceeded)):
-		return nil, rpc.Unavailable("%v", err), nil
-	}
-	return reply, nil, err
 }

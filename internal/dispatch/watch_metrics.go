@@ -22,7 +22,7 @@ var (
 	watchPolls = telemetry.Metric{Name: "cajun.watch.polls", Unit: "{run}", Type: telemetry.Counter,
 		Help: "Runs that have begun after a time, and not after a change."}
 	watchFallbacks = telemetry.Metric{Name: "cajun.watch.fallbacks", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Runs that were made as previews, because they needed a node of v0.3.0."}
+		Help: "Always 0. Nodes of v0.4.0 count the runs that they make as previews."}
 	watchReuses = telemetry.Metric{Name: "cajun.watch.reuses", Unit: "{call}", Type: telemetry.Counter,
 		Help: "Calls of watched handlers on this node that have got the reply of another run."}
 )
@@ -32,8 +32,8 @@ const runResultKey = attribute.Key("cajun.watch.result")
 
 // watchCounts has the counters of the watches of a node.
 type watchCounts struct {
-	counted, spoiled, failed        atomic.Uint64
-	locks, polls, fallbacks, reuses atomic.Uint64
+	counted, spoiled, failed atomic.Uint64
+	locks, polls, reuses     atomic.Uint64
 }
 
 // add counts a run.
@@ -69,7 +69,7 @@ func (d *Dispatcher) observeWatches() {
 		count(&watchRuns, &c.failed, runResultKey.String("failed"))
 		count(&watchLocks, &c.locks)
 		count(&watchPolls, &c.polls)
-		count(&watchFallbacks, &c.fallbacks)
+		yield(telemetry.Sample{Metric: &watchFallbacks}) // its name is promised
 		count(&watchReuses, &c.reuses)
 	})
 }

@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -93,7 +94,7 @@ func TestProtocol1IsRefused(t *testing.T) {
 	}
 	_ = wire.Send(helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "stranger", To: "node"}))
 	err = wire.Receive(new(firstBatch))
-	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs v0.1.0, node v0.4.0: stop all nodes") {
+	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs v0.1.0, node v"+protocol.Release+": stop all nodes") {
 		t.Errorf("the node says %v", err)
 	}
 }

@@ -3,8 +3,6 @@ package engine
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -38,23 +36,6 @@ func (n *Parts) followMembers(ctx context.Context) (err error) {
 		older = protocol.V2
 	}
 	return n.awaitMembers(ctx, check)
-}
-
-// checkMembersForHomes returns an error if this node hosts a kind with homes, and a member does not know homes. That member could not
-// call the actors, and as the leader it would not move their shards. It must run before the kinds are registered, because older
-// nodes cannot start afterwards.
-func (n *Parts) checkMembersForHomes(ctx context.Context) error {
-	i := slices.IndexFunc(n.config.Hosts, func(h Host) bool { return h.Kind.Home != "" })
-	if i < 0 {
-		return nil
-	}
-	return n.awaitMembers(ctx, func(m *member.Member) error {
-		if m.Protocol >= protocol.V4 {
-			return nil
-		}
-		return fmt.Errorf("%s cannot have the option home while node %s runs %s: update all nodes, clients and gateways first, "+
-			"and then add the option", n.config.Hosts[i].Kind.Name, m.Name, m.Protocol)
-	})
 }
 
 // awaitMembers returns the error of check for a member, unless that member ends as soon as a killed node would.

@@ -55,7 +55,7 @@ func (n *network) check(list *transaction.Versions, want versions) {
 	}
 }
 
-// send returns a call. Some calls have the form for older nodes.
+// send returns a call. Some calls have the whole list, as parallel calls do.
 func (n *network) send(c transaction.CallData, from, to int, want versions, isRetry bool) frame {
 	if n.IntN(10) > 0 {
 		c.Delta = n.nodes[from].DeltaFor(&c, fmt.Sprint(to), isRetry)

@@ -6,8 +6,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// versionWithRows is the version that a node before protocol 4 reads in a part that changes collections. No store accepts it. So
-// such a node cannot store the transaction without the rows, and neither can a newer node to which it passes the part on.
+// versionWithRows takes the place of the actor's version in a part that changes collections. No store accepts it, so the part cannot
+// be stored without its rows. Nodes of v0.4.0 send and expect this form.
 const versionWithRows = storerVersion - 1
 
 // encodeCollections adds the changes of collections to the message of a part.

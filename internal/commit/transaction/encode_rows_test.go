@@ -7,17 +7,16 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// TestOlderNodeCannotStoreRows drops the fields of a part that a node of v0.3.0 does not know. What is left must not have the version
-// that the store expects.
-func TestOlderNodeCannotStoreRows(t *testing.T) {
+// TestPartWithoutItsRows drops the collections of a part. What is left must not have the version that the store expects.
+func TestPartWithoutItsRows(t *testing.T) {
 	sent := state.Commit{Version: 7, Collections: []state.CollectionChange{{Collection: 1 << 32, Put: []state.Row{{Name: "a"}}}}}
 	m := &linkv1.TransactionPart{Actor: &linkv1.ActorVersion{Version: sent.Version}}
 	encodeCollections(&sent, m)
 	received := state.Commit{Version: m.GetActor().GetVersion()}
 	if received.Version < 1<<62 {
-		t.Errorf("an older node reads the version %d, which an actor can have", received.Version)
+		t.Errorf("without its rows, the part has the version %d, which an actor can have", received.Version)
 	}
 	if decodeCollections(m, &received); received.Version != sent.Version || len(received.Collections) != 1 {
-		t.Errorf("a present node reads %+v", received)
+		t.Errorf("with its rows, the part is %+v", received)
 	}
 }

@@ -3,7 +3,6 @@ package storedtask
 import (
 	"cmp"
 	"errors"
-	"iter"
 
 	"google.golang.org/protobuf/proto"
 
@@ -141,21 +140,4 @@ func (r Rules) roomToResend(d *DeadChanges, row *statev1.StoredTask) *rpc.Failur
 		fail.Retryable = waiting > 0
 	}
 	return fail
-}
-
-// FirstDeadLetters returns the dead letters of a list, as far as they fit into a reply. The others follow after these are resent or
-// discarded.
-func FirstDeadLetters(all iter.Seq2[*statev1.StoredTask, error]) (*statev1.DeadList, error) {
-	list := new(statev1.DeadList)
-	size := 0
-	for row, err := range all {
-		if err != nil {
-			return nil, err
-		}
-		if size += proto.Size(row); size > journal.MaxTurn/2 && len(list.Letters) > 0 {
-			break
-		}
-		list.Letters = append(list.Letters, row)
-	}
-	return list, nil
 }

@@ -2,16 +2,22 @@ package engine_test
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"strings"
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -30,15 +36,17 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 		timed  bool // the metadata store has the cluster's time
 		want   string
 	}{
-		"host of 1":             {&statev1.Member{Kinds: kinds, Phase: up}, true, "node other runs v0.1.0, this one v0.4.0: stop all nodes first"},
-		"client of 1":           {&statev1.Member{ClientOnly: true, Phase: up}, false, "node other runs v0.1.0, this one v0.4.0"},
-		"client of 1 or 2":      {&statev1.Member{ClientOnly: true, Phase: up}, true, "node other runs v0.2.0, this one v0.4.0"},
-		"host of 2":             {&statev1.Member{Kinds: kinds, Phase: up, Process: "p"}, true, "node other runs v0.2.0, this one v0.4.0"},
-		"client of 2":           {&statev1.Member{ClientOnly: true, Phase: up, Process: "p"}, false, "node other runs v0.2.0, this one v0.4.0"},
-		"version before":        {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, true, ""},
-		"next version":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 5}, true, ""},
-		"version after that":    {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, true, "(protocol 6), this one v0.4.0"},
-		"with an unknown phase": {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 6}, true, "(protocol 6), this one v0.4.0"},
+		"host of 1":             {&statev1.Member{Kinds: kinds, Phase: up}, true, "node other runs v0.1.0, this one v0.5.0: stop all nodes first"},
+		"client of 1":           {&statev1.Member{ClientOnly: true, Phase: up}, false, "node other runs v0.1.0, this one v0.5.0"},
+		"client of 1 or 2":      {&statev1.Member{ClientOnly: true, Phase: up}, true, "node other runs v0.2.0, this one v0.5.0"},
+		"host of 2":             {&statev1.Member{Kinds: kinds, Phase: up, Process: "p"}, true, "node other runs v0.2.0, this one v0.5.0"},
+		"client of 2":           {&statev1.Member{ClientOnly: true, Phase: up, Process: "p"}, false, "node other runs v0.2.0, this one v0.5.0"},
+		"host of 3":             {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, true, "node other runs v0.3.0, this one v0.5.0"},
+		"client of 3":           {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 3}, true, "node other runs v0.3.0, this one v0.5.0"},
+		"version before":        {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 4}, true, ""},
+		"next version":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, true, ""},
+		"version after that":    {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 7}, true, "(protocol 7), this one v0.5.0"},
+		"with an unknown phase": {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 7}, true, "(protocol 7), this one v0.5.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -94,4 +102,40 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestOlderNodeJoinsDuringStart lets a node of v0.3.0 join after the starting node has looked at the members. The older one has seen
+// no reason to stop, so this one must.
+func TestOlderNodeJoinsDuringStart(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		meta, records := memmeta.New(), memstate.New()
+		defer meta.Close()
+		defer records.Close()
+		join := func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
+			space, err := metadata.NewSpace(cajun.DefaultCluster)
+			lease, err2 := meta.Grant(ctx, time.Hour)
+			value, err3 := proto.Marshal(&statev1.Member{Session: "s", Name: "other", Phase: statev1.MemberPhase_MEMBER_PHASE_UP, Protocol: 3})
+			_, err4 := meta.Commit(ctx, metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member("s"), value, lease.ID)}})
+			return nil, records, nil, errors.Join(err, err2, err3, err4)
+		}
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(join),
+			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		if err == nil {
+			node.Close()
+		}
+		if err == nil || !strings.Contains(err.Error(), "node other runs v0.3.0, this one v0.5.0") {
+			t.Errorf("the start returns %v", err)
+		}
+	})
+}
+
+// TestListOfDeadLettersIsRefused sends the request that only nodes of v0.3.0 have sent. It must not pass for an empty list.
+func TestListOfDeadLettersIsRefused(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		node := cajuntest.Start(t, 1, hostArchives()).Node(0)
+		_, err := dispatch.Change(t.Context(), node.Runtime(), probev1cajun.ShelfKind, "a", link.Task{Kind: link.TaskListDead})
+		if connect.CodeOf(err) != connect.CodeUnimplemented {
+			t.Errorf("the request returns %v", err)
+		}
+	})
 }

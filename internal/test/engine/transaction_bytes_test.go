@@ -5,20 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"github.com/cajun-go/cajun"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/metadata"
-	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -221,48 +214,6 @@ func TestCallAfterLostCall(t *testing.T) {
 		})
 		if s.wantSum(x, 111); s.runsOf(root) != 1 {
 			t.Errorf("the root has run %d times, although nothing was in its way", s.runsOf(root))
-		}
-	})
-}
-
-// olderMember is a metadata store in which the node with this name says that it has the protocol before this one.
-type olderMember struct {
-	metadata.Store
-	name string
-}
-
-func (o olderMember) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, error) {
-	t.Then = slices.Clone(t.Then)
-	for i, op := range t.Then {
-		if m := new(statev1.Member); strings.Contains(op.Key, "/members/") && proto.Unmarshal(op.Value, m) == nil && m.GetName() == o.name {
-			m.Protocol = uint32(protocol.V3)
-			t.Then[i].Value, _ = proto.Marshal(m)
-		}
-	}
-	return o.Store.Commit(ctx, t)
-}
-
-// TestOlderNodeGetsAllVersions checks that a node of v0.3.0 gets one version of each earlier actor with each call, also from a node
-// that has got only differences.
-func TestOlderNodeGetsAllVersions(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		tap, meta := newTap(), memmeta.New()
-		t.Cleanup(func() { meta.Close() })
-		s := &scene{world: newWorld(t, 3, cajun.WithTransport(tap), cajun.WithMetadata(olderMember{meta, "node-2"}))}
-		root, x, y, old := s.at(0, "root"), s.at(1, "x"), s.at(1, "y"), s.at(2, "old")
-		var got []int
-		tap.watch(func(_ string, f link.Frame) bool {
-			if c := joinedCall(f); c != nil && f.Request.Key == old {
-				got = append(got, c.Relies.Len())
-			}
-			return true
-		})
-		s.allSucceed(time.Second, func() error {
-			return s.add(testContext(t), s.Node(0), root, 0, each(s.loop([]string{x, old, x, old}), s.nested([]string{y, old})))
-		})
-		if s.wantSum(old, 3); !slices.Equal(got, []int{1, 2, 2}) {
-			t.Errorf("the calls had %v versions, want 1, 2 and 2", got)
 		}
 	})
 }

@@ -23,7 +23,6 @@ import (
 	staffv1 "github.com/cajun-go/cajun/internal/test/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -356,30 +355,6 @@ func TestStorerBesideLocalCall(t *testing.T) {
 		s.wantSum(local, 222)
 		s.wantSum(x, 22)
 	})
-}
-
-// TestOlderNodeGetsCallsAlone checks that no call overlaps with one to a node of v0.3.0, which would let its handlers call actors.
-func TestOlderNodeGetsCallsAlone(t *testing.T) {
-	for name, order := range map[string][]int{"first": {2, 1, 0}, "last": {0, 1, 2}} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				meta := memmeta.New()
-				t.Cleanup(func() { meta.Close() })
-				s := &scene{world: newWorld(t, 3, cajun.WithMetadata(olderMember{meta, "node-2"}))}
-				var keys []string
-				for _, node := range order {
-					keys = append(keys, s.at(node, fmt.Sprint("on ", node)))
-				}
-				s.teach()
-				s.wantRounds(2, func(b body) error { return s.atomically(0, b) }, s.callingAll(keys, takes(work)))
-				for _, key := range keys {
-					s.wantRuns(key, 1)
-					s.wantSum(key, 1)
-				}
-			})
-		})
-	}
 }
 
 // TestPreviewMakesCallsInTurn checks that the calls of a preview do not overlap.

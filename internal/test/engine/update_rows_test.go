@@ -1,11 +1,9 @@
 package engine_test
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
-	"strings"
 	"testing"
 	"time"
 
@@ -13,16 +11,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// This file tests collections beside nodes of an older release, and of an older program.
+// This file tests collections beside nodes of an older program.
 
 // archive is a Shelf whose handlers ignore errors of rows. The name of a request says what to do.
 type archive struct {
@@ -44,7 +40,7 @@ func (archiving) Work(p *cajun.Process[*archive], r *probev1.ShelfRequest) error
 }
 
 func (a *archive) Write(ctx context.Context, r *probev1.ShelfRequest) (*probev1.ShelfReply, error) {
-	switch verb, key, _ := strings.Cut(r.GetName(), " "); verb {
+	switch r.GetName() {
 	case "append":
 		for range max(1, r.GetFunction()) {
 			_ = a.rows.Lines.Append(ctx, new(probev1.ShelfRow))
@@ -55,11 +51,6 @@ func (a *archive) Write(ctx context.Context, r *probev1.ShelfRequest) (*probev1.
 		_ = a.rows.Lines.UpTo(r.GetFunction()).DeleteAll(ctx)
 	case "note":
 		a.state.Note += "n"
-	case "call":
-		_, _ = probev1cajun.NewShelfPid(a.self, key).Write(ctx, &probev1.ShelfRequest{Name: "append"})
-		a.state.Note += "c"
-	case "tell":
-		_ = probev1cajun.NewShelfPid(a.self, key).Tell(ctx, &probev1.ShelfRequest{Name: "append"})
 	}
 	return new(probev1.ShelfReply), nil
 }
@@ -85,73 +76,6 @@ func wantArchive(t *testing.T, c *cajuntest.Cluster, key, want string) {
 	t.Helper()
 	if got, err := probev1cajun.NewShelfPid(c.Client(), key).Read(t.Context(), new(probev1.ShelfRequest)); err != nil || got.GetText() != want {
 		t.Errorf("%s has %q, %v; want %q", key, got.GetText(), err, want)
-	}
-}
-
-// TestRowsWaitForOlderNode changes rows in each way while a member has the protocol before this one.
-func TestRowsWaitForOlderNode(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		meta, ctx := memmeta.New(), t.Context()
-		t.Cleanup(func() { meta.Close() })
-		c := cajuntest.Start(t, 0, cajun.WithMetadata(olderMember{meta, "old"}), cajun.WithLogger(slog.New(slog.DiscardHandler)))
-		c.Add(hostArchives())
-		c.Add(hostArchives())
-		old, client := c.Add(cajun.WithName("old")), c.Client()
-		waits := func(what string, call func(context.Context) error) {
-			t.Helper()
-			short, cancel := context.WithTimeout(ctx, 5*time.Second)
-			defer cancel()
-			began := time.Now()
-			err := call(short)
-			const reason = "while node old runs v0.3.0, which does not know collections: update or stop that node"
-			if took := time.Since(began); took < 4*time.Second || !strings.Contains(fmt.Sprint(err), reason) {
-				t.Errorf("%s: %v after %v", what, err, took)
-			}
-		}
-		keyed := func(ctx context.Context) error {
-			return writeArchive(cajun.WithIdempotencyKey(ctx, "k"), client, "a", "append", 1)
-		}
-		waits("keyed call", keyed)
-		for i := range 6 {
-			waits("call of a node", func(ctx context.Context) error { return writeArchive(ctx, c.Node(i%2), "a", "append", 1) })
-			waits("nested call", func(ctx context.Context) error { return writeArchive(ctx, client, fmt.Sprint("root-", i), "call a", 1) })
-		}
-		waits("Atomically", func(ctx context.Context) error {
-			return cajun.Atomically(ctx, client, func(ctx context.Context) error { _ = writeArchive(ctx, client, "a", "append", 1); return nil })
-		})
-		appendOne := &probev1.ShelfRequest{Name: "append"}
-		if err := cmp.Or(writeArchive(ctx, client, "a", "note", 0), writeArchive(ctx, client, "sender", "tell b", 0),
-			probev1cajun.NewShelfPid(client, "c").Tell(ctx, appendOne), probev1cajun.NewShelfPid(client, "d").Work(ctx, appendOne)); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(time.Minute)
-		wantArchive(t, c, "a", "note=n lines=0 last=0 recent=0")
-		wantArchive(t, c, "root-0", "note= lines=0 last=0 recent=0")
-		for letter, err := range client.DeadLetters(ctx, probev1cajun.ShelfKind) {
-			t.Errorf("the wait counts as a failure: %+v, %v", letter, err)
-		}
-		wantOldestHost(t, client, protocol.V3)
-
-		time.AfterFunc(2*time.Second, func() { _ = c.Node(old).Close() })
-		if err := keyed(ctx); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(time.Minute)
-		wantArchive(t, c, "a", "note=n lines=1 last=1 recent=0")
-		for _, key := range []string{"b", "c", "d"} {
-			wantArchive(t, c, key, "note= lines=1 last=1 recent=0")
-		}
-		wantOldestHost(t, client, protocol.V4)
-		c.Add(cajun.WithName("old"))
-		waits("call after another start", func(ctx context.Context) error { return writeArchive(ctx, client, "a", "append", 1) })
-	})
-}
-
-func wantOldestHost(t *testing.T, node *cajun.Node, want protocol.Version) {
-	t.Helper()
-	if kind, _ := engine.PartsOf(node.Runtime()).Shards().Kind(probev1cajun.ShelfKind); kind.OldestHost != want {
-		t.Errorf("hosts need %v, want %v", kind.OldestHost, want)
 	}
 }
 

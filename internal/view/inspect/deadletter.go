@@ -41,7 +41,7 @@ type deadPlace struct {
 	after, last uint64
 }
 
-// token returns a page token. Nodes of release v0.3.0 refuse it, because they cannot continue within an actor.
+// token returns a page token.
 func (p deadPlace) token() string {
 	return fmt.Sprintf("%s/%d.%d.%d/%s", p.actor.Shard.Kind, p.actor.Shard.Number, p.after, p.last, p.actor.Key)
 }

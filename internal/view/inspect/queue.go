@@ -16,7 +16,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
@@ -36,7 +35,7 @@ func (c Queues) ListQueues(ctx context.Context, r *adminv1.ListQueuesRequest) (*
 		r.Kind = info.Identity
 	}
 	answers, missing := askAll[adminv1.ListQueuesResponse](ctx, c.Local, func(m *member.Member) proto.Message {
-		if m.ClientOnly || m.Protocol < protocol.V4 { // these have no queues
+		if m.ClientOnly { // these have no queues
 			return nil
 		}
 		return r
