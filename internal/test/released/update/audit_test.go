@@ -4,7 +4,6 @@ package update
 
 import (
 	"fmt"
-	"log/slog"
 	"strings"
 	"time"
 
@@ -13,23 +12,16 @@ import (
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
 )
 
-const (
-	// accounts is the number of accounts between which the clients move money.
-	accounts = 8
-	// auditTimeout is the time for the last messages and timers.
-	auditTimeout = 30 * time.Second
-)
+// accounts is the number of accounts between which the clients move money.
+const accounts = 8
 
 // audit checks that each order has had all its effects once, and that all timers still run.
 func (c *cluster) audit(orders []uint64) {
 	c.t.Helper()
-	node, err := cajun.Start(c.t.Context(), c.store, cajun.WithClientOnly(), cajun.WithLogger(slog.New(slog.DiscardHandler)))
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	node := c.node(cajun.WithClientOnly())
 	defer node.Close()
 	first := c.collect(node)
-	for deadline := time.Now().Add(auditTimeout); ; pause(c.t.Context(), 250*time.Millisecond) {
+	for deadline := time.Now().Add(patience); ; pause(c.t.Context(), 250*time.Millisecond) {
 		found := c.collect(node).compare(orders, first)
 		if len(found) == 0 {
 			c.t.Logf("%d orders, and %v ticks", len(orders), first.ticks)

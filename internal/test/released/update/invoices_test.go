@@ -5,7 +5,6 @@ package update
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"sync"
 	"testing"
@@ -17,7 +16,6 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // billers has the kind of program/invoices.go. A request names a counter, the actor that inserts the row, a reference and the cents.
@@ -69,18 +67,17 @@ func (k billers) ask(ctx context.Context, from cajun.Caller, key, request string
 
 // TestInvoicesBesideRelease issues invoices through busy counters on a released and on a new node, from customers on both. The database
 // refuses a tenth. No other call fails, and no number is skipped.
-func TestInvoicesBesideRelease(t *testing.T) {
-	t.Parallel()
-	thorough.Only(t, "it compiles an earlier release")
-	ctx, released, database := t.Context(), compile(t, withoutRows), pgtest.New(t, "fsync = off\n").Conn
-	db := pgtest.Connect(t, database)
+func TestInvoicesBesideRelease(t *testing.T) { besideNewest(t, invoicesBesideRelease) }
+
+func invoicesBesideRelease(t *testing.T, released string) {
+	ctx, s := t.Context(), newPostgres(t)
+	db := pgtest.Connect(t, s.address)
 	db.Do("create table invoices (counter text, number int, ref text unique, cents int check (cents > 0), primary key (counter, number))")
 	k := billers{kind: &cajun.Kind{Name: "probe.v1.Biller", Delivery: guarantee.ExactlyOnce}}
 	k.bill = cajun.NewMethod[*wrapperspb.StringValue, *wrapperspb.StringValue](k.kind, "Bill", cajun.MethodOptions{})
-	l := &library{t: t, options: cajun.Options(cajunpg.With(database), cajun.WithLogger(slog.New(slog.DiscardHandler)))}
-	l.startNode(k.host())
-	launch(t, released, "old", "-billers", "-postgres", database, "-name", "old")
-	client := l.startNode(cajun.WithClientOnly())
+	s.node(k.host())
+	s.launch(released, "old", "-billers")
+	client := s.node(cajun.WithClientOnly())
 
 	keys := map[string][]string{} // by release. The first one is a counter.
 	for i := 0; len(keys["old/"]) < 9 || len(keys["new/"]) < 9; i++ {

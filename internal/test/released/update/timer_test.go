@@ -4,50 +4,37 @@ package update
 
 import (
 	"context"
-	"log/slog"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajunetcd"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/metadata/embedetcd"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestCalendarTimers sets timers with calendars before and after an update from the newest release. Then it undoes the
 // update. The released node must go on with the timers, except for a paused one.
-func TestCalendarTimers(t *testing.T) {
-	thorough.Only(t, "it compiles the newest release, and waits for a full minute")
-	t.Parallel()
-	released, current := compile(t, newest(t)), compile(t, "")
-	quiet := slog.New(slog.DiscardHandler)
-	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { etcd.Close() })
-	address := etcd.Config().Endpoints[0]
-	start := func(binary, name string) *process { return launch(t, binary, name, "-etcd", address, "-name", name) }
-	old := start(released, "old")
-	client, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithClientOnly(), cajun.WithLogger(quiet))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer client.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
+func TestCalendarTimers(t *testing.T) { besideNewest(t, calendarTimers) }
+
+func calendarTimers(t *testing.T, released string) {
+	s := newEtcd(t)
+	old := s.launch(released, "old")
+	// Only a host follows the cluster's time, and can move it.
+	client := s.node(cajun.Host(&cajun.Kind{Name: "update.v1.Idle", Shards: 1}, func(self *cajun.Self) (*cajun.Self, error) { return self, nil }))
+	current := compile(t, present, program)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	minutely, paused := bankv1cajun.NewAccountPid(client, "minutely"), bankv1cajun.NewAccountPid(client, "paused")
 	set := func(account bankv1cajun.AccountPid) error {
-		const everyMinute = "CRON_TZ=UTC 30-29 12-11 ? July-June Friday-Thursday" // the release only reads its stored form
+		const everyMinute = "CRON_TZ=UTC 30-29 12-11 ? July-June Friday-Thursday"
 		return cajun.Schedule(ctx, account.AccrueInterest, &bankv1.AccrueInterestRequest{}, cajun.Timer{Name: "t", Cron: everyMinute})
 	}
 	if err := set(minutely); err != nil { // the released node stores this timer, and the recent one the other
 		t.Fatal(err)
 	}
-	recent := start(current, "recent")
+	recent := s.launch(current, "recent")
 	old.terminate()
 	if err := set(paused); err != nil {
 		t.Fatal(err)
@@ -57,7 +44,7 @@ func TestCalendarTimers(t *testing.T) {
 	if r, err := client.Runtime().Admin().ChangeTimer(ctx, change); err != nil || !r.GetFound() {
 		t.Fatalf("the timer is not paused: %v, %v", r, err)
 	}
-	old = start(released, "old again")
+	old = s.launch(released, "old again")
 	recent.terminate()
 	calls := func(account bankv1cajun.AccountPid) int64 {
 		r, err := account.Statement(ctx, &bankv1.StatementRequest{})
@@ -67,8 +54,12 @@ func TestCalendarTimers(t *testing.T) {
 		return r.GetAccount().GetInterestReceived()
 	}
 	beforePause := calls(paused) // a minute may have begun before the pause
-	for before := calls(minutely); calls(minutely) == before; {
-		if !pause(ctx, time.Second) {
+	before, clock := calls(minutely), engine.PartsOf(client.Runtime()).Actors().Clock
+	if err := clock.AdvanceTo(ctx, clock.Now()+int64(time.Minute)); err != nil {
+		t.Fatal(err)
+	}
+	for calls(minutely) == before {
+		if !pause(ctx, 10*time.Millisecond) {
 			t.Fatal("the released node has not made the call of the timer")
 		}
 	}

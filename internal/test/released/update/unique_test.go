@@ -5,27 +5,24 @@ package update
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"testing"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/guarantee"
 	staffv1 "github.com/cajun-go/cajun/internal/test/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
-// TestSeveralUniqueFields lets a released host change an actor whose values a new host has claimed. The released one does not know the
-// index. It must free the claim, and queries must not rely on the index until the new hosts have checked all actors.
-func TestSeveralUniqueFields(t *testing.T) {
-	t.Parallel()
-	thorough.Only(t, "it compiles an earlier release")
+// TestSeveralUniqueFields lets a released host change an actor whose values a new host has claimed. The released program does not declare
+// the index. It must free the claim, and queries must not rely on the index until the new hosts have checked all actors.
+func TestSeveralUniqueFields(t *testing.T) { besideNewest(t, severalUniqueFields) }
+
+func severalUniqueFields(t *testing.T, released string) {
 	type text = wrapperspb.StringValue
-	ctx, released, database := t.Context(), compile(t, withoutRows), pgtest.New(t, "fsync = off\n").Conn
+	ctx, s := t.Context(), newPostgres(t)
 	kind := &cajun.Kind{Name: "probe.v1.Shelf", Shards: 8, Delivery: guarantee.ExactlyOnce,
 		Indexes: []cajun.Index{{Name: "!1:bytes,=2:int", Fields: "email, floor"}}}
 	set, write := cajun.NewMethod[*text, *text](kind, "Set", cajun.MethodOptions{}), cajun.NewMethod[*text, *text](kind, "Write", cajun.MethodOptions{})
@@ -34,8 +31,7 @@ func TestSeveralUniqueFields(t *testing.T) {
 			p.Email = email.GetValue()
 			return email, nil
 		}))
-	l := &library{t: t, options: cajun.Options(cajunpg.With(database), cajun.WithLogger(slog.New(slog.DiscardHandler)))}
-	node, client := l.startNode(host), l.startNode(cajun.WithClientOnly())
+	node, client := s.node(host), s.node(cajun.WithClientOnly())
 	want := func(m *cajun.Method[*text, *text], key, email string, isTaken bool) {
 		t.Helper()
 		_, err := m.Call(ctx, cajun.NewPid(client, kind, key), wrapperspb.String(email))
@@ -49,7 +45,7 @@ func TestSeveralUniqueFields(t *testing.T) {
 	want(set, "a", "x", false)
 	want(set, "b", "x", true)
 
-	old := launch(t, released, "old", "-shelves", "-postgres", database, "-name", "old")
+	old := s.launch(released, "old", "-shelves")
 	if err := node.Drain(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +54,7 @@ func TestSeveralUniqueFields(t *testing.T) {
 		t.Errorf("beside the released host, the query returns %v", err)
 	}
 
-	l.startNode(host)
+	s.node(host)
 	old.terminate()
 	pgtest.Until(t, "the index is complete", func() bool { n, _ := count(); return n == 1 })
 	want(set, "b", "xo", true)

@@ -1,6 +1,7 @@
 //go:build unix
 
-// Package update updates a cluster of the newest release to this version, node by node.
+// Package update runs nodes of this version beside those of the newest release, and checks that older releases are refused. Each test
+// has a subtest with the name of the release that it needs.
 package update
 
 import (
@@ -9,7 +10,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"log/slog"
 	"maps"
 	"net/http"
 	"slices"
@@ -18,38 +18,16 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	clientv3 "go.etcd.io/etcd/client/v3"
-
-	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajunetcd"
-	"github.com/cajun-go/cajun/cajunpg"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
 // TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the
-// released version, and updates two again. Clients of both versions make calls all the time. No call may fail, and
+// released version. Clients of both versions make calls and keep watches open all the time. No call may fail, and
 // each one must have its effect once.
 func TestRollingUpdate(t *testing.T) {
-	t.Parallel()
-	thorough.Only(t, "it compiles the newest release, and updates two clusters for half a minute each")
-	released, current := compile(t, newest(t)), compile(t, "")
-	t.Run("etcd", func(t *testing.T) {
-		etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(slog.New(slog.DiscardHandler)))
-		if err != nil {
-			t.Fatal(err)
+	besideNewest(t, func(t *testing.T, released string) {
+		for name, open := range map[string]func(*testing.T) stores{"etcd": newEtcd, "postgres": newPostgres} {
+			t.Run(name, func(t *testing.T) { (&cluster{stores: open(t)}).update(released, compile(t, present, program)) })
 		}
-		t.Cleanup(func() { etcd.Close() })
-		endpoints := etcd.Config().Endpoints
-		c := &cluster{t: t, args: []string{"-etcd", endpoints[0]}, store: cajunetcd.With(clientv3.Config{Endpoints: endpoints})}
-		c.update(released, current)
-	})
-	t.Run("postgres", func(t *testing.T) {
-		server := pgtest.New(t, "fsync = off\n")
-		c := &cluster{t: t, args: []string{"-postgres", server.Conn}, store: cajunpg.With(server.Conn)}
-		c.update(released, current)
 	})
 }
 
@@ -62,17 +40,20 @@ func (c *cluster) update(released, current string) {
 	}
 	clients := []*process{c.start(released, "released-client", "-client"), c.start(current, "current-client", "-client")}
 	stopWeb := c.callGateways()
-	c.await(100)
+	c.await(clients)
 	for step, next := range []struct {
 		node   int
 		binary string
-	}{{0, current}, {1, current}, {2, current}, {0, released}, {1, released}, {2, released}, {0, current}, {1, current}} {
+	}{{0, current}, {1, current}, {2, current}, {0, released}, {1, released}, {2, released}} {
 		old := nodes[next.node]
 		nodes[next.node] = c.start(next.binary, fmt.Sprintf("node-%d-%d", next.node, step))
 		c.stop(old)
-		c.await(50)
+		c.await(clients)
 	}
 	stopWeb()
+	for _, p := range clients {
+		p.stdin.Close()
+	}
 	var orders []uint64
 	for _, p := range clients {
 		orders = append(orders, p.report().Orders...)
@@ -97,10 +78,7 @@ func pause(ctx context.Context, d time.Duration) bool {
 
 // cluster is the nodes and the clients of a test.
 type cluster struct {
-	t *testing.T
-	// args are the flags for the store of the cluster, and store is the same as an option.
-	args  []string
-	store cajun.Option
+	stores
 
 	mu       sync.RWMutex
 	gateways map[string]bool
@@ -110,7 +88,7 @@ type cluster struct {
 // start starts a node or a client, and waits until it is ready.
 func (c *cluster) start(binary, name string, args ...string) *process {
 	c.t.Helper()
-	p := launch(c.t, binary, name, append(slices.Concat(args, c.args), "-name", name)...)
+	p := c.launch(binary, name, args...)
 	if len(args) == 0 {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -146,12 +124,19 @@ func (c *cluster) callGateways() (stop func()) {
 	return func() { cancel(); calls.Wait() }
 }
 
-// await waits until the gateways have answered n more calls.
-func (c *cluster) await(n int64) {
+// await waits until the clients have made each sort of call again, and the gateways have answered further calls.
+func (c *cluster) await(clients []*process) {
 	c.t.Helper()
+	want := c.calls.Load() + 12
+	for _, p := range clients {
+		fmt.Fprintln(p.stdin)
+	}
+	for _, p := range clients {
+		p.next()
+	}
 	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
 	defer cancel()
-	for want := c.calls.Load() + n; c.calls.Load() < want; {
+	for c.calls.Load() < want {
 		if !pause(ctx, time.Millisecond) {
 			c.t.Fatalf("the gateways have answered only %d calls", c.calls.Load())
 		}

@@ -5,32 +5,24 @@ package update
 import (
 	"context"
 	"iter"
-	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
 	"google.golang.org/protobuf/encoding/protojson"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/gateway"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
 	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
-
-// withoutWatches is the last release that does not know watches.
-const withoutWatches = "v0.3.0"
 
 // teller is an actor of a new node that reads two accounts.
 type teller struct {
@@ -54,24 +46,14 @@ func (t *teller) Get(ctx context.Context, _ *livev1.Text) (*livev1.Text, error) 
 	return &livev1.Text{Number: orders}, nil
 }
 
-// TestWatchesDuringUpdate keeps watches open while the node of their actors is updated. One calls the released node itself, and two
-// with different principals reach it through a handler.
-func TestWatchesDuringUpdate(t *testing.T) {
-	t.Parallel()
-	thorough.Only(t, "it compiles an earlier release")
-	released, current, quiet := compile(t, withoutWatches), compile(t, ""), slog.New(slog.DiscardHandler)
-	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { etcd.Close() })
-	old := launch(t, released, "old", "-etcd", etcd.Config().Endpoints[0], "-name", "old")
-	node, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet),
-		livev1cajun.HostDraft(func(self *cajun.Self) (*teller, error) { return &teller{self: self}, nil }))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer node.Close()
+// TestWatchesDuringUpdate keeps watches open while the node of their actors is updated, and goes back. One calls that node itself,
+// and two with different principals reach it through a handler.
+func TestWatchesDuringUpdate(t *testing.T) { besideNewest(t, watchesDuringUpdate) }
+
+func watchesDuringUpdate(t *testing.T, released string) {
+	s, current := newEtcd(t), compile(t, present, program)
+	host := s.launch(released, "old")
+	node := s.node(livev1cajun.HostDraft(func(self *cajun.Self) (*teller, error) { return &teller{self: self}, nil }))
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	direct, stop := iter.Pull2(cajun.Watch(ctx, bankv1cajun.NewAccountPid(node, "b").Statement, new(bankv1.StatementRequest)))
@@ -98,65 +80,42 @@ func TestWatchesDuringUpdate(t *testing.T) {
 			}
 		}
 	}
-	transfer()
-	transfer()
-	if feeds := metricOf(t, node, "cajun_watch_feeds"); feeds != "3" || metricOf(t, node, "cajun_watch_fallbacks_total") == "0" {
-		t.Errorf("with the released node, there are %s feeds, or no previews", feeds)
-	}
-
-	launch(t, current, "new", "-etcd", etcd.Config().Endpoints[0], "-name", "new")
-	old.terminate()
-	for transfer(); metricOf(t, node, "cajun_watch_feeds") != "2" && pause(ctx, 10*time.Millisecond); {
+	for _, next := range []string{current, released, ""} {
 		transfer()
-	}
-	transfer()
-	polls := metricOf(t, node, "cajun_watch_polls_total")
-	if transfer(); metricOf(t, node, "cajun_watch_polls_total") != polls {
-		t.Error("after the update, a result has waited for a poll")
+		polls := metricOf(t, node, "cajun_watch_polls_total")
+		if transfer(); metricOf(t, node, "cajun_watch_polls_total") != polls {
+			t.Errorf("with %s, a result has waited for a poll", host.name)
+		}
+		if feeds := metricOf(t, node, "cajun_watch_feeds"); feeds != "2" {
+			t.Errorf("with %s, there are %s feeds, although both principals can share one", host.name, feeds)
+		}
+		if before := host; next != "" {
+			host = s.launch(next, "after "+before.name)
+			before.terminate()
+		}
 	}
 }
 
-// TestGatewayWatchesDuringUpdate watches an actor of the released node through a new gateway, while that node is updated. The released
-// gateway refuses the stream with an error, after which clients try again.
-func TestGatewayWatchesDuringUpdate(t *testing.T) {
-	t.Parallel()
-	thorough.Only(t, "it compiles an earlier release")
-	released, current, quiet := compile(t, withoutWatches), compile(t, ""), slog.New(slog.DiscardHandler)
-	etcd, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(quiet))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { etcd.Close() })
-	old := launch(t, released, "old", "-etcd", etcd.Config().Endpoints[0], "-name", "old")
-	node, err := cajun.Start(t.Context(), cajunetcd.With(etcd.Config()), cajun.WithLogger(quiet))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer node.Close()
+// TestGatewayWatchesDuringUpdate watches an actor of the released node through a new gateway, while that node is updated.
+func TestGatewayWatchesDuringUpdate(t *testing.T) { besideNewest(t, gatewayWatchesDuringUpdate) }
+
+func gatewayWatchesDuringUpdate(t *testing.T, released string) {
+	s, current := newEtcd(t), compile(t, present, program)
+	old, node := s.launch(released, "old"), s.node()
 	server := httptest.NewServer(gateway.NewHandler(node))
 	defer server.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	watch := func(base string) (connect.ClientStream, error) {
-		stream, err := connect.NewClient(connecthttp.NewTransport(http.DefaultClient, base, connecthttp.WithProtoJSON())).CallServerStream(ctx,
-			connect.Spec{Procedure: "/cajun.watch.v1.WatchService/Watch", StreamType: connect.StreamTypeServer},
-			&watchv1.WatchRequest{Watches: []*watchv1.Watch{{Method: bankv1cajun.AccountKind + "/Statement", Key: "b"}}})
-		if err == nil {
-			t.Cleanup(func() { stream.Close() })
-			err = stream.Receive(new(watchv1.WatchResponse))
-		}
-		return stream, err
-	}
-	if _, err := watch("http://" + old.ready); connect.CodeOf(err) != connect.CodeUnimplemented {
-		t.Errorf("the released gateway has answered with %v", err)
-	}
-	stream, err := watch(server.URL)
+	stream, err := connect.NewClient(connecthttp.NewTransport(http.DefaultClient, server.URL, connecthttp.WithProtoJSON())).CallServerStream(ctx,
+		connect.Spec{Procedure: "/cajun.watch.v1.WatchService/Watch", StreamType: connect.StreamTypeServer},
+		&watchv1.WatchRequest{Watches: []*watchv1.Watch{{Method: bankv1cajun.AccountKind + "/Statement", Key: "b"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer stream.Close()
 	for order := range int64(4) {
 		if order == 2 {
-			launch(t, current, "new", "-etcd", etcd.Config().Endpoints[0], "-name", "new")
+			s.launch(current, "new")
 			old.terminate()
 		}
 		if _, err := bankv1cajun.NewAccountPid(node, "a").Transfer(ctx, &bankv1.TransferRequest{Order: uint64(order + 1), To: "b", Cents: 1}); err != nil {

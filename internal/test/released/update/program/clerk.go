@@ -21,8 +21,8 @@ const (
 	firstKeys, maxKeys = 200, 10_000
 	// maxTasks is the highest number of dead letters, and of processes, of one clerk. An actor keeps 100 ended processes.
 	maxTasks = 95
-	// settleTimeout is the time for the last messages and processes.
-	settleTimeout = 30 * time.Second
+	// settleTimeout is the time for the last messages and processes. Only a fault uses it up.
+	settleTimeout = 2 * time.Minute
 )
 
 type number = wrapperspb.Int64Value

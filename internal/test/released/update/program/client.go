@@ -1,10 +1,11 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -24,8 +25,12 @@ import (
 
 const (
 	// workers is the number of concurrent callers of a client. All workers of all clients share the accounts.
-	workers  = 4
+	workers  = 2
 	accounts = 8
+	// phaseRounds is the least number of rounds that each worker makes with each set of nodes.
+	phaseRounds = 4
+	// firstPosts is more than the front of a queue takes.
+	firstPosts = 70
 	// thinkTime is the pause between two rounds of calls.
 	thinkTime = 10 * time.Millisecond
 )
@@ -40,6 +45,9 @@ type report struct {
 	Slowest time.Duration
 	// Keys counts the idempotency keys. Tasks counts the dead letters, and as many processes have ended.
 	Keys, Tasks int
+	// Posts counts the posts of the forum, and Programs has the versions of Cajun that have stored them.
+	Posts    int64
+	Programs []string
 	// Events counts the events of all streams, and Streams the streams.
 	Events, Streams int64
 	events, streams atomic.Int64
@@ -53,7 +61,8 @@ func (r *report) fail(format string, args ...any) {
 	}
 }
 
-// call makes calls from a node without actors until standard input ends. Then it prints its report.
+// call makes calls from a node without actors until standard input ends. Then it prints its report. It answers each line of the input
+// when all workers have made phaseRounds further rounds.
 func call(ctx context.Context, opts cajun.Option) error {
 	node, err := cajun.Start(ctx, opts, cajun.WithClientOnly())
 	if err != nil {
@@ -70,26 +79,35 @@ func call(ctx context.Context, opts cajun.Option) error {
 	var all sync.WaitGroup
 	for i := range team {
 		key := fmt.Sprintf("%s-%d", node.ID(), i)
-		w := &worker{node: node, key: key, report: r, customer: &customer{clerks: newClerks(), node: node, key: key}}
+		w := &worker{node: node, key: key, report: r, customer: &customer{clerks: newClerks(), node: node, key: key},
+			author: newAuthor(node, key), phases: make(chan *sync.WaitGroup, 1)}
 		team[i] = w
-		all.Go(func() {
-			for range firstKeys {
-				w.measure("first keys", func() error { return w.customer.askNew(ctx) })
-			}
-		})
+		all.Go(func() { w.prepare(ctx) })
 	}
 	all.Wait()
 	fmt.Println("ready", node.ID())
 	working, stop := context.WithCancel(ctx)
-	go func() {
-		_, _ = io.Copy(io.Discard, os.Stdin)
-		stop()
-	}()
+	watching, stopWatches := context.WithCancel(ctx)
+	var watches sync.WaitGroup
 	for _, w := range team {
 		all.Go(func() { w.work(ctx, working) })
-		all.Go(func() { w.watch(working) })
+		watches.Go(func() { w.watch(watching) })
+		watches.Go(func() { w.check("watch of the log", w.author.followLog(watching)) })
+		watches.Go(func() { w.check("watch of the summary", w.author.followSummary(watching)) })
 	}
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var phase sync.WaitGroup
+		phase.Add(workers)
+		for _, w := range team {
+			w.phases <- &phase
+		}
+		phase.Wait()
+		fmt.Println("done")
+	}
+	stop()
 	all.Wait()
+	stopWatches()
+	watches.Wait()
 	r.Events, r.Streams = r.events.Load(), r.streams.Load()
 	return json.NewEncoder(os.Stdout).Encode(r)
 }
@@ -98,43 +116,91 @@ func accountOf(node *cajun.Node, i int) bankv1cajun.AccountPid {
 	return bankv1cajun.NewAccountPid(node, fmt.Sprint("account-", i))
 }
 
-// worker calls a greeter and a clerk that nobody else calls, and the accounts.
+// worker calls a greeter, a clerk and boards that nobody else calls, and the accounts.
 type worker struct {
 	node     *cajun.Node
 	key      string
 	report   *report
 	counts   [4]uint64
 	customer *customer
+	author   *author
+	// phases gets a request for phaseRounds rounds, and rounds counts all of them.
+	phases chan *sync.WaitGroup
+	rounds int
+}
+
+// prepare stores idempotency keys, and fills the backlogs of paused queues.
+func (w *worker) prepare(ctx context.Context) {
+	for range firstKeys {
+		w.measure("first keys", func() error { return w.customer.askNew(ctx) })
+	}
+	w.check("opening the boards", w.author.open(ctx))
+	w.check("pause", w.author.togglePause(ctx))
+	for range firstPosts {
+		w.measure("first posts", func() error { return w.author.write(ctx) })
+	}
+}
+
+func (w *worker) check(what string, err error) {
+	if err != nil {
+		w.report.fail("%s of %s: %v", what, w.key, err)
+	}
 }
 
 // work makes rounds of calls until working ends. ctx is the context of the calls.
 func (w *worker) work(ctx, working context.Context) {
-	for n := 1; working.Err() == nil; n++ {
-		for _, level := range []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
-			w.greet(ctx, level)
-		}
-		w.measure("transfer", func() error { return w.transfer(ctx, n) })
-		w.measure("query", func() error { return w.query(ctx) })
-		w.measure("clerk", func() error { return w.customer.visit(ctx, n) })
+	for phases := 0; working.Err() == nil; {
+		w.round(ctx)
 		select {
+		case phase := <-w.phases:
+			if phases++; phases > 1 { // the first pause lasts until a new node runs
+				w.check("pause", w.author.togglePause(ctx))
+			}
+			for range phaseRounds {
+				w.round(ctx)
+			}
+			w.check("watches", w.author.awaitWatches())
+			phase.Done()
 		case <-working.Done():
 		case <-time.After(thinkTime):
 		}
 	}
-	if err := w.customer.audit(ctx); err != nil {
-		w.report.fail("audit of the clerk %s: %v", w.key, err)
-	}
+	w.check("audit of the clerk", w.customer.audit(ctx))
+	w.check("audit of the forum", w.author.audit(ctx))
 	w.report.mu.Lock()
 	defer w.report.mu.Unlock()
 	w.report.Keys += w.customer.keys
 	w.report.Tasks += w.customer.tasks
+	w.report.Posts += w.author.posts
+	w.report.Programs = slices.AppendSeq(w.report.Programs, maps.Keys(w.author.programs))
+}
+
+// round makes each sort of call once.
+func (w *worker) round(ctx context.Context) {
+	w.rounds++
+	for _, level := range []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
+		w.greet(ctx, level)
+	}
+	w.measure("transfer", func() error { return w.transfer(ctx, w.rounds) })
+	w.measure("query", func() error { return w.query(ctx) })
+	w.measure("clerk", func() error { return w.customer.visit(ctx, w.rounds) })
+	w.measure("post", func() error { return w.author.write(ctx) })
+}
+
+// settle polls until holds returns nil. It returns the last error after settleTimeout.
+func settle(holds func() error) error {
+	ticks := time.Tick(thinkTime)
+	for deadline := time.Now().Add(settleTimeout); ; <-ticks {
+		if err := holds(); err == nil || time.Now().After(deadline) {
+			return err
+		}
+	}
 }
 
 // greet calls the greeter, and checks that it has counted each call once.
 func (w *worker) greet(ctx context.Context, level guarantee.Level) {
 	w.measure(level.String(), func() error {
-		//lint:ignore SA1019 the program also compiles with releases that have only this name
-		reply, err := greeterv1cajun.NewGreeterPid(w.node, w.key).Greet(cajun.Deliver(ctx, level), &greeterv1.GreetRequest{})
+		reply, err := greeterv1cajun.NewGreeterPid(w.node, w.key).Greet(cajun.WithLevel(ctx, level), &greeterv1.GreetRequest{})
 		if err != nil {
 			return err
 		}

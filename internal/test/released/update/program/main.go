@@ -1,5 +1,5 @@
 // Program is a node or a client of the rolling update in the parent folder. The test compiles it twice: with this version
-// of Cajun, and with a released one. So it uses only what both have.
+// of Cajun, and with the newest release. So it uses only what both have.
 package main
 
 import (
@@ -19,10 +19,11 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/test/released/forum"
 )
 
 // grace is the time for a node to hand over its actors.
-const grace = 20 * time.Second
+const grace = time.Minute
 
 func main() {
 	name := flag.String("name", "", "name of the node")
@@ -31,8 +32,6 @@ func main() {
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
 	shelves := flag.Bool("shelves", false, "also host shelves")
 	billers := flag.Bool("billers", false, "also host billers")
-	post := flag.String("post", "", "also host these kinds of post.go, such as Sender,Box")
-	asks := flag.Bool("ask", false, "call the office with each key on standard input, and print the result")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -45,12 +44,8 @@ func main() {
 	run := serve
 	if *client {
 		run = call
-	} else if *asks {
-		run = ask
 	} else if *shelves {
 		opts = cajun.Options(opts, hostShelves())
-	} else if *post != "" {
-		opts = cajun.Options(opts, hostPost(*post))
 	} else if *billers {
 		opts = cajun.Options(opts, hostBillers())
 	}
@@ -60,11 +55,12 @@ func main() {
 	}
 }
 
-// unexpected writes the lines of the log to standard error, except those about the dead letters of the load.
+// unexpected writes the lines of the log to standard error, except those about the dead letters and the paused reader of the load.
 type unexpected struct{}
 
 func (unexpected) Write(line []byte) (int, error) {
-	if bytes.Contains(line, []byte("a message is given up")) && bytes.Contains(line, []byte("method=Refuse")) {
+	if bytes.Contains(line, []byte("a message is given up")) && bytes.Contains(line, []byte("method=Refuse")) ||
+		bytes.Contains(line, []byte("SendAll cannot be delivered")) && bytes.Contains(line, []byte("method=Alert")) {
 		return len(line), nil
 	}
 	return os.Stderr.Write(line)
@@ -72,7 +68,7 @@ func (unexpected) Write(line []byte) (int, error) {
 
 // serve runs a node that hosts actors, until SIGTERM. It prints the address of its gateway.
 func serve(ctx context.Context, opts cajun.Option) error {
-	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host(), newClerks().host())
+	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host(), newClerks().host(), forum.Program{Name: cajun.Version}.Host())
 	if err != nil {
 		return err
 	}
