@@ -44,7 +44,7 @@ func (p *Process[A]) Home(option, name string) Home {
 	return homeOf(p.caller(), option, name)
 }
 
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func homeOf(from dispatch.Caller, option, name string) Home {
 	return Home{homeclient.Home{Service: dispatch.Of(from).Homes(), Option: option, Name: name}}
 }

@@ -25,7 +25,7 @@ var ErrNoPreview = effect.ErrNoPreview
 //
 // The name identifies the calls of fn, for example by a request number. Their handlers get the same [Call].ID in each run with this name.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func Preview(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error) (*Effect, error) {
 	return engine.PartsOf(n.engine).Effects().Preview(ctx, name, fn)
 }
@@ -40,7 +40,7 @@ func Preview(ctx context.Context, n *Node, name string, fn func(ctx context.Cont
 //		return nil
 //	})
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func AtomicallyIf(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error, check func(*Effect) error) error {
 	return engine.PartsOf(n.engine).Effects().StoreIf(ctx, name, fn, check)
 }

@@ -28,7 +28,7 @@ func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Cont
 
 // follow returns the results of a watch, or only the refusal if that is not nil. Each loop begins a new watch.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func follow(ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[proto.Message, error] {
 	read.Request = proto.Clone(read.Request) // the caller may change it before the loop
 	return func(yield func(proto.Message, error) bool) {

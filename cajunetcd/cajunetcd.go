@@ -36,7 +36,7 @@ import (
 // All keys begin with "/cajun/<cluster>/". The role of the etcd user needs only the permission
 // readwrite for this prefix.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func With(cfg clientv3.Config) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
@@ -56,7 +56,7 @@ func With(cfg clientv3.Config) cajun.Option {
 // Metadata stores only the metadata in etcd. Use it with cajun.WithState, or for clusters without
 // stored state.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func Metadata(cfg clientv3.Config) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, _ string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
@@ -73,7 +73,7 @@ func Metadata(cfg clientv3.Config) cajun.Option {
 //
 //	cajun.Start(ctx, cajunpg.Metadata(url), cajunetcd.State(etcd), …)
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func State(cfg clientv3.Config) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {

@@ -29,7 +29,7 @@ import (
 // Start fails at once if another node uses the folder. It also fails after "cajun state copy" has copied the folder, because the
 // node would work with outdated states, and would run the timers and messages of the copy a second time.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func With(dir string) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
@@ -59,7 +59,7 @@ func With(dir string) cajun.Option {
 // Without it, the node would begin without the actors of the folder. You could not copy them afterwards, because a copy needs an
 // empty store. A folder that does not exist is no error.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func RequireCopied(dir string) cajun.Option {
 	return cajun.WithStores(func(context.Context, string, *slog.Logger) (metadata.Store, state.Store, func() error, error) {
 		if etcdfolder.HasData(dir) && !etcdfolder.IsCopied(dir) {

@@ -36,7 +36,7 @@ const (
 // loopback address, such as "127.0.0.1:9090", unless the options WithTLS and WithAuthorize protect the console. The
 // node does not start if the console cannot start.
 //
-//go:noinline
+//go:noinline // see "Compile time" in docs/architecture.md
 func With(addr string, opts ...Option) cajun.Option {
 	return cajun.WithService(func(n *cajun.Node) (cajun.Service, error) { return listen(n, addr, newConfig(opts)) })
 }
