@@ -93,7 +93,7 @@ func (t *trial) offer(stages ...stage) []call {
 
 // capacity returns the most good calls per second of callers that each wait for their reply.
 func (t *trial) capacity(b *testing.B) (best float64) {
-	for _, callers := range []int{16, 64, 256} {
+	for _, callers := range slices.Compact([]int{16, t.admitted(64), t.admitted(256)}) {
 		var successes atomic.Int64
 		began := time.Now()
 		each(callers, callers, func(int) {

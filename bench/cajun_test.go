@@ -43,7 +43,6 @@ func hosts() cajun.Option {
 		benchv1cajun.HostEcho(func(*cajun.Self) (echo, error) { return echo{}, nil }),
 		benchv1cajun.HostCounter(func(_ *cajun.Self, s *benchv1.CounterState) (*counter, error) { return &counter{s}, nil }),
 		benchv1cajun.HostAccount(func(self *cajun.Self, s *benchv1.AccountState) (*account, error) { return &account{self, s}, nil }),
-		benchv1cajun.HostAuction(func(self *cajun.Self, s *benchv1.AuctionState) (*auction, error) { return &auction{self, s}, nil }),
 	)
 }
 

@@ -92,25 +92,24 @@ func collectionTable(f figures) string {
 	if of("", "rows") == 0 {
 		return ""
 	}
-	rows := [][]string{{fmt.Sprintf("one actor with %.0f rows", of("", "rows")), "compared with", "calls/s", "ratio", "aim"},
-		{"---", "---", "---:", "---:", "---:"}}
-	add := func(title, with, name, subject, base, aim string) {
+	rows := [][]string{{fmt.Sprintf("one actor with %.0f rows", of("", "rows")), "compared with", "calls/s", "ratio"}, {"---", "---", "---:", "---:"}}
+	add := func(title, with, name, subject, base string) {
 		if ratio := f.ratio("Collections/"+subject, "Collections/"+base, "calls/s"); ratio > 0 {
-			rows = append(rows, []string{title, with, fmt.Sprintf("%.0f", of("/"+name, "calls/s")), fmt.Sprintf("%.2f", ratio), aim})
+			rows = append(rows, []string{title, with, fmt.Sprintf("%.0f", of("/"+name, "calls/s")), fmt.Sprintf("%.2f", ratio)})
 		}
 	}
-	add("time of an append, 1 client ↓", "1,000 rows", "append1", "append1-small", "append1", "1.5")
-	add("time of an append, 64 clients ↓", "1,000 rows", "append64", "append64-small", "append64", "1.5")
-	add("time of a page from the store ↓", "1,000 rows", "page", "page-small", "page", "1.5")
-	add("appends/s, 64 clients ↑", "plain `insert`", "append64", "append64", "append64-sql", "2")
-	add("appends/s, 1 client ↑", "plain `insert`", "append1", "append1", "append1-sql", "0.7")
-	add("new ID and append, 64 clients ↑", "plain `insert`", "once", "once", "append64-sql", "")
-	add("pages/s from the store ↑", "plain `select`", "page", "page", "page-sql", "0.8")
-	add("pages/s from the cache ↑", "plain `select`", "cached", "cached", "cached-sql", "")
+	add("time of an append, 1 client ↓", "1,000 rows", "append1", "append1-small", "append1")
+	add("time of an append, 64 clients ↓", "1,000 rows", "append64", "append64-small", "append64")
+	add("time of a page from the store ↓", "1,000 rows", "page", "page-small", "page")
+	add("appends/s, 64 clients ↑", "plain `insert`", "append64", "append64", "append64-sql")
+	add("appends/s, 1 client ↑", "plain `insert`", "append1", "append1", "append1-sql")
+	add("new ID and append, 64 clients ↑", "plain `insert`", "once", "once", "append64-sql")
+	add("pages/s from the store ↑", "plain `select`", "page", "page", "page-sql")
+	add("pages/s from the cache ↑", "plain `select`", "cached", "cached", "cached-sql")
 	rows = append(rows, []string{"heap after a loop over all rows ↓", "size of the cache", "",
-		fmt.Sprintf("%.2f", of("", "loop-MiB")/(defaultRowCache>>20)), "1"})
+		fmt.Sprintf("%.2f", of("", "loop-MiB")/(defaultRowCache>>20))})
 	for _, c := range withoutRows() {
-		add(c[1]+" ↑", "the release before", c[0], c[0], c[0]+"-before", "0.98")
+		add(c[1]+" ↑", "the release before", c[0], c[0], c[0]+"-before")
 	}
 	return align(rows) + fmt.Sprintf("\nThe loop read %.0f rows/s, and the live heap had %.1f MiB afterwards.\n", of("", "loop-rows/s"), of("", "loop-MiB"))
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -31,6 +32,8 @@ type system struct {
 	stored func(context.Context) ([]*benchv1.WalletState, error)
 	// peak returns the most goroutines of the process that does the work, since the last call.
 	peak func(*testing.B) int64
+	// limit is the number of running calls above which the system refuses, or 0 if it has no fixed number.
+	limit int
 }
 
 // contender is a way to run the payments.
@@ -45,7 +48,7 @@ func contenders() []contender {
 		{"cajun", "cajun", false, startLocalWallets},
 		{"client", "cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
 		{"gateway", "cajun, gateway", true, startGatewayWallets},
-		{"sql", "SQL", false, startSQLWallets},
+		{"sql", "SQL with a limit", false, startSQLWallets},
 	}
 }
 
@@ -192,7 +195,12 @@ func startGatewayWallets(b *testing.B, db walletDatabase) system {
 	return s
 }
 
-// startSQLWallets keeps the wallets in a table.
+// sqlLimit is the number of payments that the program with SQL runs at the same time.
+const sqlLimit = 32
+
+var errBusy = errors.New("too many payments are running")
+
+// startSQLWallets keeps the wallets in a table, and refuses a payment while sqlLimit others run.
 func startSQLWallets(b *testing.B, db walletDatabase) system {
 	direct, err := pgx.Connect(b.Context(), db.Direct)
 	if err != nil {
@@ -211,9 +219,17 @@ func startSQLWallets(b *testing.B, db walletDatabase) system {
 	b.Cleanup(pool.Close)
 	goroutines, stop := watchGoroutines()
 	b.Cleanup(stop)
+	running := make(chan struct{}, sqlLimit)
 	return system{
+		limit: sqlLimit,
 		pay: func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
-			return payInSQL(ctx, pool, from, p)
+			select {
+			case running <- struct{}{}:
+				defer func() { <-running }()
+				return payInSQL(ctx, pool, from, p)
+			default:
+				return true, errBusy
+			}
 		},
 		stored: func(ctx context.Context) ([]*benchv1.WalletState, error) {
 			rows, _ := direct.Query(ctx, "select cents, paid from wallets") // CollectRows returns the error

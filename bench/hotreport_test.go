@@ -2,26 +2,23 @@ package bench
 
 import "fmt"
 
-// hotCase returns the name of a benchmark with the most callers, which the table and the plot show.
+// hotCase returns the name of a benchmark.
 func hotCase(s skew, who string) string {
-	clients := hotClients()
-	return "HotAccounts/" + name(clients[len(clients)-1]) + "/" + s.name + "/" + who
+	return "HotAccounts/" + name(hotCallers) + "/" + s.name + "/" + who
 }
 
 // hotTable returns a table of transfers with hot accounts, or nothing if they were not measured.
 func hotTable(f figures) string {
-	rows := [][]string{{"transfers/s, 100 callers", "state, nodes", "× SQL", "× own even load"}, {"---", "---", "---:", "---:"}}
+	rows := [][]string{{"100 callers", "state, nodes", "transfers/s ↑", "in SQL", "× SQL", "spread"}, {"---", "---", "---:", "---:", "---:", "---:"}}
 	for _, c := range [][2]string{
 		{"cajun-postgres", "PostgreSQL, one node"}, {"cajun-three-nodes", "PostgreSQL, three nodes"}, {"cajun-etcd", "etcd, one node"},
 		{"cajun-etcd-three-nodes", "etcd, three nodes"},
 	} {
 		for _, s := range skews() {
-			ratio := f.ratio(hotCase(s, c[0]), hotCase(s, "sql"), "calls/s")
-			if ratio == 0 {
-				continue
+			rate := func(who string) string { return thousands(median(f[[2]string{hotCase(s, who), "calls/s"}])) }
+			if ratios := f.ratios(hotCase(s, c[0]), hotCase(s, "sql"), "calls/s"); len(ratios) > 0 {
+				rows = append(rows, []string{s.title, c[1], rate(c[0]), rate("sql"), fmt.Sprintf("%.2f", median(ratios)), spreadOf(ratios)})
 			}
-			own := f.ratio(hotCase(s, c[0]), hotCase(skews()[0], c[0]), "calls/s")
-			rows = append(rows, []string{s.title, c[1], fmt.Sprintf("%.1f", ratio), fmt.Sprintf("%.1f", own)})
 		}
 	}
 	if len(rows) == 2 {

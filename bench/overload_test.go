@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -50,8 +51,8 @@ func bottlenecks() []bottleneck {
 	}
 }
 
-// BenchmarkOverload offers payments at 1, 2 and 10 times the capacity, for each bottleneck, to Cajun and to plain SQL. It takes
-// minutes, so it is skipped unless the flag -bench contains Overload.
+// BenchmarkOverload offers payments at 1, 2 and 10 times the capacity, for each bottleneck, to Cajun and to SQL with a limit.
+// It takes minutes, so it is skipped unless the flag -bench contains Overload.
 func BenchmarkOverload(b *testing.B) {
 	pattern := flag.Lookup("test.bench").Value.String()
 	phase := flag.Lookup("phase").Value.(flag.Getter).Get().(time.Duration)
@@ -153,7 +154,7 @@ func (t *trial) warmUp(b *testing.B) {
 	if t.neck.cold {
 		total = 256
 	}
-	_, err := drive(64, total, func(int) error {
+	_, err := drive(t.admitted(64), total, func(int) error {
 		from, p := t.payment()
 		if !t.neck.cold {
 			from, p.To, p.Rounds = fmt.Sprint(2*p.Id-2), fmt.Sprint(2*p.Id-1), 0
@@ -168,6 +169,9 @@ func (t *trial) warmUp(b *testing.B) {
 		b.Fatal(err)
 	}
 }
+
+// admitted returns how many of these callers can call without a pause, and are not refused by a fixed limit.
+func (t *trial) admitted(callers int) int { return min(callers, cmp.Or(t.limit, callers)) }
 
 func (t *trial) record(calls ...call) {
 	t.mu.Lock()

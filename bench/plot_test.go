@@ -32,7 +32,7 @@ func plot(f figures) string {
 
 // chart returns an SVG bar chart of rates. Its colors are readable on light and dark backgrounds.
 func chart(title string, groups []bars) string {
-	const width, margin, left, right, step = 720, 12, 160, 100, 26
+	const width, margin, left, right, step = 720, 12, 180, 100, 26
 	var body strings.Builder
 	text := func(x, y int, class, s string) {
 		fmt.Fprintf(&body, "<text x=\"%d\" y=\"%d\" class=\"%s\">%s</text>\n", x, y, class, s)
@@ -50,7 +50,7 @@ func chart(title string, groups []bars) string {
 			fmt.Fprintf(&body, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"18\" rx=\"2\" class=\"%s\"/>\n", left, y-14, max(length, 1), class)
 			value := thousands(g.rates[i])
 			if g.areRatios {
-				value = fmt.Sprintf("%.1f×", g.rates[i])
+				value = fmt.Sprintf("%.2f×", g.rates[i])
 			}
 			text(left+length+8, y, "value", value)
 		}

@@ -1,11 +1,14 @@
 package bench
 
 import (
+	"bufio"
+	"bytes"
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
-	"slices"
+	"net/http"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -16,32 +19,33 @@ import (
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
 	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
 	"github.com/cajun-go/cajun/cajunpg"
+	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/pgserver"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/pgstate"
 )
 
 // atSameTime are the numbers of processes that run at the same time in BenchmarkProcesses.
 func atSameTime() []int { return []int{1, 20, 200} }
 
-// bookings returns the steps of a process.
-func bookings() []string { return []string{"flight", "hotel", "car"} }
+// booking runs a process, and returns its result when that is on the disk.
+type booking func(to string) (booked string, err error)
 
 // processSystem runs the process of BenchmarkProcesses.
 type processSystem struct {
-	name, title, data string
-	// start starts the system with empty data, until b ends. Its result runs a process, and returns when the end is on the disk.
-	start func(b *testing.B) func(to string) error
+	name, title string
+	// start starts the system with empty data, until b ends.
+	start func(b *testing.B) booking
 }
 
-// processSystems returns Cajun, and then its peers.
-func processSystems() []processSystem {
-	return []processSystem{
-		{"cajun", "cajun", "PostgreSQL", startTrips},
-		{"dbos", "DBOS", "PostgreSQL", startWorkflows},
-		{"restate", "Restate", "RocksDB", startRestate},
-		{"temporal", "Temporal", "SQLite", func(b *testing.B) func(string) error { return startTemporal(b, false) }},
-		{"local-temporal", "Temporal, local activities", "SQLite", func(b *testing.B) func(string) error { return startTemporal(b, true) }},
+// processPair is Cajun and the peer that its callers reach in the same way.
+type processPair struct {
+	callers   string
+	own, peer processSystem
+}
+
+func processPairs() []processPair {
+	return []processPair{
+		{"in the program", processSystem{"cajun", "cajun", startTrips}, processSystem{"dbos", "DBOS", startWorkflows}},
+		{"over HTTP", processSystem{"gateway", "cajun", startGatewayTrips}, processSystem{"restate", "Restate", startRestate}},
 	}
 }
 
@@ -51,36 +55,30 @@ func BenchmarkProcesses(b *testing.B) {
 	if !strings.Contains(flagValue[string]("test.bench"), "Processes") {
 		b.Skip("it runs only if it is named")
 	}
-	for _, s := range processSystems() {
-		b.Run(s.name, func(b *testing.B) {
-			book, next := s.start(b), new(atomic.Int64)
-			call := func() error { return book(fmt.Sprint("trip-", next.Add(1))) }
-			for _, n := range atSameTime() {
-				b.Run(name(n), func(b *testing.B) {
-					round := flagValue[time.Duration]("round")
-					callFor(b, round/4, n, call) // opens connections, and fills pools and caches
-					b.ReportMetric(callFor(b, round, n, call), "calls/s")
-					b.ReportMetric(0, "ns/op")
-				})
-			}
-		})
+	for _, pair := range processPairs() {
+		b.Run(pair.own.name, pair.own.measure)
+		b.Run(pair.peer.name, pair.peer.measure)
 	}
 }
 
-// callFor lets each caller begin one call after the other for a time. It returns the calls per second until the last one has ended.
-func callFor(b *testing.B, d time.Duration, callers int, call func() error) float64 {
-	var calls atomic.Int64
-	end := time.Now().Add(d)
-	took, err := drive(callers, callers, func(int) (err error) {
-		for ; err == nil && time.Now().Before(end); calls.Add(1) {
-			err = call()
+func (s processSystem) measure(b *testing.B) {
+	run, next := s.start(b), new(atomic.Int64)
+	call := func(int) error {
+		to := fmt.Sprint("trip-", next.Add(1))
+		booked, err := run(to)
+		if want := book("flight", to) + book("hotel", to) + book("car", to); err == nil && booked != want {
+			return fmt.Errorf("the result is %q, want %q", booked, want)
 		}
 		return err
-	})
-	if err != nil {
-		b.Fatal(err)
 	}
-	return float64(calls.Load()) / took.Seconds()
+	for _, n := range atSameTime() {
+		b.Run(name(n), func(b *testing.B) {
+			round := flagValue[time.Duration]("round")
+			rateFor(b, round/4, n, call) // opens connections, and fills pools and caches
+			b.ReportMetric(rateFor(b, round, n, call), "calls/s")
+			b.ReportMetric(0, "ns/op")
+		})
+	}
 }
 
 // leaveOut ends the benchmark of a system that is not there. Skip alone would print the reason only with -v.
@@ -107,33 +105,42 @@ func (t *trip) Show(context.Context, *benchv1.ShowRequest) (*benchv1.TripState, 
 // trips has the code of Trip.
 type trips struct{}
 
+// Book stores its result in the state, where callers watch it.
 func (trips) Book(p *cajun.Process[*trip], r *benchv1.BookRequest) error {
-	for _, what := range bookings() {
-		if _, err := cajun.Step(p, what, func(context.Context, string) (string, error) { return book(what, r.GetTo()), nil }); err != nil {
-			return err
-		}
+	booked, err := bookAll(r.GetTo(), func(what string, work func() (string, error)) (string, error) {
+		return cajun.Step(p, what, func(context.Context, string) (string, error) { return work() })
+	})
+	if err != nil {
+		return err
 	}
-	return nil
+	return p.Turn("result", func(_ context.Context, t *trip) error {
+		t.state.Booked = booked
+		return nil
+	})
+}
+
+// bookAll is the process in all systems. step runs some work, and stores its result.
+func bookAll(to string, step func(what string, work func() (string, error)) (string, error)) (booked string, _ error) {
+	for _, what := range []string{"flight", "hotel", "car"} {
+		result, err := step(what, func() (string, error) { return book(what, to), nil })
+		if err != nil {
+			return "", err
+		}
+		booked += result
+	}
+	return booked, nil
 }
 
 // book is the work of a step.
-func book(what, to string) string { return what + " to " + to }
+func book(what, to string) string { return what + " to " + to + ";" }
 
-// startTrips starts a node, and returns a function that runs a process.
-func startTrips(b *testing.B) func(to string) error {
-	postgres := ownPostgres(b)
-	records, err := pgstate.Open(b.Context(), postgres)
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.Cleanup(func() { records.Close() })
-	ends := &endStore{Store: records}
-	node, err := cajun.Start(b.Context(), cajunpg.Metadata(postgres), cajun.WithState(ends), cajun.WithLogger(quiet()),
+// hostTrips starts a node that has claimed its shards.
+func hostTrips(postgres string, opts ...cajun.Option) (*cajun.Node, error) {
+	node, err := cajun.Start(context.Background(), cajunpg.With(postgres), cajun.WithLogger(quiet()), cajun.Options(opts...),
 		benchv1cajun.HostTrip(func(_ *cajun.Self, s *benchv1.TripState) (*trip, error) { return &trip{s}, nil }, trips{}))
 	if err != nil {
-		b.Fatal(err)
+		return nil, err
 	}
-	b.Cleanup(func() { node.Close() })
 	// The first call in a shard claims it for the node, which happens once.
 	next := new(atomic.Int64)
 	_, err = drive(maxCallers, 8*1024, func(int) error {
@@ -141,103 +148,119 @@ func startTrips(b *testing.B) func(to string) error {
 		return err
 	})
 	if err != nil {
+		node.Close()
+	}
+	return node, err
+}
+
+// startTrips starts a node. Its callers start a process, and watch its actor until that has the result.
+func startTrips(b *testing.B) booking {
+	node, err := hostTrips(ownPostgres(b))
+	if err != nil {
 		b.Fatal(err)
 	}
-	return func(to string) error {
-		ended := make(chan struct{})
-		ends.waiting.Store(to, ended)
-		if err := benchv1cajun.NewTripPid(node, to).Book(context.Background(), &benchv1.BookRequest{To: to}); err != nil {
-			return err
+	b.Cleanup(func() { node.Close() })
+	return func(to string) (string, error) {
+		pid := benchv1cajun.NewTripPid(node, to)
+		if err := pid.Book(b.Context(), &benchv1.BookRequest{To: to}); err != nil {
+			return "", err
 		}
-		<-ended
-		return nil
-	}
-}
-
-// endStore tells when the end of a process is stored.
-type endStore struct {
-	state.Store
-	waiting sync.Map // chan struct{}, by key of the actor
-}
-
-func (s *endStore) Commit(ctx context.Context, commits []state.Commit) error {
-	err := s.Store.Commit(ctx, commits)
-	for _, c := range commits {
-		if err == nil && len(c.DeletePrefixes) > 0 { // the steps of the process
-			if ended, waits := s.waiting.LoadAndDelete(c.Actor.Key); waits {
-				close(ended.(chan struct{}))
+		for trip, err := range cajun.Watch(b.Context(), pid.Show, &benchv1.ShowRequest{}) {
+			if err != nil || trip.GetBooked() != "" {
+				return trip.GetBooked(), err
 			}
 		}
+		return "", errNoResult
 	}
-	return err
 }
 
-// startWorkflows starts DBOS as its README does, and returns a function that runs a workflow.
-func startWorkflows(b *testing.B) func(to string) error {
+var errNoResult = errors.New("the watch has ended without a result")
+
+// serveTrips runs a node with the trips, and returns the address of its gateway.
+func serveTrips(postgres string) (address string, stop func(), err error) {
+	node, err := hostTrips(postgres, gateway.With("127.0.0.1:0"))
+	if err != nil {
+		return "", nil, err
+	}
+	if address, err = gatewayOf(node); err != nil {
+		node.Close()
+	}
+	return address, func() { node.Close() }, err
+}
+
+// startGatewayTrips is like startTrips, with the node in another process. The watch has server-sent events over HTTP/2, because
+// its end would close a connection of HTTP/1.1.
+func startGatewayTrips(b *testing.B) booking {
+	address := mustSpawn(b, "trips", ownPostgres(b))
+	client, streams := httpClient(b), http2Transports(b, 1)[0]
+	return func(to string) (string, error) {
+		url := "http://" + address + "/keys/" + to + "/bench.v1.Trip/"
+		if err := postJSON(client, url+"Book", fmt.Sprintf(`{"to":%q}`, to), new(struct{})); err != nil {
+			return "", err
+		}
+		req, err := http.NewRequestWithContext(b.Context(), http.MethodGet, url+"Show", nil)
+		if err != nil {
+			return "", err
+		}
+		req.Header.Set("Accept", "text/event-stream")
+		res, err := streams.RoundTrip(req)
+		if err != nil {
+			return "", err
+		}
+		defer res.Body.Close()
+		for lines := bufio.NewScanner(res.Body); lines.Scan(); {
+			var trip struct{ Booked string }
+			if data, isData := bytes.CutPrefix(lines.Bytes(), []byte("data:")); isData {
+				if err := json.Unmarshal(data, &trip); err != nil || trip.Booked != "" {
+					return trip.Booked, err
+				}
+			}
+		}
+		return "", fmt.Errorf("%s: %w", res.Status, errNoResult)
+	}
+}
+
+// startWorkflows starts DBOS as its README does.
+func startWorkflows(b *testing.B) booking {
 	postgres := ownPostgres(b)
 	ctx, err := dbos.NewContext(context.Background(), dbos.Config{DatabaseURL: postgres, AppName: "bench", Logger: quiet()})
 	if err != nil {
 		b.Fatal(err)
 	}
 	workflow := func(ctx dbos.Context, to string) (string, error) {
-		for _, what := range bookings() {
-			if _, err := dbos.RunAsStep(ctx, func(context.Context) (string, error) { return book(what, to), nil }); err != nil {
-				return "", err
-			}
-		}
-		return "", nil
+		return bookAll(to, func(_ string, work func() (string, error)) (string, error) {
+			return dbos.RunAsStep(ctx, func(context.Context) (string, error) { return work() })
+		})
 	}
 	dbos.RegisterWorkflow(ctx, workflow)
 	if err := dbos.Launch(ctx); err != nil {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { dbos.Shutdown(ctx, 2*time.Second) })
-	return func(to string) error {
+	return func(to string) (string, error) {
 		handle, err := dbos.RunWorkflow(ctx, workflow, to)
 		if err != nil {
-			return err
+			return "", err
 		}
-		_, err = handle.GetResult()
-		return err
+		return handle.GetResult()
 	}
 }
 
-// processTable returns a table of processes, or nothing if Cajun and a peer were not measured.
+// processTable returns a table of processes, or nothing if no pair was measured.
 func processTable(f figures) string {
-	rows := [][]string{{"processes/s ↑", "data in"}, {"---", "---"}}
-	for _, n := range atSameTime() {
-		rows[0], rows[1] = append(rows[0], fmt.Sprint(n, " at once")), append(rows[1], "---:")
-	}
-	rows[0], rows[1] = append(rows[0], "spread"), append(rows[1], "---:")
-	fastest, own := make([]float64, len(atSameTime())), make([]float64, len(atSameTime()))
-	for _, s := range processSystems() {
-		row, spread := []string{s.title, s.data}, -1.0
-		for i, n := range atSameTime() {
-			rates := f[[2]string{"Processes/" + s.name + "/" + name(n), "calls/s"}]
-			if len(rates) == 0 {
-				row = append(row, "")
-				continue
-			}
-			rate := median(rates)
-			row, spread = append(row, thousands(rate)), max(spread, (slices.Max(rates)-slices.Min(rates))/rate)
-			if s.name == "cajun" {
-				own[i] = rate
-			} else {
-				fastest[i] = max(fastest[i], rate)
+	rows := [][]string{{"callers", "peer", "at once", "cajun, processes/s ↑", "the peer", "× peer", "spread"},
+		{"---", "---", "---:", "---:", "---:", "---:", "---:"}}
+	for _, pair := range processPairs() {
+		for _, n := range atSameTime() {
+			own, peer := "Processes/"+pair.own.name+"/"+name(n), "Processes/"+pair.peer.name+"/"+name(n)
+			if ratios := f.ratios(own, peer, "calls/s"); len(ratios) > 0 {
+				rows = append(rows, []string{pair.callers, pair.peer.title, fmt.Sprint(n), thousands(median(f[[2]string{own, "calls/s"}])),
+					thousands(median(f[[2]string{peer, "calls/s"}])), fmt.Sprintf("%.2f", median(ratios)), spreadOf(ratios)})
 			}
 		}
-		if spread >= 0 {
-			rows = append(rows, append(row, fmt.Sprintf("%.0f%%", 100*spread)))
-		}
 	}
-	if slices.Max(own) == 0 || slices.Max(fastest) == 0 {
+	if len(rows) == 2 {
 		return ""
 	}
-	ratios := []string{"cajun × fastest peer", ""}
-	for i := range own {
-		if ratios = append(ratios, ""); own[i] > 0 && fastest[i] > 0 {
-			ratios[len(ratios)-1] = fmt.Sprintf("%.2f", own[i]/fastest[i])
-		}
-	}
-	return align(append(rows, append(ratios, "")))
+	return align(rows)
 }

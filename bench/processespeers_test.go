@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// peerTimeout bounds the start of a peer's server, and each of its workflows.
+// peerTimeout bounds the start of a peer's server.
 const peerTimeout = time.Minute
 
 // peerServer is the program of a peer, with a folder for its data.

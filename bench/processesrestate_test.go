@@ -47,8 +47,8 @@ advertised-address = "http://127.0.0.1:%[3]s/"
 rocksdb-disable-wal-fsync = false
 `
 
-// startRestate starts a server of Restate and a service, and returns a function that runs a workflow.
-func startRestate(b *testing.B) func(to string) error {
+// startRestate starts a server of Restate and a service.
+func startRestate(b *testing.B) booking {
 	s, ports := findPeer(b, "restate-server"), freePorts(b, 3)
 	if !isOffline(b) {
 		leaveOut(b, `Restate asks GitHub for updates, and has no setting against that: add "-exec $PWD/offline"`)
@@ -61,15 +61,15 @@ func startRestate(b *testing.B) func(to string) error {
 	s.run(nil, "--config-file", settings)
 	s.await(func(ctx context.Context) error { return deploy(ctx, "http://127.0.0.1:"+ports[1], service) })
 
-	transport := &http.Transport{MaxIdleConnsPerHost: maxCallers}
-	b.Cleanup(transport.CloseIdleConnections)
-	client := ingress.NewClient("http://127.0.0.1:"+ports[2], ingress.WithHttpClient(&http.Client{Transport: transport, Timeout: peerTimeout}))
-	run := func(ctx context.Context, to string) error {
-		_, err := ingress.Workflow[string, string](client, "Trip", to, "Book").Request(ctx, to)
-		return err
+	client := ingress.NewClient("http://127.0.0.1:"+ports[2], ingress.WithHttpClient(httpClient(b)))
+	run := func(ctx context.Context, to string) (string, error) {
+		return ingress.Workflow[string, string](client, "Trip", to, "Book").Request(ctx, to)
 	}
-	s.await(func(ctx context.Context) error { return run(ctx, "first") })
-	return func(to string) error { return run(context.Background(), to) }
+	s.await(func(ctx context.Context) error {
+		_, err := run(ctx, "first")
+		return err
+	})
+	return func(to string) (string, error) { return run(context.Background(), to) }
 }
 
 // isOffline reports whether this process has no network but the loopback.
@@ -84,12 +84,9 @@ func isOffline(b *testing.B) bool {
 // serveRestateTrips serves the code of the workflow, and returns its address.
 func serveRestateTrips(b *testing.B) string {
 	trip := restate.NewWorkflow("Trip").Handler("Book", restate.NewWorkflowHandler(func(ctx restate.WorkflowContext, to string) (string, error) {
-		for _, what := range bookings() {
-			if _, err := restate.Run(ctx, func(restate.RunContext) (string, error) { return book(what, to), nil }, restate.WithName(what)); err != nil {
-				return "", err
-			}
-		}
-		return "", nil
+		return bookAll(to, func(what string, work func() (string, error)) (string, error) {
+			return restate.Run(ctx, func(restate.RunContext) (string, error) { return work() }, restate.WithName(what))
+		})
 	}))
 	handler, err := restateserver.NewRestate().WithLogger(quiet().Handler(), true).Bind(trip).Handler()
 	if err != nil {

@@ -34,7 +34,8 @@ const (
 // queueFlags declares the flags of BenchmarkQueues.
 func queueFlags() {
 	flag.String("queues", "1,1000", "the numbers of queues in BenchmarkQueues")
-	flag.String("backlogs", "1000,1000000", "the numbers of jobs that wait in all queues together in BenchmarkQueues")
+	flag.String("backlogs", "200000", "the numbers of jobs that wait in all queues together in BenchmarkQueues")
+	flag.String("waits", "0,10", "the milliseconds for which a job waits in BenchmarkQueues, as for a service")
 	flag.String("systems", "messages,processes,river,dbos", "the systems in BenchmarkQueues: the first two are Cajun")
 	flag.Duration("round", 2*time.Second, "the length of a round in BenchmarkQueues and BenchmarkProcesses, and of the writes in BenchmarkWatches")
 	flag.Duration("limit", 150*time.Second, "the time after which BenchmarkQueues gives up a case")
@@ -45,23 +46,46 @@ func flagValue[T any](name string) T { return flag.Lookup(name).Value.(flag.Gett
 
 // jobSystem has some queues, which are paused at first. Job n belongs to queue n modulo their number.
 type jobSystem interface {
-	// add adds the jobs from first to below end.
+	// add adds the jobs from first to below end, in the fastest way.
 	add(ctx context.Context, first, end int64) error
+	// enqueue adds the same jobs as a program does: in one transaction, or it returns errors.ErrUnsupported.
+	enqueue(ctx context.Context, first, end int64) error
+	// length returns the number of the jobs that wait.
+	length(ctx context.Context) (int64, error)
 	resume(ctx context.Context) error
 	pause(ctx context.Context) error
 	// ended returns the number of the jobs whose end is on the disk.
 	ended(ctx context.Context) (int64, error)
 }
 
-// queueCase is a system with a number of queues and a backlog, in a database of its own.
+// queueSetup is a number of queues, the jobs in all of them, and the milliseconds for which each job waits.
+type queueSetup struct{ queues, backlog, wait int64 }
+
+// queueSetups returns the setups that the flags choose.
+func queueSetups() (all []queueSetup) {
+	for _, queues := range numbersOf("queues") {
+		for _, backlog := range numbersOf("backlogs") {
+			for _, wait := range numbersOf("waits") {
+				all = append(all, queueSetup{queues, backlog, wait})
+			}
+		}
+	}
+	return all
+}
+
+func (s queueSetup) name(system string) string {
+	return fmt.Sprintf("queues=%d/backlog=%d/wait=%d/%s", s.queues, s.backlog, s.wait, system)
+}
+
+// queueCase is a system with a setup, in a database of its own.
 type queueCase struct {
-	b               *testing.B
-	queues, backlog int64
-	postgres        string
-	db              *pgx.Conn
-	jobs            *tally
-	system          jobSystem
-	added           int64
+	queueSetup
+	b        *testing.B
+	postgres string
+	db       *pgx.Conn
+	jobs     *tally
+	system   jobSystem
+	added    int64
 }
 
 func jobSystems() map[string]func(context.Context, *queueCase) (jobSystem, error) {
@@ -75,42 +99,42 @@ func jobSystems() map[string]func(context.Context, *queueCase) (jobSystem, error
 
 // BenchmarkQueues compares the jobs per second of Cajun, River and DBOS. It has rounds of its own, and runs only if it is named.
 func BenchmarkQueues(b *testing.B) {
-	if !strings.Contains(flagValue[string]("test.bench"), "Queues") {
-		b.Skip("it takes minutes")
+	postgres := startQueueServer(b, "Queues")
+	for _, setup := range queueSetups() {
+		for system := range strings.SplitSeq(flagValue[string]("systems"), ",") {
+			open := jobSystems()[system]
+			if open == nil || setup.queues < 1 || setup.backlog < setup.queues {
+				b.Fatalf("there is no case with the system %q, %d queues and %d jobs: see -help", system, setup.queues, setup.backlog)
+			}
+			b.Run(setup.name(system), func(b *testing.B) {
+				c := &queueCase{b: b, queueSetup: setup}
+				c.createDatabase(postgres)
+				ctx, cancel := context.WithTimeout(b.Context(), flagValue[time.Duration]("limit"))
+				defer cancel()
+				err := c.measure(ctx, open)
+				if _, isCajun := c.system.(*cajunJobs); err != nil && (isCajun || ctx.Err() == nil) {
+					b.Fatal(err)
+				} else if err != nil {
+					b.Log("the case was given up: ", err)
+					b.ReportMetric(1, "given-up")
+				}
+				b.ReportMetric(0, "ns/op")
+			})
+		}
+	}
+}
+
+// startQueueServer starts the PostgreSQL of a benchmark, or skips the benchmark if the flag -bench does not contain its name.
+func startQueueServer(b *testing.B, name string) string {
+	if !strings.Contains(flagValue[string]("test.bench"), name) {
+		b.Skip("it runs only if it is named")
 	}
 	postgres, stop, err := pgserver.Start(queueServer)
 	if err != nil {
 		b.Fatal(err)
 	}
-	defer stop()
-	for _, queues := range numbersOf("queues") {
-		for _, backlog := range numbersOf("backlogs") {
-			for system := range strings.SplitSeq(flagValue[string]("systems"), ",") {
-				open := jobSystems()[system]
-				if open == nil || queues < 1 || backlog < queues {
-					b.Fatalf("there is no case with the system %q, %d queues and %d jobs: see -help", system, queues, backlog)
-				}
-				b.Run(queueCaseName(queues, backlog, system), func(b *testing.B) {
-					c := &queueCase{b: b, queues: queues, backlog: backlog}
-					c.createDatabase(postgres)
-					ctx, cancel := context.WithTimeout(b.Context(), flagValue[time.Duration]("limit"))
-					defer cancel()
-					err := c.measure(ctx, open)
-					if _, isCajun := c.system.(*cajunJobs); err != nil && (isCajun || ctx.Err() == nil) {
-						b.Fatal(err)
-					} else if err != nil {
-						b.Log("the case was given up: ", err)
-						b.ReportMetric(1, "given-up")
-					}
-					b.ReportMetric(0, "ns/op")
-				})
-			}
-		}
-	}
-}
-
-func queueCaseName(queues, backlog int64, system string) string {
-	return fmt.Sprintf("queues=%d/backlog=%d/%s", queues, backlog, system)
+	b.Cleanup(stop)
+	return postgres
 }
 
 // numbersOf returns the list in a flag, with 0 for each part that is no number.
@@ -147,6 +171,7 @@ func (c *queueCase) createDatabase(server string) {
 
 func (c *queueCase) measure(ctx context.Context, open func(context.Context, *queueCase) (jobSystem, error)) (err error) {
 	c.jobs = newTally((queueRounds+2)*max(c.backlog, maxRepeats*shortBacklog) + samples)
+	c.jobs.wait = time.Duration(c.wait) * time.Millisecond
 	began := time.Now()
 	if c.system, err = open(ctx, c); err != nil {
 		return fmt.Errorf("start: %w", err)
@@ -179,7 +204,7 @@ func (c *queueCase) measure(ctx context.Context, open func(context.Context, *que
 	c.b.ReportMetric((slices.Max(rates)-slices.Min(rates))/median(rates)*100, "spread-%")
 	c.b.ReportMetric(median(program), "program-µs/job")
 	c.b.ReportMetric(median(server), "postgres-µs/job")
-	if s, isCajun := c.system.(*cajunJobs); isCajun {
+	if s, isCajun := c.system.(*cajunJobs); isCajun && len(numbersOf("backlogs")) > 1 {
 		return s.measureLength(ctx)
 	}
 	return nil
@@ -291,6 +316,7 @@ type tally struct {
 	bits              []atomic.Uint64
 	done, wrong, goal atomic.Int64
 	reached           chan struct{}
+	wait              time.Duration // of each job
 }
 
 func newTally(jobs int64) *tally {
@@ -299,6 +325,7 @@ func newTally(jobs int64) *tally {
 
 // do is the work of a job in all systems.
 func (t *tally) do(job int64) {
+	time.Sleep(t.wait)
 	bit := uint64(1) << (uint64(job) % 64)
 	if job < 0 || job/64 >= int64(len(t.bits)) || t.bits[job/64].Or(bit)&bit != 0 {
 		t.wrong.Add(1)

@@ -130,6 +130,14 @@ func (s *cajunJobs) add(ctx context.Context, first, end int64) error {
 	return nil
 }
 
+func (s *cajunJobs) enqueue(ctx context.Context, first, end int64) error {
+	if end-first == 1 {
+		return s.method(s.pid(0))(ctx, &benchv1.Job{Number: first})
+	}
+	_, err := s.pid(0).Add(ctx, &benchv1.AddJobsRequest{First: first, Stride: 1, End: end})
+	return err
+}
+
 func (s *cajunJobs) resume(ctx context.Context) error {
 	return s.eachQueue(func(q cajun.Queue) error { return q.Resume(ctx) })
 }
@@ -138,15 +146,20 @@ func (s *cajunJobs) pause(ctx context.Context) error {
 	return s.eachQueue(func(q cajun.Queue) error { return q.Pause(ctx) })
 }
 
-// ended asks the actors, which answer when all that they tell is stored.
 func (s *cajunJobs) ended(ctx context.Context) (int64, error) {
+	left, err := s.length(ctx)
+	return s.added - left, err
+}
+
+// length asks the actors, which answer when all that they tell is stored.
+func (s *cajunJobs) length(ctx context.Context) (int64, error) {
 	var left atomic.Int64
 	err := s.eachQueue(func(q cajun.Queue) error {
 		status, err := q.Status(ctx)
 		left.Add(int64(status.Length))
 		return err
 	})
-	return s.added - left.Load(), err
+	return left.Load(), err
 }
 
 // measureLength reports what must not depend on the length of a queue: the heap, and the times to load the actor and to add an element.

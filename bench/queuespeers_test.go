@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -58,7 +59,9 @@ func (riverJob) Kind() string { return "job" }
 // riverJobs is one client of River. It learns from its events what is stored.
 type riverJobs struct {
 	rowCopier
-	client    *river.Client[pgx.Tx]
+	client *river.Client[pgx.Tx]
+	// inserter has the default settings. With the short cooldown of client, most insertions would send a notification.
+	inserter  *river.Client[pgx.Tx]
 	queues    int64
 	completed atomic.Int64
 	paused    chan struct{}
@@ -99,7 +102,10 @@ func openRiverJobs(ctx context.Context, c *queueCase) (jobSystem, error) {
 	if s.client, err = river.NewClient(riverpgxv5.New(pool), riverConfig(c)); err != nil {
 		return nil, err
 	}
-	if _, err := s.client.Insert(ctx, riverJob{}, nil); err != nil {
+	if s.inserter, err = river.NewClient(riverpgxv5.New(pool), &river.Config{Logger: quiet()}); err != nil {
+		return nil, err
+	}
+	if _, err := s.inserter.Insert(ctx, riverJob{}, nil); err != nil {
 		return nil, err
 	}
 	s.rowCopier, err = newRowCopier(ctx, c.db, "river_job", map[string]string{"id": "n + 1",
@@ -136,6 +142,25 @@ func (s *riverJobs) listen(events <-chan *river.Event) {
 	}
 }
 
+func (s *riverJobs) enqueue(ctx context.Context, first, end int64) error {
+	options := &river.InsertOpts{Queue: "q0"}
+	if end-first == 1 {
+		_, err := s.inserter.Insert(ctx, riverJob{first}, options)
+		return err
+	}
+	var jobs []river.InsertManyParams
+	for n := first; n < end; n++ {
+		jobs = append(jobs, river.InsertManyParams{Args: riverJob{n}, InsertOpts: options})
+	}
+	_, err := s.inserter.InsertManyFast(ctx, jobs)
+	return err
+}
+
+func (s *riverJobs) length(ctx context.Context) (n int64, err error) {
+	err = s.db.QueryRow(ctx, "select count(*) from river_job where state = 'available'").Scan(&n)
+	return n, err
+}
+
 func (s *riverJobs) resume(ctx context.Context) error { return s.client.QueueResume(ctx, "*", nil) }
 
 func (s *riverJobs) pause(ctx context.Context) error {
@@ -160,6 +185,8 @@ type dbosJobs struct {
 	workflows, inputs rowCopier
 	// gate has a lock while the queue is paused.
 	gate *pgx.Conn
+	// start adds a job.
+	start func(job int64) error
 }
 
 func openDBOSJobs(ctx context.Context, c *queueCase) (jobSystem, error) {
@@ -190,7 +217,11 @@ func openDBOSJobs(ctx context.Context, c *queueCase) (jobSystem, error) {
 	if err := dbos.Launch(executor); err != nil {
 		return nil, err
 	}
-	s := &dbosJobs{db: c.db}
+	start = slices.Clip(append(start, dbos.WithQueue(queue)))
+	s := &dbosJobs{db: c.db, start: func(job int64) error {
+		_, err := dbos.RunWorkflow(executor, workflow, job, start...)
+		return err
+	}}
 	if s.gate, err = pgx.Connect(ctx, c.postgres); err != nil {
 		return nil, err
 	}
@@ -198,7 +229,7 @@ func openDBOSJobs(ctx context.Context, c *queueCase) (jobSystem, error) {
 	if err := s.pause(ctx); err != nil {
 		return nil, err
 	}
-	if _, err := dbos.RunWorkflow(executor, workflow, 0, append(start, dbos.WithQueue(queue))...); err != nil {
+	if err := s.start(0); err != nil {
 		return nil, err
 	}
 	if s.inputs, err = newRowCopier(ctx, c.db, "dbos.workflow_input", columns); err != nil {
@@ -211,6 +242,18 @@ func openDBOSJobs(ctx context.Context, c *queueCase) (jobSystem, error) {
 
 func (s *dbosJobs) add(ctx context.Context, first, end int64) error {
 	return errors.Join(s.inputs.add(ctx, first, end), s.workflows.add(ctx, first, end))
+}
+
+func (s *dbosJobs) enqueue(_ context.Context, first, end int64) error {
+	if end-first > 1 {
+		return errors.ErrUnsupported
+	}
+	return s.start(first)
+}
+
+func (s *dbosJobs) length(ctx context.Context) (n int64, err error) {
+	err = s.db.QueryRow(ctx, "select count(*) from dbos.workflow_status where status = 'ENQUEUED'").Scan(&n)
+	return n, err
 }
 
 // pause locks a table that each poll reads before it takes jobs, because DBOS cannot pause a queue.

@@ -1,49 +1,58 @@
 package bench
 
-import (
-	"fmt"
-	"strings"
-)
+import "fmt"
 
-// queueTables returns the tables of BenchmarkQueues, or nothing if that has not run.
-func queueTables(f figures) string {
-	rates := [][]string{{"queues, backlog", "system", "jobs/s ↑", "spread", "× faster peer", "× shortest backlog", "program, µs/job ↓", "PostgreSQL, µs/job ↓"},
-		{"---", "---", "---:", "---:", "---:", "---:", "---:", "---:"}}
-	lengths := [][]string{{"queues, backlog", "system", "add one, ms", "load the actor, ms", "heap, MiB"}, {"---", "---", "---:", "---:", "---:"}}
-	titles := map[string]string{"messages": "cajun, messages", "processes": "cajun, processes", "river": "River", "dbos": "DBOS"}
-	backlogs := numbersOf("backlogs")
-	for _, queues := range numbersOf("queues") {
-		of := func(backlog int64, system, unit string) float64 {
-			return median(f[[2]string{"Queues/" + queueCaseName(queues, backlog, system), unit}])
-		}
-		for _, backlog := range backlogs {
-			peer := max(of(backlog, "river", "jobs/s"), of(backlog, "dbos", "jobs/s"))
-			for system := range strings.SplitSeq(flagValue[string]("systems"), ",") {
-				cell := func(format, unit string, divisor float64) string {
-					if value := of(backlog, system, unit); value != 0 && divisor != 0 {
-						return fmt.Sprintf(format, value/divisor)
-					}
-					return ""
-				}
-				title := fmt.Sprint(queues, ", ", backlog)
-				if of(backlog, system, "given-up") > 0 {
-					rates = append(rates, []string{title, titles[system], "not in time", "", "", "", "", ""})
-				} else if of(backlog, system, "jobs/s") > 0 {
-					rates = append(rates, []string{title, titles[system], cell("%.0f", "jobs/s", 1), cell("%.0f%%", "spread-%", 1),
-						cell("%.2f", "jobs/s", peer), cell("%.2f", "jobs/s", of(backlogs[0], system, "jobs/s")),
-						cell("%.0f", "program-µs/job", 1), cell("%.0f", "postgres-µs/job", 1)})
-				}
-				if heap := cell("%.1f", "heap-MiB", 1); heap != "" {
-					lengths = append(lengths, []string{title, titles[system], cell("%.2f", "ms/add", 1), cell("%.2f", "ms/load", 1), heap})
-				}
+// jobTitles returns the name and the title of each system with queues.
+func jobTitles() [][2]string {
+	return [][2]string{{"messages", "cajun, messages"}, {"processes", "cajun, processes"}, {"river", "River"}, {"dbos", "DBOS"}}
+}
+
+func (s queueSetup) figure(f figures, system, unit string) float64 {
+	return median(f[[2]string{"Queues/" + s.name(system), unit}])
+}
+
+// queueTable returns the rates of BenchmarkQueues, or nothing if that has not run with River.
+func queueTable(f figures) string {
+	rows := [][]string{{"queues, backlog, wait", "system", "jobs/s ↑", "spread", "× River", "program, µs/job ↓", "PostgreSQL, µs/job ↓"},
+		{"---", "---", "---:", "---:", "---:", "---:", "---:"}}
+	for _, setup := range queueSetups() {
+		title, river := fmt.Sprintf("%d, %d, %d ms", setup.queues, setup.backlog, setup.wait), setup.figure(f, "river", "jobs/s")
+		for _, s := range jobTitles() {
+			of := func(unit string) float64 { return setup.figure(f, s[0], unit) }
+			if of("given-up") > 0 {
+				rows = append(rows, []string{title, s[1], "not in time", "", "", "", ""})
+			} else if of("jobs/s") > 0 && river > 0 {
+				rows = append(rows, []string{title, s[1], thousands(of("jobs/s")), fmt.Sprintf("%.0f%%", of("spread-%")),
+					fmt.Sprintf("%.2f", of("jobs/s")/river), thousands(of("program-µs/job")), thousands(of("postgres-µs/job"))})
 			}
 		}
 	}
-	switch {
-	case len(rates) == 2:
+	if len(rows) == 2 {
 		return ""
-	case len(lengths) == 2:
-		return align(rates)
 	}
-	return align(rates) + "\n" + align(lengths)
+	return align(rows)
+}
+
+// lengthTable shows how Cajun's queues depend on their length, or nothing if BenchmarkQueues has not run with several backlogs.
+func lengthTable(f figures) string {
+	rows := [][]string{{"queues, backlog", "system", "jobs/s ↑", "add one, ms", "load the actor, ms", "heap, MiB"},
+		{"---", "---", "---:", "---:", "---:", "---:"}}
+	for _, setup := range queueSetups() {
+		for _, s := range jobTitles() {
+			cell := func(format, unit string) string {
+				if value := setup.figure(f, s[0], unit); value != 0 {
+					return fmt.Sprintf(format, value)
+				}
+				return ""
+			}
+			if heap := cell("%.1f", "heap-MiB"); heap != "" && setup.wait == 0 {
+				rows = append(rows, []string{fmt.Sprint(setup.queues, ", ", setup.backlog), s[1], cell("%.0f", "jobs/s"), cell("%.2f", "ms/add"),
+					cell("%.2f", "ms/load"), heap})
+			}
+		}
+	}
+	if len(rows) == 2 {
+		return ""
+	}
+	return align(rows)
 }

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -22,6 +23,7 @@ func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
 	headlines := flag.Bool("headlines", false, "draw headlines.svg from the tables in README.md")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
+	flag.Int("customers", 200_000, "the number of customers in BenchmarkRequests")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
 	flag.Int("receivers", 5000, "the number of counters that BenchmarkMany raises")
 	flag.Int("timers", 1_000_000, "the number of timers in BenchmarkMidnight")
@@ -47,7 +49,7 @@ func report(m *testing.M) (code int) {
 		return code
 	})
 	if err == nil && code == 0 {
-		err = conclude(parse(output), *publish)
+		err = conclude(output, *publish)
 	}
 	if err == nil && *headlines {
 		err = drawHeadlines("README.md", "headlines.svg")
@@ -59,8 +61,10 @@ func report(m *testing.M) (code int) {
 	return code
 }
 
-func conclude(f figures, publish bool) error {
-	where, err := environment()
+// conclude prints the tables of the benchmarks in an output, each with its machine.
+func conclude(output string, publish bool) error {
+	f, where := parse(output), machine(output)
+	versions, err := peerVersions()
 	if err != nil {
 		return err
 	}
@@ -69,11 +73,14 @@ func conclude(f figures, publish bool) error {
 		draw             func(figures) string
 	}{
 		{"figures", table(f), "calls.svg", plot},
+		{"requests", requestTable(f), "", nil},
 		{"hot accounts", hotTable(f), "hot.svg", hotPlot},
 		{"overload", overloadTable(f), "overload.svg", overloadPlot},
 		{"tpcc", tpccTable(f), "tpcc.svg", tpccPlot},
 		{"processes", processTable(f), "", nil},
-		{"queues", queueTables(f), "", nil},
+		{"queues", queueTable(f), "", nil},
+		{"adding", addingTable(f), "", nil},
+		{"lengths", lengthTable(f), "", nil},
 		{"watches", watchTables(f), "", nil},
 		{"collections", collectionTable(f), "", nil},
 	} {
@@ -84,7 +91,7 @@ func conclude(f figures, publish bool) error {
 		if !publish {
 			continue
 		}
-		if err := errors.Join(renew("README.md", part.name, part.text), renew("README.md", "versions", where)); err != nil {
+		if err := errors.Join(renew("README.md", part.name, part.text+"\n"+where), renew("README.md", "versions", versions)); err != nil {
 			return err
 		}
 		if part.draw == nil {
@@ -168,14 +175,26 @@ func (c comparison) ratio(f figures, callers int) float64 {
 
 // ratio returns the median of the ratios of two benchmarks in each round, or 0 if one did not run.
 func (f figures) ratio(subject, base, unit string) float64 {
+	return median(f.ratios(subject, base, unit))
+}
+
+// ratios returns the ratio of two benchmarks in each round.
+func (f figures) ratios(subject, base, unit string) (ratios []float64) {
 	bases := f[[2]string{base, unit}]
-	var ratios []float64
 	for i, v := range f[[2]string{subject, unit}] {
 		if i < len(bases) {
 			ratios = append(ratios, v/bases[i])
 		}
 	}
-	return median(ratios)
+	return ratios
+}
+
+// spreadOf returns the distance between the best and the worst round in percent of the median, or nothing for a single round.
+func spreadOf(values []float64) string {
+	if len(values) < 2 {
+		return ""
+	}
+	return fmt.Sprintf("%.0f%%", 100*(slices.Max(values)-slices.Min(values))/median(values))
 }
 
 func comparisons() []comparison {
@@ -204,18 +223,13 @@ func comparisons() []comparison {
 		comparison{"same, actor on another node ↑", "plain Connect server", "calls/s", "Gateway", "other-node", "connect"},
 		comparison{"EXACTLY_ONCE calls/s, an actor per caller ↑", "raw etcd transactions", "calls/s", "GroupCommit", "own-actor", "raw-etcd"},
 		comparison{"same, one actor for all ↑", "raw etcd transactions", "calls/s", "GroupCommit", "one-actor", "raw-etcd"},
-		comparison{"transfers/s between 1,000 accounts, state in PostgreSQL ↑", "SQL transactions", "calls/s", "Transactions/transfer", "cajun-postgres", "sql"},
-		comparison{"same, state in etcd ↑", "SQL transactions", "calls/s", "Transactions/transfer", "cajun-etcd", "sql"},
-		comparison{"bids/s on one auction, state in PostgreSQL ↑", "SQL transactions", "calls/s", "Transactions/bid", "cajun-postgres", "sql"},
-		comparison{"same, state in etcd ↑", "SQL transactions", "calls/s", "Transactions/bid", "cajun-etcd", "sql"},
 	)
 }
 
 // table returns the ratios as a Markdown table. It omits empty rows.
 func table(f figures) string {
 	rows := [][]string{{"cajun", "compared with"}, {"---", "---"}}
-	columns := append(callers(), clients)
-	slices.Sort(columns)
+	columns := callers()
 	for _, n := range columns {
 		rows[0] = append(rows[0], atOnce(n))
 		rows[1] = append(rows[1], "---:")
@@ -265,19 +279,27 @@ func align(rows [][]string) string {
 	return out.String()
 }
 
-// environment returns a description of the machine and the versions that go.mod requires.
-func environment() (string, error) {
-	text := fmt.Sprintf("%s on %s/%s with %d CPUs", runtime.Version(), runtime.GOOS, runtime.GOARCH, runtime.NumCPU())
+// machine describes this machine, with the processor that the testing package has named in its output.
+func machine(output string) string {
+	_, cpu, _ := strings.Cut(output, "\ncpu: ")
+	cpu, _, _ = strings.Cut(cpu, "\n")
+	return fmt.Sprintf("Measured on %d CPUs of %s, with %s on %s/%s.\n", runtime.NumCPU(), cmp.Or(strings.TrimSpace(cpu), "an unknown processor"),
+		runtime.Version(), runtime.GOOS, runtime.GOARCH)
+}
+
+// peerVersions returns the versions that go.mod requires.
+func peerVersions() (string, error) {
+	var versions []string
 	mod, err := os.ReadFile("go.mod")
 	if err != nil {
 		return "", err
 	}
 	for _, path := range []string{"google.golang.org/grpc", "github.com/asynkron/protoactor-go", "connectrpc.com/connect/v2", "go.etcd.io/etcd/server/v3", "github.com/dbos-inc/dbos-transact-golang", "github.com/riverqueue/river"} {
 		if _, rest, found := strings.Cut(string(mod), path+" "); found {
-			text += ", " + path + " " + strings.Fields(rest)[0]
+			versions = append(versions, path+" "+strings.Fields(rest)[0])
 		}
 	}
-	return text + ".\n", nil
+	return "The comparisons use " + strings.Join(versions, ", ") + ".\n", nil
 }
 
 // renew replaces the text between two comments with this name in a file.

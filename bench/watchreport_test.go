@@ -6,7 +6,7 @@ import (
 )
 
 // watchLine is a case of BenchmarkWatches in its table.
-type watchLine struct{ name, title, aim string }
+type watchLine struct{ name, title string }
 
 // watchPart is a table of BenchmarkWatches. columns has the title, the unit and the format of each figure.
 type watchPart struct {
@@ -20,26 +20,26 @@ func watchParts() []watchPart {
 	return []watchPart{
 		{"writes", "20 writers, one room", [][3]string{{"writes/s ↑", "writes/s", "%.0f"},
 			{"results/s of the slowest reader", "results/s", "%.1f"}, {"CPU, µs/write", "cpu-µs/write", "%.0f"}}, []watchLine{
-			{"none", "no reader", ""},
-			{"watch", "5,000 watches", "0.9"},
-			{"topic", "5,000 readers of a `Topic`", ""}}},
+			{"none", "no reader"},
+			{"watch", "5,000 watches"},
+			{"topic", "5,000 readers of a `Topic`"}}},
 		{"http", "one change, 5,000 readers over HTTP", [][3]string{cpu}, []watchLine{
-			{"plain-events", "plain server, events", ""},
-			{"events", "gateway, events", "1.5"},
-			{"plain-connect", "plain server, Connect", ""},
-			{"connect", "gateway, `WatchService`", "1.5"}}},
+			{"plain-events", "plain server, events"},
+			{"events", "gateway, events"},
+			{"plain-connect", "plain server, Connect"},
+			{"connect", "gateway, `WatchService`"}}},
 		{"sums", "one change, 1,000 sums over ten rooms", [][3]string{cpu, handlers}, []watchLine{
-			{"unshared", "watches that can reuse no reply", ""},
-			{"shared", "watches", "0.2"},
-			{"calls", "a call for each user", ""}}},
+			{"unshared", "watches that can reuse no reply"},
+			{"shared", "watches"},
+			{"calls", "a call for each user"}}},
 		{"delay", "from the writer's reply to another node", [][3]string{{"µs ↓", "µs", "%.0f"}}, []watchLine{
-			{"call", "a remote call", ""},
-			{"watch", "a watch", "2"},
-			{"topic", "a `Topic`", ""},
-			{"loop", "a remote call in a busy loop", ""}}},
+			{"call", "a remote call"},
+			{"watch", "a watch"},
+			{"topic", "a `Topic`"},
+			{"loop", "a remote call in a busy loop"}}},
 		{"large", "one change, 1,000 different watches", [][3]string{cpu, handlers}, []watchLine{
-			{"small", "a state of 100 bytes", ""},
-			{"large", "a state of 500 KB", ""}}},
+			{"small", "a state of 100 bytes"},
+			{"large", "a state of 500 KB"}}},
 	}
 }
 
@@ -47,7 +47,7 @@ func watchParts() []watchPart {
 func watchTables(f figures) string {
 	var tables []string
 	for _, part := range watchParts() {
-		rows := [][]string{{part.title, "aim"}, {"---", "---"}}
+		rows := [][]string{{part.title}, {"---"}}
 		columns := append([][3]string{{"ratio", "ratio", "%.2f"}, part.columns[0], {"spread", "spread-%", "%.0f%%"}}, part.columns[1:]...)
 		for _, c := range columns {
 			rows[0], rows[1] = append(rows[0], c[0]), append(rows[1], "---:")
@@ -60,7 +60,7 @@ func watchTables(f figures) string {
 				}
 			}
 			if cells[1] != "" {
-				rows = append(rows, append([]string{line.title, line.aim}, cells...))
+				rows = append(rows, append([]string{line.title}, cells...))
 			}
 		}
 		if len(rows) > 2 {

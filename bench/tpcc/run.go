@@ -78,32 +78,47 @@ func (c *cluster) measure(run command) (Cost, tally, error) {
 
 // ServerCPU returns the CPU time of all processes of a PostgreSQL on Linux, also of those that have ended. backend is one of them.
 func ServerCPU(backend int) (sum time.Duration, err error) {
-	server, _, err := statOf(backend)
+	server, _, _, err := statOf(backend)
 	if err != nil {
 		return 0, fmt.Errorf("the processes of PostgreSQL cannot be measured: %w", err)
 	}
 	all, err := filepath.Glob("/proc/[0-9]*")
 	for _, path := range all {
 		pid, _ := strconv.Atoi(filepath.Base(path))
-		if parent, used, err := statOf(pid); err == nil && (pid == server || parent == server) {
-			sum += used
+		if parent, _, ofChildren, err := statOf(pid); err == nil && (pid == server || parent == server) {
+			sum += ProcessCPU(pid) + ofChildren
 		}
 	}
 	return sum, err
 }
 
-// statOf returns the parent of a process, and its CPU time with that of its children that have ended.
-func statOf(pid int) (parent int, used time.Duration, err error) {
-	const tick = 10 * time.Millisecond
+// ProcessCPU returns the CPU time of the threads that a process on Linux has now. It is exact if the kernel has schedstat, and
+// counts in steps of 10 ms otherwise.
+func ProcessCPU(pid int) (sum time.Duration) {
+	threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", pid))
+	for _, path := range threads {
+		stat, _ := os.ReadFile(path) // the thread may have ended
+		first, _, _ := strings.Cut(string(stat), " ")
+		nanoseconds, _ := strconv.ParseInt(first, 10, 64)
+		sum += time.Duration(nanoseconds)
+	}
+	if sum == 0 {
+		_, sum, _, _ = statOf(pid)
+	}
+	return sum
+}
+
+// statOf returns the parent of a process, its CPU time, and that of its children that have ended.
+func statOf(pid int) (parent int, own, ofChildren time.Duration, err error) {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
-		return 0, 0, err
+		return 0, 0, 0, err
 	}
 	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])) // from the third one of proc_pid_stat(5)
-	for _, field := range fields[11:15] {
-		n, _ := strconv.Atoi(field)
-		used += time.Duration(n) * tick
+	ticks := func(field int) time.Duration {
+		n, _ := strconv.Atoi(fields[field])
+		return time.Duration(n) * 10 * time.Millisecond
 	}
 	parent, err = strconv.Atoi(fields[1])
-	return parent, used, err
+	return parent, ticks(11) + ticks(12), ticks(13) + ticks(14), err
 }

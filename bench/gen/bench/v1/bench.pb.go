@@ -342,127 +342,17 @@ func (x *TransferRequest) GetCents() int64 {
 	return 0
 }
 
-type AuctionState struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Cents         int64                  `protobuf:"varint,1,opt,name=cents,proto3" json:"cents,omitempty"`
-	Bidder        string                 `protobuf:"bytes,2,opt,name=bidder,proto3" json:"bidder,omitempty"`
-	Bids          int64                  `protobuf:"varint,3,opt,name=bids,proto3" json:"bids,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *AuctionState) Reset() {
-	*x = AuctionState{}
-	mi := &file_bench_v1_bench_proto_msgTypes[7]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *AuctionState) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*AuctionState) ProtoMessage() {}
-
-func (x *AuctionState) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[7]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use AuctionState.ProtoReflect.Descriptor instead.
-func (*AuctionState) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{7}
-}
-
-func (x *AuctionState) GetCents() int64 {
-	if x != nil {
-		return x.Cents
-	}
-	return 0
-}
-
-func (x *AuctionState) GetBidder() string {
-	if x != nil {
-		return x.Bidder
-	}
-	return ""
-}
-
-func (x *AuctionState) GetBids() int64 {
-	if x != nil {
-		return x.Bids
-	}
-	return 0
-}
-
-type BidRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Bidder        string                 `protobuf:"bytes,1,opt,name=bidder,proto3" json:"bidder,omitempty"`
-	Cents         int64                  `protobuf:"varint,2,opt,name=cents,proto3" json:"cents,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *BidRequest) Reset() {
-	*x = BidRequest{}
-	mi := &file_bench_v1_bench_proto_msgTypes[8]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *BidRequest) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*BidRequest) ProtoMessage() {}
-
-func (x *BidRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[8]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use BidRequest.ProtoReflect.Descriptor instead.
-func (*BidRequest) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{8}
-}
-
-func (x *BidRequest) GetBidder() string {
-	if x != nil {
-		return x.Bidder
-	}
-	return ""
-}
-
-func (x *BidRequest) GetCents() int64 {
-	if x != nil {
-		return x.Cents
-	}
-	return 0
-}
-
 type TripState struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The results of all steps. It is empty while the process runs.
+	Booked        string `protobuf:"bytes,1,opt,name=booked,proto3" json:"booked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TripState) Reset() {
 	*x = TripState{}
-	mi := &file_bench_v1_bench_proto_msgTypes[9]
+	mi := &file_bench_v1_bench_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -474,7 +364,7 @@ func (x *TripState) String() string {
 func (*TripState) ProtoMessage() {}
 
 func (x *TripState) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[9]
+	mi := &file_bench_v1_bench_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -487,7 +377,14 @@ func (x *TripState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TripState.ProtoReflect.Descriptor instead.
 func (*TripState) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{9}
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *TripState) GetBooked() string {
+	if x != nil {
+		return x.Booked
+	}
+	return ""
 }
 
 type ShowRequest struct {
@@ -498,7 +395,7 @@ type ShowRequest struct {
 
 func (x *ShowRequest) Reset() {
 	*x = ShowRequest{}
-	mi := &file_bench_v1_bench_proto_msgTypes[10]
+	mi := &file_bench_v1_bench_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -510,7 +407,7 @@ func (x *ShowRequest) String() string {
 func (*ShowRequest) ProtoMessage() {}
 
 func (x *ShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[10]
+	mi := &file_bench_v1_bench_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -523,7 +420,7 @@ func (x *ShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShowRequest.ProtoReflect.Descriptor instead.
 func (*ShowRequest) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{10}
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{8}
 }
 
 type BookRequest struct {
@@ -535,7 +432,7 @@ type BookRequest struct {
 
 func (x *BookRequest) Reset() {
 	*x = BookRequest{}
-	mi := &file_bench_v1_bench_proto_msgTypes[11]
+	mi := &file_bench_v1_bench_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -547,7 +444,7 @@ func (x *BookRequest) String() string {
 func (*BookRequest) ProtoMessage() {}
 
 func (x *BookRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[11]
+	mi := &file_bench_v1_bench_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -560,7 +457,7 @@ func (x *BookRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BookRequest.ProtoReflect.Descriptor instead.
 func (*BookRequest) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{11}
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *BookRequest) GetTo() string {
@@ -588,7 +485,7 @@ type VisitState struct {
 
 func (x *VisitState) Reset() {
 	*x = VisitState{}
-	mi := &file_bench_v1_bench_proto_msgTypes[12]
+	mi := &file_bench_v1_bench_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -600,7 +497,7 @@ func (x *VisitState) String() string {
 func (*VisitState) ProtoMessage() {}
 
 func (x *VisitState) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[12]
+	mi := &file_bench_v1_bench_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -613,7 +510,7 @@ func (x *VisitState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VisitState.ProtoReflect.Descriptor instead.
 func (*VisitState) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{12}
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *VisitState) GetDoctor() string {
@@ -706,16 +603,9 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\x05cents\x18\x01 \x01(\x03R\x05cents\"7\n" +
 	"\x0fTransferRequest\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x14\n" +
-	"\x05cents\x18\x02 \x01(\x03R\x05cents\"P\n" +
-	"\fAuctionState\x12\x14\n" +
-	"\x05cents\x18\x01 \x01(\x03R\x05cents\x12\x16\n" +
-	"\x06bidder\x18\x02 \x01(\tR\x06bidder\x12\x12\n" +
-	"\x04bids\x18\x03 \x01(\x03R\x04bids\":\n" +
-	"\n" +
-	"BidRequest\x12\x16\n" +
-	"\x06bidder\x18\x01 \x01(\tR\x06bidder\x12\x14\n" +
-	"\x05cents\x18\x02 \x01(\x03R\x05cents\"\v\n" +
-	"\tTripState\"\r\n" +
+	"\x05cents\x18\x02 \x01(\x03R\x05cents\"#\n" +
+	"\tTripState\x12\x16\n" +
+	"\x06booked\x18\x01 \x01(\tR\x06booked\"\r\n" +
 	"\vShowRequest\"\x1d\n" +
 	"\vBookRequest\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\"\x96\x02\n" +
@@ -742,10 +632,7 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\aAccount\x12E\n" +
 	"\bTransfer\x12\x19.bench.v1.TransferRequest\x1a\x16.bench.v1.AccountState\"\x06\xb2\xfd\x1b\x02\b\x03\x12;\n" +
 	"\x03Add\x12\x14.bench.v1.AddRequest\x1a\x16.bench.v1.AccountState\"\x06\xb2\xfd\x1b\x02\b\x03\x1a\x1b\xaa\xfd\x1b\x17\n" +
-	"\x15bench.v1.AccountState2c\n" +
-	"\aAuction\x12;\n" +
-	"\x03Bid\x12\x14.bench.v1.BidRequest\x1a\x16.bench.v1.AuctionState\"\x06\xb2\xfd\x1b\x02\b\x03\x1a\x1b\xaa\xfd\x1b\x17\n" +
-	"\x15bench.v1.AuctionState2\x98\x01\n" +
+	"\x15bench.v1.AccountState2\x98\x01\n" +
 	"\x04Trip\x12=\n" +
 	"\x04Book\x12\x15.bench.v1.BookRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x127\n" +
 	"\x04Show\x12\x15.bench.v1.ShowRequest\x1a\x13.bench.v1.TripState\"\x03\x90\x02\x01\x1a\x18\xaa\xfd\x1b\x14\n" +
@@ -766,7 +653,7 @@ func file_bench_v1_bench_proto_rawDescGZIP() []byte {
 	return file_bench_v1_bench_proto_rawDescData
 }
 
-var file_bench_v1_bench_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_bench_v1_bench_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_bench_v1_bench_proto_goTypes = []any{
 	(*EchoRequest)(nil),           // 0: bench.v1.EchoRequest
 	(*EchoReply)(nil),             // 1: bench.v1.EchoReply
@@ -775,37 +662,33 @@ var file_bench_v1_bench_proto_goTypes = []any{
 	(*AddReply)(nil),              // 4: bench.v1.AddReply
 	(*AccountState)(nil),          // 5: bench.v1.AccountState
 	(*TransferRequest)(nil),       // 6: bench.v1.TransferRequest
-	(*AuctionState)(nil),          // 7: bench.v1.AuctionState
-	(*BidRequest)(nil),            // 8: bench.v1.BidRequest
-	(*TripState)(nil),             // 9: bench.v1.TripState
-	(*ShowRequest)(nil),           // 10: bench.v1.ShowRequest
-	(*BookRequest)(nil),           // 11: bench.v1.BookRequest
-	(*VisitState)(nil),            // 12: bench.v1.VisitState
-	(*timestamppb.Timestamp)(nil), // 13: google.protobuf.Timestamp
-	(*emptypb.Empty)(nil),         // 14: google.protobuf.Empty
+	(*TripState)(nil),             // 7: bench.v1.TripState
+	(*ShowRequest)(nil),           // 8: bench.v1.ShowRequest
+	(*BookRequest)(nil),           // 9: bench.v1.BookRequest
+	(*VisitState)(nil),            // 10: bench.v1.VisitState
+	(*timestamppb.Timestamp)(nil), // 11: google.protobuf.Timestamp
+	(*emptypb.Empty)(nil),         // 12: google.protobuf.Empty
 }
 var file_bench_v1_bench_proto_depIdxs = []int32{
-	13, // 0: bench.v1.VisitState.starts:type_name -> google.protobuf.Timestamp
+	11, // 0: bench.v1.VisitState.starts:type_name -> google.protobuf.Timestamp
 	0,  // 1: bench.v1.Echo.Echo:input_type -> bench.v1.EchoRequest
 	0,  // 2: bench.v1.Echo.EchoShared:input_type -> bench.v1.EchoRequest
 	3,  // 3: bench.v1.Counter.Add:input_type -> bench.v1.AddRequest
 	6,  // 4: bench.v1.Account.Transfer:input_type -> bench.v1.TransferRequest
 	3,  // 5: bench.v1.Account.Add:input_type -> bench.v1.AddRequest
-	8,  // 6: bench.v1.Auction.Bid:input_type -> bench.v1.BidRequest
-	11, // 7: bench.v1.Trip.Book:input_type -> bench.v1.BookRequest
-	10, // 8: bench.v1.Trip.Show:input_type -> bench.v1.ShowRequest
-	12, // 9: bench.v1.Visit.Merge:input_type -> bench.v1.VisitState
-	1,  // 10: bench.v1.Echo.Echo:output_type -> bench.v1.EchoReply
-	1,  // 11: bench.v1.Echo.EchoShared:output_type -> bench.v1.EchoReply
-	4,  // 12: bench.v1.Counter.Add:output_type -> bench.v1.AddReply
-	5,  // 13: bench.v1.Account.Transfer:output_type -> bench.v1.AccountState
-	5,  // 14: bench.v1.Account.Add:output_type -> bench.v1.AccountState
-	7,  // 15: bench.v1.Auction.Bid:output_type -> bench.v1.AuctionState
-	14, // 16: bench.v1.Trip.Book:output_type -> google.protobuf.Empty
-	9,  // 17: bench.v1.Trip.Show:output_type -> bench.v1.TripState
-	12, // 18: bench.v1.Visit.Merge:output_type -> bench.v1.VisitState
-	10, // [10:19] is the sub-list for method output_type
-	1,  // [1:10] is the sub-list for method input_type
+	9,  // 6: bench.v1.Trip.Book:input_type -> bench.v1.BookRequest
+	8,  // 7: bench.v1.Trip.Show:input_type -> bench.v1.ShowRequest
+	10, // 8: bench.v1.Visit.Merge:input_type -> bench.v1.VisitState
+	1,  // 9: bench.v1.Echo.Echo:output_type -> bench.v1.EchoReply
+	1,  // 10: bench.v1.Echo.EchoShared:output_type -> bench.v1.EchoReply
+	4,  // 11: bench.v1.Counter.Add:output_type -> bench.v1.AddReply
+	5,  // 12: bench.v1.Account.Transfer:output_type -> bench.v1.AccountState
+	5,  // 13: bench.v1.Account.Add:output_type -> bench.v1.AccountState
+	12, // 14: bench.v1.Trip.Book:output_type -> google.protobuf.Empty
+	7,  // 15: bench.v1.Trip.Show:output_type -> bench.v1.TripState
+	10, // 16: bench.v1.Visit.Merge:output_type -> bench.v1.VisitState
+	9,  // [9:17] is the sub-list for method output_type
+	1,  // [1:9] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name
@@ -822,9 +705,9 @@ func file_bench_v1_bench_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_bench_v1_bench_proto_rawDesc), len(file_bench_v1_bench_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   13,
+			NumMessages:   11,
 			NumExtensions: 0,
-			NumServices:   6,
+			NumServices:   5,
 		},
 		GoTypes:           file_bench_v1_bench_proto_goTypes,
 		DependencyIndexes: file_bench_v1_bench_proto_depIdxs,

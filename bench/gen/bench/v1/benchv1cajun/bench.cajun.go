@@ -2,7 +2,7 @@
 // source: bench/v1/bench.proto
 
 // Package benchv1cajun contains the actors of bench/v1/bench.proto: Echo,
-// Counter, Account, Auction, Trip and Visit.
+// Counter, Account, Trip and Visit.
 package benchv1cajun
 
 import (
@@ -318,99 +318,6 @@ var (
 	}
 	account_Transfer = cajun.NewMethod[*benchv1.TransferRequest, *benchv1.AccountState](accountKind, "Transfer", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	account_Add      = cajun.NewMethod[*benchv1.AddRequest, *benchv1.AccountState](accountKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-)
-
-// AuctionKind is the full name of the service Auction.
-const AuctionKind = "bench.v1.Auction"
-
-// Auction takes bids, and reserves the money at the account of the bidder.
-//
-// Implement this interface and register the type with [HostAuction]. Call
-// actors with [AuctionPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
-type Auction interface {
-	// Bid handles calls of the method bench.v1.Auction.Bid.
-	//
-	// Delivery: exactly once. The runtime retries the call until it gets an answer
-	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
-	Bid(context.Context, *benchv1.BidRequest) (*benchv1.AuctionState, error)
-}
-
-// HostAuction returns the option for a node that hosts Auction actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
-//
-//	node, err := cajun.Start(ctx, benchv1cajun.HostAuction(newAuction), ...)
-func HostAuction[A Auction](spawn func(*cajun.Self, *benchv1.AuctionState) (A, error)) cajun.Option {
-	return cajun.HostWithState(auctionKind, spawn,
-		cajun.Handle(auction_Bid, A.Bid),
-	)
-}
-
-// AuctionPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
-// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
-// to raise the delivery level of a call. A handler that ignores its context
-// can block callers on the same node; see [cajun.Pid].
-type AuctionPid struct {
-	cajun.Pid
-}
-
-var _ Auction = AuctionPid{}
-
-// NewAuctionPid returns the address of the actor with the given key. The
-// argument from is a node, or the [cajun.Self] of the actor that makes the
-// calls.
-//
-//	reply, err := benchv1cajun.NewAuctionPid(node, key).Bid(ctx, req)
-func NewAuctionPid(from cajun.Caller, key string) AuctionPid {
-	return AuctionPid{cajun.NewPid(from, auctionKind, key)}
-}
-
-// Bid calls [Auction.Bid] with exactly-once delivery.
-func (p AuctionPid) Bid(ctx context.Context, req *benchv1.BidRequest) (*benchv1.AuctionState, error) {
-	return auction_Bid.Call(ctx, p.Pid, req)
-}
-
-// ListAuctions returns the Auction actors with a stored state, in the order of
-// their keys.
-//
-// Deprecated: use [AuctionsByKey] and its method All.
-func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AuctionPid, error] {
-	return cajun.List(ctx, from, auctionKind, NewAuctionPid, options...)
-}
-
-// AuctionsByKey finds the Auction actors with a stored state by their keys,
-// and returns them in this order.
-//
-//	for auction, err := range benchv1cajun.AuctionsByKey(node).States(ctx) {
-func AuctionsByKey(from cajun.Caller) cajun.StateQuery[AuctionPid, string, *benchv1.AuctionState] {
-	return cajun.NewKeyQuery[*benchv1.AuctionState](from, auctionKind, NewAuctionPid)
-}
-
-// UnimplementedAuction returns an error with the code unimplemented from every
-// method. Embed it to satisfy [Auction] before all methods are written, and
-// when the service gets new methods.
-type UnimplementedAuction struct{}
-
-func (UnimplementedAuction) Bid(context.Context, *benchv1.BidRequest) (*benchv1.AuctionState, error) {
-	return nil, cajun.Unimplemented(AuctionKind, "Bid")
-}
-
-// These variables describe the actor Auction and its methods to the runtime,
-// as declared in bench/v1/bench.proto.
-var (
-	auctionKind = &cajun.Kind{
-		Name:     AuctionKind,
-		Schema:   &benchv1.File_bench_v1_bench_proto,
-		Comments: map[string]string{"bench.v1.Auction": "Auction takes bids, and reserves the money at the account of the bidder."},
-	}
-	auction_Bid = cajun.NewMethod[*benchv1.BidRequest, *benchv1.AuctionState](auctionKind, "Bid", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
 
 // TripKind is the full name of the service Trip.
