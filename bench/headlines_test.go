@@ -8,23 +8,30 @@ import (
 	"strings"
 )
 
-// headline is a ratio in a published table, of which more is better.
+// headline is a ratio in a published table.
 type headline struct {
 	title, with string
 	// part names the table, as in renew. row has the first cells of a row.
 	part   string
 	row    []string
 	column string
+	// isCost is true if less is better. The plot then shows the inverse.
+	isCost bool
 }
 
 func headlines() []headline {
+	const oneNode, waiting = "PostgreSQL, one node", "1, 200000, 10 ms"
 	return []headline{
-		{"Calls to another process, 64 callers", "grpc-go", "figures", []string{"calls/s to another process ↑", "grpc-go"}, "64 callers"},
-		{"Transfers between any accounts, one node", "SQL transactions", "hot accounts", []string{"any account pays any other", "PostgreSQL, one node"}, "× SQL"},
-		{"The same on three nodes that share two cores", "SQL transactions", "hot accounts", []string{"any account pays any other", "PostgreSQL, three nodes"}, "× SQL"},
-		{"Transfers to one hot account, one node", "SQL transactions", "hot accounts", []string{"all accounts pay one", "PostgreSQL, one node"}, "× SQL"},
-		{"Processes of three steps, 20 at once", "fastest peer", "processes", []string{"cajun × fastest peer"}, "20 at once"},
-		{"Jobs from one queue with a backlog of a million", "faster peer", "queues", []string{"1, 1000000", "cajun, messages"}, "× faster peer"},
+		{"Writes to rarely used actors, per CPU time", "one SQL statement", "requests", []string{"write, one at a time", "CPU, µs"}, "× SQL", true},
+		{"Transfers between any accounts", "SQL", "hot accounts", []string{"any account pays any other", oneNode}, "× SQL", false},
+		{"Transfers to one hot account", "SQL", "hot accounts", []string{"all accounts pay one", oneNode}, "× SQL", false},
+		{"TPC-C at light load, per CPU time", "pipelined SQL", "tpcc", []string{"light", "cajun", "1"}, "× pipelined", true},
+		{"TPC-C at full load, per CPU time", "pipelined SQL", "tpcc", []string{"full", "cajun", "1"}, "× pipelined", true},
+		{"Processes of three steps, 20 at once", "DBOS", "processes", []string{"in the program", "DBOS", "20"}, "× peer", false},
+		{"The same over HTTP", "Restate", "processes", []string{"over HTTP", "Restate", "20"}, "× peer", false},
+		{"Jobs that wait 10 ms, as processes in one queue", "River", "queues", []string{waiting, "cajun, processes"}, "× River", false},
+		{"Jobs that do not wait, as messages in one queue", "River", "queues", []string{"1, 200000, 0 ms", "cajun, messages"}, "× River", false},
+		{"Calls to another process, 64 callers", "grpc-go", "figures", []string{"calls/s to another process ↑", "grpc-go"}, "64 callers", false},
 	}
 }
 
@@ -41,13 +48,16 @@ func drawHeadlines(page, plot string) error {
 		if err != nil {
 			return fmt.Errorf("the table %q of %s has no figure in the row %q and the column %q: publish it first", h.part, page, h.row, h.column)
 		}
+		if h.isCost {
+			ratio = 1 / ratio
+		}
 		groups = append(groups, bars{title: h.title, names: []string{"cajun", h.with}, rates: []float64{ratio, 1}, areRatios: true})
 		most = max(most, ratio)
 	}
 	for i := range groups {
 		groups[i].most = most
 	}
-	return os.WriteFile(plot, []byte(chart("Work per second, times the comparison (longer is better)", groups)), 0o644)
+	return os.WriteFile(plot, []byte(chart("Work of one node, times the comparison (longer is better)", groups)), 0o644)
 }
 
 // cell returns the text of the headline in a page, or nothing.
