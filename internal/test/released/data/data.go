@@ -79,7 +79,11 @@ func LoadEtcd(ctx context.Context, client *clientv3.Client, dump []byte) error {
 		if err1 != nil || err2 != nil {
 			return fmt.Errorf("the value of %s in the dump is damaged", quoted)
 		}
-		puts = append(puts, clientv3.OpPut(key, value))
+		at := len(puts)
+		if strings.HasSuffix(key, "/time") {
+			at = 0 // if shards are older than the cluster's time, a node takes the data for that of v0.1.0, and builds all indexes again
+		}
+		puts = slices.Insert(puts, at, clientv3.OpPut(key, value))
 	}
 	for group := range slices.Chunk(puts, perTransaction) {
 		if _, err := client.Txn(ctx).Then(group...).Commit(); err != nil {
