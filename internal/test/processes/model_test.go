@@ -1,4 +1,4 @@
-package process_test
+package processes
 
 import (
 	"context"
@@ -171,8 +171,9 @@ var processes = flag.Int("model.processes", 30, "number of processes at the same
 // the store loses and repeats commits. Each turn counts once, no key changes, no result changes that a later step has used, and all
 // processes end. For 10,000 processes:
 //
-//	go test ./internal/task/process -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
+//	go test ./internal/test/processes -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	t.Parallel()
 	seeds := thorough.Rounds(2, 15)
 	if bubble.RaceDetector { // it makes the search ten times as slow, so CI runs the long one without it

@@ -1,4 +1,4 @@
-package storedtask_test
+package deadletters
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package process_test
+package processes
 
 import (
 	"context"
@@ -74,8 +74,9 @@ func TestWakeUpSurvivesKill(t *testing.T) {
 // TestWaitingProcessesNeedNoMemory starts many processes that wait for a month. They need no goroutines, and their actors
 // leave memory. Then half of the actors move. All processes continue at their common deadline. For 100,000 of them:
 //
-//	CAJUN_TESTS=all CAJUN_ROUNDS=50 go test ./internal/task/process -run NeedNoMemory -v -timeout 1h
+//	CAJUN_TESTS=all CAJUN_ROUNDS=50 go test ./internal/test/processes -run NeedNoMemory -v -timeout 1h
 func TestWaitingProcessesNeedNoMemory(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	n := thorough.Rounds(500, 2000)
 	kind := &cajun.Kind{Name: "shop.v1.Order", Delivery: orders.Delivery, IdleTimeout: 500 * time.Millisecond}
 	begin := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", cajun.MethodOptions{})
