@@ -16,6 +16,7 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 const (
@@ -170,6 +171,7 @@ func TestAdvanceIdle(t *testing.T) {
 
 // TestAdvanceRetries checks that failed messages and timers are retried at their times, and given up after a day.
 func TestAdvanceRetries(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	everywhere(t, 2, func(t *testing.T, o *office) {
 		fail := func(context.Context, *cajun.Self) error { return errors.New("no ink") }
 		o.on["letter"], o.on["timer"], o.on["inner"] = fail, fail, fail
@@ -316,6 +318,7 @@ func TestAdvanceFails(t *testing.T) {
 // TestAdvanceAfterCall lets the time jump while a node may still finish the turn whose reply has arrived, or wait for the decision
 // about a transaction that is stored. The actors must be idle before the jump.
 func TestAdvanceAfterCall(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(8)) // the operating system then interrupts the nodes more often
 	everywhere(t, 2, func(t *testing.T, o *office) {
 		o.on["nested"] = func(ctx context.Context, self *cajun.Self) error {

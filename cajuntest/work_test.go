@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -233,6 +234,7 @@ func BenchmarkAdvance(b *testing.B) {
 
 // TestAdvanceCosts counts the work of Advance. It must not grow with the square of the stored work.
 func TestAdvanceCosts(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	// done is exact. The others are maximums.
 	type costs struct{ done, commits, lists, rows int64 }
 	limits := map[string]costs{

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/net/http2"
 
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // transports returns an HTTP client for each version of HTTP. Over TLS, the certificate is not checked.
@@ -33,6 +34,7 @@ func transports(t *testing.T, secure bool) map[string]*http.Transport {
 // TestCloseWithQuietConnections checks that connections without a request do not delay Close, which otherwise waits 5 s
 // for some of them.
 func TestCloseWithQuietConnections(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	for what, connect := range map[string]func(o *office){
 		"nothing sent": func(o *office) { dial(t, o.elsewhere) },
 		"half of a request": func(o *office) {

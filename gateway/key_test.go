@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // awkward contains keys that routers and proxies could change.
@@ -60,6 +61,7 @@ func (o *office) ways(t *testing.T) map[string]string {
 // TestEscapedKeysSurviveProxies checks that keys from EscapeKey reach the gateway unchanged through all
 // routers and proxies.
 func TestEscapedKeysSurviveProxies(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t)
 	for name, base := range o.ways(t) {

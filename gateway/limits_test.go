@@ -18,9 +18,11 @@ import (
 
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func TestLargeRequestsAreRefused(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t, gateway.WithMaxMessage(1<<10), gateway.WithMaxHeader(4<<10))
 	o.eachGateway(t, func(t *testing.T, base string) {
@@ -212,6 +214,7 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 
 // TestSlowActorsAreNotCutOff has longer limits, because a write that waits for a processor must not reach them.
 func TestSlowActorsAreNotCutOff(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	const limit = 2 * time.Second
 	o := open(t, gateway.WithHeaderTimeout(limit), gateway.WithTransferTimeout(limit), gateway.WithIdleTimeout(limit))

@@ -23,6 +23,7 @@ import (
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // This file tests what happens to watches over time.
@@ -84,6 +85,7 @@ func stall(t *testing.T, o *office, key string) {
 }
 
 func TestSlowClientLosesItsWatch(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := openBoards(t, gateway.WithTransferTimeout(time.Second))
 	stall(t, o, "a")
@@ -92,6 +94,7 @@ func TestSlowClientLosesItsWatch(t *testing.T) {
 
 // TestCloseEndsWatches has a grace period that is longer than the test may take.
 func TestCloseEndsWatches(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := openBoards(t, gateway.WithGrace(time.Hour), gateway.WithTransferTimeout(time.Hour))
 	stall(t, o, "a")

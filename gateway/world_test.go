@@ -21,6 +21,7 @@ import (
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/desk/v1/deskv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func TestReflection(t *testing.T) {
@@ -97,6 +98,7 @@ func TestHealth(t *testing.T) {
 
 // TestHealthIsWatched checks that Watch sends each change once.
 func TestHealthIsWatched(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t)
 	file, err := gateway.HealthFile()

@@ -12,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/test/lab"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/mcp"
 )
 
@@ -48,6 +49,7 @@ func (s *site) stored() (all string) {
 }
 
 func TestNoUserTakesAllApprovals(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	s := start(t, mcp.AskOperators())
 	script, alice := &agent{site: s, user: "script"}, &agent{site: s, user: "alice"}
 	again := func(i int) string { return fmt.Sprintf(`{"account":"alice","to":"bob","cents":100,"repeat":%d}`, i+1) }

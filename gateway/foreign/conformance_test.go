@@ -1,3 +1,5 @@
+//go:build slow
+
 package foreign
 
 import (
@@ -37,7 +39,7 @@ cajun generate`)
 	f.SetFlags("-mod=mod")
 	f.Run(`cat "$ROOT/go.mod" >go.mod && cat "$ROOT/go.sum" >go.sum
 go mod edit -module=example.com/conform ` + usermodule.Use(t) + `
-go vet . && go build -trimpath -o server .`)
+go vet . && go build -o server .`)
 
 	for _, hosted := range []string{"here", "elsewhere"} {
 		t.Run("hosted "+hosted, func(t *testing.T) {

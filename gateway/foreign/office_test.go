@@ -1,6 +1,8 @@
+//go:build slow
+
 // Package foreign tests the gateway with clients of other projects: curl, grpcurl, buf, and Connect
-// for JavaScript in Node and in a browser. It contains only tests. A test is skipped if its client
-// is not installed. The tests of one client run by default, and all of them with CAJUN_TESTS=all.
+// for JavaScript in Node and in a browser. It contains only tests. ".ci/run clients" installs
+// these clients, and runs the tests.
 package foreign
 
 import (

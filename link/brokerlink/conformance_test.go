@@ -12,6 +12,7 @@ import (
 // TestConformance runs the tests of all links with brokers that report missing inboxes in each way, or never. The
 // brokers repeat some messages.
 func TestConformance(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	for name, how := range map[string]reports{"never": never, "later": later, "at once": atOnce} {
 		t.Run(name, func(t *testing.T) {
 			if name == "never" {

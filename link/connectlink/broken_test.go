@@ -10,12 +10,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 )
 
 // TestOneConnectionFails closes or freezes one of the two connections of a stream. Both nodes must report the peer, and
 // all goroutines of the stream must end. No other test runs meanwhile, because this one looks at all goroutines.
 func TestOneConnectionFails(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	for _, test := range []struct {
 		name string
 		fail func(*proxy, int)
@@ -104,6 +106,7 @@ func TestSecondConnectionGoesElsewhere(t *testing.T) {
 
 // TestCloseWhileFrozen closes nodes with full buffers while the peer does not read.
 func TestCloseWhileFrozen(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	for name, config := range map[string]*tls.Config{"plain": nil, "TLS": mutualTLS(t)} {
 		t.Run(name, func(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -16,6 +17,7 @@ const briefSilence = 4 * time.Second
 // TestSlowIsNotSilent sends large messages in both directions over slow connections. The stream must not time out,
 // because some data arrives all the time.
 func TestSlowIsNotSilent(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	for name, config := range map[string]*tls.Config{"plain": nil, "TLS": mutualTLS(t)} {
 		t.Run(name, func(t *testing.T) {
@@ -50,6 +52,7 @@ func TestSlowIsNotSilent(t *testing.T) {
 // TestBusyProcessKeepsConnection checks that no data is lost if a process does not read for some seconds, even with a
 // full receive buffer.
 func TestBusyProcessKeepsConnection(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	dialed, accepted := connectTCP(t)
 	const size = 32 << 20 // more than the buffers of both sides can store
@@ -75,6 +78,7 @@ func TestBusyProcessKeepsConnection(t *testing.T) {
 // TestSlowEndIsNotSilent makes a node end the stream that it has dialed, because both nodes have dialed. Reading the
 // rest of the other node's data may take longer than the limit for silence.
 func TestSlowEndIsNotSilent(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	brief := func(t *transport) { t.silence = briefSilence }
 	a, b := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief)

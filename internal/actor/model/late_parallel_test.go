@@ -1,3 +1,5 @@
+//go:build slow
+
 package model
 
 // This file contains the events of the second model for handlers whose calls come from several goroutines.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package model
 
 // This file has the refusal of a statement in a write that several transactions share. The refused transaction may run again,

@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 const stoppedEnv = "CAJUN_TEST_STOPPED_PROCESS"
@@ -19,12 +21,10 @@ const stoppedEnv = "CAJUN_TEST_STOPPED_PROCESS"
 // TestStoppedProcess stops a process for longer than its lease. After it continues, not even the first Check may
 // succeed with the old lease.
 func TestStoppedProcess(t *testing.T) {
+	thorough.Slow(t, "it stops a real process for seconds")
 	if os.Getenv(stoppedEnv) != "" {
 		stoppedProcess(t)
 		return
-	}
-	if testing.Short() {
-		t.Skip("stops a real process for seconds")
 	}
 	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestStoppedProcess$", "-test.timeout=60s")
 	cmd.Env = append(os.Environ(), stoppedEnv+"=1")

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package compiled checks how much code the compiler emits for packages that use Cajun. Programs pay for that code at each edit.
 // "Compile time" in docs/architecture.md has the rules that keep it small. The package contains only tests.
 package compiled

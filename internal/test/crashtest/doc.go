@@ -7,5 +7,5 @@
 //
 // The campaign of random faults takes a few seconds. To run it longer:
 //
-//	go test ./internal/test/crashtest -run Campaign -timeout 0 -crashtest.long 30m
+//	go test -tags slow ./internal/test/crashtest -run Campaign -timeout 0 -crashtest.long 30m
 package crashtest

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build slow && unix
 
 package crashtest
 
@@ -14,12 +14,14 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
 // TestStartUp measures the time from the start of etcd to the first reply of an actor with durable
 // state. The node hosts ten kinds.
 func TestStartUp(t *testing.T) {
+	thorough.Only(t, "it needs a quick machine")
 	const kinds = 10
 	var options []cajun.Option
 	var methods []*cajun.Method[*greeterv1.GreetRequest, *greeterv1.GreetResponse]

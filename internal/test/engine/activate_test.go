@@ -15,12 +15,14 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestCallsDuringFailedActivations checks that calls get the error of OnActivate, whichever error it is. An actor
 // with waiting messages is not activated again and again without pauses. The messages are handled after an activation
 // has succeeded.
 func TestCallsDuringFailedActivations(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	for name, hook := range map[string]func(context.Context) error{
 		"error":    func(context.Context) error { return errRehearsed },
 		"deadline": func(context.Context) error { return context.DeadlineExceeded },

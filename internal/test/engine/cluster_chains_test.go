@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/placement"
 )
 
@@ -518,6 +519,7 @@ func (c *chains) call(caller string, tasks []delayedTask) {
 // effects of a run and of its calls are stored, or none. Messages and timers take effect as often as their delivery
 // level allows.
 func TestChainStorm(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		c := newChains(t, rnd)
 		defer c.close()

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/dispatch"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -244,6 +245,7 @@ func (s *streams) audit() {
 // TestStreamStorm checks streams while nodes and links fail. Readers get every event once and in order, until the
 // stream ends with an error. Afterwards, no node keeps data of a closed stream.
 func TestStreamStorm(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		const nodes = 3
 		m := newModel(t, nodes)

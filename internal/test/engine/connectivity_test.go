@@ -25,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -110,6 +111,7 @@ func (l *logBuffer) lines(texts ...string) (found []string) {
 // TestNodeWithBadCertificateGetsNoActors starts a node whose certificate the other nodes refuse. The node must get no
 // actors, and the logs, the members and Ready must contain the reason.
 func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	good, other := newAuthority(t, "good"), newAuthority(t, "other")
 	valid, expired := time.Now().Add(time.Hour), time.Now().Add(-time.Minute)
@@ -191,6 +193,7 @@ func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 // TestFirstNodeWithBadCertificate starts the node with the bad certificate first. It is the leader and owns all
 // actors, which must move to the other nodes.
 func TestFirstNodeWithBadCertificate(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	good, other := newAuthority(t, "good"), newAuthority(t, "other")
 	meta, records := memmeta.New(), memstate.New()
@@ -233,6 +236,7 @@ func TestFirstNodeWithBadCertificate(t *testing.T) {
 // TestErrorExplainsFailedConnection checks the error of a call whose node cannot connect to the owner. It contains
 // the reason, and the outcome NotExecuted.
 func TestErrorExplainsFailedConnection(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	good, other := newAuthority(t, "good"), newAuthority(t, "other")
 	meta := memmeta.New()
@@ -263,6 +267,7 @@ func TestErrorExplainsFailedConnection(t *testing.T) {
 // TestErrorsNameRefusedCertificate checks a client whose certificate the other node refuses. The other node closes
 // each connection at once. The errors of all later calls must contain the reason, and the log must not repeat it.
 func TestErrorsNameRefusedCertificate(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	good, other := newAuthority(t, "good"), newAuthority(t, "other")
 	meta, log, s, valid := memmeta.New(), new(logBuffer), newStage(), time.Now().Add(time.Hour)

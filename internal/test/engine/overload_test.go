@@ -208,6 +208,7 @@ func TestBlockedHandlersAreNoOverload(t *testing.T) {
 
 // TestOthersAreNotRefused checks that the calls of other methods and actors succeed beside a flood.
 func TestOthersAreNotRefused(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	floods := map[string]func(ctx context.Context, w *world, i int) error{
 		"another method": func(ctx context.Context, w *world, i int) error {
 			_, err := counterFrom(w.Node(0), fmt.Sprint("flood", i)).Add(ctx, &probev1.AddRequest{Amount: 1})
@@ -261,6 +262,7 @@ func TestBusyActorKeepsItsCapacity(t *testing.T) {
 
 // TestDueWorkSharesTheNode checks that timers and messages which are due together neither starve calls nor are starved.
 func TestDueWorkSharesTheNode(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	const due = 5 * capacity
 	for _, name := range []string{"timers", "timers of cold actors", "messages"} {
 		t.Run(name, func(t *testing.T) {

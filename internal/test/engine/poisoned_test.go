@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -119,6 +120,7 @@ func TestLargestMessage(t *testing.T) {
 // TestDeadLettersOfATimer checks a timer whose calls always fail. Only on a store without collections does the number of its dead
 // letters have a limit, and an actor at the limit refuses new messages.
 func TestDeadLettersOfATimer(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	t.Run("with collections", func(t *testing.T) { testDeadLettersOfATimer(t, memstate.New()) })
 	t.Run("without collections", func(t *testing.T) { testDeadLettersOfATimer(t, struct{ state.Store }{memstate.New()}) })
 }

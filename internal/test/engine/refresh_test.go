@@ -20,6 +20,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -210,6 +211,7 @@ func TestIndexIsAddedUnderLoad(t *testing.T) {
 // TestCompleteIndexesMissNoActor starts, kills and drains nodes with different versions of a kind at random times,
 // while clients create and change actors. An index that counts as complete must contain every actor.
 func TestCompleteIndexesMissNoActor(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	t.Parallel()
 	versions := [][]protoreflect.FieldNumber{{}, {2}, {1, 2}, {2, 1}, {1}}
 	for seed := range seed.Range(t, rounds(1, 3)) {

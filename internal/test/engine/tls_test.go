@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -61,6 +62,7 @@ func mutualTLS(t *testing.T) *tls.Config {
 // TestNodesOverTLS checks that nodes with a valid certificate can call each other, and that other nodes cannot. Start
 // refuses configurations that would accept connections from anybody.
 func TestNodesOverTLS(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	meta, records := memmeta.New(), memstate.New()
 	t.Cleanup(func() { meta.Close(); records.Close() })

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -150,6 +151,7 @@ func fakeTimeOnce(t *testing.T, f func(t *testing.T, w *world), opts ...cajun.Op
 // TestRetriesHavePauses checks that failures cause only a few attempts each minute. It combines each way to fail with
 // each way to call an actor.
 func TestRetriesHavePauses(t *testing.T) {
+	thorough.Slow(t, "it computes for a second or more")
 	// These limits apply to one minute, for eight calls, messages and timers together. A caller retries its call
 	// twice a second on average.
 	const mostRuns, mostRequests = 8 * 150, 8 * 300

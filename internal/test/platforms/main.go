@@ -1,5 +1,5 @@
 // Command platforms checks that all packages of this module compile for other platforms, with their tests. It reads their
-// types from the source, which takes seconds, because nothing is compiled.
+// types from the source, which takes seconds, because nothing is compiled. The arguments are those of "go list".
 package main
 
 import (

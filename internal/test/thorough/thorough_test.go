@@ -17,16 +17,23 @@ func TestRounds(t *testing.T) {
 	}
 }
 
-func TestOnly(t *testing.T) {
-	for setting, skips := range map[string]bool{"": true, "all": false} {
-		t.Setenv(variable, setting)
-		t.Run("set to "+setting, func(t *testing.T) {
+func TestSkips(t *testing.T) {
+	for name, c := range map[string]struct {
+		skip    func(testing.TB, string)
+		setting string
+		skips   bool
+	}{
+		"Only": {Only, "", true}, "Only with all": {Only, "all", false},
+		"Slow": {Slow, "", !isTagged()}, "Slow with all": {Slow, "all", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv(variable, c.setting)
 			t.Cleanup(func() {
-				if t.Skipped() != skips {
-					t.Errorf("with %s=%q, the test was skipped: %v", variable, setting, t.Skipped())
+				if t.Skipped() != c.skips {
+					t.Errorf("with %s=%q, the test was skipped: %v", variable, c.setting, t.Skipped())
 				}
 			})
-			Only(t, "this test takes long")
+			c.skip(t, "this test takes long")
 		})
 	}
 }

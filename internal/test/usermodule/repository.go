@@ -36,7 +36,7 @@ func NewWithRepository(t testing.TB) *Folder {
 	f.Set("GOPROXY", "file://"+settings[0]+"/cache/download,"+settings[1])
 	f.Set("GOPRIVATE", "") // the script sets it
 	f.Set("GOMODCACHE", filepath.Join(home, "mod"))
-	f.SetFlags(trimpath, "-modcacherw")
+	f.SetFlags("-trimpath", "-modcacherw") // without -trimpath, each new module cache would be compiled anew
 	f.Set("GOBIN", filepath.Join(home, "bin"))
 	f.WithPath(filepath.Join(home, "bin"))
 	return f

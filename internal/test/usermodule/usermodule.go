@@ -25,12 +25,10 @@ type Folder struct {
 	env []string
 }
 
-// New returns an empty folder. It skips the test in short mode, and on systems without a shell.
+// New returns an empty folder. It skips the test if only the quick tests run.
 func New(t testing.TB) *Folder {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("short mode compiles no modules of users")
-	}
+	thorough.Slow(t, "it runs the commands of a user")
 	if _, err := exec.LookPath("sh"); err != nil {
 		thorough.Missing(t, "sh")
 	}
@@ -39,16 +37,8 @@ func New(t testing.TB) *Folder {
 	return &Folder{t: t, Dir: t.TempDir(), env: env}
 }
 
-// Flags returns the variable GOFLAGS for the user's commands. Flags of the test, such as -race, do not apply to them. Only
-// -trimpath does, because packages with and without it are compiled twice.
-func Flags(flags ...string) string {
-	if strings.Contains(os.Getenv("GOFLAGS"), trimpath) && !slices.Contains(flags, trimpath) {
-		flags = append(flags, trimpath)
-	}
-	return "GOFLAGS=" + strings.Join(flags, " ")
-}
-
-const trimpath = "-trimpath"
+// Flags returns the variable GOFLAGS for the user's commands. Flags of the test, such as -race, do not apply to them.
+func Flags(flags ...string) string { return "GOFLAGS=" + strings.Join(flags, " ") }
 
 // Checkout returns the root of this repository.
 func Checkout(t testing.TB) string {

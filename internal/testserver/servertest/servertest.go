@@ -18,11 +18,11 @@ func Start(t testing.TB, start func() (*testserver.Server, error)) *testserver.S
 	return s
 }
 
-// Check ends the test if a server did not start. If the server is not installed, Check skips the test, unless everything
-// runs.
+// Check ends the test if a server did not start. If the server is not installed, Check skips the test if only the quick
+// tests run.
 func Check(t testing.TB, err error) {
 	t.Helper()
-	if errors.Is(err, testserver.ErrNotInstalled) && !thorough.On() {
+	if errors.Is(err, testserver.ErrNotInstalled) && thorough.Quick() {
 		t.Skip(err)
 	}
 	if err != nil {

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package clustertest tests whole clusters on both real stores: restores, unique fields, and collections. The tests have their own folder, so
 // that importers of pgstate do not need the modules of the etcd server.
 package clustertest

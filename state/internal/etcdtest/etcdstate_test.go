@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package etcdtest tests etcdstate with a real etcd server. The tests have their own folder, so that importers of
 // etcdstate do not need the modules of the etcd server.
 package etcdtest

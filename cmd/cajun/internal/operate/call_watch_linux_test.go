@@ -22,6 +22,7 @@ import (
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // watchedRoom has a text and a log.
@@ -163,6 +164,7 @@ func TestWatchPrintsResultsAndErrors(t *testing.T) {
 }
 
 func TestWatchSurvivesItsConsole(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	c := startRooms(t)
 	c.write("a")
 	log, value := begin(t, `call -w Room/go Messages {"after":0} -o json`), begin(t, "call -w Room/go Get {}")

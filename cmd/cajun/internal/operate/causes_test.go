@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/lab"
 	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // awaitLines runs a command until its output has one line for each pattern, in this order.
@@ -48,6 +49,7 @@ func startNodes(t *testing.T, n int, scripts map[string]lab.Script) *framework.N
 
 // TestCauseOfWaits blocks a counter. Actors wait for it through others, and one node has more of them than a reply.
 func TestCauseOfWaits(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	for nodes, callers := range map[int]int{3: 200, 1: 1100} {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)

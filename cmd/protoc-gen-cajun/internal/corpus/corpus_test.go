@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package corpus_test generates code for schemas that are legal but difficult for generators, and
 // for random schemas. It compiles the code together with the output of protoc-gen-go.
 package corpus_test

@@ -11,6 +11,6 @@
 //
 // These commands run two long campaigns, the second one without a protection:
 //
-//	go test ./internal/test/crashtest/failpoint -run Long -v -timeout 0 -failpoint.kills 500
-//	go test ./internal/test/crashtest/failpoint -run Long -v -timeout 0 -failpoint.kills 100 -failpoint.without outbox
+//	go test -tags slow ./internal/test/crashtest/failpoint -run Long -v -timeout 0 -failpoint.kills 500
+//	go test -tags slow ./internal/test/crashtest/failpoint -run Long -v -timeout 0 -failpoint.kills 100 -failpoint.without outbox
 package failpoint

@@ -6,7 +6,7 @@
 //
 // With CAJUN_TESTS=all three faults run, and all of them with CAJUN_ROUNDS=2 or with a flag:
 //
-//	go test ./internal/test/crashtest/network -v -network.all
+//	go test -tags slow ./internal/test/crashtest/network -v -network.all
 //
 // Each run prints the longest time without a successful call, for the actors of the affected node
 // and for all others.

@@ -24,9 +24,9 @@ const serverVariable = "CAJUN_POSTGRES"
 // privateVariable is set if Main has started the server.
 const privateVariable = "CAJUN_POSTGRES_PRIVATE"
 
-// Main runs the tests of a package with a server, and returns the exit code. Call it in TestMain.
+// Main runs the tests of a package with a server, and returns the exit code. Call it in TestMain. The quick tests get no server.
 func Main(m *testing.M) int {
-	if os.Getenv(serverVariable) != "" {
+	if os.Getenv(serverVariable) != "" || thorough.Quick() {
 		return thorough.Run(m)
 	}
 	conn, stop, err := pgserver.Start("fsync = off\n")
@@ -47,10 +47,15 @@ func Main(m *testing.M) int {
 // program is the name of the server in the message of a skipped test.
 const program = "PostgreSQL (apt-get install postgresql)"
 
-// New starts a server of its own for a test. It skips the test if PostgreSQL is not installed. The settings have the
-// format of postgresql.conf.
+// needsServer is the reason for which the quick tests leave out a test.
+const needsServer = "it needs PostgreSQL"
+
+// New starts a server of its own for a benchmark, or for a test that is not a quick one. The settings have the format of postgresql.conf.
 func New(t testing.TB, settings string) *pgserver.Server {
 	t.Helper()
+	if _, isBenchmark := t.(*testing.B); !isBenchmark {
+		thorough.Slow(t, needsServer)
+	}
 	s, err := pgserver.New(settings)
 	if errors.Is(err, pgserver.ErrNone) {
 		thorough.Missing(t, program)
@@ -62,9 +67,10 @@ func New(t testing.TB, settings string) *pgserver.Server {
 	return s
 }
 
-// Server returns the connection string of the server. It skips the test if there is no server.
+// Server returns the connection string of the server. It skips the test if only the quick tests run.
 func Server(t testing.TB) string {
 	t.Helper()
+	thorough.Slow(t, needsServer)
 	conn := os.Getenv(serverVariable)
 	if conn == "" {
 		thorough.Missing(t, program)

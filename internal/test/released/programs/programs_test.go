@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package programs compiles and runs programs of earlier releases with this version of the framework. Each folder of
 // testdata is a program of a user, with the code that the generator of that release has written. .ci/unchanged refuses changes
 // of these folders. Each test of a program has a subtest with the name of its release.

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build slow && unix
 
 // Package update runs nodes of this version beside those of the newest release, and checks that older releases are refused. Each test
 // has a subtest with the name of the release that it needs.
