@@ -4,13 +4,15 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestCurlProgram runs the program curl over HTTP/1.1 and HTTP/2.
 func TestCurlProgram(t *testing.T) {
 	path, err := exec.LookPath("curl")
 	if err != nil {
-		t.Skip("curl is not installed")
+		thorough.Missing(t, "curl")
 	}
 	o := open(t)
 	o.eachGateway(t, func(t *testing.T, base string) {

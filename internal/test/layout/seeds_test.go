@@ -12,10 +12,10 @@ import (
 // TestTestsHaveSeeds checks that tests and suites of tests do not use the global generator of math/rand, whose numbers no run can repeat.
 func TestTestsHaveSeeds(t *testing.T) {
 	exempt := []string{
-		"bench",                  // measures, and has no result that a seed could change
-		"deploy",                 // chooses free addresses, and pods as Kubernetes does
-		"internal/test/released", // has programs that are compiled with earlier releases
-		"internal/test/tutorial", // chooses free ports
+		"bench",                                 // measures, and has no result that a seed could change
+		"deploy",                                // chooses free addresses, and pods as Kubernetes does
+		"internal/test/released/update/program", // draws the numbers of orders, which must differ among processes
+		"internal/test/tutorial",                // chooses free ports
 	}
 	for name, file := range sources(t, func(name string) bool {
 		isTest := strings.HasSuffix(name, "_test.go") || strings.HasSuffix(path.Dir(name), "test") || within(name, "internal/test")

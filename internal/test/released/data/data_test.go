@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/etcdstate"
@@ -170,7 +171,7 @@ func postgres(t *testing.T, dump string) string {
 	server := pgtest.Server(t)
 	psql, err := exec.LookPath("psql")
 	if err != nil {
-		t.Skip("psql is not installed, which restores the databases: run apt-get install postgresql-client")
+		thorough.Missing(t, "psql (apt-get install postgresql-client)")
 	}
 	run := func(args ...string) {
 		args = append([]string{"--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", "--dbname", server}, args...)

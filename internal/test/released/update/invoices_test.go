@@ -5,7 +5,6 @@ package update
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"testing"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // billers has the kind of program/invoices.go. A request names a counter, the actor that inserts the row, a reference and the cents.
@@ -93,10 +93,11 @@ func invoicesBesideRelease(t *testing.T, released string) {
 	var all sync.WaitGroup
 	for c, customer := range customers {
 		numbers[c], ways[c] = map[string]int{}, map[string]bool{}
+		random := seed.New(seed.First(t), uint64(c))
 		all.Go(func() {
 			for i := range 40 {
-				counter, ref, cents := counters[i/10%2], fmt.Sprint(customer, "/", i), rand.IntN(10)
-				inserter := []string{counter, customer}[rand.IntN(2)]
+				counter, ref, cents := counters[i/10%2], fmt.Sprint(customer, "/", i), random.IntN(10)
+				inserter := []string{counter, customer}[random.IntN(2)]
 				number, way, err := k.ask(ctx, client, customer, fmt.Sprint(counter, " ", inserter, " ", ref, " ", cents))
 				if (err != nil) != (cents == 0) || err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition {
 					t.Errorf("invoice %s with %d cents: %v", ref, cents, err)

@@ -82,7 +82,8 @@ func (c *customer) askNew(ctx context.Context) error {
 
 // visit makes the calls of the n-th round. It repeats a recent key and any key, which other versions may have stored.
 func (c *customer) visit(ctx context.Context, n int) error {
-	err := errors.Join(c.askNew(ctx), c.ask(ctx, c.keys-rand.IntN(20)), c.ask(ctx, 1+rand.IntN(c.keys)))
+	random := rand.New(rand.NewPCG(uint64(n), uint64(c.keys)))
+	err := errors.Join(c.askNew(ctx), c.ask(ctx, c.keys-random.IntN(20)), c.ask(ctx, 1+random.IntN(c.keys)))
 	if n%4 != 0 {
 		return err
 	}
