@@ -162,5 +162,8 @@ func (r printer) Print(p *cajun.Process[*mailer], post *forumv1.Post) error {
 	}); err != nil {
 		return err
 	}
-	return p.Step("print", func(context.Context, string) error { return r.program.fail(p.Key(), post) })
+	return p.Step("print", func(_ context.Context, key string) error {
+		_ = key // the step has no effect
+		return r.program.fail(p.Key(), post)
+	})
 }
