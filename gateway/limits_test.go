@@ -151,6 +151,7 @@ const briefLimit = time.Second
 
 // TestSlowClientsAreCutOff checks clients that send nothing, or one byte at a time.
 func TestSlowClientsAreCutOff(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit), gateway.WithIdleTimeout(briefLimit))
 	head := "POST /actors/slow/desk.v1.Desk/Try HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"

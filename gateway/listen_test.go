@@ -25,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
@@ -225,6 +226,7 @@ func TestAdvertisedAddress(t *testing.T) {
 // TestClose checks that Close waits for running calls, ends calls that take too long, and closes
 // all connections. The handlers of these calls continue on their nodes.
 func TestClose(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t, gateway.WithGrace(2*briefLimit), gateway.WithLogger(discard()))
 	entered, release := make(chan struct{}, 2), make(chan struct{})

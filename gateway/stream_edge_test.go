@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // outlast waits until the gateway has closed the given number of connections without headers, one
@@ -29,6 +30,7 @@ func outlast(t *testing.T, base string, times int) {
 
 // TestIdleStreamsStayOpen checks that no timeout applies to the time between two events.
 func TestIdleStreamsStayOpen(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit), gateway.WithIdleTimeout(briefLimit))
 	for protocol, opts := range protocols {
@@ -58,6 +60,7 @@ func TestIdleStreamsStayOpen(t *testing.T) {
 // TestStreamClientDisconnects checks clients that close their connection without an end of the
 // stream.
 func TestStreamClientDisconnects(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit))
 	handlers := make(chan context.Context, 1)

@@ -19,6 +19,7 @@ import (
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/desk/v1/deskv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // follow opens a stream of a desk's Watch.
@@ -129,6 +130,7 @@ func TestRefusedStreams(t *testing.T) {
 // TestStreamClientCancels checks that the handler's context ends when the client cancels, and at
 // the client's deadline.
 func TestStreamClientCancels(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t)
 	handlers := make(chan context.Context, 1)

@@ -21,6 +21,7 @@ import (
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/board/v1/boardv1cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestWatchInAllProtocols has readers of one feed with each form of stream and of reply.
@@ -308,6 +309,7 @@ func TestWatchesHaveTheirOwnLimit(t *testing.T) {
 
 // TestIdleStreamsLeaveRoomForCalls has more streams than the default of WithMaxRequests.
 func TestIdleStreamsLeaveRoomForCalls(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	o := open(t)
 	client := clientFor(t, o.here)

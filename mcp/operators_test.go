@@ -49,7 +49,7 @@ func (s *site) stored() (all string) {
 }
 
 func TestNoUserTakesAllApprovals(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	s := start(t, mcp.AskOperators())
 	script, alice := &agent{site: s, user: "script"}, &agent{site: s, user: "alice"}
 	again := func(i int) string { return fmt.Sprintf(`{"account":"alice","to":"bob","cents":100,"repeat":%d}`, i+1) }

@@ -86,6 +86,7 @@ func sendUntilDown(ctx context.Context, from, to *testNode) {
 // TestSecondConnectionGoesElsewhere connects Receive to the peer, and Send to another node behind the same address. The
 // other node must get no frame, and both ends of the stream must time out.
 func TestSecondConnectionGoesElsewhere(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	brief := WithDialTimeout(briefDial)
 	a, b, other := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief), openNode(t, "other", nil, brief)

@@ -25,6 +25,7 @@ func TestConformance(t *testing.T) {
 }
 
 func TestConformanceMutualTLS(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	config := mutualTLS(t)
 	linktest.Run(t, func(testing.TB) func() link.Transport {
 		return func() link.Transport { return linktest.Killable(secured{New(), config}, cut) }

@@ -20,6 +20,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -246,6 +247,7 @@ func TestSilentServerTimesOut(t *testing.T) {
 const briefDial = 2 * time.Second
 
 func TestSilentClientTimesOut(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	node := openNode(t, "node", nil, WithDialTimeout(briefDial))
 	for name, begin := range map[string]func(*rawStream) connect.ClientStream{

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/linktest"
 )
@@ -36,6 +37,7 @@ func (s sockets) Dial(ctx context.Context, address string) (net.Conn, error) {
 // TestConformanceUnixSockets runs the tests of all links with a Network that is not TCP. Every second node dials in the
 // gRPC protocol.
 func TestConformanceUnixSockets(t *testing.T) {
+	thorough.Slow(t, "it waits for seconds of real time")
 	linktest.Run(t, func(t testing.TB) func() link.Transport {
 		options := []Option{WithNetwork(sockets{t.TempDir()})}
 		n := 0

@@ -90,6 +90,7 @@ func (l *crashLog) Write(line []byte) (int, error) {
 // TestFaults lets stages sing to the same fans while nodes die and join, frames get lost, commits have no result, and handlers fail. Each
 // fan must hear each song once, and those of one stage in their order.
 func TestFaults(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	for seed := range seed.Range(t, thorough.Rounds(3, 20)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { inBubble(t, func(t *testing.T) { singThroughFaults(t, seed) }) })
 	}

@@ -10,11 +10,13 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // TestMidnight has more timers at one time than a node keeps actors for. Those with a second timer soon after must stay all the same.
 func TestMidnight(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	inBubble(t, func(t *testing.T) {
 		const kept, fans, every = 2048, 2600, 10
 		c := start(t, 1)

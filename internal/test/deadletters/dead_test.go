@@ -175,6 +175,7 @@ func (p *post) killOwner() {
 // TestManyDeadLetters has more dead letters than the inbox and the outbox have places. They block nothing, and each runs once after it
 // was sent again, although nodes are killed and reads are lost.
 func TestManyDeadLetters(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	for name, to := range map[string]string{"inbox": "a", "outbox": "b"} {
 		t.Run(name, func(t *testing.T) {

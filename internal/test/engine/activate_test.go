@@ -22,7 +22,7 @@ import (
 // with waiting messages is not activated again and again without pauses. The messages are handled after an activation
 // has succeeded.
 func TestCallsDuringFailedActivations(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	for name, hook := range map[string]func(context.Context) error{
 		"error":    func(context.Context) error { return errRehearsed },
 		"deadline": func(context.Context) error { return context.DeadlineExceeded },

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -247,6 +248,7 @@ func TestBusyActorIsSerializable(t *testing.T) {
 
 // TestBusyActorInAStorm is TestTransactionsInAStorm for transactions that all change one actor.
 func TestBusyActorInAStorm(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	histories(t, func(s *storm, h *history, rnd *rand.Rand) {
 		s.w.commit.Store(int64(20 * time.Millisecond))
 		s.w.bad.Store(true)

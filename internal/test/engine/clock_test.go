@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/member"
 )
 
@@ -65,6 +66,7 @@ func TestKeysOutliveClockSteps(t *testing.T) {
 
 // TestTimersOutliveClockSteps checks that steps of the wall clocks do not change when timers are due.
 func TestTimersOutliveClockSteps(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	stepped(t, func(t *testing.T, w *world, a probev1cajun.CounterPid, step func()) {
 		schedule := func(name string) {
 			t.Helper()

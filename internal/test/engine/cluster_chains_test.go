@@ -519,7 +519,7 @@ func (c *chains) call(caller string, tasks []delayedTask) {
 // effects of a run and of its calls are stored, or none. Messages and timers take effect as often as their delivery
 // level allows.
 func TestChainStorm(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		c := newChains(t, rnd)
 		defer c.close()

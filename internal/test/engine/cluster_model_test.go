@@ -15,6 +15,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -176,6 +177,7 @@ func TestClusterWithABadLink(t *testing.T) {
 
 // TestClusterCampaign checks that all guarantees hold while nodes are killed, paused, drained, cut off and restarted.
 func TestClusterCampaign(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		const nodes = 3
 		m := newModel(t, nodes)

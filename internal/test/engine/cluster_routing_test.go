@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -198,6 +199,7 @@ func TestClusterOfManyKinds(t *testing.T) {
 // TestClusterMovesUnderLoad checks that no call fails while shards move, neither when a node joins nor when a node
 // drains.
 func TestClusterMovesUnderLoad(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	seeds(t, testMovesUnderLoad)
 }
 

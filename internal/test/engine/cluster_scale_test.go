@@ -59,7 +59,7 @@ func (k *manyKinds) call(ctx context.Context, from cajun.Caller, random seed.Ran
 // TestManyNodesLoseTheirLeader checks that calls succeed while many nodes start, and while the leader is
 // killed. The leader also hosts actors. With the race detector, the test starts fewer nodes.
 func TestManyNodesLoseTheirLeader(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	nodes := rounds(50, 150)
 	kinds, random := newManyKinds(), seed.For(t)
 	c := cajuntest.Start(t, 5, kinds.host(), cajun.WithLeaseTTL(time.Hour)) // so many nodes keep a slow machine from renewing

@@ -245,7 +245,7 @@ func (s *streams) audit() {
 // TestStreamStorm checks streams while nodes and links fail. Readers get every event once and in order, until the
 // stream ends with an error. Afterwards, no node keeps data of a closed stream.
 func TestStreamStorm(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		const nodes = 3
 		m := newModel(t, nodes)

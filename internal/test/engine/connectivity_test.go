@@ -304,6 +304,7 @@ func TestErrorsNameRefusedCertificate(t *testing.T) {
 // TestNetworkFaults measures how long actors do not reply after the network of one node has failed. All nodes still
 // reach the stores.
 func TestNetworkFaults(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	const nodes, actors = 4, 16
 	others := func(w *world, n int, f func(other int)) {

@@ -150,6 +150,7 @@ func TestDelete(t *testing.T) {
 
 // TestDeleteIsUndone deletes an actor in a handler and in a transaction that fail.
 func TestDeleteIsUndone(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	withDeletions(t, func(t *testing.T, w deletions, owner int) {
 		ctx := t.Context()
 		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b")

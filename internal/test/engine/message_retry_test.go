@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/placement"
 )
 
@@ -155,6 +156,7 @@ func TestMessagesWaitForActivation(t *testing.T) {
 // TestRetriesEndAfterADay checks that a message whose handler always fails is retried for a day. Then it is a dead
 // letter that can be sent again.
 func TestRetriesEndAfterADay(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
@@ -238,6 +240,7 @@ func TestRetryOptionsOfOneWayMethods(t *testing.T) {
 // TestManyFailingMessages fills an actor with messages whose handlers fail. Their retries must have pauses, another
 // message must get through, and all must be handled soon after the outage.
 func TestManyFailingMessages(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	for way, many := range map[string]int{"handler": rounds(40, 200), "outside": rounds(100, 300)} {
 		t.Run(way, func(t *testing.T) {
@@ -372,6 +375,7 @@ func entered(t *testing.T, gate *turnstile) {
 // TestMessageIsRetriedAfterFailedCall checks a message whose handler makes a call that fails. The call is undone, and
 // the handler runs again later. In the end, both take effect once.
 func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // slowly makes handlers with the script "slow" take 30 ms, so that later messages have to wait.
@@ -399,6 +400,7 @@ func TestMessageHandlerWithSlowCall(t *testing.T) {
 // TestMessageHandlersCallEachOther checks two messages whose handlers call each other's actor. Each call waits for
 // the message that the other handler works on. The messages must still take effect once.
 func TestMessageHandlersCallEachOther(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		pids, c := []probev1cajun.CounterPid{w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b")}, w.counterOn(0, 0, "c")

@@ -56,6 +56,7 @@ var overloads = []struct {
 
 // TestOverload checks that a cluster finishes 90 % of its capacity at 2 and 10 times that, refuses the rest, and recovers.
 func TestOverload(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	for i, o := range overloads {
 		for _, times := range []int{2, 10} {
 			if (!thorough.On() || bubble.RaceDetector) && (times == 10) != (i == 0) {
@@ -88,6 +89,7 @@ func TestOverload(t *testing.T) {
 
 // TestCallersWithTimeAreNotRefused checks that many callers who wait for their replies get no error, also beside an overload.
 func TestCallersWithTimeAreNotRefused(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	for nodes := 1; nodes <= 2; nodes++ {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			narrowWorld(t, nodes, func(t *testing.T, w *world, s *narrowStore) {
@@ -178,6 +180,7 @@ func TestRefusalAfterResend(t *testing.T) {
 
 // TestCallerRefusesForFullNode checks that a node sends an overloaded one hardly more calls than that can finish.
 func TestCallerRefusesForFullNode(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
 		client, node := w.Client(), engine.PartsOf(w.Node(0).Runtime()).Actors()
 		s.commit.Store(int64(perActor))
@@ -198,6 +201,7 @@ func TestCallerRefusesForFullNode(t *testing.T) {
 
 // TestBlockedHandlersAreNoOverload checks that any number of handlers can wait for something else at the same time.
 func TestBlockedHandlersAreNoOverload(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
 		w.on("slow", func(context.Context, *cajun.Self) error { during(900 * time.Millisecond); return nil })
 		l := adding(w.Node(0), "", 1000, 2*time.Second)
@@ -208,7 +212,7 @@ func TestBlockedHandlersAreNoOverload(t *testing.T) {
 
 // TestOthersAreNotRefused checks that the calls of other methods and actors succeed beside a flood.
 func TestOthersAreNotRefused(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	floods := map[string]func(ctx context.Context, w *world, i int) error{
 		"another method": func(ctx context.Context, w *world, i int) error {
 			_, err := counterFrom(w.Node(0), fmt.Sprint("flood", i)).Add(ctx, &probev1.AddRequest{Amount: 1})
@@ -242,6 +246,7 @@ func TestOthersAreNotRefused(t *testing.T) {
 
 // TestBusyActorKeepsItsCapacity checks that the calls of a flooded actor do not all begin just before their deadlines.
 func TestBusyActorKeepsItsCapacity(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	const turn, seconds = 10 * time.Millisecond, 6
 	for _, inTransaction := range []bool{false, true} {
 		t.Run(fmt.Sprint("in a transaction: ", inTransaction), func(t *testing.T) {
@@ -262,7 +267,7 @@ func TestBusyActorKeepsItsCapacity(t *testing.T) {
 
 // TestDueWorkSharesTheNode checks that timers and messages which are due together neither starve calls nor are starved.
 func TestDueWorkSharesTheNode(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	const due = 5 * capacity
 	for _, name := range []string{"timers", "timers of cold actors", "messages"} {
 		t.Run(name, func(t *testing.T) {
@@ -351,6 +356,7 @@ func TestRunningWorkGoesFirst(t *testing.T) {
 
 // TestGoneCallersBeginNothing checks that a call whose caller leaves while it waits for its admission costs no load and no turn.
 func TestGoneCallersBeginNothing(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
 		loads := s.loads.Load()
 		wait := fullLane(t, w, s)

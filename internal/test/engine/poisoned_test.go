@@ -120,7 +120,7 @@ func TestLargestMessage(t *testing.T) {
 // TestDeadLettersOfATimer checks a timer whose calls always fail. Only on a store without collections does the number of its dead
 // letters have a limit, and an actor at the limit refuses new messages.
 func TestDeadLettersOfATimer(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	t.Run("with collections", func(t *testing.T) { testDeadLettersOfATimer(t, memstate.New()) })
 	t.Run("without collections", func(t *testing.T) { testDeadLettersOfATimer(t, struct{ state.Store }{memstate.New()}) })
 }
@@ -196,6 +196,7 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 
 // TestHangingReceiversBlockNoOthers checks that messages arrive while the handlers of 1,000 other messages hang.
 func TestHangingReceiversBlockNoOthers(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1)

@@ -184,6 +184,7 @@ func isComplete(t *testing.T, node *cajun.Node, index string) bool {
 // TestIndexIsAddedUnderLoad checks that a new index is built for existing actors during an update of all nodes, while
 // clients create and change actors.
 func TestIndexIsAddedUnderLoad(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		p := populate(t)
@@ -211,7 +212,7 @@ func TestIndexIsAddedUnderLoad(t *testing.T) {
 // TestCompleteIndexesMissNoActor starts, kills and drains nodes with different versions of a kind at random times,
 // while clients create and change actors. An index that counts as complete must contain every actor.
 func TestCompleteIndexesMissNoActor(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	versions := [][]protoreflect.FieldNumber{{}, {2}, {1, 2}, {2, 1}, {1}}
 	for seed := range seed.Range(t, rounds(1, 3)) {

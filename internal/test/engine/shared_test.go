@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 )
@@ -108,6 +109,7 @@ func TestRepliesWaitForPausedCaller(t *testing.T) {
 // TestManyRefusals sends far more calls than a mailbox holds, while the link is blocked for a moment. Each call must
 // return soon.
 func TestManyRefusals(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -202,6 +203,7 @@ func TestMessageWithLargeHeaders(t *testing.T) {
 // TestBusyActorsWithTimers checks that a timer calls in time although 600 other actors are busy when their timers are
 // due.
 func TestBusyActorsWithTimers(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2)

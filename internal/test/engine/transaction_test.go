@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestHandlerAndCallsAreStoredTogether checks that an error of a handler undoes all its calls, at any depth.
@@ -61,6 +62,7 @@ func TestHandlerAndCallsAreStoredTogether(t *testing.T) {
 
 // TestOppositeTransfers checks that transactions that lock each other's actors do not delay each other for long.
 func TestOppositeTransfers(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	const transfers = 1000
 	w := newWorld(t, 2)
 	a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 1, "b")

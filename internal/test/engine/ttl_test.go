@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -33,6 +34,7 @@ var (
 // TestTTL reads, keeps and forgets actors of a kind with a ttl, while their nodes are killed. An actor disappears soon
 // after its ttl, and never earlier.
 func TestTTL(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		ctx, s, store := t.Context(), newStage(), memstate.New()

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // latin1 is text that is not valid UTF-8. cleanText is the same text after the runtime has replaced the invalid
@@ -61,6 +62,7 @@ var unstorable = map[string]struct {
 // TestUnstorableResults checks calls whose results cannot be stored. The call fails at once with one error, and the
 // actor answers later calls. A repeat with the same idempotency key gets the same error, also from the next owner.
 func TestUnstorableResults(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	ways := map[string]func(context.Context, *cajun.Node, string, *probev1.AddRequest) error{
 		"AT_MOST_ONCE": func(ctx context.Context, n *cajun.Node, key string, r *probev1.AddRequest) error {
 			_, err := counterFrom(n, key).Add(ctx, r)
@@ -138,6 +140,7 @@ func TestUnstorableResults(t *testing.T) {
 // TestUnstorableResultsOfMessages checks messages and timers with such handlers. They become dead letters after the
 // attempts that their method declares. The reason is valid text.
 func TestUnstorableResultsOfMessages(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	for name, m := range unstorable {
 		if name == "nil" || name == "huge" || name == "garbled reply" {
 			continue // one-way methods have no reply

@@ -151,7 +151,7 @@ func fakeTimeOnce(t *testing.T, f func(t *testing.T, w *world), opts ...cajun.Op
 // TestRetriesHavePauses checks that failures cause only a few attempts each minute. It combines each way to fail with
 // each way to call an actor.
 func TestRetriesHavePauses(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	// These limits apply to one minute, for eight calls, messages and timers together. A caller retries its call
 	// twice a second on average.
 	const mostRuns, mostRequests = 8 * 150, 8 * 300

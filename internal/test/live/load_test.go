@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -82,6 +83,7 @@ func TestBusyActorHasFewRuns(t *testing.T) {
 
 // TestWatchesLeaveRoomInTheMailbox has many watches whose calls wait for an actor with a slow handler.
 func TestWatchesLeaveRoomInTheMailbox(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	inWorld(t, func(t *testing.T, w *world) {
 		var writers sync.WaitGroup
 		slow, req := w.with(counting(1200*time.Millisecond)), w.with(joining("a"))
@@ -193,6 +195,7 @@ func TestManyActors(t *testing.T) {
 
 // TestNestedRepliesAreReused has 1,000 users who each watch a sum over the same ten actors.
 func TestNestedRepliesAreReused(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	inWorld(t, func(t *testing.T, w *world) {
 		const users = 1000
 		req := w.with(joining(keys(10)...))

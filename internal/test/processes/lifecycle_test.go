@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestOneAtATime starts processes by a call, by messages of a handler and by a timer. Those of one method run one after the
@@ -86,6 +87,7 @@ func TestTimerHasOneWaitingStart(t *testing.T) {
 
 // TestRetries checks that a process is retried for 24 hours since its last finished step.
 func TestRetries(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		broken := func(name string, until func() bool) func(context.Context, string) error {

@@ -13,10 +13,12 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestLimits has processes that exceed a limit. Each becomes a dead letter at once, which says why, and the actor goes on.
 func TestLimits(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	for want, f := range map[string]func(p *process) error{
 		"the process has 10000 steps": func(p *process) error {

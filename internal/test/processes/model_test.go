@@ -173,7 +173,7 @@ var processes = flag.Int("model.processes", 30, "number of processes at the same
 //
 //	go test ./internal/test/processes -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {
-	thorough.Slow(t, "it computes for a second or more")
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	seeds := thorough.Rounds(2, 15)
 	if bubble.RaceDetector { // it makes the search ten times as slow, so CI runs the long one without it

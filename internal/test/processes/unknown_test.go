@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -67,6 +68,7 @@ func play(p *process, s *services, code string) error {
 // TestDeployments replaces the code of a process that has run for an hour. It must stop with a reason that has all names of stops,
 // or end. ran has all steps that run after the deployment.
 func TestDeployments(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	for name, c := range map[string]struct{ old, new, ran, stops string }{
 		"added in the past":           {old: "a ~w z", new: "fee a ~w z", stops: `"fee" "w"`},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // A commit has the state, and must still have room for the elements that move to the front.
@@ -29,6 +30,7 @@ func TestLargeElementsBesideLargeState(t *testing.T) {
 }
 
 func TestLargeFailuresLeaveRoomForOtherMethods(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	atSite(t, func(s *site) {
 		s.deploy(queued(cajun.QueueOptions{}), rules{})
 		s.fail(cajun.RetryIn(errAway, time.Hour), span(1, 330)...)

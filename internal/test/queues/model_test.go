@@ -36,6 +36,7 @@ const (
 // and the store have faults. Then everything is worked off, and model_check_test.go compares what has happened with the rules. The seed
 // decides the rules and the plans. Goroutines still take turns in another order each time.
 func TestModel(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	seeds := thorough.Rounds(4, 60)
 	if bubble.RaceDetector { // it makes a seed ten times as slow

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/queues"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func TestNothingPassesForDays(t *testing.T) {
@@ -135,6 +136,7 @@ func TestWithoutStrictOrderFailuresLeave(t *testing.T) {
 }
 
 func TestManyFailuresLeaveRoomForOtherMethods(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	inWorld(t, func(w world) {
 		w.failing(cajun.RetryIn(errAway, time.Hour), span(1, 1100)...)
 		w.fill(loose, 1, 1200)
