@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -55,9 +56,11 @@ func TestAdminNamesFailingMessages(t *testing.T) {
 		admin := w.Node(0).Runtime().Admin()
 		accepted, sender, receiver, timer := w.counterOn(0, 1+owner, "accepted"), w.counterOn(0, 0, "sender"),
 			w.counterOn(0, 2, "receiver"), w.counterOn(0, 2, "timer")
+		// A pause is random, so it can be over before the first list.
+		runs := map[string]*atomic.Int64{key(accepted): {}, key(receiver): {}, key(timer): {}}
 		refuse := true
-		w.on("refuse", func(context.Context, *cajun.Self) error {
-			if refuse {
+		w.on("refuse", func(_ context.Context, self *cajun.Self) error {
+			if runs[self.Key()].Add(1); refuse {
 				return errRehearsed
 			}
 			return nil
@@ -89,8 +92,8 @@ func TestAdminNamesFailingMessages(t *testing.T) {
 		during(5 * time.Millisecond)
 		for _, pid := range []probev1cajun.CounterPid{accepted, receiver, timer} {
 			m := failing()[key(pid)]
-			if m.GetMethod() != "NoteSlow" || m.GetCount() != 1 || m.GetAttempts() != 1 || m.GetError() == "" || m.GetNextAttempt() == nil ||
-				time.Since(m.GetSince().AsTime()) > time.Second {
+			if m.GetMethod() != "NoteSlow" || m.GetCount() != 1 || int64(m.GetAttempts()) != runs[key(pid)].Load() ||
+				m.GetError() == "" || m.GetNextAttempt() == nil || time.Since(m.GetSince().AsTime()) > time.Second {
 				t.Errorf("the message of %s is %v", key(pid), m)
 			}
 		}
