@@ -19,6 +19,7 @@ import (
 
 // TestRandomGoroutines is TestRandomHistories with mostly such handlers. Each third history has collections.
 func TestRandomGoroutines(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	runSeeds(t, thorough.Rounds(4, 48), func(seed uint64, sum *summary) {
 		s := drawSettings(seed)
 		if seed%3 == 0 {

@@ -31,6 +31,7 @@ func TestRandomHistories(t *testing.T) {
 
 // TestRandomRows is TestRandomHistories with collections.
 func TestRandomRows(t *testing.T) {
+	thorough.Slow(t, "its simulation is long")
 	runSeeds(t, thorough.Rounds(8, 48), func(seed uint64, sum *summary) { runSeed(t, drawRowSettings(seed), nil, sum) })
 }
 

@@ -1,3 +1,5 @@
+//go:build slow
+
 package layout
 
 import (
@@ -5,15 +7,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestNoDownloadsForTests checks that the tests of the packages that a program links need no further module. `go mod tidy`
 // in a user's module downloads what these tests import. Only package cajunlocal links the etcd server, and so does the command cajun,
 // which opens the folders of that package.
 func TestNoDownloadsForTests(t *testing.T) {
-	thorough.Slow(t, "it lists the packages of seven programs")
 	// Each program has the imports of generated code.
 	const generated = ". ./guarantee"
 	packages := make(map[string]pkg)

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package layout checks which packages import each other. It contains only tests.
 package layout
 

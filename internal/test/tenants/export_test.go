@@ -17,10 +17,12 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestLargeExport exports actors that span several pages, while their nodes fail, and continues after interruptions.
 func TestLargeExport(t *testing.T) {
+	thorough.Slow(t, "it stores many rows")
 	const lines, dead = 1200, 300
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 3)
