@@ -203,10 +203,12 @@ func (a *activation) runTurns() {
 			} else if a.needsRoom(!c.skipsHandler) {
 				a.enterFor(c)
 			} else {
+				a.awaitGrowth(c)
 				a.runAfter(a.messageBefore(c), c)
 			}
 		case nextBackground:
 			_ = a.awaitStatements() // the work finds the error
+			a.awaitGrowth(nil)
 			a.runBackground()
 		case nextClose:
 			if !a.durable.gatherCalls() {

@@ -64,6 +64,25 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 	return n.room.Enter(ctx, r)
 }
 
+// awaitGrowth lets a call wait while the states in memory grow faster than the node makes room. c is nil for background work. Work
+// that another actor waits for goes on, because that actor cannot leave before.
+func (a *activation) awaitGrowth(c *call) {
+	n := a.shard.node
+	if n.room.MayGrow() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler || len(c.Chain) > 0) {
+		return
+	}
+	n.workers.Yield(a)
+	n.room.AwaitGrowth(a.shard.ctx)
+}
+
+// stateSize returns the size of the encoded state in memory, in bytes.
+func (a *activation) stateSize() int {
+	if a.durable == nil {
+		return 0
+	}
+	return len(a.durable.base)
+}
+
 // rejectTransactions makes the transactions in the mailbox give way, because they keep other actors in memory while they wait.
 func (a *activation) rejectTransactions(way memory.GiveWayError) {
 	a.mu.Lock()

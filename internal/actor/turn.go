@@ -105,7 +105,11 @@ func (c *call) execute() rpc.Result {
 	if c.isMessage {
 		c.renewDeadline(began)
 	}
+	size := a.stateSize()
 	r := c.runStages()
+	if wasActive { // a new actor has reserved its room
+		a.shard.node.room.Resized(a.stateSize() - size)
+	}
 	if c.isStorer {
 		r = c.storeRead(r)
 	}

@@ -34,6 +34,7 @@ type Keeper struct {
 	pressure atomic.Int32
 	// isLimited is false while the process has no limit. Enter then takes no lock.
 	isLimited atomic.Bool
+	allowance allowance
 
 	mu      sync.Mutex
 	reading Reading
@@ -245,6 +246,7 @@ func (k *Keeper) settle(isFull bool) {
 		k.fullSince = time.Now()
 	}
 	k.admit()
+	k.renewAllowance()
 	k.checkStall()
 	k.mu.Unlock()
 	if k.Pressure() == Refusing {
