@@ -7,7 +7,8 @@ import (
 	"unsafe"
 )
 
-// function judges a function value by its name, because Go does not tell what a closure has captured.
+// function judges a function value. Go does not tell what a closure has captured, and its name depends on the compiler and on inlining.
+// So each closure is in doubt unless it is a dependency.
 func (w *walk) function(closure unsafe.Pointer, z zone) {
 	if closure == nil || !w.isFull || z == zoneShared {
 		return
@@ -18,12 +19,10 @@ func (w *walk) function(closure unsafe.Pointer, z zone) {
 	}
 	switch name := runtime.FuncForPC(code).Name(); {
 	case !strings.HasSuffix(name, "-fm"):
-		if mayCapture(name, w.constructor, w.actor.PkgPath()) {
-			w.suspect(closure)
-		}
+		w.suspect(closure)
 	case strings.Contains(name, ".(*"): // a method value, whose second word is its receiver
 		w.receiver(word(unsafe.Add(closure, unsafe.Sizeof(code))), packageOf(name), z)
-	case packageOf(name) == w.actor.PkgPath(): // its receiver is a copy, such as of a map
+	case packageOf(name) == w.actor.PkgPath(), !w.isLibrary(packageOf(name)): // its receiver is a copy, such as of a map
 		w.suspect(closure)
 	}
 }
@@ -38,25 +37,6 @@ func (w *walk) receiver(p unsafe.Pointer, path string, z zone) {
 	default:
 		w.collect(anchor{address: p})
 	}
-}
-
-// mayCapture reports whether a closure with this name may have been made with the state at hand. That holds for closures of the
-// constructor and of the actor's package, unless the function just around them puts the program or a test together.
-func mayCapture(closure, constructor, actorPackage string) bool {
-	if constructor != "" && strings.HasPrefix(closure, constructor+".") || strings.HasPrefix(closure, "sync.Once") {
-		return true
-	}
-	around := closure[:max(0, strings.LastIndex(closure, "."))]
-	if packageOf(closure) != actorPackage || strings.HasPrefix(constructor, around+".") {
-		return false
-	}
-	outer := localName(around)
-	for _, prefix := range [...]string{"Test", "Benchmark", "Example", "Fuzz"} {
-		if strings.HasPrefix(outer, prefix) {
-			return strings.Contains(outer, ".")
-		}
-	}
-	return outer != "main" && outer != "init"
 }
 
 // packageOf returns the path of a function's package. Names of functions escape the dots in its last element.

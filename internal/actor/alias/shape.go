@@ -17,8 +17,6 @@ import (
 // Finder inspects the instances of one kind. It is safe for concurrent use.
 type Finder struct {
 	*layout
-	// constructor is the name of the function that creates the instances.
-	constructor string
 	// shapes has a *shape for each reflect.Type that was met, so the types of the program bound it. mu guards additions.
 	shapes sync.Map
 	mu     sync.Mutex
@@ -36,8 +34,7 @@ type Finder struct {
 func NewFinder(state proto.Message, constructor any) *Finder {
 	f := &Finder{layout: newLayout(state)}
 	if constructor != nil {
-		f.constructor = strings.TrimSuffix(runtime.FuncForPC(reflect.ValueOf(constructor).Pointer()).Name(), "-fm")
-		f.owners[0] = ownerOf(packageOf(f.constructor))
+		f.owners[0] = ownerOf(packageOf(runtime.FuncForPC(reflect.ValueOf(constructor).Pointer()).Name()))
 	}
 	if build, ok := debug.ReadBuildInfo(); ok {
 		f.owners[1] = ownerOf(build.Main.Path)

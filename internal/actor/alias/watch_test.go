@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -76,6 +77,13 @@ func refersIn(f *alias.Finder, key string, instance any, state proto.Message) bo
 //go:noinline
 func renamer(m *item) func(string) { return func(name string) { m.Name = &name } }
 
+// notInlined calls f, whose closures then keep the name of its package.
+//
+//go:noinline
+func notInlined[A, R any](f func(A) R, argument A) R { return f(argument) }
+
+func (h itemHeap) first() *item { return h[0] }
+
 func TestAliasesAreFound(t *testing.T) {
 	s := newFile()
 	first, table := s.MessageType[0], map[string]*item{"x": s.MessageType[0]}
@@ -105,25 +113,28 @@ func TestAliasesAreFound(t *testing.T) {
 			large *chain
 			index *index
 		}{large: newChain(1000), index: &index{table}}),
-		"embedded":            hold(s, struct{ *item }{first}),
-		"interface":           hold[any](s, index{table}),
-		"array":               hold(s, [2]*item{1: first}),
-		"heap":                hold(s, &itemHeap{first}),
-		"converted":           hold(s, (*wrapped)(first)),
-		"another message":     hold(s, &descriptorpb.FileDescriptorSet{File: []*file{{Options: s.Options}}}),
-		"channel":             hold(s, queue),
-		"list":                hold(s, linked),
-		"sync.Map":            hold(s, synced),
-		"atomic.Pointer":      hold(s, pointer),
-		"atomic.Value":        hold(s, value),
-		"view of a message":   hold(s, first.ProtoReflect()),
-		"view of a list":      hold(s, s.Options.ProtoReflect().Mutable(s.Options.ProtoReflect().Descriptor().Fields().ByNumber(999)).List()),
-		"method value":        hold(s, first.Reset),
-		"closure":             hold(s, renamer(first)),
-		"closure in a test":   hold(s, func() func() { return func() { first.Reset() } }()),
-		"sync.OnceValue":      hold(s, sync.OnceValue(func() *item { return first })),
-		"actor as a value":    holder[*item]{s, first},
-		"more than the bound": hold(s, make([]any, 1<<18)),
+		"embedded":             hold(s, struct{ *item }{first}),
+		"interface":            hold[any](s, index{table}),
+		"array":                hold(s, [2]*item{1: first}),
+		"heap":                 hold(s, &itemHeap{first}),
+		"converted":            hold(s, (*wrapped)(first)),
+		"another message":      hold(s, &descriptorpb.FileDescriptorSet{File: []*file{{Options: s.Options}}}),
+		"channel":              hold(s, queue),
+		"list":                 hold(s, linked),
+		"sync.Map":             hold(s, synced),
+		"atomic.Pointer":       hold(s, pointer),
+		"atomic.Value":         hold(s, value),
+		"view of a message":    hold(s, first.ProtoReflect()),
+		"view of a list":       hold(s, s.Options.ProtoReflect().Mutable(s.Options.ProtoReflect().Descriptor().Fields().ByNumber(999)).List()),
+		"method value":         hold(s, first.Reset),
+		"closure":              hold(s, renamer(first)),
+		"closure in a test":    hold(s, func() func() { return func() { first.Reset() } }()),
+		"closure of a test":    hold(s, func() { first.Reset() }),
+		"closure of a library": hold(s, notInlined(slices.Values[[]*item], s.MessageType)),
+		"method of a copy":     struct{ first func() *item }{itemHeap(s.MessageType).first},
+		"sync.OnceValue":       hold(s, sync.OnceValue(func() *item { return first })),
+		"actor as a value":     holder[*item]{s, first},
+		"more than the bound":  hold(s, make([]any, 1<<18)),
 	} {
 		if !refers(instance, s) {
 			t.Errorf("%s: the alias is not found", name)
@@ -138,7 +149,7 @@ func TestAliasesAreFound(t *testing.T) {
 }
 
 func TestOtherFieldsAreNoAliases(t *testing.T) {
-	s, calls := newFile(), 0
+	s := newFile()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	for name, instance := range map[string]any{
@@ -163,7 +174,7 @@ func TestOtherFieldsAreNoAliases(t *testing.T) {
 		"test":         hold(s, t),
 		"context":      hold(s, ctx),
 		"function":     hold(s, time.Now),
-		"closure":      hold(s, func() { calls++ }),
+		"literal":      hold(s, func() {}),
 		"method value": hold(s, t.Name),
 		"plugins":      hold(s, &struct{ m map[string]http.Handler }{map[string]http.Handler{"a": http.NewServeMux()}}),
 	} {
@@ -266,6 +277,7 @@ func TestHelpersAreToldFromDependencies(t *testing.T) {
 		"map of anything":  func() any { return guard(map[string]any{}) },
 		"rows":             func() any { return guard([][]string{{"a"}}) },
 		"closure":          func() any { return guard(renamer(new(item))) },
+		"bare closure":     func() any { return renamer(new(item)) },
 		"closures":         func() any { return guard([]func(){s.Reset}) },
 		"interface":        func() any { return guard[any](new(index)) },
 		"method value":     func() any { return guard(new(index).add) },
