@@ -7,6 +7,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // leaveMargin is how much longer than the lease of a killed node the start waits for its end.
@@ -62,4 +63,41 @@ func firstMismatch(s *member.Snapshot, check func(*member.Member) error) error {
 		}
 	}
 	return nil
+}
+
+// expelOutdated ends the session of each member that joins later and is too old to work with this node. Such a release looks at the
+// members only before it joins, or never, and would damage data that it does not know. It stops when its session has ended.
+func (n *Parts) expelOutdated() {
+	joined, cancel := n.view.Subscribe(func(_, after *member.Member) bool { return after != nil && isOutdated(after) })
+	defer cancel()
+	for {
+		for m := range n.view.Snapshot().All() {
+			if isOutdated(m) {
+				n.expel(m)
+			}
+		}
+		select {
+		case <-joined:
+		case <-n.ctx.Done():
+			return
+		}
+	}
+}
+
+// isOutdated reports whether a member is too old to work with this node. A member that is too new ends its own start.
+func isOutdated(m *member.Member) bool { return m.Protocol < protocol.Own && m.CheckProtocol() != nil }
+
+// expel revokes the lease of a member. It tries again until the member is gone, or this node stops.
+func (n *Parts) expel(m *member.Member) {
+	n.logger.Error("a node of an outdated release has joined, so this node ends its session", "error", m.CheckProtocol())
+	pauses := sleep.Backoff{First: 10 * time.Millisecond, Longest: time.Second}
+	for attempt := 1; n.view.Find(m.Session) != nil; attempt++ {
+		ctx, cancel := context.WithTimeout(n.ctx, membersTimeout)
+		err := n.config.Metadata.Revoke(ctx, m.Lease)
+		cancel()
+		if err == nil || !pauses.Wait(n.ctx, attempt) {
+			return
+		}
+		n.logger.Warn("the session of an outdated node could not be ended: stop that node", "other", m.Name, "error", err)
+	}
 }

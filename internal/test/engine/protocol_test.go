@@ -3,8 +3,10 @@ package engine_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -112,11 +114,8 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 		defer meta.Close()
 		defer records.Close()
 		join := func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
-			space, err := metadata.NewSpace(cajun.DefaultCluster)
-			lease, err2 := meta.Grant(ctx, time.Hour)
-			value, err3 := proto.Marshal(&statev1.Member{Session: "s", Name: "other", Phase: statev1.MemberPhase_MEMBER_PHASE_UP, Protocol: 3})
-			_, err4 := meta.Commit(ctx, metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member("s"), value, lease.ID)}})
-			return nil, records, nil, errors.Join(err, err2, err3, err4)
+			_, err := joinWithProtocol(ctx, meta, 3)
+			return nil, records, nil, err
 		}
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(join),
 			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
@@ -125,6 +124,51 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 		}
 		if err == nil || !strings.Contains(err.Error(), "node other runs v0.3.0, this one v0.5.0") {
 			t.Errorf("the start returns %v", err)
+		}
+	})
+}
+
+// joinWithProtocol writes the record of a client with the name "other", and returns its key.
+func joinWithProtocol(ctx context.Context, meta metadata.Store, protocol uint32) (key string, err error) {
+	session := fmt.Sprint("s", protocol)
+	space, err := metadata.NewSpace(cajun.DefaultCluster)
+	lease, err2 := meta.Grant(ctx, time.Hour)
+	value, err3 := proto.Marshal(&statev1.Member{Session: session, Name: "other", Phase: statev1.MemberPhase_MEMBER_PHASE_UP,
+		ClientOnly: true, Protocol: protocol})
+	_, err4 := meta.Commit(ctx, metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member(session), value, lease.ID)}})
+	return space.Member(session), errors.Join(err, err2, err3, err4)
+}
+
+// lateRevoker fails the first three calls of Revoke.
+type lateRevoker struct {
+	metadata.Store
+	calls atomic.Int32
+}
+
+func (s *lateRevoker) Revoke(ctx context.Context, id metadata.LeaseID) error {
+	if s.calls.Add(1) <= 3 {
+		return errors.New("the connection was lost")
+	}
+	return s.Store.Revoke(ctx, id)
+}
+
+// TestOutdatedNodeIsExpelled lets nodes join that have not seen the running one. Only those that are too old lose their sessions.
+func TestOutdatedNodeIsExpelled(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		meta := memmeta.New()
+		defer meta.Close()
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(&lateRevoker{Store: meta}),
+			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer node.Close()
+		for protocol := uint32(2); protocol <= 7; protocol++ {
+			key, err := joinWithProtocol(t.Context(), meta, protocol)
+			<-time.After(time.Second)
+			if _, stays, err2 := meta.Get(t.Context(), key); err != nil || err2 != nil || stays != (protocol >= 4) {
+				t.Errorf("the node with protocol %d is a member: %t (%v, %v)", protocol, stays, err, err2)
+			}
 		}
 	})
 }

@@ -48,6 +48,7 @@ func TestUncheckedRelease(t *testing.T) {
 		s.launch(old, "again").terminate() // the refused node has changed nothing
 		s.launch(current, "current")
 		s.refuse(notAHost, old)
+		s.refuse("the session is lost", old, "-client") // it joins, and is expelled
 	})
 }
 
