@@ -100,14 +100,11 @@ func (f *Folder) WithBuf() {
 
 // Run runs a shell script and returns its output. The script ends at the first command that fails.
 // The next script starts in the folder where this one ends, as in a terminal. The test fails if the
-// script fails. It is skipped if the script needs a network and there is none, unless everything runs.
+// script fails.
 func (f *Folder) Run(script string) string {
 	f.t.Helper()
 	out, err := f.Try(script)
 	if err != nil {
-		if reason := offline(out); reason != "" && !thorough.On() {
-			f.t.Skipf("there is no network, and the module cache does not have these modules (%s):\n%s", reason, out)
-		}
 		f.t.Fatalf("%v, after\n%s\n\n%s", err, script, out)
 	}
 	return out
@@ -145,16 +142,4 @@ func (f *Folder) Write(name, content string) {
 	if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
 		f.t.Fatal(err)
 	}
-}
-
-// offline returns the part of the output that shows that the go command could not reach a proxy, or
-// "".
-func offline(out string) string {
-	for _, sign := range []string{"module lookup disabled by GOPROXY=off", "dial tcp", "no such host", "proxyconnect tcp",
-		"TLS handshake timeout"} {
-		if strings.Contains(out, sign) {
-			return sign
-		}
-	}
-	return ""
 }
