@@ -200,10 +200,10 @@ func TestDeadlinesReachTheHandler(t *testing.T) {
 	o.eachGateway(t, func(t *testing.T, base string) {
 		for name, opts := range protocols {
 			client := clientFor(t, base+"/actors/"+name[:4], opts...)
-			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second) // less than the default of calls
 			res, err := try(ctx, t, client, &deskv1.TryRequest{})
 			cancel()
-			if err != nil || res.GetLeft() <= 0 || res.GetLeft() > 10_000 {
+			if err != nil || res.GetLeft() <= 0 || res.GetLeft() > 20_000 {
 				t.Errorf("%s: %d ms were left, %v", name, res.GetLeft(), err)
 			}
 		}

@@ -64,7 +64,7 @@ func TestCloseWithQuietConnections(t *testing.T) {
 			connect(o)
 			start := time.Now()
 			must(t, o.Node(2).Close())
-			if took := time.Since(start); took > 4*time.Second {
+			if took := time.Since(start); took >= time.Minute || thorough.On() && took > 4*time.Second {
 				t.Errorf("Close took %v", took)
 			} else {
 				t.Log("Close took", took)

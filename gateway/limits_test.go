@@ -146,7 +146,7 @@ func TestBodyEndsWithItsTimeout(t *testing.T) {
 	}
 }
 
-// briefLimit is a timeout whose end a test waits for, and which a prompt client does not reach on a slow machine.
+// briefLimit is a timeout whose end a test waits for. On a busy machine, a prompt client may reach it, too.
 const briefLimit = time.Second
 
 // TestSlowClientsAreCutOff checks clients that send nothing, or one byte at a time.
@@ -168,7 +168,7 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 		}
 	})
 	t.Run("body", func(t *testing.T) {
-		conn := dial(t, o.here)
+		conn := dial(t, open(t, gateway.WithTransferTimeout(briefLimit), gateway.WithHeaderTimeout(time.Hour)).here)
 		_, _ = io.WriteString(conn, head+"Content-Length: 1000\r\n\r\n{")
 		stop := trickle(conn, " ")
 		defer stop()
@@ -215,7 +215,7 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 
 // TestSlowActorsAreNotCutOff has longer limits, because a write that waits for a processor must not reach them.
 func TestSlowActorsAreNotCutOff(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its prompt clients need an idle machine to stay within the timeouts")
 	t.Parallel()
 	const limit = 2 * time.Second
 	o := open(t, gateway.WithHeaderTimeout(limit), gateway.WithTransferTimeout(limit), gateway.WithIdleTimeout(limit))

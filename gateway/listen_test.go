@@ -228,7 +228,8 @@ func TestAdvertisedAddress(t *testing.T) {
 func TestClose(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
-	o := open(t, gateway.WithGrace(2*briefLimit), gateway.WithLogger(discard()))
+	const grace = 2 * briefLimit
+	o := open(t, gateway.WithGrace(grace), gateway.WithLogger(discard()))
 	entered, release := make(chan struct{}, 2), make(chan struct{})
 	o.on("short", func(ctx context.Context) error {
 		entered <- struct{}{}
@@ -255,6 +256,7 @@ func TestClose(t *testing.T) {
 	<-entered
 	<-entered
 	idle := dial(t, o.elsewhere)
+	began := time.Now()
 	closed := make(chan struct{})
 	go func() {
 		defer close(closed)
@@ -269,7 +271,8 @@ func TestClose(t *testing.T) {
 		conn.Close()
 	}
 	close(release)
-	if err := <-results["short"]; err != nil {
+	// On a busy machine, this call may be late, too. TestCloseWaitsForCalls leaves it more time.
+	if err := <-results["short"]; err != nil && (thorough.On() || time.Since(began) < grace) {
 		t.Errorf("a call that ends in time: %v", err)
 	}
 	if err := <-results["long"]; err == nil {

@@ -30,7 +30,7 @@ func outlast(t *testing.T, base string, times int) {
 
 // TestIdleStreamsStayOpen checks that no timeout applies to the time between two events.
 func TestIdleStreamsStayOpen(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its prompt clients need an idle machine to stay within the timeouts")
 	t.Parallel()
 	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit), gateway.WithIdleTimeout(briefLimit))
 	for protocol, opts := range protocols {
@@ -60,7 +60,7 @@ func TestIdleStreamsStayOpen(t *testing.T) {
 // TestStreamClientDisconnects checks clients that close their connection without an end of the
 // stream.
 func TestStreamClientDisconnects(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its prompt clients need an idle machine to stay within the timeouts")
 	t.Parallel()
 	o := open(t, gateway.WithHeaderTimeout(briefLimit), gateway.WithTransferTimeout(briefLimit))
 	handlers := make(chan context.Context, 1)

@@ -127,6 +127,31 @@ func TestRefusedStreams(t *testing.T) {
 	})
 }
 
+// followBriefly opens a stream with a timeout, and receives its first event. It doubles the timeout if the machine is too busy for
+// that. It returns the stream, the context of its handler, and the timeout.
+func (o *office) followBriefly(t *testing.T, base string, limit time.Duration) (connect.ClientStream, context.Context, time.Duration) {
+	t.Helper()
+	key, handlers := t.Name()+limit.String(), make(chan context.Context, 1)
+	o.on("watch "+key, func(ctx context.Context) error {
+		handlers <- ctx
+		return nil
+	})
+	ctx, cancel := context.WithTimeout(t.Context(), limit)
+	t.Cleanup(cancel)
+	stream, err := clientFor(t, base).CallServerStream(ctx, specOf(t, "Watch"), &deskv1.LookRequest{Desk: key})
+	if err == nil {
+		t.Cleanup(func() { stream.Close() })
+		err = stream.Receive(new(deskv1.AddResponse))
+	}
+	if connect.CodeOf(err) == connect.CodeDeadlineExceeded && limit < 16*briefLimit {
+		return o.followBriefly(t, base, 2*limit)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return stream, <-handlers, limit
+}
+
 // TestStreamClientCancels checks that the handler's context ends when the client cancels, and at
 // the client's deadline.
 func TestStreamClientCancels(t *testing.T) {
@@ -152,12 +177,8 @@ func TestStreamClientCancels(t *testing.T) {
 		case <-testContext(t).Done():
 			t.Fatal("the stream goes on without its reader")
 		}
-		ctx, cancel = context.WithTimeout(t.Context(), briefLimit)
-		defer cancel()
-		stream = follow(ctx, t, clientFor(t, base), "left")
-		wantSum(t, stream, 0)
-		handler = <-handlers
-		if d, ok := handler.Deadline(); !ok || time.Until(d) > briefLimit {
+		stream, handler, limit := o.followBriefly(t, base, briefLimit)
+		if d, ok := handler.Deadline(); !ok || time.Until(d) > limit {
 			t.Errorf("the handler's deadline is %v, %v", d, ok)
 		}
 		if err := stream.Receive(new(deskv1.AddResponse)); connect.CodeOf(err) != connect.CodeDeadlineExceeded {

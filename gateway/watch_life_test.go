@@ -85,7 +85,7 @@ func stall(t *testing.T, o *office, key string) {
 }
 
 func TestSlowClientLosesItsWatch(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its prompt clients need an idle machine to stay within the timeouts")
 	t.Parallel()
 	o := openBoards(t, gateway.WithTransferTimeout(time.Second))
 	stall(t, o, "a")

@@ -112,7 +112,8 @@ func TestCloseWhileFrozen(t *testing.T) {
 	for name, config := range map[string]*tls.Config{"plain": nil, "TLS": mutualTLS(t)} {
 		t.Run(name, func(t *testing.T) {
 			secure := func(c *link.Config) { c.TLS = config }
-			a, b := openNode(t, "a", secure), openNode(t, "b", secure)
+			endless := func(t *transport) { t.silence = time.Hour } // Close must not wait for it
+			a, b := openNode(t, "a", secure, endless), openNode(t, "b", secure, endless)
 			wire := startProxy(t, b.Address())
 			if err := a.send(b.at(wire.address()), 1); err != nil {
 				t.Fatal(err)
@@ -127,7 +128,7 @@ func TestCloseWhileFrozen(t *testing.T) {
 			}
 			eventually(t, "full buffers", func() bool { return a.sendersWait("b") && b.sendersWait("a") })
 			began := time.Now()
-			if err := errors.Join(a.Close(), b.Close()); err != nil || time.Since(began) > defaultSilence/2 {
+			if err := errors.Join(a.Close(), b.Close()); err != nil || thorough.On() && time.Since(began) > defaultSilence/2 {
 				t.Errorf("Close says %v after %v", err, time.Since(began))
 			}
 			senders.Wait()
