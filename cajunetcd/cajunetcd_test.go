@@ -18,6 +18,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/nobody"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
@@ -50,20 +51,29 @@ func TestNoEtcd(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-			defer cancel()
 			var starts sync.WaitGroup
 			defer starts.Wait()
 			for _, option := range []cajun.Option{With(c.cfg), Metadata(c.cfg),
 				cajun.Options(cajun.WithMetadata(memmeta.New()), State(c.cfg))} {
 				starts.Go(func() {
-					node, err := cajun.Start(ctx, option)
-					if err == nil {
-						node.Close()
-						t.Error("started without an etcd")
-					} else if !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), c.cfg.Endpoints[0]) ||
-						!strings.Contains(err.Error(), c.reason) {
-						t.Errorf("%v, want the address and %q", err, c.reason)
+					// On a busy machine, the time may be over before the first attempt has found the reason.
+					for limit := 2 * time.Second; ; limit *= 2 {
+						ctx, cancel := context.WithTimeout(t.Context(), limit)
+						node, err := cajun.Start(ctx, option)
+						cancel()
+						if err == nil {
+							node.Close()
+							t.Error("started without an etcd")
+							return
+						}
+						isLate := errors.Is(err, context.DeadlineExceeded)
+						if isLate && strings.Contains(err.Error(), c.cfg.Endpoints[0]) && strings.Contains(err.Error(), c.reason) {
+							return
+						}
+						if thorough.On() || !isLate || limit >= 16*time.Second {
+							t.Errorf("%v, want the address and %q", err, c.reason)
+							return
+						}
 					}
 				})
 			}

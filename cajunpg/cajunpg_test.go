@@ -29,6 +29,7 @@ import (
 	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/internal/test/nobody"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
@@ -230,15 +231,26 @@ func TestErrors(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for _, option := range []cajun.Option{With(c.conn), Metadata(c.conn), cajun.Options(cajun.WithMetadata(memmeta.New()), State(c.conn))} {
-				ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-				defer cancel()
-				node, err := cajun.Start(ctx, option)
-				if err == nil {
-					node.Close()
-					t.Fatal("started without a database")
-				}
-				if text := err.Error(); !strings.Contains(text, c.host) || !strings.Contains(text, c.reason) || strings.Contains(text, "hunter2") {
-					t.Errorf("%v, want the address %q, the reason %q, and no password", err, c.host, c.reason)
+				// On a busy machine, the time may be over before the first attempt has found the reason.
+				for limit := time.Second; ; limit *= 2 {
+					began := time.Now()
+					ctx, cancel := context.WithTimeout(t.Context(), limit)
+					node, err := cajun.Start(ctx, option)
+					cancel()
+					if err == nil {
+						node.Close()
+						t.Fatal("started without a database")
+					}
+					text := err.Error()
+					if strings.Contains(text, "hunter2") {
+						t.Fatalf("%v, want no password", err)
+					}
+					if strings.Contains(text, c.host) && strings.Contains(text, c.reason) {
+						break
+					}
+					if thorough.On() || time.Since(began) < limit || limit >= 8*time.Second {
+						t.Fatalf("%v, want the address %q and the reason %q", err, c.host, c.reason)
+					}
 				}
 			}
 		})

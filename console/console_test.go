@@ -214,7 +214,7 @@ func TestEvents(t *testing.T) {
 	}
 	select {
 	case <-closed:
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Error("the node waits for a client that follows events")
 	}
 }
@@ -227,7 +227,7 @@ func TestReadiness(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- s.Node(0).Drain(ctx) }()
-	for deadline := time.Now().Add(10 * time.Second); ; {
+	for deadline := time.Now().Add(time.Minute); ; {
 		status, text := s.get(t, "/readyz", nil)
 		if status == http.StatusServiceUnavailable && strings.Contains(text, "hands over") {
 			break

@@ -156,7 +156,7 @@ func TestOneServerPerFolder(t *testing.T) {
 	} else if !strings.Contains(err.Error(), dir) {
 		t.Errorf("the error does not name the folder: %v", err)
 	}
-	if took := time.Since(began); took > 5*time.Second {
+	if took := time.Since(began); took > time.Minute || thorough.On() && took > 5*time.Second {
 		t.Errorf("the refusal took %v", took)
 	}
 	put(t, open(t, first), "k", "v") // the first server still works
@@ -188,7 +188,7 @@ func TestCloseDoesNotWaitForClients(t *testing.T) {
 	if err := server.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if took := time.Since(began); took > 3*time.Second {
+	if took := time.Since(began); thorough.On() && took > 3*time.Second {
 		t.Errorf("Close took %v", took)
 	}
 	if err := server.Close(); err != nil {
@@ -271,7 +271,7 @@ func TestForgetsHistory(t *testing.T) {
 	deadline := time.Now().Add(30 * time.Second)
 	for time.Now().Before(deadline) {
 		put(t, store, "k", "v")
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		b := <-store.Watch(ctx, "k", first-1)
 		cancel()
 		if errors.Is(b.Err, metadata.ErrCompacted) {

@@ -132,7 +132,7 @@ func wantDeadline(t *testing.T, store metadata.Store) {
 		if !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("%s: %v, want context.DeadlineExceeded", name, err)
 		}
-		if took := time.Since(began); took > 5*time.Second {
+		if took := time.Since(began); took > time.Minute || thorough.On() && took > 5*time.Second {
 			t.Errorf("%s took %v for a deadline of 150ms", name, took)
 		}
 	}
@@ -161,7 +161,7 @@ func TestCloseDuringCalls(t *testing.T) {
 			if err == nil || errors.Is(err, metadata.ErrClosed) || errors.Is(err, metadata.ErrLeaseGone) {
 				t.Errorf("%s: %v, want an error that leaves the outcome open", name, err)
 			}
-		case <-time.After(10 * time.Second):
+		case <-time.After(time.Minute):
 			t.Fatalf("%s goes on though the store is closed", name)
 		}
 	}

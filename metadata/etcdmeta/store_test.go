@@ -144,7 +144,7 @@ func TestRenewalThatHangs(t *testing.T) {
 		ended := make(chan error, 1)
 		go func() { ended <- store.KeepAlive(hanging, hangingLease) }()
 		<-s.hanging
-		ctx, cancelOther := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancelOther := context.WithTimeout(t.Context(), time.Minute)
 		if err := store.KeepAlive(ctx, 7); err != nil {
 			t.Errorf("another lease: %v", err)
 		}

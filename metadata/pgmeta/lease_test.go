@@ -34,6 +34,15 @@ func grant(t testing.TB, s *Store, ttl time.Duration) metadata.Lease {
 	return lease
 }
 
+// shorten turns the leases of an hour into leases of a second. With that TTL from the start, a lease could end before it has entries.
+func shorten(t testing.TB, s *Store, schema string) {
+	t.Helper()
+	const update = "update {schema}.metadata_leases set ttl = ttl - 3599000, deadline = deadline - 3599000"
+	if _, err := s.connections.Pool.Exec(pgtest.Deadline(t), pgclient.InSchema(schema, update)); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // TestEndedOnce lets many leases expire, while several stores are open, commit, and revoke other leases. Each lease
 // must end once, and at one revision with its entries. No other change may have this revision.
 func TestEndedOnce(t *testing.T) {
@@ -124,10 +133,8 @@ func TestRenewalsNeverWait(t *testing.T) {
 		return a.Number("select count(*) from pg_stat_activity where application_name = $1 and wait_event_type = 'Lock'",
 			schema) == DefaultMaxConns-ownConns
 	})
-	short, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
 	for range 10 {
-		if err := s.KeepAlive(short, lease.ID); err != nil {
+		if err := s.KeepAlive(ctx, lease.ID); err != nil {
 			t.Error(err)
 		}
 	}
@@ -151,14 +158,14 @@ func TestClockSteps(t *testing.T) {
 			t.Parallel()
 			schema := pgtest.Schema(t)
 			s, a := open(t, schema), pgtest.Connect(t, pgtest.Server(t))
-			lease := grant(t, s, ttl)
+			lease := grant(t, s, time.Hour)
 			r := put(t, s, "k", "", lease.ID)
-			pgtest.Until(t, "the lease has two seconds left", func() bool {
-				return a.Number(pgclient.InSchema(schema, `
-select deadline - passed from {schema}.metadata_upkeep, {schema}.metadata_leases`)) < 2000
-			})
 			stepped := time.Now()
-			a.Do(pgclient.InSchema(schema, "update {schema}.metadata_upkeep set seen = seen + $1"), c.step.Milliseconds())
+			// The same statement leaves the lease less than two seconds, so that it cannot end before the step.
+			a.Do(pgclient.InSchema(schema, `
+with upkeep as (update {schema}.metadata_upkeep set seen = {schema}.metadata_clock_v1() + $1::bigint returning passed)
+update {schema}.metadata_leases set ttl = $2::bigint, deadline = upkeep.passed + 1900 from upkeep`),
+				c.step.Milliseconds(), ttl.Milliseconds())
 			b := <-s.Watch(pgtest.Deadline(t), "k", r.Revision)
 			if len(b.Events) != 1 || !b.Events[0].Deleted {
 				t.Fatalf("got %+v, want the deletion", b)

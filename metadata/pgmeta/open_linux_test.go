@@ -11,6 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -123,9 +124,10 @@ grant select, insert, update, delete on all tables in schema {schema} to cajun_m
 grant execute on all functions in schema {schema} to cajun_meta`))
 	t.Cleanup(func() { pgtest.Connect(t, pgtest.Server(t)).Do("drop owned by cajun_meta; drop role cajun_meta") })
 	s := open(t, schema, func(c *pgxpool.Config) { c.ConnConfig.User = "cajun_meta" })
-	lease := grant(t, s, 1e9)
+	lease := grant(t, s, time.Hour)
 	w := s.Watch(pgtest.Deadline(t), "", 1)
 	wantEvent(t, w, put(t, s, "k", "", lease.ID).Revision)
+	shorten(t, s, schema)
 	if b := <-w; len(b.Events) != 1 || !b.Events[0].Deleted {
 		t.Errorf("got %+v, want the end of the lease", b)
 	}
@@ -137,7 +139,7 @@ func TestDump(t *testing.T) {
 	pgtest.Private(t)
 	schema := pgtest.Schema(t)
 	s := open(t, schema)
-	lease := grant(t, s, 1e9)
+	lease := grant(t, s, time.Hour)
 	r := put(t, s, "k", "v", 0)
 	put(t, s, "bound", "v", lease.ID)
 	dump := filepath.Join(t.TempDir(), "dump")
@@ -157,6 +159,7 @@ func TestDump(t *testing.T) {
 	if e, found, err := s.Get(pgtest.Deadline(t), "k"); err != nil || !found || e.Modified != r.Revision {
 		t.Errorf("restored is %+v, found %v, %v", e, found, err)
 	}
+	shorten(t, s, schema)
 	if b := <-s.Watch(pgtest.Deadline(t), "bound", r.Revision+1); len(b.Events) != 1 || !b.Events[0].Deleted {
 		t.Errorf("got %+v, want the end of the restored lease", b)
 	}

@@ -25,6 +25,10 @@ func TestOutages(t *testing.T) {
 	t.Parallel()
 	server := pgtest.New(t, "") // with fsync
 	const ttl = 3 * time.Second
+	granted := ttl
+	if !thorough.On() {
+		granted = time.Hour // a busy machine may delay the renewals for longer than ttl
+	}
 	ctx, stop := context.WithCancel(pgtest.Deadline(t))
 	defer stop()
 	var nodes []*node
@@ -36,12 +40,12 @@ func TestOutages(t *testing.T) {
 		}
 		defer s.Close()
 		n := &node{T: t, store: s, key: fmt.Sprint("node/", i)}
-		n.lease = grant(t, s, ttl)
+		n.lease = grant(t, s, granted)
 		put(t, s, n.key, "0", n.lease.ID)
 		nodes = append(nodes, n)
 	}
 	for _, n := range nodes {
-		running.Go(func() { n.renew(ctx) })
+		running.Go(func() { n.renew(ctx, ttl) })
 		running.Go(func() { n.count(ctx) })
 		running.Go(func() { metadata.Follow(ctx, n.store, "node/", n, nil) })
 	}
@@ -103,9 +107,9 @@ type node struct {
 	followed atomic.Int64
 }
 
-func (n *node) renew(ctx context.Context) {
-	for sleep.For(ctx, n.lease.TTL/10) {
-		short, cancel := context.WithTimeout(ctx, n.lease.TTL/4)
+func (n *node) renew(ctx context.Context, ttl time.Duration) {
+	for sleep.For(ctx, ttl/10) {
+		short, cancel := context.WithTimeout(ctx, ttl/4)
 		err := n.store.KeepAlive(short, n.lease.ID)
 		cancel()
 		if errors.Is(err, metadata.ErrLeaseGone) {

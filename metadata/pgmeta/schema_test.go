@@ -101,9 +101,9 @@ func TestPublication(t *testing.T) {
 	}
 	for _, end := range []func(metadata.LeaseID) error{
 		func(id metadata.LeaseID) error { return s.Revoke(pgtest.Deadline(t), id) },
-		func(metadata.LeaseID) error { return nil }, // ends after its TTL
+		func(metadata.LeaseID) error { shorten(t, s, "cajun"); return nil }, // ends after its TTL
 	} {
-		lease := grant(t, s, 1e9)
+		lease := grant(t, s, time.Hour)
 		if err := s.KeepAlive(pgtest.Deadline(t), lease.ID); err != nil {
 			t.Error(err)
 		}

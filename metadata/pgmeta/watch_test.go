@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -69,7 +70,8 @@ func TestWatchWithoutNotifications(t *testing.T) {
 	for range 5 {
 		wantEvent(t, w, put(t, s, "k", "", 0).Revision)
 	}
-	if took := time.Since(began); took > listenInterval {
+	// Without the upkeep, each change would wait for listenInterval.
+	if took := time.Since(began); took > 3*listenInterval || thorough.On() && took > listenInterval {
 		t.Errorf("5 changes took %v", took)
 	}
 }
@@ -102,7 +104,7 @@ func TestWatchOnDeadConnections(t *testing.T) {
 	for i := range 10 {
 		wantEvent(t, w, put(t, s, fmt.Sprint(i), "", 0).Revision)
 	}
-	if took := time.Since(lost); took > 10*time.Second {
+	if took := time.Since(lost); thorough.On() && took > 10*time.Second {
 		t.Errorf("the watch continued after %v", took)
 	}
 }

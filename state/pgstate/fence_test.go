@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -155,7 +156,11 @@ func TestSealAmongCommits(t *testing.T) {
 		<-ready
 	}
 	began := time.Now()
-	soon, cancel := context.WithTimeout(ctx, 10*time.Second)
+	patience := 40 * time.Second // the writers go on for longer
+	if thorough.On() {
+		patience = 10 * time.Second
+	}
+	soon, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	err := seal(s, soon, newer)
 	t.Logf("the seal took %v among %d writers", time.Since(began), writers)

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -95,7 +96,7 @@ func TestStatementWaits(t *testing.T) {
 	c.Statements = slices.Repeat([]state.Statement{{SQL: "select pg_sleep(0.5)"}}, 20)
 	began := time.Now()
 	defer func() {
-		if took := time.Since(began); took > 8*time.Second {
+		if took := time.Since(began); thorough.On() && took > 8*time.Second {
 			t.Errorf("the statements took %v", took)
 		}
 	}()

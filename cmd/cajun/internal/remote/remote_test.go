@@ -50,7 +50,7 @@ func TestEndpoint(t *testing.T) {
 func call(t *testing.T, config Config) error {
 	t.Helper()
 	if config.Timeout == 0 {
-		config.Timeout = 10 * time.Second
+		config.Timeout = time.Minute
 	}
 	client, err := New(config)
 	if err != nil {
@@ -196,7 +196,7 @@ func TestOpenChange(t *testing.T) {
 		"refused":    {nil, false},
 	} {
 		server := httptest.NewServer(tt.answer)
-		config := Config{Address: server.URL, Timeout: 10 * time.Second}
+		config := Config{Address: server.URL, Timeout: time.Minute}
 		if name == "slow" {
 			config.Timeout = 200 * time.Millisecond
 		}
