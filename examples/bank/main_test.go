@@ -5,8 +5,6 @@ package main
 import (
 	"context"
 	"os"
-	"os/exec"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -29,7 +27,8 @@ func TestMain(m *testing.M) {
 
 // TestRun runs the whole example with each store.
 func TestRun(t *testing.T) {
-	t.Run("etcd", runUntilEnough)
+	args := []string{"-duration", "4s", "-seed", "1"}
+	t.Run("etcd", func(t *testing.T) { runWith(t, args...) })
 	t.Run("PostgreSQL", func(t *testing.T) {
 		thorough.Only(t, "a second store doubles the time")
 		server := pgtest.New(t, "")
@@ -39,33 +38,11 @@ func TestRun(t *testing.T) {
 			server.Kill()
 			restarted <- server.Start()
 		}()
-		runWith(t, "-duration", "4s", "-seed", "1", "-postgres", server.Conn)
+		runWith(t, append(args, "-postgres", server.Conn)...)
 		if err := <-restarted; err != nil {
 			t.Error(err)
 		}
 	})
-}
-
-// runUntilEnough runs the example with its own etcd. If too little has happened between the kills, it doubles the time between them.
-func runUntilEnough(t *testing.T) {
-	for round := time.Second; ; round *= 2 {
-		out, err := exec.CommandContext(t.Context(), os.Args[0],
-			"-duration", (4 * round).String(), "-kill-every", round.String(), "-seed", "1").CombinedOutput()
-		t.Logf("%s", out)
-		if err == nil {
-			return
-		}
-		if thorough.On() || !lacksOnlyWork(string(out)) || round >= 16*time.Second {
-			t.Fatal(err)
-		}
-	}
-}
-
-// lacksOnlyWork reports whether a run has answered all orders, and has found nothing wrong except that it has done too little.
-func lacksOnlyWork(output string) bool {
-	orders := regexp.MustCompile(`(\d+) made, (\d+) answered`).FindStringSubmatch(output)
-	return orders != nil && orders[1] == orders[2] && (strings.Contains(output, "use a longer -duration") ||
-		strings.Contains(output, "found 1 errors, the first: no nightly report has succeeded"))
 }
 
 // awaitTransfers waits until the accounts have been changed many times.

@@ -64,11 +64,11 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 	return n.room.Enter(ctx, r)
 }
 
-// awaitGrowth lets a call wait while the states in memory grow faster than the node makes room. c is nil for background work. Work
-// that another actor waits for goes on, because that actor cannot leave before.
+// awaitGrowth lets a call wait while the states in memory grow faster than the node makes room. c is nil for background work. A
+// locked actor goes on, because it cannot leave before.
 func (a *activation) awaitGrowth(c *call) {
 	n := a.shard.node
-	if n.room.MayGrow() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler || len(c.Chain) > 0) {
+	if n.room.MayGrow() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler) {
 		return
 	}
 	n.workers.Yield(a)

@@ -32,7 +32,7 @@ func (s swelling) OnPassivate(context.Context) error {
 // TestStatesThatGrow lets small actors in memory grow to twice the limit, faster than the node measures its memory.
 func TestStatesThatGrow(t *testing.T) {
 	const limit, actors, size = 32 * mib, 200, 160 << 10
-	for _, way := range []string{"calls", "transactions", "timers"} {
+	for _, way := range []string{"calls", "nested calls", "transactions", "timers"} {
 		t.Run(way, func(t *testing.T) {
 			var present *world
 			kind := &cajun.Kind{Name: "test.v1.Swelling", Shards: 4, IdleTimeout: time.Hour, Delivery: cajun.ExactlyOnce}
@@ -45,6 +45,12 @@ func TestStatesThatGrow(t *testing.T) {
 				before := wrapperspb.Int64(int64(len(s.state.GetValue())))
 				return before, s.resize(ctx, r)
 			}))
+			router := &cajun.Kind{Name: "test.v1.Router", Shards: 1}
+			relay := cajun.NewMethod[*text, *number](router, "Relay", cajun.MethodOptions{})
+			hostRouter := cajun.Host(router, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+				cajun.Handle(relay, func(self *cajun.Self, ctx context.Context, key *text) (*number, error) {
+					return call.Call(ctx, cajun.NewPid(self, kind, key.GetValue()), wrapperspb.Int64(size))
+				}))
 			inWorld(t, func(t *testing.T, w *world) {
 				present = w
 				resize := func(ctx context.Context, pid cajun.Pid, from, to int64) error {
@@ -67,6 +73,9 @@ func TestStatesThatGrow(t *testing.T) {
 					switch way {
 					case "transactions":
 						return cajun.Atomically(t.Context(), w.node, grow)
+					case "nested calls":
+						_, err := relay.Call(t.Context(), cajun.NewPid(w.node, router, "router"), wrapperspb.String(pid.Key()))
+						return err
 					case "timers":
 						send := func(ctx context.Context, r *number) error { return note.Send(ctx, pid, r) }
 						return cajun.Schedule(t.Context(), send, wrapperspb.Int64(size),
@@ -77,7 +86,7 @@ func TestStatesThatGrow(t *testing.T) {
 				during(3 * time.Second)
 				w.wantPeak(limit)
 				each(func(_ int, pid cajun.Pid) error { return resize(t.Context(), pid, size, 0) })
-			}, host, cajun.WithMemoryLimit(limit))
+			}, host, hostRouter, cajun.WithMemoryLimit(limit))
 		})
 	}
 }

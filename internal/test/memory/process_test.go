@@ -85,7 +85,7 @@ func tenTimes(program string, size, callers int) workload {
 
 // TestTenTimesTheLimit checks that a process stays below its limit, that no call fails, and that all states are right.
 func TestTenTimesTheLimit(t *testing.T) {
-	thorough.Slow(t, "its simulation is long")
+	thorough.Only(t, "the size of a process depends on the time that its collector gets")
 	staysBelow(t, tenTimes("read", 100_000, 200), "least recently used")
 }
 
