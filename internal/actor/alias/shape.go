@@ -66,7 +66,7 @@ type form uint8
 
 const (
 	formPlain   form = iota // as its reflect.Kind says
-	formOpaque              // not at all, because it belongs to Cajun or to protobuf
+	formOpaque              // not at all, because it cannot write to a state
 	formTopic               // a stream.Topic
 	formSyncMap             // a sync.Map
 	formAtomic              // an atomic.Value
@@ -218,8 +218,9 @@ func formOf(t reflect.Type) form {
 	case t == reflect.TypeFor[atomic.Value]():
 		return formAtomic
 	case path == module && !strings.HasPrefix(t.Name(), "Topic[") && t.Kind() == reflect.Struct,
-		path == module+"/internal/actor", // the context of a handler
-		path == "internal/abi",           // the types in values of package reflect
+		path == module+"/internal/actor",              // the context of a handler
+		path == "context" && t.Kind() == reflect.Func, // it only cancels
+		path == "internal/abi",                        // the types in values of package reflect
 		strings.HasPrefix(path, protobufModule+"internal/") && t.Name() != "mapReflect" && t.Name() != "listReflect":
 		return formOpaque
 	}

@@ -174,6 +174,7 @@ func TestOtherFieldsAreNoAliases(t *testing.T) {
 		"test":         hold(s, t),
 		"context":      hold(s, ctx),
 		"function":     hold(s, time.Now),
+		"cancel":       hold(s, cancel),
 		"literal":      hold(s, func() {}),
 		"method value": hold(s, t.Name),
 		"plugins":      hold(s, &struct{ m map[string]http.Handler }{map[string]http.Handler{"a": http.NewServeMux()}}),
