@@ -85,6 +85,7 @@ func (n *Parts) expelOutdated() {
 }
 
 // isOutdated reports whether a member is too old to work with this node. A member that is too new ends its own start.
+// One with an unknown protocol stays, because it is a client, or its record cannot be read.
 func isOutdated(m *member.Member) bool { return m.Protocol < protocol.Own && m.CheckProtocol() != nil }
 
 // expel revokes the lease of a member. It tries again until the member is gone, or this node stops.

@@ -5,6 +5,7 @@ package update
 import (
 	"context"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -48,7 +49,9 @@ func TestUncheckedRelease(t *testing.T) {
 		s.launch(old, "again").terminate() // the refused node has changed nothing
 		s.launch(current, "current")
 		s.refuse(notAHost, old)
-		s.refuse("the session is lost", old, "-client") // it joins, and is expelled
+		if runtime.GOOS == "linux" { // elsewhere, the record of this client does not tell its release
+			s.refuse("the session is lost", old, "-client") // it joins, and is expelled
+		}
 	})
 }
 
