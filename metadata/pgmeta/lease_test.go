@@ -61,10 +61,7 @@ func TestEndedOnce(t *testing.T) {
 		put(t, all[i%stores], fmt.Sprint(i, "/a"), "", lease.ID)
 		put(t, all[i%stores], fmt.Sprint(i, "/b"), "", lease.ID)
 	}
-	// Now that they have their entries, the first lease gets one more second. The others keep their distances from it.
-	a := pgtest.Connect(t, pgtest.Server(t))
-	a.Do(pgclient.InSchema(schema, `update {schema}.metadata_leases set deadline = deadline + 1000 +
-	(select passed from {schema}.metadata_upkeep) - (select min(deadline) from {schema}.metadata_leases)`))
+	shorten(t, all[0], schema)
 	var commits sync.WaitGroup
 	for i, s := range all {
 		commits.Go(func() {
@@ -105,6 +102,7 @@ func TestEndedOnce(t *testing.T) {
 			t.Errorf("the entries of a lease were deleted at revisions %d and %d", a, b)
 		}
 	}
+	a := pgtest.Connect(t, pgtest.Server(t))
 	if n := a.Number(pgclient.InSchema(schema, "select count(*) from {schema}.metadata_leases")); n != 0 {
 		t.Errorf("%d leases are left", n)
 	}
