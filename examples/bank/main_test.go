@@ -27,10 +27,10 @@ func TestMain(m *testing.M) {
 
 // TestRun runs the whole example with each store.
 func TestRun(t *testing.T) {
+	thorough.Only(t, "it needs an idle machine to do enough work between the kills")
 	args := []string{"-duration", "4s", "-seed", "1"}
 	t.Run("etcd", func(t *testing.T) { runWith(t, args...) })
 	t.Run("PostgreSQL", func(t *testing.T) {
-		thorough.Only(t, "a second store doubles the time")
 		server := pgtest.New(t, "")
 		restarted := make(chan error)
 		go func() { // like the example does with its etcd

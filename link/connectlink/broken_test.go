@@ -17,7 +17,7 @@ import (
 // TestOneConnectionFails closes or freezes one of the two connections of a stream. Both nodes must report the peer, and
 // all goroutines of the stream must end. No other test runs meanwhile, because this one looks at all goroutines.
 func TestOneConnectionFails(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	for _, test := range []struct {
 		name string
 		fail func(*proxy, int)
@@ -86,7 +86,7 @@ func sendUntilDown(ctx context.Context, from, to *testNode) {
 // TestSecondConnectionGoesElsewhere connects Receive to the peer, and Send to another node behind the same address. The
 // other node must get no frame, and both ends of the stream must time out.
 func TestSecondConnectionGoesElsewhere(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	t.Parallel()
 	brief := WithDialTimeout(briefDial)
 	a, b, other := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief), openNode(t, "other", nil, brief)

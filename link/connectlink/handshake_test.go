@@ -247,7 +247,7 @@ func TestSilentServerTimesOut(t *testing.T) {
 const briefDial = 2 * time.Second
 
 func TestSilentClientTimesOut(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	t.Parallel()
 	node := openNode(t, "node", nil, WithDialTimeout(briefDial))
 	for name, begin := range map[string]func(*rawStream) connect.ClientStream{

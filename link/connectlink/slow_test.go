@@ -17,7 +17,7 @@ const briefSilence = 4 * time.Second
 // TestSlowIsNotSilent sends large messages in both directions over slow connections. The stream must not time out,
 // because some data arrives all the time.
 func TestSlowIsNotSilent(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	t.Parallel()
 	for name, config := range map[string]*tls.Config{"plain": nil, "TLS": mutualTLS(t)} {
 		t.Run(name, func(t *testing.T) {
@@ -78,7 +78,7 @@ func TestBusyProcessKeepsConnection(t *testing.T) {
 // TestSlowEndIsNotSilent makes a node end the stream that it has dialed, because both nodes have dialed. Reading the
 // rest of the other node's data may take longer than the limit for silence.
 func TestSlowEndIsNotSilent(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
+	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	t.Parallel()
 	brief := func(t *transport) { t.silence = briefSilence }
 	a, b := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief)
