@@ -203,13 +203,15 @@ func (a *activation) runTurns() {
 			} else if a.needsRoom(!c.skipsHandler) {
 				a.enterFor(c)
 			} else {
-				a.awaitGrowth(c)
+				finish := a.roomToGrow(c)
 				a.runAfter(a.messageBefore(c), c)
+				finish()
 			}
 		case nextBackground:
 			_ = a.awaitStatements() // the work finds the error
-			a.awaitGrowth(nil)
+			finish := a.roomToGrow(nil)
 			a.runBackground()
+			finish()
 		case nextClose:
 			if !a.durable.gatherCalls() {
 				a.durable.closeGroup()

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -64,15 +65,35 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 	return n.room.Enter(ctx, r)
 }
 
-// awaitGrowth lets a call wait while the states in memory grow faster than the node makes room. c is nil for background work. A
-// locked actor goes on, because it cannot leave before.
-func (a *activation) awaitGrowth(c *call) {
+// roomToGrow waits for room for the next turn of an actor in memory, if states grow fast. c is nil for background work. Call finish
+// after the turn. A locked actor does not wait, because it cannot leave before.
+func (a *activation) roomToGrow(c *call) (finish func()) {
 	n := a.shard.node
-	if n.room.MayGrow() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler) {
-		return
+	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler) {
+		return func() {}
 	}
-	n.workers.Yield(a)
-	n.room.AwaitGrowth(a.shard.ctx)
+	r := memory.Request{Rank: memory.Resident, Stalled: func(memory.GiveWayError) {}}
+	if c != nil && c.rank() == memory.Awaited {
+		r.Rank, r.Age = memory.Needed, c.transactionAge()
+	}
+	if !n.room.TryEnter(r.Rank) {
+		n.workers.Yield(a)
+		if d := a.durable; d != nil {
+			_ = d.participant.Settle() // its earlier turns may have the room. The next turn finds the error.
+		}
+		if n.room.Enter(a.shard.ctx, r) != nil {
+			return func() {} // the turn finds that the shard is gone
+		}
+	}
+	return a.entered()
+}
+
+// transactionAge returns the age of the transaction that the call joins, or nil.
+func (c *call) transactionAge() *transaction.Age {
+	if c.transaction == nil {
+		return nil
+	}
+	return &c.transaction.Age
 }
 
 // stateSize returns the size of the encoded state in memory, in bytes.
@@ -116,20 +137,30 @@ func (d *durable) size() int {
 // entered reports that an actor with room has loaded its stored data, or does not load them. Call finish after its first turn.
 // A large actor then keeps its room until that turn is stored.
 func (a *activation) entered() (finish func()) {
-	room := a.shard.node.room
-	endTurn := room.Entered()
-	return func() {
+	endTurn := a.shard.node.room.Entered()
+	handedOver := func() {
 		defer endTurn()
-		d := a.durable
-		if d == nil || a.lock != nil || !d.hasPending() {
-			return
+		a.durable.reserveForCommit()
+	}
+	return func() {
+		if a.lock != nil && a.durable.size() >= largeSize {
+			a.lock.ended = handedOver
+		} else {
+			handedOver()
 		}
-		if stored := room.Storing(d.size()); stored != nil {
-			d.participant.Lock()
-			defer d.participant.Unlock()
-			if !d.participant.After(func(error) { stored() }) {
-				stored()
-			}
+	}
+}
+
+// reserveForCommit reserves room until the turns of a large actor are stored. d may be nil.
+func (d *durable) reserveForCommit() {
+	if d == nil || !d.hasPending() {
+		return
+	}
+	if stored := d.activation.shard.node.room.Storing(d.size()); stored != nil {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		if !d.participant.After(func(error) { stored() }) {
+			stored()
 		}
 	}
 }
@@ -143,10 +174,7 @@ func (a *activation) setAwaitsRoom(waits bool) {
 // enterFor waits for room, loads the actor, and runs its first turn. The call fails if the actor gets no room.
 func (a *activation) enterFor(c *call) {
 	var first uint64
-	r := memory.Request{Rank: c.rank()}
-	if c.transaction != nil {
-		r.Age = &c.transaction.Age
-	}
+	r := memory.Request{Rank: c.rank(), Age: c.transactionAge()}
 	if err := a.awaitRoom(r, c.turn.deadline, c.entry); err != nil {
 		c.loadFailure = a.noRoom(c, err)
 		a.leaveUnlessUsed()

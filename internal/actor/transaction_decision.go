@@ -102,6 +102,9 @@ func (l *actorLock) end() {
 	if j := a.shard.node.journal; j != nil && l.isSent {
 		j.NoteCommit(state.Actor{Shard: a.shard.id, Key: a.self.key})
 	}
+	if l.ended != nil {
+		l.ended()
+	}
 	l.root.end(err)
 	a.shard.leave()
 }

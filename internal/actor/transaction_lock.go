@@ -43,6 +43,8 @@ type actorLock struct {
 	base []byte
 	// isSent is true if another node has got a prepared commit.
 	isSent bool
+	// ended is nil, or called after the end of the lock. It passes the actor's room in memory on to the commit.
+	ended func()
 	// root is set if the transaction has a storer, and the actor is the root. See transaction_storer.go.
 	root *remoteRoot
 	// isStaged is true after the hand-over on this node, and stored is the number of the write that belongs to the

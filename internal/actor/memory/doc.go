@@ -6,7 +6,7 @@
 //  2. Above the mark most, new actors wait (entry.go), and actors without a state leave. If the heap stays above this
 //     mark and nothing can leave, transactions give way to the oldest one (stall.go). In the end, new actors are refused.
 //  3. The heap with its garbage stays below the mark ceiling. New actors wait for a garbage collection otherwise, because only
-//     that shows how much of the heap is live. States that grow in memory wait for the next step (growth.go).
+//     that shows how much of the heap is live. While states grow fast, actors in memory wait, too (growth.go).
 //
 // The heap also has the program's own data, and the actors of other nodes in the process. The removal of this node's actors
 // does not free them, so the Keeper estimates their size, and leaves its actors some room above it (share.go).

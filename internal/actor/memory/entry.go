@@ -15,10 +15,13 @@ import (
 type Rank uint8
 
 const (
-	// Needed is work that is never refused. It runs no handler, so its actor can leave again at once.
+	// Needed is work that is never refused. It runs no handler, so its actor can leave again at once. Or it is Resident work
+	// that another actor waits for.
 	Needed Rank = iota
 	// Awaited is work that an actor in memory waits for. It may use a reserve, because that actor cannot leave before.
 	Awaited
+	// Resident is work of an actor in memory while states grow fast. It is never refused, and goes on if no actor can leave.
+	Resident
 	// Ordinary is all other work.
 	Ordinary
 	ranks
@@ -141,9 +144,12 @@ func (k *Keeper) Storing(size int) (finish func()) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.loading, k.unread = k.loading+1, k.unread+1
-	k.areLight, k.finished, k.allocated = false, 0, k.reading.Allocated // only later actors can show that actors are light again
+	k.expectHeavy()
 	return k.releaseWithin(firstCommit, k.release)
 }
+
+// expectHeavy gives turns reservations, until later actors have shown that actors are light again. The caller holds k.mu.
+func (k *Keeper) expectHeavy() { k.areLight, k.finished, k.allocated = false, 0, k.reading.Allocated }
 
 // releaseWithin calls release under k.mu when its result is called, and at the latest after d.
 func (k *Keeper) releaseWithin(d time.Duration, release func()) func() {
@@ -181,7 +187,7 @@ func (k *Keeper) admit() {
 			w, isOver := q.Front().Value.(*waiter), k.isOver(rank)
 			if isOver && isRefusing {
 				k.answer(w, rank, ErrFull)
-			} else if !isOver && pressure == Admitting && k.take(rank) {
+			} else if !isOver && (pressure == Admitting || k.passesFull(rank)) && k.take(rank) {
 				k.answer(w, rank, nil)
 			} else {
 				pressure = Delaying
@@ -195,9 +201,12 @@ func (k *Keeper) admit() {
 	k.pressure.Store(int32(pressure))
 }
 
+// passesFull reports whether the memory is full, and work of this rank goes on all the same. The caller holds k.mu.
+func (k *Keeper) passesFull(rank Rank) bool { return rank == Resident && !k.fullSince.IsZero() }
+
 // isOver reports whether the live heap is too large for an actor of this rank. The caller holds k.mu.
 func (k *Keeper) isOver(rank Rank) bool {
-	if rank == Needed || k.marks.limit == 0 {
+	if rank == Needed || k.passesFull(rank) || k.marks.limit == 0 {
 		return false
 	}
 	most := k.marks.above(k.others).most
@@ -213,7 +222,7 @@ func (k *Keeper) take(rank Rank) bool {
 	fits := func() bool {
 		grown, room := k.growth()
 		reserved := k.unread
-		if rank == Ordinary {
+		if rank > Awaited {
 			reserved++ // the others get one more, because the actors that wait for them may have all reservations
 		}
 		return k.marks.limit == 0 || grown+reserved*loadSize <= room || k.unread == 0 && !k.hasMuchGarbage()

@@ -1,7 +1,10 @@
 package memory
 
 import (
+	"context"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )
@@ -45,6 +48,38 @@ func TestLargeCommitsAreNoLightActors(t *testing.T) {
 		}
 		if keepsRoom() {
 			t.Error("small actors still have reservations")
+		}
+	})
+}
+
+// fullGauge is a process whose heap is above all marks.
+type fullGauge struct{ quietGauge }
+
+func (fullGauge) Read() Reading {
+	return Reading{GoLimit: 1 << 30, Percent: 100, Live: 1 << 30, Heap: 1 << 30}
+}
+
+// TestResidentsGoOnInAFullMemory checks that an actor in memory waits only while others can leave, also behind a new actor.
+func TestResidentsGoOnInAFullMemory(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		k := New(Config{Gauge: fullGauge{}})
+		k.others, k.share, k.overAt = 0, share{}, 1
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		entered := make(chan Rank, 2)
+		for _, rank := range []Rank{Awaited, Resident} {
+			go func() {
+				if k.Enter(ctx, Request{Rank: rank}) == nil {
+					entered <- rank
+				}
+			}()
+		}
+		if <-time.After(time.Second); len(entered) > 0 {
+			t.Fatalf("rank %d has entered before the node has made room", <-entered)
+		}
+		k.settle(true)
+		if synctest.Wait(); len(entered) != 1 || <-entered != Resident {
+			t.Error("the actor in memory has to go on, and only that one")
 		}
 	})
 }

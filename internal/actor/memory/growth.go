@@ -1,60 +1,48 @@
 package memory
 
 import (
-	"context"
 	"sync/atomic"
+	"time"
 )
 
-// This file slows down states that grow in memory. Their actors have entered while they were small, and handlers are faster than
-// removals and collections, so the heap would pass its limit otherwise.
+// This file notices states that grow fast in memory. Their actors have entered while they were small, and handlers are faster than
+// commits, removals and collections. So the turns of actors in memory then need room, like those of new actors.
 
-// stateCopies is how many bytes a turn and its commit allocate for each byte of a state.
-const stateCopies = 6
+const (
+	// growthPeriod is the time in which the states may allocate a step of the marks without reservations.
+	growthPeriod = time.Second
+	// stateCopies is how many bytes a turn and its commit allocate for each byte of a state.
+	stateCopies = 6
+)
 
-// allowance is how much the states in memory may grow before the next step.
-type allowance struct {
-	// left is the rest in bytes, and negative if it is used up.
-	left atomic.Int64
-	// renewed is closed by the next step, and nil while no actor waits. Keeper.mu guards it.
-	renewed chan struct{}
+// stateGrowth measures how fast the states in memory grow.
+type stateGrowth struct {
+	// allowed is how many more bytes they may get in the present period. It is negative if they have got more.
+	allowed atomic.Int64
+	// isFast is true if they have got more in this period, or in the one before.
+	isFast atomic.Bool
+	// began is the start of the period. Keeper.mu guards it.
+	began time.Time
 }
 
-// Resized reports that a turn has changed the size of a state in memory by so many bytes. It takes no lock.
+// Resized reports that a turn has changed the size of a state in memory by so many bytes.
 func (k *Keeper) Resized(by int) {
-	if by != 0 && k.IsLimited() && k.allowance.left.Add(-int64(by)) < 0 {
-		k.Bell.Ring()
+	if by == 0 || !k.IsLimited() || k.states.allowed.Add(-int64(by)) >= 0 || k.states.isFast.Swap(true) {
+		return
 	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.read()
+	k.expectHeavy()
 }
 
-// MayGrow reports whether the states in memory may grow further. It takes no lock.
-func (k *Keeper) MayGrow() bool { return k.allowance.left.Load() >= 0 }
+// AreStatesGrowing reports whether an actor in memory has to call Enter before a turn that may change its state. It takes no lock.
+func (k *Keeper) AreStatesGrowing() bool { return k.states.isFast.Load() }
 
-// AwaitGrowth waits until MayGrow is true, or ctx ends. Each step allows some growth, so a full memory stops no actor that is in it.
-func (k *Keeper) AwaitGrowth(ctx context.Context) {
-	for {
-		k.mu.Lock()
-		if k.MayGrow() {
-			k.mu.Unlock()
-			return
-		}
-		if k.allowance.renewed == nil {
-			k.allowance.renewed = make(chan struct{})
-		}
-		renewed := k.allowance.renewed
-		k.mu.Unlock()
-		select {
-		case <-renewed:
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-// renewAllowance gives the states the room that the latest reading has left. The caller holds k.mu.
-func (k *Keeper) renewAllowance() {
-	k.allowance.left.Store(max(k.marks.ceiling-k.reading.Heap, k.marks.step()) / stateCopies)
-	if k.allowance.renewed != nil {
-		close(k.allowance.renewed)
-		k.allowance.renewed = nil
+// advance begins the next period if it is time for that.
+func (g *stateGrowth) advance(m marks) {
+	if time.Since(g.began) >= growthPeriod {
+		g.began = time.Now()
+		g.isFast.Store(g.allowed.Swap(m.step()/stateCopies) < 0)
 	}
 }

@@ -34,7 +34,7 @@ type Keeper struct {
 	pressure atomic.Int32
 	// isLimited is false while the process has no limit. Enter then takes no lock.
 	isLimited atomic.Bool
-	allowance allowance
+	states    stateGrowth
 
 	mu      sync.Mutex
 	reading Reading
@@ -143,6 +143,7 @@ func (k *Keeper) read() {
 	} else if k.overAt == 0 {
 		k.overAt = r.Live
 	}
+	k.states.advance(k.marks)
 	k.isLimited.Store(k.marks.limit > 0)
 }
 
@@ -246,7 +247,6 @@ func (k *Keeper) settle(isFull bool) {
 		k.fullSince = time.Now()
 	}
 	k.admit()
-	k.renewAllowance()
 	k.checkStall()
 	k.mu.Unlock()
 	if k.Pressure() == Refusing {

@@ -3,12 +3,14 @@ package memory
 import (
 	"context"
 	"fmt"
+	"sync"
 	"testing"
 	"time"
 
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // A swelling is an actor whose state takes a part of the heap, encoded and decoded.
@@ -29,64 +31,117 @@ func (s swelling) OnPassivate(context.Context) error {
 	return nil
 }
 
-// TestStatesThatGrow lets small actors in memory grow to twice the limit, faster than the node measures its memory.
+// The swellings together grow to twice the limit.
+const swellingLimit, swellings, swollenSize = 32 * mib, 200, 160 << 10
+
+// swellingWorld has small swellings in memory, and routers without a state that call them.
+type swellingWorld struct {
+	*world
+	kind, router *cajun.Kind
+	// call resizes a swelling, and returns its size before. relay resizes the swelling with the router's key.
+	call, relay *cajun.Method[*number, *number]
+	note        *cajun.OneWay[*number]
+}
+
+func withSwellings(t *testing.T, test func(*swellingWorld), opts ...cajun.Option) {
+	w := &swellingWorld{kind: &cajun.Kind{Name: "test.v1.Swelling", Shards: 4, IdleTimeout: time.Hour, Delivery: cajun.ExactlyOnce},
+		router: &cajun.Kind{Name: "test.v1.Router", Shards: 1, IdleTimeout: time.Hour}}
+	w.call = cajun.NewMethod[*number, *number](w.kind, "Call", cajun.MethodOptions{})
+	w.note = cajun.NewOneWay[*number](w.kind, "Note", cajun.MethodOptions{})
+	w.relay = cajun.NewMethod[*number, *number](w.router, "Relay", cajun.MethodOptions{})
+	spawn := func(_ *cajun.Self, s *wrapperspb.BytesValue) (swelling, error) {
+		w.allocate(2 * int64(len(s.GetValue())))
+		return swelling{w.world, s}, nil
+	}
+	call := func(s swelling, ctx context.Context, size *number) (*number, error) {
+		before := wrapperspb.Int64(int64(len(s.state.GetValue())))
+		return before, s.resize(ctx, size)
+	}
+	relay := func(self *cajun.Self, ctx context.Context, size *number) (*number, error) {
+		return w.call.Call(ctx, cajun.NewPid(self, w.kind, self.Key()), size)
+	}
+	inWorld(t, func(t *testing.T, started *world) {
+		w.world = started
+		for i := range swellings {
+			w.must(w.resizeByRouter(i, 1))
+		}
+		test(w)
+		during(3 * time.Second)
+		w.wantPeak(swellingLimit)
+		for i := range swellings {
+			w.must(w.resize(t.Context(), i, swollenSize, 0))
+		}
+	}, cajun.HostWithState(w.kind, spawn, cajun.Handle(w.call, call), cajun.HandleOneWay(w.note, swelling.resize)),
+		cajun.Host(w.router, func(self *cajun.Self) (*cajun.Self, error) { return self, nil }, cajun.Handle(w.relay, relay)),
+		cajun.WithMemoryLimit(swellingLimit), cajun.Options(opts...))
+}
+
+func (w *swellingWorld) must(err error) {
+	if w.t.Helper(); err != nil {
+		w.t.Error(err)
+	}
+}
+
+func (w *swellingWorld) resize(ctx context.Context, i int, from, to int64) error {
+	before, err := w.call.Call(ctx, cajun.NewPid(w.node, w.kind, fmt.Sprint(i)), wrapperspb.Int64(to))
+	if err == nil && before.GetValue() != from {
+		return fmt.Errorf("the state had %d bytes, want %d", before.GetValue(), from)
+	}
+	return err
+}
+
+func (w *swellingWorld) resizeByRouter(i int, to int64) error {
+	_, err := w.relay.Call(w.t.Context(), cajun.NewPid(w.node, w.router, fmt.Sprint(i)), wrapperspb.Int64(to))
+	return err
+}
+
+func growByCall(w *swellingWorld, i int) error { return w.resize(w.t.Context(), i, 1, swollenSize) }
+
+func growByRouter(w *swellingWorld, i int) error { return w.resizeByRouter(i, swollenSize) }
+
+func growAtomically(w *swellingWorld, i int) error {
+	return cajun.Atomically(w.t.Context(), w.node, func(ctx context.Context) error { return w.resize(ctx, i, 1, swollenSize) })
+}
+
+func growByTimer(w *swellingWorld, i int) error {
+	send := func(ctx context.Context, size *number) error {
+		return w.note.Send(ctx, cajun.NewPid(w.node, w.kind, fmt.Sprint(i)), size)
+	}
+	return cajun.Schedule(w.t.Context(), send, wrapperspb.Int64(swollenSize),
+		cajun.Timer{Name: "grow", After: time.Second + time.Duration(i)*time.Microsecond})
+}
+
+// TestStatesThatGrow lets actors in memory grow faster than the node measures its memory.
 func TestStatesThatGrow(t *testing.T) {
-	const limit, actors, size = 32 * mib, 200, 160 << 10
-	for _, way := range []string{"calls", "nested calls", "transactions", "timers"} {
-		t.Run(way, func(t *testing.T) {
-			var present *world
-			kind := &cajun.Kind{Name: "test.v1.Swelling", Shards: 4, IdleTimeout: time.Hour, Delivery: cajun.ExactlyOnce}
-			call := cajun.NewMethod[*number, *number](kind, "Call", cajun.MethodOptions{})
-			note := cajun.NewOneWay[*number](kind, "Note", cajun.MethodOptions{})
-			host := cajun.HostWithState(kind, func(_ *cajun.Self, s *wrapperspb.BytesValue) (swelling, error) {
-				present.allocate(2 * int64(len(s.GetValue())))
-				return swelling{present, s}, nil
-			}, cajun.HandleOneWay(note, swelling.resize), cajun.Handle(call, func(s swelling, ctx context.Context, r *number) (*number, error) {
-				before := wrapperspb.Int64(int64(len(s.state.GetValue())))
-				return before, s.resize(ctx, r)
-			}))
-			router := &cajun.Kind{Name: "test.v1.Router", Shards: 1}
-			relay := cajun.NewMethod[*text, *number](router, "Relay", cajun.MethodOptions{})
-			hostRouter := cajun.Host(router, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
-				cajun.Handle(relay, func(self *cajun.Self, ctx context.Context, key *text) (*number, error) {
-					return call.Call(ctx, cajun.NewPid(self, kind, key.GetValue()), wrapperspb.Int64(size))
-				}))
-			inWorld(t, func(t *testing.T, w *world) {
-				present = w
-				resize := func(ctx context.Context, pid cajun.Pid, from, to int64) error {
-					before, err := call.Call(ctx, pid, wrapperspb.Int64(to))
-					if err == nil && before.GetValue() != from {
-						return fmt.Errorf("the state had %d bytes, want %d", before.GetValue(), from)
-					}
-					return err
+	for name, grow := range map[string]func(*swellingWorld, int) error{
+		"calls": growByCall, "nested calls": growByRouter, "transactions": growAtomically, "timers": growByTimer,
+	} {
+		t.Run(name, func(t *testing.T) {
+			withSwellings(t, func(w *swellingWorld) {
+				for i := range swellings {
+					w.must(grow(w, i))
 				}
-				each := func(f func(i int, pid cajun.Pid) error) {
-					for i := range actors {
-						if err := f(i, cajun.NewPid(w.node, kind, fmt.Sprint(i))); err != nil {
-							t.Fatal(err)
-						}
-					}
+			})
+		})
+	}
+}
+
+// TestGrowthWaitsForCommits checks that only as many actors grow as the memory has room for copies of their commits.
+func TestGrowthWaitsForCommits(t *testing.T) {
+	for name, grow := range map[string]func(*swellingWorld, int) error{"calls": growByCall, "nested calls": growByRouter} {
+		t.Run(name, func(t *testing.T) {
+			store := &slowStore{Store: memstate.New()}
+			withSwellings(t, func(w *swellingWorld) {
+				var callers sync.WaitGroup
+				for i := range swellings {
+					callers.Go(func() { w.must(grow(w, i)) })
+					during(time.Millisecond)
 				}
-				each(func(_ int, pid cajun.Pid) error { return resize(t.Context(), pid, 0, 1) })
-				each(func(i int, pid cajun.Pid) error {
-					grow := func(ctx context.Context) error { return resize(ctx, pid, 1, size) }
-					switch way {
-					case "transactions":
-						return cajun.Atomically(t.Context(), w.node, grow)
-					case "nested calls":
-						_, err := relay.Call(t.Context(), cajun.NewPid(w.node, router, "router"), wrapperspb.String(pid.Key()))
-						return err
-					case "timers":
-						send := func(ctx context.Context, r *number) error { return note.Send(ctx, pid, r) }
-						return cajun.Schedule(t.Context(), send, wrapperspb.Int64(size),
-							cajun.Timer{Name: "grow", After: time.Second + time.Duration(i)*time.Microsecond})
-					}
-					return grow(t.Context())
-				})
-				during(3 * time.Second)
-				w.wantPeak(limit)
-				each(func(_ int, pid cajun.Pid) error { return resize(t.Context(), pid, size, 0) })
-			}, host, hostRouter, cajun.WithMemoryLimit(limit))
+				callers.Wait()
+				if most := store.most.Load(); most > 20 {
+					w.t.Errorf("%d commits were on their way, want at most 20", most)
+				}
+			}, cajun.WithState(store))
 		})
 	}
 }
