@@ -222,13 +222,15 @@ func TestActorOncePerGroup(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+		turns := make([]journal.Delta, len(actors))
+		for i := range turns { // before any commit changes a version
+			if turns[i] = turn(1, "x"); i < 2*n {
+				turns[i].With = []state.Commit{actors[i^1].Check()}
+			}
+		}
 		var wg sync.WaitGroup
 		for i := range actors {
-			next := turn(1, "x")
-			if i < 2*n {
-				next.With = []state.Commit{actors[i^1].Check()}
-			}
-			wg.Go(func() { results[i] = actors[i].Commit(t.Context(), next) })
+			wg.Go(func() { results[i] = actors[i].Commit(t.Context(), turns[i]) })
 		}
 		synctest.Wait()
 		close(store.gate)
