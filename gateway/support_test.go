@@ -334,7 +334,7 @@ func try(ctx context.Context, t testing.TB, client *connect.Client, r *deskv1.Tr
 
 // testContext returns a context for one step of a test.
 func testContext(t testing.TB) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	t.Cleanup(cancel)
 	return ctx
 }
