@@ -46,6 +46,8 @@ type durable struct {
 	queueing  *queueing
 	// forgetsPast is true while the commit of forgetPast is on its way.
 	forgetsPast atomic.Bool
+	// reservations counts the commits that have room in the node's memory. See reserveForCommit.
+	reservations atomic.Int32
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
 	suspects *suspects
 	// undone is the stored task whose transaction was undone last, or nil. The next attempt has the same age, because

@@ -54,35 +54,44 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 			entry.EndHandler(stalled)
 		}
 	}()
-	ctx := a.shard.ctx
+	a.setAwaitsRoom(true)
+	defer a.setAwaitsRoom(false)
+	return a.shard.enterRoom(r, deadline)
+}
+
+// enterRoom waits for room while the node has the shard, at most until the deadline unless that is zero.
+func (s *Shard) enterRoom(r memory.Request, deadline time.Time) error {
+	ctx := s.ctx
 	if !deadline.IsZero() {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithDeadline(ctx, deadline)
 		defer cancel()
 	}
-	a.setAwaitsRoom(true)
-	defer a.setAwaitsRoom(false)
-	return n.room.Enter(ctx, r)
+	return s.node.room.Enter(ctx, r)
 }
 
 // roomToGrow waits for room for the next turn of an actor in memory, if states grow fast. c is nil for background work. Call finish
 // after the turn. A locked actor does not wait, because it cannot leave before.
 func (a *activation) roomToGrow(c *call) (finish func()) {
 	n := a.shard.node
-	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler) {
+	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler || c.isWithdrawn()) {
 		return func() {}
 	}
 	r := memory.Request{Rank: memory.Resident, Stalled: func(memory.GiveWayError) {}}
-	if c != nil && c.rank() == memory.Awaited {
-		r.Rank, r.Age = memory.Needed, c.transactionAge()
+	var deadline time.Time
+	if c != nil {
+		r.Age, deadline = c.transactionAge(), c.turn.deadline
+	}
+	if c != nil && c.rank() == memory.Awaited || c == nil && a.backgroundRank() == memory.Needed {
+		r.Rank = memory.Needed
 	}
 	if !n.room.TryEnter(r.Rank) {
 		n.workers.Yield(a)
 		if d := a.durable; d != nil {
 			_ = d.participant.Settle() // its earlier turns may have the room. The next turn finds the error.
 		}
-		if n.room.Enter(a.shard.ctx, r) != nil {
-			return func() {} // the turn finds that the shard is gone
+		if a.shard.enterRoom(r, deadline) != nil {
+			return func() {} // the turn finds that its time is over, or that the shard is gone
 		}
 	}
 	return a.entered()
@@ -151,17 +160,27 @@ func (a *activation) entered() (finish func()) {
 	}
 }
 
+// openCommits is how many commits the unstored turns of an actor share: one is on its way, and one takes further turns.
+const openCommits = 2
+
 // reserveForCommit reserves room until the turns of a large actor are stored. d may be nil.
 func (d *durable) reserveForCommit() {
-	if d == nil || !d.hasPending() {
+	if d == nil || !d.hasPending() || d.reservations.Load() >= openCommits {
 		return
 	}
-	if stored := d.activation.shard.node.room.Storing(d.size()); stored != nil {
-		d.participant.Lock()
-		defer d.participant.Unlock()
-		if !d.participant.After(func(error) { stored() }) {
-			stored()
-		}
+	release := d.activation.shard.node.room.Storing(d.size())
+	if release == nil {
+		return
+	}
+	d.reservations.Add(1)
+	stored := func(error) {
+		d.reservations.Add(-1)
+		release()
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if !d.participant.After(stored) {
+		stored(nil)
 	}
 }
 

@@ -58,6 +58,8 @@ type waiter struct {
 	// result gets nil if the actor may enter. place is nil from then on.
 	result chan error
 	place  *list.Element
+	// arrival rises with each waiter.
+	arrival uint64
 }
 
 // IsLimited reports whether the process has a limit. Otherwise, actors need not call Enter.
@@ -67,8 +69,8 @@ func (k *Keeper) IsLimited() bool { return k.isLimited.Load() }
 func (k *Keeper) TryEnter(rank Rank) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	for r := range rank + 1 {
-		if k.queues[r].Len() > 0 {
+	for r := range ranks {
+		if k.queues[r].Len() > 0 && (r <= rank || rank == Resident) {
 			return false
 		}
 	}
@@ -87,7 +89,7 @@ func (k *Keeper) Enter(ctx context.Context, r Request) error {
 	}
 	k.mu.Unlock()
 	var late <-chan time.Time
-	if end, ok := ctx.Deadline(); ok && rank != Needed {
+	if end, ok := ctx.Deadline(); ok && rank != Needed && rank != Resident {
 		timer := time.NewTimer(time.Until(end) / 10 * 9)
 		defer timer.Stop()
 		late = timer.C
@@ -184,11 +186,11 @@ func (k *Keeper) admit() {
 	isRefusing := !k.fullSince.IsZero() && time.Since(k.fullSince) >= patience
 	for rank := range ranks {
 		for q := &k.queues[rank]; q.Len() > 0; {
-			w, isOver := q.Front().Value.(*waiter), k.isOver(rank)
-			if isOver && isRefusing {
-				k.answer(w, rank, ErrFull)
-			} else if !isOver && (pressure == Admitting || k.passesFull(rank)) && k.take(rank) {
-				k.answer(w, rank, nil)
+			w := k.next(rank)
+			if isOver := k.isOver(w.Rank); isOver && isRefusing {
+				k.answer(w, w.Rank, ErrFull)
+			} else if !isOver && (pressure == Admitting || k.passesMarks(w.Rank) && k.isOver(Awaited)) && k.take(w.Rank) {
+				k.answer(w, w.Rank, nil)
 			} else {
 				pressure = Delaying
 				break
@@ -201,12 +203,25 @@ func (k *Keeper) admit() {
 	k.pressure.Store(int32(pressure))
 }
 
-// passesFull reports whether the memory is full, and work of this rank goes on all the same. The caller holds k.mu.
-func (k *Keeper) passesFull(rank Rank) bool { return rank == Resident && !k.fullSince.IsZero() }
+// passesMarks reports whether work of this rank goes on above the mark most. An actor in memory does if no actor can leave, or if the
+// growth has paused, because an actor that leaves may be waiting for it. The caller holds k.mu.
+func (k *Keeper) passesMarks(rank Rank) bool {
+	return rank == Resident && (!k.fullSince.IsZero() || !k.AreStatesGrowing())
+}
+
+// next returns the first waiter of a rank that has one. Resident work lets earlier Ordinary work go first, unless that has to wait for
+// removals, because busy actors would keep new ones out otherwise. The caller holds k.mu.
+func (k *Keeper) next(rank Rank) *waiter {
+	w := k.queues[rank].Front().Value.(*waiter)
+	if e := k.queues[Ordinary].Front(); rank == Resident && e != nil && e.Value.(*waiter).arrival < w.arrival && !k.isOver(Ordinary) {
+		return e.Value.(*waiter)
+	}
+	return w
+}
 
 // isOver reports whether the live heap is too large for an actor of this rank. The caller holds k.mu.
 func (k *Keeper) isOver(rank Rank) bool {
-	if rank == Needed || k.passesFull(rank) || k.marks.limit == 0 {
+	if rank == Needed || k.passesMarks(rank) || k.marks.limit == 0 {
 		return false
 	}
 	most := k.marks.above(k.others).most

@@ -1,7 +1,6 @@
 package memory
 
 import (
-	"context"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -59,27 +58,60 @@ func (fullGauge) Read() Reading {
 	return Reading{GoLimit: 1 << 30, Percent: 100, Live: 1 << 30, Heap: 1 << 30}
 }
 
-// TestResidentsGoOnInAFullMemory checks that an actor in memory waits only while others can leave, also behind a new actor.
+// lineUp lets work of these ranks wait in this order, until the test ends. The channel gets the ranks that enter.
+func lineUp(t *testing.T, k *Keeper, order ...Rank) <-chan Rank {
+	entered := make(chan Rank, len(order))
+	for _, rank := range order {
+		go func() {
+			if k.Enter(t.Context(), Request{Rank: rank}) == nil {
+				entered <- rank
+			}
+		}()
+		if synctest.Wait(); len(entered) > 0 {
+			t.Fatalf("rank %d has entered without room", rank)
+		}
+	}
+	return entered
+}
+
+// TestResidentsGoOnInAFullMemory checks that an actor in memory waits only for a short time, also behind a new actor.
 func TestResidentsGoOnInAFullMemory(t *testing.T) {
+	for reason, happen := range map[string]func(*Keeper){
+		"no actor can leave": func(k *Keeper) { k.settle(true) },
+		"the growth has paused": func(k *Keeper) {
+			for range 2 {
+				<-time.After(growthPeriod)
+				k.measure()
+				k.settle(false)
+			}
+		},
+	} {
+		bubble.Test(t, func(t *testing.T) {
+			k := New(Config{Gauge: fullGauge{}, Tick: func() int64 { return 0 }})
+			k.others, k.share, k.overAt = 0, share{}, 1
+			k.Resized(1 << 30)
+			entered := lineUp(t, k, Awaited, Ordinary, Resident)
+			happen(k)
+			if synctest.Wait(); len(entered) != 1 || <-entered != Resident {
+				t.Errorf("if %s, the actor in memory has to go on, and only that one", reason)
+			}
+		})
+	}
+}
+
+// TestResidentsKeepNoNewActorsOut checks that both get their room in the order of their arrival.
+func TestResidentsKeepNoNewActorsOut(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		k := New(Config{Gauge: fullGauge{}})
-		k.others, k.share, k.overAt = 0, share{}, 1
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		entered := make(chan Rank, 2)
-		for _, rank := range []Rank{Awaited, Resident} {
-			go func() {
-				if k.Enter(ctx, Request{Rank: rank}) == nil {
-					entered <- rank
-				}
-			}()
+		k := New(Config{Gauge: quietGauge{}, Tick: func() int64 { return 0 }})
+		for k.Resized(1 << 30); k.TryEnter(Resident); {
 		}
-		if <-time.After(time.Second); len(entered) > 0 {
-			t.Fatalf("rank %d has entered before the node has made room", <-entered)
-		}
-		k.settle(true)
-		if synctest.Wait(); len(entered) != 1 || <-entered != Resident {
-			t.Error("the actor in memory has to go on, and only that one")
+		order := []Rank{Resident, Ordinary, Resident, Ordinary}
+		entered := lineUp(t, k, order...)
+		for i, want := range order {
+			k.Entered()()
+			if got := <-entered; got != want {
+				t.Errorf("room %d has gone to rank %d, want %d", i, got, want)
+			}
 		}
 	})
 }

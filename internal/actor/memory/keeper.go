@@ -40,8 +40,9 @@ type Keeper struct {
 	reading Reading
 	marks   marks
 	// others is a copy of share.others.
-	others int64
-	queues [ranks]list.List // of *waiter
+	others   int64
+	queues   [ranks]list.List // of *waiter
+	arrivals uint64
 	// loading counts the actors with a reservation. unread counts those and the ones that the reading may lack. entered
 	// counts the actors that the latest collection may lack.
 	loading, unread, entered int64

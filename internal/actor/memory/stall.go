@@ -24,7 +24,8 @@ const (
 // enqueue adds a waiter to its queue. It passes the younger transactions at the end. The caller holds k.mu.
 func (k *Keeper) enqueue(w *waiter) {
 	q := &k.queues[w.Rank]
-	w.place = q.PushBack(w)
+	k.arrivals++
+	w.place, w.arrival = q.PushBack(w), k.arrivals
 	for e := w.place.Prev(); e != nil && w.isOlder(e.Value.(*waiter)); e = w.place.Prev() {
 		q.MoveBefore(w.place, e)
 	}
