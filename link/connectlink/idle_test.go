@@ -5,6 +5,7 @@ import (
 	"net"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/test/bubble"
@@ -91,6 +92,7 @@ func TestSilentPeerIsFoundOut(t *testing.T) {
 		}
 		network.isBroken.Store(true)
 		time.Sleep(defaultSilence)
+		synctest.Wait() // after a heartbeat in the moment of the break, the last tick is at this very time
 		for n, peer := range map[*testNode]string{a: "b", b: "a"} {
 			if _, down := n.down(peer); !down {
 				t.Errorf("%s did not notice that %s is silent", n.session, peer)
