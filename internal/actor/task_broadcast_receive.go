@@ -82,7 +82,7 @@ func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(co
 		defer sys.receiving.Add(-n)
 		ctx, cancel := context.WithDeadline(ctx, b.deadline.Add(BroadcastGrace))
 		defer cancel()
-		return rpc.Result{Message: b.run(ctx)}
+		return rpc.Result{Message: b.run(ctx, &sys.waits)}
 	}, nil
 }
 
@@ -97,13 +97,14 @@ func (n *node) hasMethod(kind, method string) bool {
 }
 
 // run makes the calls, and waits for them until ctx ends.
-func (b *broadcast) run(ctx context.Context) *linkv1.BroadcastResponse {
+func (b *broadcast) run(ctx context.Context, ws *waits) *linkv1.BroadcastResponse {
 	response := new(linkv1.BroadcastResponse)
 	b.results, b.failed = make([]*rpc.Failure, len(b.Keys)), make([]*rpc.Failure, len(b.Keys))
 	b.unanswered, b.open = rpc.Lost("the actor has not handled the message in time"), len(b.Keys)+1
 	for i := range b.results {
 		b.results[i] = b.unanswered
 	}
+	defer ws.beginBroadcast(b)()
 	now := time.Now()
 	for i := range b.Keys {
 		b.call(i, b.Accepts, now)
@@ -123,6 +124,18 @@ func (b *broadcast) run(ctx context.Context) *linkv1.BroadcastResponse {
 		}
 	}
 	return response
+}
+
+// openKeys returns the receivers whose calls have not ended.
+func (b *broadcast) openKeys() (keys []string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for i, fail := range b.results {
+		if fail == b.unanswered {
+			keys = append(keys, b.Keys[i])
+		}
+	}
+	return keys
 }
 
 // call puts the call for the key at a position into its mailbox. If accepts is true, the actor only stores the message.

@@ -29,6 +29,8 @@ const (
 	searchOutside  = 10 * time.Millisecond
 	searchInside   = 200 * time.Millisecond
 	maxSearchPause = time.Second
+	// maxFollowerPause is that bound for a call that waits for earlier messages, because no other call breaks its circles.
+	maxFollowerPause = 100 * time.Millisecond
 	// questionTimeout bounds the wait for the answer of one node.
 	questionTimeout = 500 * time.Millisecond
 	// maxSearches bounds the searches that a node makes at the same time, and maxToldWaits the waits in one answer.
@@ -43,6 +45,10 @@ type waits struct {
 	// sharing has the long waits of handlers that share their transaction with earlier turns.
 	sharing  map[*Wait]*Scope
 	searches slots.Slots
+	// followers has the calls that wait for earlier messages, by the IDs of their waits.
+	followers map[uint64]*follower
+	// broadcasts has the requests that wait for receivers on this node.
+	broadcasts map[*broadcast]bool
 }
 
 // waiter is an actor whose handler or hook waits. Otherwise it is a transaction: a function of Atomically waits, or the request
@@ -64,8 +70,8 @@ type Wait struct {
 	call  guarantee.CallID
 	// isJoined is true if the call belongs to the transaction of its caller, and stores if it is the request to store it.
 	isJoined, stores, onlyReads bool
-	// followsMessages is true if the call is not made yet, and waits for the earlier messages of its caller.
-	followsMessages bool
+	// follower is set if the call is not made yet, and waits for the earlier messages of its caller.
+	follower *follower
 
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
@@ -84,9 +90,24 @@ func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wa
 
 // beginWaitForMessages registers that a call of the handler waits for the earlier messages to its actor. The caller must call
 // Wait.End.
-func (t *Turn) beginWaitForMessages(o *rpc.Call) *Wait {
-	s := t.call.activation.shard
-	return s.node.beginWait(&Wait{turn: t, to: o.StateActor(), call: guarantee.CallID{Session: s.outbox.Caller}, followsMessages: true})
+func (t *Turn) beginWaitForMessages(o *rpc.Call, f *follower) *Wait {
+	n := t.call.activation.shard.node
+	return n.beginWait(&Wait{turn: t, to: o.StateActor(), session: n.id, follower: f, breaker: circle.Breaker{Follower: f}})
+}
+
+// beginBroadcast registers a request that waits for its receivers, until the caller calls end.
+func (ws *waits) beginBroadcast(b *broadcast) (end func()) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if ws.broadcasts == nil {
+		ws.broadcasts = make(map[*broadcast]bool)
+	}
+	ws.broadcasts[b] = true
+	return func() {
+		ws.mu.Lock()
+		defer ws.mu.Unlock()
+		delete(ws.broadcasts, b)
+	}
 }
 
 func (n *node) beginWait(w *Wait) *Wait {
@@ -94,7 +115,12 @@ func (n *node) beginWait(w *Wait) *Wait {
 	ws, key := &n.waits, w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	ws.of[key] = append(ws.of[key], w)
+	if ws.of[key] = append(ws.of[key], w); w.follower != nil {
+		if ws.followers == nil {
+			ws.followers = make(map[uint64]*follower)
+		}
+		ws.followers[w.id] = w.follower
+	}
 	w.timer = time.AfterFunc(w.pause(), func() { w.node.Tasks.Go(w.search) })
 	return w
 }
@@ -104,6 +130,8 @@ func (w *Wait) pause() time.Duration {
 	backoff := sleep.Backoff{First: searchOutside, Longest: maxSearchPause}
 	if w.isJoined || w.stores {
 		backoff.First = searchInside
+	} else if w.follower != nil {
+		backoff.Longest = maxFollowerPause
 	}
 	return backoff.Pause(w.searches + 1)
 }
@@ -130,6 +158,7 @@ func (w *Wait) End() {
 	w.timer.Stop()
 	w.timer = nil
 	delete(ws.sharing, w)
+	delete(ws.followers, w.id)
 	if ws.of[key] = slices.DeleteFunc(ws.of[key], func(other *Wait) bool { return other == w }); len(ws.of[key]) == 0 {
 		delete(ws.of, key)
 	}
@@ -140,7 +169,7 @@ func (w *Wait) search() {
 	n, ws := w.node, &w.node.waits
 	w.searches++
 	pause := w.pause()
-	if pause > searchInside && w.turn != nil {
+	if pause > searchInside && w.turn != nil || w.follower != nil {
 		ws.noteSharing(w, w.turn.scope())
 	}
 	if own := w.describe(); own != nil && ws.searches.Try() {
@@ -195,16 +224,15 @@ func (w *Wait) describe() *linkv1.Wait {
 	w.node.waits.mu.Lock()
 	session, hasReturned := w.session, w.timer == nil
 	w.node.waits.mu.Unlock()
-	if w.followsMessages { // the outbox sends them to the present owner
-		record, _ := w.node.Table.Lookup(w.to.Shard.Kind, w.to.Shard.Number)
-		session = record.Owner
-	}
 	if hasReturned || w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded()) {
 		return nil
 	}
 	m := &linkv1.Wait{Id: w.id, Actor: &linkv1.ActorVersion{Kind: w.to.Shard.Kind, Shard: w.to.Shard.Number, Key: w.to.Key},
 		Session: session, CallSession: w.call.Session, CallSequence: w.call.Sequence, CallKey: w.call.Key,
-		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads, FollowsMessages: w.followsMessages}
+		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads, FollowsMessages: w.follower != nil}
+	if w.follower != nil {
+		m.Actor.Key = "" // see circle.IsRelay
+	}
 	s := w.scope
 	if w.turn != nil {
 		s = w.turn.scope()
@@ -221,18 +249,22 @@ func (w *Wait) describe() *linkv1.Wait {
 	for _, v := range s.view.Versions().All() {
 		m.Called = append(m.Called, v.Actor.Shard.Kind+"/"+v.Actor.Key)
 	}
-	if !w.isJoined && !w.followsMessages && len(s.line.running) > 0 { // the call of another goroutine may have locked the actor
+	if !w.isJoined && w.follower == nil && len(s.line.running) > 0 { // the call of another goroutine may have locked the actor
 		m.Called = append(m.Called, w.to.Shard.Kind+"/"+w.to.Key)
 	}
 	return m
 }
 
+// all returns the waits of a waiter, the oldest first.
+func (ws *waits) all(of waiter) []*Wait {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return slices.Clone(ws.of[of])
+}
+
 // describe returns the oldest waits of a waiter.
 func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
-	ws.mu.Lock()
-	all := slices.Clone(ws.of[of])
-	ws.mu.Unlock()
-	for _, w := range all {
+	for _, w := range ws.all(of) {
 		if m := w.describe(); m != nil {
 			if described = append(described, m); len(described) == maxToldWaits {
 				break
@@ -245,7 +277,7 @@ func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
 // AnswerAboutWait answers the question of a search for a circle, and does what it asks for. It does not block.
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
-	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO {
+	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO && w == nil {
 		if s := n.transactions.RootOf(id); s != nil {
 			s.isInCircle.Store(true)
 			s.abort(retryTransaction("it waits in a circle"))
@@ -255,10 +287,15 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	if w == nil {
 		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{n.describeTransaction(id)}}
 	}
+	if circle.IsRelay(w) {
+		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{{Waits: n.describeRelay(w)}}}
+	}
 	to := w.GetActor()
 	a := n.find(state.Actor{Shard: state.Shard{Kind: to.GetKind(), Number: to.GetShard()}, Key: to.GetKey()})
 	switch {
 	case a == nil:
+	case q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO:
+		return &linkv1.WaitAnswer{IsQueued: !a.giveWay(w)}
 	case q.GetAction() == linkv1.WaitQuestion_ACTION_UNLOCK:
 		a.giveUpLock(id)
 	case q.GetAction() == linkv1.WaitQuestion_ACTION_REFUSE:
@@ -287,7 +324,8 @@ func (n *node) describeTransaction(id transaction.ID) *linkv1.Holder {
 // isCallOf reports whether c is the call that a caller waits for.
 func (c *call) isCallOf(w *linkv1.Wait) bool {
 	if w.GetFollowsMessages() {
-		return c.isMessage && c.CallID.Session == w.GetCallSession()
+		isAny := w.GetCallSequence() == 0 && !w.GetStores() // a node of v0.4.0 tells no number
+		return c.isMessage && c.CallID.Session == w.GetCallSession() && (isAny || c.CallID.Sequence == w.GetCallSequence())
 	}
 	if c.CallID != (guarantee.CallID{Session: w.GetCallSession(), Sequence: w.GetCallSequence(), Key: w.GetCallKey()}) {
 		return false
@@ -301,10 +339,11 @@ func (c *call) isCallOf(w *linkv1.Wait) bool {
 // describeHolders returns what a call waits for at this actor: its own handler, or else another turn and a lock.
 func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 	var queued *call
+	isOutside := a.keepsOutside(w)
 	a.mu.Lock()
 	running, l := a.current, a.lock
-	isQueued := a.hasQueuedLocked(func(c *call) bool { queued = c; return c.isCallOf(w) })
-	isLocked := isQueued && l != nil && l.decision == nil && !l.admits(queued)
+	isQueued := isOutside || a.hasQueuedLocked(func(c *call) bool { queued = c; return c.isCallOf(w) })
+	isLocked := isQueued && l != nil && l.decision == nil && (isOutside || !l.admits(queued))
 	a.mu.Unlock()
 	answer := &linkv1.WaitAnswer{IsQueued: isQueued}
 	if !isQueued && (running == nil || !running.isCallOf(w)) {
@@ -346,11 +385,16 @@ func (a *activation) giveUpLock(id transaction.ID) {
 	}
 }
 
-// refuseQueued fails a call that waits in the mailbox and in this circle.
+// refuseQueued fails a call that waits in the mailbox and in this circle. A run of a watch is repeated instead: all its calls belong to
+// it, so only other work can have closed the circle.
 func (a *activation) refuseQueued(w *linkv1.Wait, circle string) {
 	a.mu.Lock()
 	refused := a.removeQueued(math.MaxInt, func(c *call) bool { return c.isCallOf(w) })
 	a.mu.Unlock()
+	if slices.ContainsFunc(refused, (*call).isWatched) {
+		rejectAll(refused, retryTransaction("it waits in a circle"))
+		return
+	}
 	rejectAll(refused, rpc.FailedPrecondition("%s", rpc.CleanText("the call was not executed, because it waits in a circle: "+circle+
 		": calls at AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the level of "+
 		"the call, make it before the others, or pass the necessary data in the request")))

@@ -2,27 +2,52 @@ package actor
 
 import (
 	"context"
+	"fmt"
+	"hash/fnv"
+	"slices"
 	"time"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/state"
 )
 
-// This file lets a call of a handler wait for the earlier messages of its actor.
+// This file lets a call of a handler wait for the earlier messages of its actor, and describes that wait to the search for circles.
 
-// deadlockSuspicion is how long a call waits for a message while other turns may wait for the
-// calling actor. After that, the runtime assumes a deadlock.
-const deadlockSuspicion = time.Second
+const (
+	// updatePause is how often such a call looks for updates of messages that it has to store.
+	updatePause = 20 * time.Millisecond
+	// maxGivenWay is how often the handler of a message gives way to one delivery. Two messages may each need the other one to be first. If
+	// both need the same actor, they never run at once, so no search sees that.
+	maxGivenWay = 32
+)
 
-// deadlockCheck is how often such a call checks for other turns that wait for the actor.
-const deadlockCheck = 20 * time.Millisecond
+// follower is a call that waits for earlier messages. It implements circle.Follower.
+type follower struct {
+	*outbox.Wait
+	turn *Turn
+}
+
+// MayGiveWay implements circle.Follower. Only the handler of a message counts, or one that it may have called, because no delivery needs
+// the end of another turn.
+func (f *follower) MayGiveWay(delivery uint64) bool {
+	c := f.turn.call
+	if len(c.Chain) > 0 { // the ID of the call can differ in each run
+		return f.CountCircle(hashOf(delivery, c.Chain)) <= maxGivenWay
+	}
+	return !c.isMessage || f.CountCircle(hashOf(delivery, c.CallID)) <= maxGivenWay
+}
 
 // followMessages blocks a call of a handler until the earlier messages from its actor to the called
 // one were handled, or have failed once. Only messages of earlier turns count. The wait ends with
-// the call's deadline.
+// the call's deadline, or if package circle finds that the messages wait for this turn.
 func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
-	a := t.call.activation
-	if d := t.call.durable; d != nil && !d.sends.Load() {
+	const when = "while an earlier message of the calling actor was not handled yet"
+	a, d := t.call.activation, t.call.durable
+	if d != nil && !d.sends.Load() {
 		return nil
 	}
 	wait := a.shard.outbox.Wait(a.self.key, o.ActorID)
@@ -30,57 +55,52 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		return nil
 	}
 	defer wait.End()
-	defer t.beginWaitForMessages(o).End()
+	defer t.beginWaitForMessages(o, &follower{wait, t}).End()
 	ctx, cancel := context.WithDeadline(ctx, o.Deadline)
 	defer cancel()
-	suspicious := time.Now().Add(deadlockSuspicion)
-	look := time.NewTicker(deadlockCheck)
+	look := time.NewTicker(updatePause)
 	defer look.Stop()
-	for {
-		changed := wait.Changed()
-		if changed == nil {
-			return nil
+	for changed := wait.Changed(); changed != nil; changed = wait.Changed() {
+		if undone := t.retried(); undone != nil { // ctx may not end with the turn's context
+			return rpc.Interrupted(retryCause{undone}, guarantee.NotExecuted, when)
+		}
+		if a.storeUpdates(t); d != nil && d.err() != nil { // the outbox repeats its updates only after the next load
+			return callNotMade()
 		}
 		select {
 		case <-changed:
-			a.storeUpdates(t)
 		case <-look.C:
-			// The handler of the message may wait for this actor, which then has to let it pass.
-			late := time.Now().After(suspicious)
-			retry := retryTransaction("an earlier message to %s has to be handled first", o.Method.Kind.Name)
-			switch undone := t.retried(); {
-			case undone != nil: // ctx may not end with the turn's context
-				return rpc.Interrupted(retryCause{undone}, guarantee.NotExecuted, "while an earlier message of the calling actor was not handled yet")
-			case t.call.origin == originHook:
-			case late && t.call.isMessage:
-				retry.Retryable = true // by the sender of the message, whose calls then stop waiting: see IsDeadlockRetry
-				t.retry(retry)
-			case a.isAwaitedBy(o.Path(), t), late && (a.isAwaited(t) || t.scope() != nil && a.hasUpdates()):
-				t.retry(retry)
-			}
 		case <-ctx.Done():
 			if t.call.durableOneWay() { // this does not count as a failed run of the message's handler
 				t.retry(retryTransaction("an earlier message to %s was not handled in time", o.Method.Kind.Name))
 			}
-			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted,
-				"while an earlier message of the calling actor was not handled yet"+wait.Failure())
+			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, when+wait.Failure())
 		case <-a.shard.ctx.Done():
-			return rpc.Interrupted(rpc.CauseOf(a.shard.ctx), guarantee.NotExecuted,
-				"while an earlier message of the calling actor was not handled yet")
+			return rpc.Interrupted(rpc.CauseOf(a.shard.ctx), guarantee.NotExecuted, when)
 		}
 	}
+	return nil
 }
 
-// storeUpdates stores the updates of the actor's messages while its turn waits for other actors. A
-// receiver has space for more messages only after that. A turn with a transaction stores nothing
-// before its end.
+// storeUpdates stores the updates of the actor's messages while its turn waits for them, because later messages may need that.
 func (a *activation) storeUpdates(turn *Turn) {
 	_ = turn.withEffects(func(e *effects) *rpc.Failure {
-		if !e.closed && e.scope.Load() == nil && a.load() == nil {
+		if !e.closed && a.hasUpdates() && turn.canStoreUpdates() && a.load() == nil {
 			a.stageUpdates()
 		}
 		return nil
 	})
+}
+
+// canStoreUpdates reports whether the actor may store something before the end of the turn. In a transaction it may not, because that
+// would store the prepared state. A hook has no scope, but can run under a lock.
+func (t *Turn) canStoreUpdates() bool { return t.scope() == nil && !t.call.activation.isLocked() }
+
+// isLocked reports whether a transaction has locked the actor. Any goroutine may ask.
+func (a *activation) isLocked() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.lock != nil
 }
 
 // hasUpdates reports whether updates of the actor's messages are not stored yet.
@@ -88,4 +108,105 @@ func (a *activation) hasUpdates() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.background.pending != nil && len(a.background.pending.updates) > 0
+}
+
+// keepsOutside reports whether work of an outbox waits for the actor outside of its mailbox: updates that the present turn does not
+// store, or a message for which there is no room.
+func (a *activation) keepsOutside(w *linkv1.Wait) bool {
+	if !w.GetFollowsMessages() {
+		return false
+	}
+	if w.GetStores() {
+		return a.hasUpdates() && !a.hasWait(func(own *Wait) bool { return own.follower != nil && own.turn.canStoreUpdates() })
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return int(a.queued) >= 2*a.shard.kind.capacity && (a.current == nil || !a.current.isCallOf(w))
+}
+
+// hasWait reports whether the running handler or hook of the actor has a wait that matches.
+func (a *activation) hasWait(matches func(*Wait) bool) bool {
+	return slices.ContainsFunc(a.shard.node.waits.all(waiter{actor: a}), func(w *Wait) bool { return !w.turn.IsOver() && matches(w) })
+}
+
+// giveWay undoes the running turn for a call that waits in a circle. It returns false if a hook runs, which cannot be undone.
+func (a *activation) giveWay(w *linkv1.Wait) bool {
+	isKept := a.keepsOutside(w)
+	a.mu.Lock()
+	running := a.current
+	isKept = a.hasQueuedLocked(func(c *call) bool { return c.isCallOf(w) }) || isKept
+	a.mu.Unlock()
+	if !isKept {
+		return true
+	}
+	if a.hasWait(func(own *Wait) bool { return own.turn.call.origin == originHook }) {
+		return false
+	}
+	if a.hasWait(func(own *Wait) bool { return own.turn.call == running && (own.follower != nil || own.isJoined) }) {
+		running.turn.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
+	}
+	return true
+}
+
+// describeRelay returns the waits that another one stands for. See circle.IsRelay.
+func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
+	var requests []*broadcast
+	n.waits.mu.Lock()
+	f := n.waits.followers[w.GetId()]
+	for b := range n.waits.broadcasts {
+		if b.CallSession == w.GetCallSession() && b.CallSequence == w.GetCallSequence() {
+			requests = append(requests, b)
+		}
+	}
+	n.waits.mu.Unlock()
+	if f != nil {
+		return f.describeObstacles()
+	}
+	for _, b := range requests {
+		for _, key := range b.openKeys() {
+			to := state.Actor{Shard: state.Shard{Kind: b.kind.Identity, Number: b.kind.ShardOf(key)}, Key: key}
+			if a := n.find(to); a == nil || a.waitsFor().Since.IsZero() {
+				continue
+			}
+			if waits = append(waits, describeDelivery(to, n.id, b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {
+				return waits
+			}
+		}
+	}
+	return waits
+}
+
+// describeObstacles returns what the outbox waits for before the call can go on.
+func (f *follower) describeObstacles() (waits []*linkv1.Wait) {
+	s, all := f.turn.call.activation.shard, f.Obstacles()
+	for _, o := range all[:min(len(all), maxToldWaits)] {
+		to := state.Actor{Shard: state.Shard{Kind: o.Actor.Kind}}
+		if o.Actor.Key == outbox.Everybody {
+			for m := range s.node.View.Snapshot().All() {
+				if m.Hosts(o.Actor.Kind) {
+					waits = append(waits, describeDelivery(to, m.Session, journal.BroadcastCaller(s.id), o.Sequence))
+				}
+			}
+		} else if kind, isKnown := s.node.Table.Kind(o.Actor.Kind); isKnown {
+			to.Shard.Number, to.Key = kind.ShardOf(o.Actor.Key), o.Actor.Key
+			record, _ := s.node.Table.Lookup(to.Shard.Kind, to.Shard.Number)
+			waits = append(waits, describeDelivery(to, record.Owner, s.outbox.Caller, o.Sequence))
+		}
+	}
+	return waits
+}
+
+// describeDelivery returns the wait for a message at the node with this session. Without a number, it is the wait for the actor to
+// store its updates. Its ID is the same in each search.
+func describeDelivery(to state.Actor, session, caller string, sequence uint64) *linkv1.Wait {
+	return &linkv1.Wait{Id: hashOf(session, caller, sequence, to.Key),
+		Actor:   &linkv1.ActorVersion{Kind: to.Shard.Kind, Shard: to.Shard.Number, Key: to.Key},
+		Session: session, CallSession: caller, CallSequence: sequence, FollowsMessages: true, Stores: sequence == 0}
+}
+
+// hashOf returns a number that stands for some values.
+func hashOf(values ...any) uint64 {
+	h := fnv.New64a()
+	fmt.Fprintln(h, values...)
+	return h.Sum64()
 }

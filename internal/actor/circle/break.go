@@ -49,6 +49,9 @@ const (
 
 // Breaker breaks the circles of one call. The zero value is ready for use.
 type Breaker struct {
+	// Follower is set if the call waits for earlier messages. gaveWay is when a holder of its last circle was undone, or zero.
+	Follower Follower
+	gaveWay  time.Time
 	// last is the circle of the last search, or nil. found is when a search has last found one.
 	last  circle
 	found time.Time
@@ -64,7 +67,11 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 	isConfirmed := c.equal(b.last)
 	if b.last = c; c != nil {
 		b.found = time.Now()
-		b.breakCircle(ctx, ask, c, isConfirmed)
+		if b.Follower != nil {
+			b.breakOrder(ctx, ask, c, isConfirmed)
+		} else if !slices.ContainsFunc(c, step.isFollower) { // otherwise that call breaks it
+			b.breakCircle(ctx, ask, c, isConfirmed)
+		}
 	}
 	return time.Since(b.found) < alertTime
 }
@@ -75,9 +82,7 @@ func (b *Breaker) breakCircle(ctx context.Context, ask Ask, c circle, isConfirme
 	slices.SortFunc(parties, undoFirst)
 	isAlone := c.isOneTransaction(parties)
 	if i := slices.IndexFunc(parties, func(p party) bool { return p.isStoring() || isAlone && p.needsNoLock() }); i >= 0 {
-		held := parties[i].held
-		ask(ctx, held.wait.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNLOCK, Wait: held.wait,
-			Transaction: held.holder.GetTransaction()})
+		parties[i].unlock(ctx, ask)
 		return
 	}
 	if p, found := undo(ctx, ask, parties, isAlone); found {
@@ -88,7 +93,7 @@ func (b *Breaker) breakCircle(ctx context.Context, ask Ask, c circle, isConfirme
 		return
 	}
 	if slices.ContainsFunc(parties, func(p party) bool { return p.calls[0].GetFollowsMessages() }) {
-		return // a handler that waits for its own messages lets the calls in its mailbox pass by itself
+		return // on a node of v0.4.0, a handler that waits for its own messages lets the calls in its mailbox pass by itself
 	}
 	if b.hopeless.IsZero() {
 		b.hopeless = time.Now()
@@ -195,4 +200,10 @@ func (p party) needsNoLock() bool {
 func (c circle) refuse(ctx context.Context, ask Ask, p party) {
 	w := c[p.last].wait
 	ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_REFUSE, Wait: w, Circle: c.describe(p.last)})
+}
+
+// unlock ends the lock that the party is.
+func (p party) unlock(ctx context.Context, ask Ask) {
+	w := p.held.wait
+	ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNLOCK, Wait: w, Transaction: p.held.holder.GetTransaction()})
 }

@@ -7,7 +7,8 @@
 //
 //  1. An actor gives up a lock that its transaction does not need, or whose result only the state store can tell.
 //  2. A transaction is undone, and runs again.
-//  3. A call fails with an error that names the circle.
+//  3. A call fails with an error that names the circle. If the circle has a call that waits for earlier messages, that one passes
+//     them instead.
 //
 // The answers are from different moments, so a circle may be gone already. The first two ways are safe at any time. A call is only
 // refused if its circle was found twice.
@@ -43,7 +44,7 @@ type step struct {
 // find returns a circle that contains the call, or nil.
 func find(ctx context.Context, ask Ask, call *linkv1.Wait) circle {
 	s := search{ask: ask, seen: make(map[uint64]bool)}
-	if !s.leadsBack(ctx, call) || !slices.ContainsFunc(s.way, func(x step) bool { return x.isQueued }) {
+	if !s.leadsBack(ctx, call) || !slices.ContainsFunc(s.way, func(x step) bool { return x.isQueued || x.isFollower() }) {
 		return nil
 	}
 	return s.way
@@ -64,7 +65,7 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 	s.seen[w.GetId()] = true
 	answer := s.ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Wait: w})
 	for _, h := range answer.GetHolders() {
-		if s.isOnWay(w, h) {
+		if !IsRelay(w) && s.isOnWay(w, h) {
 			continue // a holder with several calls would appear twice in one circle
 		}
 		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {

@@ -13,7 +13,6 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -24,7 +23,7 @@ import (
 //  2. An attempt brings the message to one page of receivers. The page is done when each of them has stored the effect, or the message
 //     itself after a failure of its handler. So no handler stops the broadcast.
 //  3. The row then gets the position behind the page. A new owner continues there, and the receivers recognize repeats.
-//  4. The other messages of the sender to this kind keep their places before and behind the broadcast.
+//  4. The other messages of the sender to this kind keep their places before and behind the broadcast. See order.go.
 
 // Everybody is the key of the receiver of broadcasts. No actor has it, because it is not UTF-8.
 const Everybody = "\xff"
@@ -46,61 +45,6 @@ type progress struct {
 
 func (q *queue) isBroadcast() bool { return q.id.receiver.Key == Everybody }
 
-// broadcasts returns the queue of the broadcasts that have an order with the messages of q, or nil. o.mu is held.
-func (q *queue) broadcasts() *queue {
-	if q.outbox.broadcasting == 0 || q.id.deadLetter != 0 || q.isBroadcast() {
-		return nil
-	}
-	return q.outbox.queues[queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: q.id.receiver.Kind, Key: Everybody}}]
-}
-
-// isHeld reports whether the first message waits for an earlier one in another queue. A broadcast waits as long as a call would, so not
-// for a handler that has failed. The other queue wakes this one. o.mu is held.
-func (q *queue) isHeld() bool {
-	first := q.waiting[0]
-	if !q.isBroadcast() {
-		b := q.broadcasts()
-		if b == nil || len(b.waiting) == 0 || b.waiting[0].sequence > first.sequence {
-			return false
-		}
-		b.hold(q)
-		return true
-	}
-	if first.progress != nil {
-		return false
-	}
-	for _, other := range q.outbox.queues {
-		if other.id.sender == q.id.sender && other.broadcasts() == q && other.blocksCalls() && other.waiting[0].sequence < first.sequence {
-			other.hold(q)
-			return true
-		}
-	}
-	first.progress = new(progress)
-	return false
-}
-
-// hold makes another queue wait for a change of this one. o.mu is held.
-func (q *queue) hold(other *queue) {
-	if other.heldBy != q {
-		other.heldBy, q.held = q, append(q.held, other)
-	}
-}
-
-// wakeHeld schedules the queues that wait for this one. o.mu is held.
-func (q *queue) wakeHeld() {
-	if len(q.held) == 0 || q.isBroadcast() && len(q.waiting) > 0 && q.waiting[0].progress != nil {
-		return
-	}
-	held := q.held
-	q.held = nil
-	for _, other := range held {
-		if other.heldBy == q {
-			other.heldBy = nil
-		}
-		other.schedule(0)
-	}
-}
-
 // broadcast makes one attempt for the first broadcast, and ends the work of the worker.
 func (q *queue) broadcast(e *entry) {
 	o := q.outbox
@@ -109,7 +53,7 @@ func (q *queue) broadcast(e *entry) {
 	o.mu.Unlock()
 	if letters != nil { // its commit may have failed
 		o.Shard.Store(q.id.sender, *letters)
-		q.release(markTime)
+		q.awaitUpdate()
 		return
 	}
 	if e.page == nil {
@@ -233,5 +177,22 @@ func (q *queue) storeRefused(e *entry) {
 	e.letters = &u
 	o.mu.Unlock()
 	o.Shard.Store(q.id.sender, u)
-	q.release(markTime)
+	q.awaitUpdate()
+}
+
+// confirmEnds finds the broadcasts whose ends were stored by a commit without an outcome, because later messages wait for that.
+func (o *Outbox) confirmEnds(sender string, stored *journal.Actor) {
+	var confirmed []func()
+	o.mu.Lock()
+	for _, q := range o.broadcasting[sender] {
+		for _, e := range q.stored {
+			if e.removal != nil && stored.Sending(e.sequence) == nil {
+				confirmed = append(confirmed, e.removal.Stored)
+			}
+		}
+	}
+	o.mu.Unlock()
+	for _, f := range confirmed {
+		f()
+	}
 }

@@ -124,8 +124,8 @@ type Outbox struct {
 
 	mu     sync.Mutex
 	queues map[queueID]*queue
-	// broadcasting counts the broadcasts that are not delivered yet.
-	broadcasting int
+	// broadcasting has the queues of broadcasts, by sender.
+	broadcasting map[string][]*queue
 	// retrying counts, per sender, the dead letters that are being sent again.
 	retrying map[string]int
 	// unconfirmed has, per sender, the reservations whose commit may or may not be stored.
@@ -134,7 +134,8 @@ type Outbox struct {
 
 // New returns the outbox of a shard. It delivers nothing before Start.
 func New(c Config) *Outbox {
-	o := &Outbox{Config: c, Caller: guarantee.ShardCaller(c.ID.Kind, c.ID.Number), queues: make(map[queueID]*queue)}
+	o := &Outbox{Config: c, Caller: guarantee.ShardCaller(c.ID.Kind, c.ID.Number), queues: make(map[queueID]*queue),
+		broadcasting: make(map[string][]*queue)}
 	o.Sequencer.last.Store(guarantee.StartSequence(c.Epoch, rand.Uint64()))
 	return o
 }
@@ -202,6 +203,7 @@ func (o *Outbox) Load(sender string, stored *journal.Actor) {
 			o.Sequencer.except(to, sequence)
 		}
 	}
+	o.confirmEnds(sender, stored)
 	o.Add(sender, stored.Outbox(), true)
 }
 
@@ -232,7 +234,9 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		q := o.queues[id]
 		if q == nil {
 			q = &queue{outbox: o, id: id, stored: make(map[uint64]*entry)}
-			o.queues[id] = q
+			if o.queues[id] = q; q.isBroadcast() {
+				o.broadcasting[sender] = append(o.broadcasting[sender], q)
+			}
 		}
 		if old := q.stored[m.Sequence]; old != nil {
 			if old.removal != nil {
@@ -245,9 +249,7 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		e.mayHaveRun = repeat && o.MayHaveRun(m.Sequence, e.retry.GetRetryNanos())
 		q.stored[m.Sequence] = e
 		q.waiting = append(q.waiting, e)
-		if o.undelivered.Add(1); q.isBroadcast() {
-			o.broadcasting++
-		}
+		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
 		q.schedule(0)
 	}

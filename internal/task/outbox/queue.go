@@ -2,6 +2,7 @@ package outbox
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -57,6 +58,10 @@ type queue struct {
 	// held has the queues that wait for this one, and heldBy is the queue that this one waits for. See isHeld.
 	held   []*queue
 	heldBy *queue
+	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
+	awaitsUpdate bool
+	// circles counts the circles of the calls that wait for the first message. See Wait.CountCircle.
+	circles map[uint64]int
 }
 
 // entry is a message in a queue.
@@ -68,7 +73,7 @@ type entry struct {
 	deadLetter *statev1.StoredTask
 	// repeat is true if the receiver may have handled the message.
 	repeat bool
-	// skipped is true if calls do not wait for the message, although it is not handled.
+	// skipped is true if calls do not wait for the message, although it is not handled. Messages and broadcasts still do.
 	skipped bool
 	// mayHaveRun is true if the message was due when the owner before crashed.
 	mayHaveRun bool
@@ -85,14 +90,14 @@ type entry struct {
 // handler of the first message has failed and its next run is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
 	o := q.outbox
-	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.waits > 0) || q.isHeld() {
+	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.isAwaited()) || q.isHeld() {
 		return
 	}
 	q.busy = true
 	if q.resumed {
 		q.resumed, pause = false, 0
 	}
-	if q.waits > 0 {
+	if q.isAwaited() {
 		pause = min(pause, awaitedBackoff.Pause(q.failures))
 	}
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
@@ -122,7 +127,8 @@ func (q *queue) start() { q.outbox.Workers.add(q.deliver, q.failures > 0 || q.is
 func (q *queue) deliver() {
 	o := q.outbox
 	o.mu.Lock()
-	first, awaited := q.waiting[0], q.waits > 0
+	first, awaited, hasCalls := q.waiting[0], q.isAwaited(), q.waits > 0
+	q.awaitsUpdate = false
 	o.mu.Unlock()
 	if !o.Shard.Delivers(awaited) {
 		q.release(0)
@@ -145,7 +151,7 @@ func (q *queue) deliver() {
 	d := &Delivery{
 		Message: first.message, ID: o.messageID(first.sequence),
 		Repeat: first.repeat, Awaited: awaited,
-		Retry: first.retry, NeedsMark: q.needsMark(first, awaited), Whereabouts: &first.whereabouts,
+		Retry: first.retry, NeedsMark: q.needsMark(first, hasCalls), Whereabouts: &first.whereabouts,
 		Failed: func(reason string, skip bool) { q.failed(first, reason, skip) },
 	}
 	failure := o.Shard.Send(d)
@@ -249,10 +255,9 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 	o.mu.Lock()
 	if first.removal = removal; q.isBroadcast() {
 		removal.Changes[0] = journal.RemoveBroadcast(first.sequence)
-		o.broadcasting--
 	}
 	q.waiting = q.waiting[1:]
-	q.failures, q.reason = 0, ""
+	q.failures, q.reason, q.circles = 0, "", nil
 	o.undelivered.Add(-1)
 	o.mu.Unlock()
 	o.Shard.Store(q.id.sender, *removal)
@@ -264,6 +269,7 @@ func (q *queue) forget(e *entry, deadLetter *statev1.StoredTask) {
 	o := q.outbox
 	o.mu.Lock()
 	delete(q.stored, e.sequence)
+	q.wakeHeld()
 	q.removeIfEmpty()
 	o.mu.Unlock()
 	q.finishNumber(e.sequence, deadLetter)
@@ -293,8 +299,15 @@ func (q *queue) release(pause time.Duration) {
 
 // removeIfEmpty removes a queue without messages from the outbox. o.mu is held.
 func (q *queue) removeIfEmpty() {
-	if queues := q.outbox.queues; len(q.stored) == 0 && !q.busy && queues[q.id] == q {
-		delete(queues, q.id)
+	o, sender := q.outbox, q.id.sender
+	if len(q.stored) > 0 || q.busy || o.queues[q.id] != q {
+		return
+	}
+	if delete(o.queues, q.id); !q.isBroadcast() {
+		return
+	}
+	if o.broadcasting[sender] = slices.DeleteFunc(o.broadcasting[sender], func(b *queue) bool { return b == q }); len(o.broadcasting[sender]) == 0 {
+		delete(o.broadcasting, sender)
 	}
 }
 

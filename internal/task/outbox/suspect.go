@@ -57,6 +57,14 @@ func (q *queue) prepare(e *entry) {
 		o.mu.Unlock()
 		q.resume()
 	})
+	q.awaitUpdate()
+}
+
+// awaitUpdate ends the work of the worker until the sender has stored an update, whose commit calls resume.
+func (q *queue) awaitUpdate() {
+	q.outbox.mu.Lock()
+	q.awaitsUpdate = true
+	q.outbox.mu.Unlock()
 	q.release(markTime)
 }
 

@@ -2,7 +2,6 @@ package outbox
 
 import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // Wait is the wait of a call until earlier messages from its caller to its receiver are handled.
@@ -10,6 +9,8 @@ type Wait struct {
 	q *queue
 	// broadcasts is nil, or the queue that q may wait for. So it goes on, too, while the shard drains.
 	broadcasts *queue
+	// hasPassed is true after Pass. Outbox.mu guards it.
+	hasPassed bool
 }
 
 // Wait returns a wait for the messages from one actor to another. It returns nil if a call need not wait.
@@ -29,7 +30,7 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 		q.start()
 	}
 	q.schedule(0)
-	w := &Wait{q, q.broadcasts()}
+	w := &Wait{q: q, broadcasts: q.broadcasts()}
 	if w.broadcasts != nil {
 		w.broadcasts.waits++
 		w.broadcasts.schedule(0)
@@ -40,7 +41,7 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 // blocksCalls reports whether calls wait for the queue's messages. They do not wait for a message whose handler
 // has failed, nor for the messages behind it. o.mu is held.
 func (q *queue) blocksCalls() bool {
-	return len(q.waiting) > 0 && !q.waiting[0].skipped && !journal.HasFailed(q.waiting[0].retry)
+	return q.keepsPlace() && !q.waiting[0].skipped
 }
 
 // End ends the wait.
@@ -57,7 +58,7 @@ func (w *Wait) End() {
 func (w *Wait) Changed() <-chan struct{} {
 	w.q.outbox.mu.Lock()
 	defer w.q.outbox.mu.Unlock()
-	if !w.q.blocksCalls() {
+	if w.hasPassed || !w.q.blocksCalls() {
 		return nil
 	}
 	if w.q.changed == nil {
@@ -74,4 +75,34 @@ func (w *Wait) Failure() string {
 		return ""
 	}
 	return ", whose latest attempt has failed: " + w.q.reason
+}
+
+// Obstacles returns what the messages wait for now.
+func (w *Wait) Obstacles() []Obstacle {
+	w.q.outbox.mu.Lock()
+	defer w.q.outbox.mu.Unlock()
+	if w.hasPassed || !w.q.blocksCalls() {
+		return nil
+	}
+	return w.q.obstacles(make(map[*queue]bool))
+}
+
+// Pass lets this call go on before the messages. They keep their place for all others.
+func (w *Wait) Pass() {
+	w.q.outbox.mu.Lock()
+	defer w.q.outbox.mu.Unlock()
+	w.hasPassed = true
+	w.q.wakeCalls()
+}
+
+// CountCircle notes a circle with this ID, and returns how often it has kept the first message waiting.
+func (w *Wait) CountCircle(id uint64) int {
+	q := w.q
+	q.outbox.mu.Lock()
+	defer q.outbox.mu.Unlock()
+	if q.circles == nil || len(q.circles) > pageKeys {
+		q.circles = make(map[uint64]int)
+	}
+	q.circles[id]++
+	return q.circles[id]
 }

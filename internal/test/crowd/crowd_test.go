@@ -31,6 +31,8 @@ type crowd struct {
 	functions []function
 	// onHear runs before a fan notes a song. It may be nil.
 	onHear func(ctx context.Context, f *fan, song int64) error
+	// onPassivate has the hooks of some stages, by key. Each runs once.
+	onPassivate sync.Map
 }
 
 // function is a handler of a stage.
@@ -48,6 +50,24 @@ func (s *stage) Run(ctx context.Context, r *crowdv1.RunRequest) (*crowdv1.RunReq
 	f := s.crowd.functions[r.GetFunction()]
 	s.crowd.mu.Unlock()
 	return r, f(ctx, s)
+}
+
+func (s *stage) Read(ctx context.Context, r *crowdv1.RunRequest) (*crowdv1.RunRequest, error) {
+	return s.Run(ctx, r)
+}
+
+func (s *stage) Tell(ctx context.Context, r *crowdv1.RunRequest) error {
+	_, err := s.Run(ctx, r)
+	return err
+}
+
+func (s *stage) Work(ctx context.Context, r *crowdv1.RunRequest) error { return s.Tell(ctx, r) }
+
+func (s *stage) OnPassivate(ctx context.Context) error {
+	if f, ok := s.crowd.onPassivate.LoadAndDelete(s.self.Key()); ok {
+		return f.(function)(ctx, s)
+	}
+	return nil
 }
 
 // sing sends the next song of the stage.

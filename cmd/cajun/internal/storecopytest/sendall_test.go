@@ -24,6 +24,7 @@ const fans = 5
 
 // stage tells its fans that it closes, and deletes itself.
 type stage struct {
+	crowdv1cajun.UnimplementedStage
 	crowdv1cajun.StageCollections
 	self *cajun.Self
 }
@@ -58,7 +59,7 @@ func TestSendAllUnderWay(t *testing.T) {
 		start := func(stores cajun.Option, hangs bool) *cajun.Node {
 			node, err := cajun.Start(t.Context(), stores, cajun.WithLogger(slog.New(slog.DiscardHandler)),
 				crowdv1cajun.HostStage(func(self *cajun.Self, _ *crowdv1.StageState) (stage, error) {
-					return stage{crowdv1cajun.NewStageCollections(self), self}, nil
+					return stage{StageCollections: crowdv1cajun.NewStageCollections(self), self: self}, nil
 				}),
 				crowdv1cajun.HostFan(func(self *cajun.Self, s *crowdv1.FanState) (fan, error) {
 					return fan{self: self, state: s, hangs: hangs}, nil

@@ -353,9 +353,13 @@ const file_crowd_v1_crowd_proto_rawDesc = "" +
 	"\x04Song\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x03R\x06number\" \n" +
 	"\bFanState\x12\x14\n" +
-	"\x05heard\x18\x01 \x03(\x03R\x05heard2m\n" +
+	"\x05heard\x18\x01 \x03(\x03R\x05heard2\xa6\x02\n" +
 	"\x05Stage\x121\n" +
-	"\x03Run\x12\x14.crowd.v1.RunRequest\x1a\x14.crowd.v1.RunRequest\x1a1\xaa\xfd\x1b-\n" +
+	"\x03Run\x12\x14.crowd.v1.RunRequest\x1a\x14.crowd.v1.RunRequest\x127\n" +
+	"\x04Read\x12\x14.crowd.v1.RunRequest\x1a\x14.crowd.v1.RunRequest\"\x03\x90\x02\x01\x12<\n" +
+	"\x04Tell\x12\x14.crowd.v1.RunRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12@\n" +
+	"\x04Work\x12\x14.crowd.v1.RunRequest\x1a\x16.google.protobuf.Empty\"\n" +
+	"\xb2\xfd\x1b\x06B\x04\b\x01 \x01\x1a1\xaa\xfd\x1b-\n" +
 	"\x13crowd.v1.StageState\x10\x03(\bZ\x12crowd.v1.StageRows2\x95\x02\n" +
 	"\x03Fan\x126\n" +
 	"\x04Hear\x12\x0e.crowd.v1.Song\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12>\n" +
@@ -387,24 +391,30 @@ var file_crowd_v1_crowd_proto_goTypes = []any{
 	(*emptypb.Empty)(nil), // 6: google.protobuf.Empty
 }
 var file_crowd_v1_crowd_proto_depIdxs = []int32{
-	3, // 0: crowd.v1.StageRows.tickets:type_name -> crowd.v1.Ticket
-	3, // 1: crowd.v1.StageRows.seats:type_name -> crowd.v1.Ticket
-	3, // 2: crowd.v1.StageRows.badges:type_name -> crowd.v1.Ticket
-	0, // 3: crowd.v1.Stage.Run:input_type -> crowd.v1.RunRequest
-	4, // 4: crowd.v1.Fan.Hear:input_type -> crowd.v1.Song
-	4, // 5: crowd.v1.Fan.Glance:input_type -> crowd.v1.Song
-	4, // 6: crowd.v1.Fan.Learn:input_type -> crowd.v1.Song
-	6, // 7: crowd.v1.Fan.Get:input_type -> google.protobuf.Empty
-	0, // 8: crowd.v1.Stage.Run:output_type -> crowd.v1.RunRequest
-	6, // 9: crowd.v1.Fan.Hear:output_type -> google.protobuf.Empty
-	6, // 10: crowd.v1.Fan.Glance:output_type -> google.protobuf.Empty
-	6, // 11: crowd.v1.Fan.Learn:output_type -> google.protobuf.Empty
-	5, // 12: crowd.v1.Fan.Get:output_type -> crowd.v1.FanState
-	8, // [8:13] is the sub-list for method output_type
-	3, // [3:8] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	3,  // 0: crowd.v1.StageRows.tickets:type_name -> crowd.v1.Ticket
+	3,  // 1: crowd.v1.StageRows.seats:type_name -> crowd.v1.Ticket
+	3,  // 2: crowd.v1.StageRows.badges:type_name -> crowd.v1.Ticket
+	0,  // 3: crowd.v1.Stage.Run:input_type -> crowd.v1.RunRequest
+	0,  // 4: crowd.v1.Stage.Read:input_type -> crowd.v1.RunRequest
+	0,  // 5: crowd.v1.Stage.Tell:input_type -> crowd.v1.RunRequest
+	0,  // 6: crowd.v1.Stage.Work:input_type -> crowd.v1.RunRequest
+	4,  // 7: crowd.v1.Fan.Hear:input_type -> crowd.v1.Song
+	4,  // 8: crowd.v1.Fan.Glance:input_type -> crowd.v1.Song
+	4,  // 9: crowd.v1.Fan.Learn:input_type -> crowd.v1.Song
+	6,  // 10: crowd.v1.Fan.Get:input_type -> google.protobuf.Empty
+	0,  // 11: crowd.v1.Stage.Run:output_type -> crowd.v1.RunRequest
+	0,  // 12: crowd.v1.Stage.Read:output_type -> crowd.v1.RunRequest
+	6,  // 13: crowd.v1.Stage.Tell:output_type -> google.protobuf.Empty
+	6,  // 14: crowd.v1.Stage.Work:output_type -> google.protobuf.Empty
+	6,  // 15: crowd.v1.Fan.Hear:output_type -> google.protobuf.Empty
+	6,  // 16: crowd.v1.Fan.Glance:output_type -> google.protobuf.Empty
+	6,  // 17: crowd.v1.Fan.Learn:output_type -> google.protobuf.Empty
+	5,  // 18: crowd.v1.Fan.Get:output_type -> crowd.v1.FanState
+	11, // [11:19] is the sub-list for method output_type
+	3,  // [3:11] is the sub-list for method input_type
+	3,  // [3:3] is the sub-list for extension type_name
+	3,  // [3:3] is the sub-list for extension extendee
+	0,  // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_crowd_v1_crowd_proto_init() }

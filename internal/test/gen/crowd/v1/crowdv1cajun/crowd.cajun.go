@@ -37,6 +37,29 @@ type Stage interface {
 	// or the deadline passes. The handler may run several times, but only one run
 	// is stored.
 	Run(context.Context, *crowdv1.RunRequest) (*crowdv1.RunRequest, error)
+
+	// Read handles calls of the method crowd.v1.Stage.Read.
+	//
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
+	Read(context.Context, *crowdv1.RunRequest) (*crowdv1.RunRequest, error)
+
+	// Tell handles calls of the method crowd.v1.Stage.Tell.
+	//
+	// Delivery: one-way, exactly once. The call returns when the message is
+	// stored. A message from a handler is stored together with that handler's
+	// changes. The handler may run several times, but only one run is stored. If
+	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
+	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	Tell(context.Context, *crowdv1.RunRequest) error
+
+	// Work handles calls of the method crowd.v1.Stage.Work.
+	//
+	// The call returns when its message is stored. The message waits in a queue of
+	// the actor; see [cajun.QueueOf]. The handler may run several times. No
+	// element passes one that fails.
+	Work(context.Context, *crowdv1.RunRequest) error
 }
 
 // HostStage returns the option for a node that hosts Stage actors. The runtime
@@ -49,6 +72,9 @@ type Stage interface {
 func HostStage[A Stage](spawn func(*cajun.Self, *crowdv1.StageState) (A, error)) cajun.Option {
 	return cajun.HostWithState(stageKind, spawn,
 		cajun.Handle(stage_Run, A.Run),
+		cajun.Handle(stage_Read, A.Read),
+		cajun.HandleOneWay(stage_Tell, A.Tell),
+		cajun.HandleOneWay(stage_Work, A.Work),
 	)
 }
 
@@ -76,6 +102,23 @@ func NewStagePid(from cajun.Caller, key string) StagePid {
 // Run calls [Stage.Run] with exactly-once delivery.
 func (p StagePid) Run(ctx context.Context, req *crowdv1.RunRequest) (*crowdv1.RunRequest, error) {
 	return stage_Run.Call(ctx, p.Pid, req)
+}
+
+// Read calls [Stage.Read] with at-least-once delivery.
+func (p StagePid) Read(ctx context.Context, req *crowdv1.RunRequest) (*crowdv1.RunRequest, error) {
+	return stage_Read.Call(ctx, p.Pid, req)
+}
+
+// Tell calls [Stage.Tell] with exactly-once delivery, without waiting for the
+// handler.
+func (p StagePid) Tell(ctx context.Context, req *crowdv1.RunRequest) error {
+	return stage_Tell.Send(ctx, p.Pid, req)
+}
+
+// Work calls [Stage.Work] with exactly-once delivery, without waiting for the
+// handler.
+func (p StagePid) Work(ctx context.Context, req *crowdv1.RunRequest) error {
+	return stage_Work.Send(ctx, p.Pid, req)
 }
 
 // ListStages returns the Stage actors with a stored state, in the order of
@@ -124,6 +167,18 @@ func (UnimplementedStage) Run(context.Context, *crowdv1.RunRequest) (*crowdv1.Ru
 	return nil, cajun.Unimplemented(StageKind, "Run")
 }
 
+func (UnimplementedStage) Read(context.Context, *crowdv1.RunRequest) (*crowdv1.RunRequest, error) {
+	return nil, cajun.Unimplemented(StageKind, "Read")
+}
+
+func (UnimplementedStage) Tell(context.Context, *crowdv1.RunRequest) error {
+	return cajun.Unimplemented(StageKind, "Tell")
+}
+
+func (UnimplementedStage) Work(context.Context, *crowdv1.RunRequest) error {
+	return cajun.Unimplemented(StageKind, "Work")
+}
+
 // These variables describe the actor Stage and its methods to the runtime, as
 // declared in crowd/v1/crowd.proto.
 var (
@@ -137,7 +192,13 @@ var (
 			"crowd.v1.Stage.Run": "Run runs a function of the test.",
 		},
 	}
-	stage_Run = cajun.NewMethod[*crowdv1.RunRequest, *crowdv1.RunRequest](stageKind, "Run", cajun.MethodOptions{})
+	stage_Run  = cajun.NewMethod[*crowdv1.RunRequest, *crowdv1.RunRequest](stageKind, "Run", cajun.MethodOptions{})
+	stage_Read = cajun.NewMethod[*crowdv1.RunRequest, *crowdv1.RunRequest](stageKind, "Read", cajun.MethodOptions{NoSideEffects: true})
+	stage_Tell = cajun.NewOneWay[*crowdv1.RunRequest](stageKind, "Tell", cajun.MethodOptions{})
+	stage_Work = cajun.NewOneWay[*crowdv1.RunRequest](stageKind, "Work", cajun.MethodOptions{Queue: &cajun.QueueOptions{
+		StrictOrder: true,
+		MaxLength:   1,
+	}})
 )
 
 // FanKind is the full name of the service Fan.

@@ -1,0 +1,89 @@
+package circle
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+)
+
+// This file breaks the circles in which a call waits for the earlier messages of its actor.
+//
+// Such a wait names no actor. Its own node answers for it, with the deliveries that the outbox waits for. The delivery of a broadcast
+// names no actor either, and each node answers with its receivers.
+
+// Follower is a call that waits for earlier messages.
+type Follower interface {
+	// MayGiveWay reports whether one more turn may be undone for the delivery with this ID.
+	MayGiveWay(delivery uint64) bool
+	// Pass ends the wait, so that the call passes the messages.
+	Pass()
+}
+
+// passAfter is how long a circle may outlast the undo of its holder. That one may wait with a context that does not end with its own.
+// A node of v0.4.0 needs a second.
+const passAfter = 2 * time.Second
+
+// IsRelay reports whether a wait only stands for others.
+func IsRelay(w *linkv1.Wait) bool { return w.GetFollowsMessages() && w.GetActor().GetKey() == "" }
+
+// isFollower reports whether the call of the step is a Follower.
+func (x step) isFollower() bool { return IsRelay(x.wait) && x.wait.GetCallSession() == "" }
+
+// breakOrder breaks a circle that begins with b.Follower. A holder gives way if one can. Otherwise the messages need the end of the very
+// handler or hook that waits for them. No run can keep that order, so the call passes them.
+func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed bool) {
+	if !isConfirmed {
+		b.gaveWay = time.Time{}
+		if slices.ContainsFunc(c, func(x step) bool { return x.isFollower() && x.wait.GetId() < c[0].wait.GetId() }) {
+			return // one is enough
+		}
+	}
+	if b.gaveWay.IsZero() {
+		delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
+		if b.Follower.MayGiveWay(delivery.GetId()) && c.giveWay(ctx, ask) {
+			b.gaveWay = time.Now()
+			return
+		}
+	} else if time.Since(b.gaveWay) < passAfter && c.giveWay(ctx, ask) {
+		return
+	}
+	if c.equal(find(ctx, ask, c[0].wait)) { // so all its waits have existed at one moment
+		b.Follower.Pass()
+	}
+}
+
+// giveWay frees an actor of the circle for the call that waits there, and reports whether it could. It prefers a holder that waits for
+// messages, because that one cannot end before them anyway.
+func (c circle) giveWay(ctx context.Context, ask Ask) bool {
+	parties := c.parties()
+	slices.SortFunc(parties, undoFirst)
+	for _, follows := range []bool{true, false} {
+		for _, p := range parties {
+			if p.followsMessages() == follows && p.giveWay(ctx, ask) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// giveWay undoes the party. It returns false if the party cannot run again.
+func (p party) giveWay(ctx context.Context, ask Ask) bool {
+	w, id := p.held.wait, p.held.holder.GetTransaction()
+	if p.isStoring() {
+		p.unlock(ctx, ask)
+		return true
+	}
+	if id == nil && !p.calls[0].GetFollowsMessages() {
+		return false // its call is made, and belongs to no transaction
+	}
+	if ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Wait: w}).GetIsQueued() {
+		return false // a hook holds the actor
+	}
+	if id != nil {
+		ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id})
+	}
+	return true
+}

@@ -1,0 +1,162 @@
+package outbox
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file keeps the order between the broadcasts of a sender and its other messages, and tells what a queue waits for. All functions
+// need Outbox.mu.
+
+// broadcasts returns the queue of the broadcasts that have an order with the messages of q, or nil.
+func (q *queue) broadcasts() *queue {
+	if q.id.deadLetter != 0 || q.isBroadcast() {
+		return nil
+	}
+	for _, b := range q.outbox.broadcasting[q.id.sender] {
+		if b.id.receiver.Kind == q.id.receiver.Kind {
+			return b
+		}
+	}
+	return nil
+}
+
+// keepsPlace reports whether the queue has a message that later ones must not pass. Only a failure of its handler ends that.
+func (q *queue) keepsPlace() bool {
+	return len(q.waiting) > 0 && !journal.HasFailed(q.waiting[0].retry)
+}
+
+// holdsBroadcast reports whether the sender's next broadcast has to wait for the first message of q.
+func (q *queue) holdsBroadcast() bool {
+	b := q.broadcasts()
+	if b == nil || len(b.waiting) == 0 || !q.keepsPlace() {
+		return false
+	}
+	next := b.waiting[0]
+	_, isListed := slices.BinarySearch(next.message.GetAudience().GetKeys(), q.id.receiver.Key)
+	return next.progress == nil && q.waiting[0].sequence < next.sequence && (isListed || next.readsRows())
+}
+
+// readsRows reports whether the receivers of a broadcast are rows.
+func (e *entry) readsRows() bool { return e.message.GetAudience().GetCollection() != 0 }
+
+// hasBefore reports whether the queue has yet to deliver a message with a lower number.
+func (q *queue) hasBefore(sequence uint64) bool {
+	return len(q.waiting) > 0 && q.waiting[0].sequence < sequence
+}
+
+// mayReadBefore reports whether a broadcast to rows with a lower number is still stored. Even if it is delivered, the next owner would
+// read the rows again. A new one among them would then get it after a later message.
+func (q *queue) mayReadBefore(sequence uint64) bool {
+	for _, e := range q.stored {
+		if e.sequence < sequence && e.readsRows() {
+			return true
+		}
+	}
+	return false
+}
+
+// holders returns the other queues with earlier messages that the first one of q waits for.
+func (q *queue) holders() (all []*queue) {
+	first := q.waiting[0]
+	if b := q.broadcasts(); b != nil && (b.hasBefore(first.sequence) || b.mayReadBefore(first.sequence)) {
+		return []*queue{b}
+	}
+	if !q.isBroadcast() || first.progress != nil {
+		return nil
+	}
+	for _, other := range q.outbox.queues {
+		if other.id.sender == q.id.sender && other.broadcasts() == q && other.holdsBroadcast() {
+			all = append(all, other)
+		}
+	}
+	slices.SortFunc(all, func(a, b *queue) int { return cmp.Compare(a.waiting[0].sequence, b.waiting[0].sequence) })
+	return all
+}
+
+// isHeld reports whether the first message waits for another queue, which then wakes this one. Otherwise a broadcast begins.
+func (q *queue) isHeld() bool {
+	holders := q.holders()
+	if len(holders) == 0 {
+		if first := q.waiting[0]; q.isBroadcast() && first.progress == nil {
+			first.progress = new(progress)
+		}
+		return false
+	}
+	last := holders[len(holders)-1]
+	if q.heldBy != last {
+		q.heldBy, last.held = last, append(last.held, q)
+	}
+	if q.isBroadcast() {
+		last.schedule(0) // in a shard that drains, it may have become awaited only now
+	}
+	return true
+}
+
+// wakeHeld schedules the queues that wait for this one.
+func (q *queue) wakeHeld() {
+	held := q.held
+	q.held = nil
+	for _, other := range held {
+		if other.heldBy == q {
+			other.heldBy = nil
+		}
+		other.wakeCalls() // their turns may have to store the end of a broadcast
+		other.schedule(0)
+	}
+}
+
+// isAwaited reports whether a call waits for the first message, also through a broadcast.
+func (q *queue) isAwaited() bool {
+	return q.waits > 0 || q.holdsBroadcast() && q.broadcasts().waits > 0
+}
+
+// Obstacle is what has to happen before a wait can go on: an actor has to handle a message, or a sender has to store its updates.
+type Obstacle struct {
+	// Actor is that receiver or sender. Its key is Everybody for the receivers of a broadcast.
+	Actor rpc.ActorID
+	// Sequence is the number of the message. It is 0 for a sender.
+	Sequence uint64
+}
+
+// obstacles returns what the first message waits for in the end. seen has the queues that were asked before.
+func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
+	if seen[q] || len(q.waiting) == 0 {
+		return nil
+	}
+	seen[q] = true
+	o, first := q.outbox, q.waiting[0]
+	switch holders := q.holders(); {
+	case len(holders) > 0:
+		for _, h := range holders {
+			all = append(all, h.obstaclesBefore(first.sequence, seen)...)
+		}
+		return all
+	case q.awaitsUpdate:
+		return q.senderAsObstacle()
+	case q.isBroadcast() || o.Sequencer.hasRoom(q.id.receiver, first.sequence):
+		return []Obstacle{{q.id.receiver, first.sequence}}
+	}
+	oldest, _ := o.Sequencer.Watermark(q.id.receiver) // all senders of the shard share the room at a receiver
+	for _, other := range o.queues {
+		if other.stored[oldest] != nil {
+			return other.obstaclesBefore(oldest+1, seen)
+		}
+	}
+	return nil
+}
+
+// obstaclesBefore returns what the messages with lower numbers wait for until their rows are removed.
+func (q *queue) obstaclesBefore(sequence uint64, seen map[*queue]bool) []Obstacle {
+	if q.hasBefore(sequence) {
+		return q.obstacles(seen)
+	}
+	return q.senderAsObstacle()
+}
+
+func (q *queue) senderAsObstacle() []Obstacle {
+	return []Obstacle{{Actor: rpc.ActorID{Kind: q.outbox.ID.Kind, Key: q.id.sender}}}
+}
