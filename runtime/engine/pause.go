@@ -39,7 +39,7 @@ func (n *Parts) joinPause(ctx context.Context) (paused bool, err error) {
 			return false, err
 		}
 		if other == "" {
-			if err := pause.Begin(ctx, c.State); err != nil {
+			if err := n.repeat(ctx, func(ctx context.Context) error { return pause.Begin(ctx, c.State) }); err != nil {
 				return false, err
 			}
 			status = pause.Paused
@@ -60,7 +60,7 @@ func (n *Parts) joinPause(ctx context.Context) (paused bool, err error) {
 	if paused == n.session.Member().Paused {
 		return paused, nil
 	}
-	if err := n.session.Update(ctx, func(m *member.Member) { m.Paused = paused }); err != nil {
+	if err := n.updateMember(ctx, func(m *member.Member) { m.Paused = paused }); err != nil {
 		return false, err
 	}
 	return paused, n.syncView(ctx) // operators read the pause from the view

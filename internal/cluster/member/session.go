@@ -43,6 +43,8 @@ type Config struct {
 	Logger *slog.Logger
 	// Clock is optional. If it is nil, Join uses SystemClock.
 	Clock Clock
+	// Repeat runs each write of Join, and may run it again after an error. If it is nil, each runs once.
+	Repeat func(ctx context.Context, write func(context.Context) error) error
 }
 
 // Session is the membership of a node from Join to its end. Its methods are safe for concurrent use.
@@ -91,6 +93,9 @@ func Join(ctx context.Context, cfg Config) (*Session, error) {
 	if cfg.Clock == nil {
 		cfg.Clock = SystemClock()
 	}
+	if cfg.Repeat == nil {
+		cfg.Repeat = func(ctx context.Context, write func(context.Context) error) error { return write(ctx) }
+	}
 	self := cfg.Member
 	if self.Session == "" {
 		self.Session = NewID()
@@ -101,28 +106,46 @@ func Join(ctx context.Context, cfg Config) (*Session, error) {
 		return nil, err
 	}
 
-	sent := newGrant(cfg.Clock, 0)
-	lease, err := cfg.Store.Grant(ctx, cfg.TTL)
+	var sent grant
+	var lease metadata.Lease
+	err = cfg.Repeat(ctx, func(ctx context.Context) (err error) {
+		sent = newGrant(cfg.Clock, 0)
+		lease, err = cfg.Store.Grant(ctx, cfg.TTL)
+		return err
+	})
 	if err != nil {
 		return nil, fmt.Errorf("member: cannot get a lease: %w", err)
 	}
 	sent.allow = lease.TTL - lease.TTL/marginShare
-	key := cfg.Space.Member(self.Session)
-	res, err := cfg.Store.Commit(ctx, metadata.Txn{
-		If:   []metadata.Cond{metadata.Absent(key)},
-		Then: []metadata.Op{metadata.Put(key, value, lease.ID)},
+	err = cfg.Repeat(ctx, func(ctx context.Context) (err error) {
+		self.Created, err = createKey(ctx, cfg.Store, cfg.Space.Member(self.Session), value, lease.ID)
+		return err
 	})
-	if err == nil && !res.Applied {
-		err = errors.New("its key exists already")
-	}
 	if err != nil {
 		// The write may have been applied, and nothing would renew its lease.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lease.TTL/renewShare)
 		defer cancel()
 		return nil, errors.Join(fmt.Errorf("member: cannot write the member key: %w", err), cfg.Store.Revoke(ctx, lease.ID))
 	}
-	self.Created, self.Modified, self.Lease = res.Revision, res.Revision, lease.ID
+	self.Modified, self.Lease = self.Created, lease.ID
 	return startSession(ctx, cfg, self, lease, sent), nil
+}
+
+// createKey writes a member key, and returns the revision of its creation. A key with the same lease is from an earlier attempt. It
+// stays, because other nodes take the removal of a key for the end of its session.
+func createKey(ctx context.Context, store metadata.Store, key string, value []byte, lease metadata.LeaseID) (int64, error) {
+	res, err := store.Commit(ctx, metadata.Txn{
+		If:   []metadata.Cond{metadata.Absent(key)},
+		Then: []metadata.Op{metadata.Put(key, value, lease)},
+	})
+	if err != nil || res.Applied {
+		return res.Revision, err
+	}
+	e, _, err := store.Get(ctx, key)
+	if err == nil && e.Lease != lease {
+		err = errors.New("its key exists already")
+	}
+	return e.Created, err
 }
 
 func startSession(ctx context.Context, cfg Config, self Member, lease metadata.Lease, sent grant) *Session {
