@@ -31,16 +31,21 @@ func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, conte
 	c, capturing := newCapture(ctx, "")
 	if method != nil && isMethodOf(reflect.TypeFor[P](), reflect.ValueOf(method)) {
 		var none P
-		_ = method(none, capturing, req) // the error only ends the captured call
+		if err := method(none, capturing, req); err != nil {
+			return err
+		}
 	}
 	return sendAll(ctx, c, req, to)
 }
 
 // sendAll stores the captured call as a broadcast.
 func sendAll(ctx context.Context, c *capture, req proto.Message, to *actor.Audience) error {
-	if c.spec == nil || !c.spec.OneWay || c.req != req {
+	if c.end() != 1 || c.spec == nil || !c.spec.OneWay || c.req != req {
 		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+
 			"pass a one-way method of a generated Pid type, such as chatv1cajun.UserPid.Notify").Err()
+	}
+	if callOptionsFrom(ctx).isCaptured {
+		return take(ctx, Pid{}, c.spec, req, link.TaskBroadcast)
 	}
 	turn := actor.TurnFrom(ctx)
 	if turn == nil {
@@ -50,7 +55,7 @@ func sendAll(ctx context.Context, c *capture, req proto.Message, to *actor.Audie
 	d := Of(turn.Network().(Caller))
 	o := d.calls.Get().(*outgoing)
 	defer d.recycle(o)
-	o.Method, o.Request, o.options, o.audience = c.spec, req, callOptionsFrom(ctx), to
+	o.Method, o.Request, o.options, o.audience = c.spec, c.asSent, c.options(ctx), to
 	o.Task.Kind = link.TaskAccept
 	_, err := d.call(ctx, o)
 	return err

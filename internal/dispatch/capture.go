@@ -2,23 +2,33 @@ package dispatch
 
 import (
 	"context"
+	"errors"
 	"reflect"
 	"runtime"
 	"strings"
+	"sync"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/link"
 )
 
 // This file finds out which method of which actor a Go function stands for.
 
 // capture records the call that a function makes.
 type capture struct {
-	pid  Pid
-	spec *rpc.Method
-	req  proto.Message
+	// mu guards the fields until end, because the function may make its calls from several goroutines.
+	mu sync.Mutex
+	// calls counts the calls. The other fields describe the first one.
+	calls    int
+	hasEnded bool
+	headers  map[string]string
+	pid      Pid
+	spec     *rpc.Method
+	// asSent is a copy of req, because the function may use that again after a one-way call.
+	req, asSent proto.Message
 	// isDirect is true if the function named caller has called a method of a Pid, with no other function between them.
 	caller   string
 	isDirect bool
@@ -34,10 +44,39 @@ func newCapture(ctx context.Context, caller string) (*capture, context.Context) 
 	return c, context.WithValue(options.in(ctx), captureKey{}, c)
 }
 
-// take records a call instead of making it.
-func (c *capture) take(p Pid, spec *rpc.Method, req proto.Message) error {
-	c.pid, c.spec, c.req, c.isDirect = p, spec, req, c.caller != "" && isCalledBy(c.caller)
-	return rpc.Refuse(connect.CodeInternal, "the call was captured by Schedule or Watch").Err()
+// errCaptured is no failure: a one-way call was recorded, and its caller goes on as after a success. Otherwise a function that
+// checks its errors would never show that it has a second call.
+var errCaptured = errors.New("dispatch: the call was captured")
+
+// take records a call instead of making it. ctx derives from that of newCapture.
+func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task link.TaskKind) error {
+	c := ctx.Value(captureKey{}).(*capture)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.calls++; c.calls == 1 && !c.hasEnded && task == link.TaskCall {
+		c.pid, c.spec, c.req, c.isDirect = p, spec, req, c.caller != "" && isCalledBy(c.caller)
+		if spec.OneWay && (c.caller == "" || c.isDirect) {
+			c.asSent, c.headers = proto.Clone(req), callOptionsFrom(ctx).headers
+			return errCaptured
+		}
+	}
+	return rpc.Refuse(connect.CodeInvalidArgument, "the call was not made, because a function for Schedule, SendAll, QueueOf or Watch "+
+		"only names one method: make other calls outside of it").Err()
+}
+
+// end returns the number of the calls of a function that has returned. Later calls are refused.
+func (c *capture) end() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.hasEnded = true
+	return c.calls
+}
+
+// options returns the options of ctx, with the headers that the function has given to its one-way call.
+func (c *capture) options(ctx context.Context) callOptions {
+	options := callOptionsFrom(ctx)
+	options.headers, options.isSet = c.headers, true
+	return options
 }
 
 // isMethodValue reports whether a function is one such as pid.Balance. Only its name tells that. Stacks do not show these functions.
@@ -76,7 +115,7 @@ func CaptureRead[Req, Res proto.Message](ctx context.Context, method func(contex
 
 // read returns the captured call for a watch.
 func (c *capture) read() (Read, error) {
-	if !c.isDirect || c.spec.OneWay {
+	if c.end() != 1 || !c.isDirect || c.spec.OneWay {
 		return Read{}, rpc.Refuse(connect.CodeInvalidArgument, "Watch got a function that is no method of a Pid, and would leave out its "+
 			"code: pass the method itself, such as pid.Balance, and do the rest in the loop").Err()
 	}

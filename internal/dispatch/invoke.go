@@ -3,6 +3,7 @@ package dispatch
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -17,7 +18,9 @@ import (
 // Invoke calls a method of an actor. All generated code uses it. The reply is nil for one-way methods.
 func (p Pid) Invoke(ctx context.Context, spec *rpc.Method, req proto.Message) (proto.Message, error) {
 	d, o, err := newCall(ctx, p, spec, req, link.TaskCall)
-	if err != nil {
+	if errors.Is(err, errCaptured) {
+		return nil, nil
+	} else if err != nil {
 		return nil, err
 	}
 	defer d.recycle(o)
@@ -39,8 +42,8 @@ func (p Pid) invokeTask(ctx context.Context, spec *rpc.Method, req proto.Message
 func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task link.TaskKind) (*Dispatcher, *outgoing, error) {
 	d, options := deref(p.from), callOptionsFrom(ctx)
 	switch {
-	case options.isCaptured && task == link.TaskCall:
-		return nil, nil, ctx.Value(captureKey{}).(*capture).take(p, spec, req)
+	case options.isCaptured:
+		return nil, nil, take(ctx, p, spec, req, task)
 	case d == nil || p.kind == nil:
 		return nil, nil, p.unusable()
 	}

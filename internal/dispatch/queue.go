@@ -27,9 +27,9 @@ func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
 	c, capturing := newCapture(context.Background(), "QueueOf")
 	if isMethodValue(method) {
 		var none Req
-		_ = method(capturing, none) // the error is that of the capture
+		_ = method(capturing, none) // a method of a Pid has no error here
 	}
-	if !c.isDirect {
+	if c.end() != 1 || !c.isDirect {
 		return Queue{}
 	}
 	return Queue{c.pid, c.spec.Name}
