@@ -10,9 +10,10 @@ import (
 // state: after an error, a collision of transactions, a refused commit or a preview. OnUndo then runs before the next handler, once
 // for one or more undos, and computes these fields again. It must not change the state. Its messages and timers are dropped.
 //
-// An actor whose fields may point into its state gets a new instance, as by a passivation and an activation, but keeps its streams.
-// OnUndo then runs after OnActivate, and for the old instance before its OnPassivate. The node cannot find each such pointer, so set
-// those in OnUndo that shared dependencies or functions hide. A panic of a handler always makes a new instance, and ends the streams.
+// The option undo of the kind says whether the actor gets a new instance, as by a passivation and an activation, but with its streams.
+// OnUndo then runs after OnActivate, and for the old instance before its OnPassivate. With UNDO_RENEW, it always gets one, and needs no
+// OnUndo. With UNDO_KEEP, OnUndo must also set each field again that points into the state. Without the option, the node searches for
+// such fields, and can miss those in shared dependencies. A panic of a handler always makes a new instance, and ends the streams.
 //
 // If OnUndo returns an error or panics, the node logs that, and calls the constructor again. If it fails for the new
 // instance, too, the waiting call fails as after an error of OnActivate. An actor without a state has no undo.

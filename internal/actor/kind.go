@@ -53,8 +53,8 @@ type Hosted struct {
 	// canNest reports whether messages of the state's type can contain each other without a limit.
 	canNest func() bool
 	rush    rush
-	// hasGrown is true after the warning about a large state.
-	hasGrown atomic.Bool
+	// hasGrown is true after the warning about a large state, and hasLink after that of noteLink.
+	hasGrown, hasLink atomic.Bool
 	// features computes the result of Features once.
 	features func() []string
 	// taskMethod is the method of requests that call no method of the kind, such as a request to

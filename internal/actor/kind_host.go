@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
@@ -52,11 +53,17 @@ type Host struct {
 // docs/architecture.md.
 type Aliases func() any
 
-// NewAliases returns Host.Aliases. constructor is the function of the program that Spawn calls. Only its name is used.
+// NewAliases returns Host.Aliases.
 //
 //go:noinline
-func NewAliases(state func() protoreflect.MessageType, constructor any) Aliases {
-	return sync.OnceValue(func() any { return alias.NewFinder(state().New().Interface(), constructor) })
+func NewAliases(kind *rpc.Kind, state func() protoreflect.MessageType) Aliases {
+	return sync.OnceValue(func() any {
+		var options *cajunv1.Actor
+		if service, ok := kind.Service(); ok {
+			options = rpc.OptionsOf(service)
+		}
+		return alias.NewFinder(state().New().Interface(), options.GetUndo())
+	})
 }
 
 // Check returns an error if a node cannot host the kind. hasState is true if the node has a state

@@ -26,6 +26,7 @@ import (
 // Then the instance of each actor has to fit its state again:
 //
 //  1. durable.restore decodes the earlier state. Before that, it asks package alias whether the instance refers to the old memory.
+//     If the kind has the option undo, that is the answer.
 //  2. The next turn calls renew. So no code of the program runs in the middle of an undo, and several undos cost one renewal.
 //  3. An instance without aliases stays, and OnUndo runs. Otherwise the constructor makes another one, see replace.
 
@@ -86,8 +87,26 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 		return decode()
 	}
 	finder := a.shard.kind.aliases()
-	d.isUndone, d.isStale = true, d.isTentative || finder.Refers(&d.watch, a.actor, d.state)
+	d.isUndone, d.isStale = true, d.isStale || d.isTentative || finder.Refers(&d.watch, a.actor, d.state)
+	if isChanged || d.isStale {
+		d.noteLink()
+	}
 	return finder.KeepMaps(&d.watch, d.state, decode)
+}
+
+// noteLink warns once for each kind if a state has one message in two places. Each decoding makes two of it, so what later handlers
+// store depends on errors, evictions and moves. A refusal would break the programs that never change such a message.
+func (d *durable) noteLink() {
+	a := d.activation
+	k := a.shard.kind
+	if d.state == nil || k.hasLink.Load() {
+		return
+	}
+	if fields := k.aliases().Link(&d.watch, d.state); fields != "" && !k.hasLink.Swap(true) {
+		a.shard.node.Logger.Warn("a state has one message, list or map in two places; after an undo or a new activation they are two, and "+
+			"a change reaches only one of them: keep an index or a key in one place, or a copy from proto.Clone",
+			"kind", a.self.Kind(), "fields", fields)
+	}
 }
 
 // undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
@@ -122,6 +141,9 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 // renew makes the instance fit the state after an undo, for the call c. After a failure, the actor has left memory.
 func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	d := a.durable
+	if a.shard.kind.aliases().Keeps() {
+		d.isStale = d.isTentative // only another activation brings back what the undo has taken from the first one
+	}
 	if _, hasHook := a.actor.(undoer); !hasHook && !d.isStale {
 		d.isUndone = false
 		return nil

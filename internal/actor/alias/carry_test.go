@@ -77,7 +77,7 @@ func TestReadersFollowTheirTopics(t *testing.T) {
 		readers[name] = firstEvent(t, place(old))
 	}
 	orphan := firstEvent(t, &old.rooms["lazy"].topic)
-	if c := alias.NewFinder(newFile(), nil).Carry(old, next, nil); !c.IsComplete || c.HadChannels {
+	if c := alias.NewFinder(newFile(), 0).Carry(old, next, nil); !c.IsComplete || c.HadChannels {
 		t.Fatalf("the result is %+v", c)
 	}
 	for name, place := range places {
@@ -92,7 +92,7 @@ func TestReadersFollowTheirTopics(t *testing.T) {
 
 func TestCarryReportsWhatItLeaves(t *testing.T) {
 	s, shared := newFile(), make(chan int)
-	f := alias.NewFinder(s, nil)
+	f := alias.NewFinder(s, 0)
 	if f.Carry(hold(s, shared), hold(s, shared), nil).HadChannels || !f.Carry(hold(s, []chan int{shared}), hold[[]chan int](s, nil), nil).HadChannels {
 		t.Error("only channels that the successor lacks must be reported")
 	}

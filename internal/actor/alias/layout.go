@@ -35,7 +35,9 @@ type part struct {
 	// own has the classes of the memory that a pointer, slice or map of this type points to. below adds those of its parts.
 	own, below classes
 	// hasMaps is true if a value of the type can contain a map.
-	hasMaps  bool
+	hasMaps bool
+	// isValue is the result of the function isValue.
+	isValue  bool
 	elem     *part
 	fields   []partField
 	variants map[reflect.Type]*part // of a oneof
@@ -45,6 +47,7 @@ type part struct {
 type partField struct {
 	*part
 	index, mapNumber int
+	name             string
 }
 
 func newLayout(state proto.Message) *layout {
@@ -79,7 +82,7 @@ func (l *layout) describe(t reflect.Type) *part {
 	if p := l.parts[t]; p != nil {
 		return p
 	}
-	p := new(part)
+	p := &part{isValue: isValue(t)}
 	l.parts[t] = p
 	switch t.Kind() {
 	case reflect.Map:
@@ -94,7 +97,7 @@ func (l *layout) describe(t reflect.Type) *part {
 		}
 	case reflect.Struct:
 		for _, f := range dataFields(t) {
-			field := partField{part: l.describe(f.Type), index: f.Index[0]}
+			field := partField{part: l.describe(f.Type), index: f.Index[0], name: t.Name() + "." + f.Name}
 			if f.Type.Kind() == reflect.Map {
 				l.mapFields++
 				field.mapNumber = l.mapFields

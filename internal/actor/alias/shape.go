@@ -2,8 +2,6 @@ package alias
 
 import (
 	"reflect"
-	"runtime"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +9,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/stream"
 )
 
@@ -20,8 +19,8 @@ type Finder struct {
 	// shapes has a *shape for each reflect.Type that was met, so the types of the program bound it. mu guards additions.
 	shapes sync.Map
 	mu     sync.Mutex
-	// owners has the beginnings of the paths of the program's packages, see ownerOf.
-	owners [2]string
+	// undo is the option of the kind. If it is set, no instance is searched.
+	undo cajunv1.Undo
 	// known is nil until two instances were compared. last is the latest instance, and mu guards it.
 	known atomic.Pointer[knowledge]
 	last  sample
@@ -29,36 +28,22 @@ type Finder struct {
 	makesLinks atomic.Bool
 }
 
-// NewFinder returns a Finder for a kind whose states have the type of this generated message. constructor is the program's
-// function that creates the instances, or nil.
-func NewFinder(state proto.Message, constructor any) *Finder {
-	f := &Finder{layout: newLayout(state)}
-	if constructor != nil {
-		f.owners[0] = ownerOf(packageOf(runtime.FuncForPC(reflect.ValueOf(constructor).Pointer()).Name()))
-	}
-	if build, ok := debug.ReadBuildInfo(); ok {
-		f.owners[1] = ownerOf(build.Main.Path)
-	}
-	return f
+// NewFinder returns a Finder for a kind whose states have the type of this generated message. undo is the option of the kind.
+func NewFinder(state proto.Message, undo cajunv1.Undo) *Finder {
+	return &Finder{layout: newLayout(state), undo: undo}
 }
 
 const module = "github.com/cajun-go/cajun"
 
-// isLibrary reports whether a package was not written for the program. Types without a name have no package.
-func (f *Finder) isLibrary(path string) bool {
-	if path == module || strings.HasPrefix(path, module+"/") {
-		return !strings.HasSuffix(path, "_test")
+// isPlatform reports whether a package belongs to Cajun, or to those parts of Go whose values actors often hold. Nothing is known
+// about other packages, so their types count as the program's own.
+func isPlatform(path string) bool {
+	switch first, _, _ := strings.Cut(path, "/"); first {
+	case "bufio", "bytes", "compress", "context", "crypto", "database", "encoding", "hash", "html", "internal", "io", "log", "math", "net",
+		"os", "reflect", "regexp", "runtime", "strings", "sync", "syscall", "testing", "text", "time":
+		return true
 	}
-	return path != "" && path != "main" && !slices.Contains(f.owners[:], ownerOf(path))
-}
-
-// ownerOf returns the host and the next element of a package's path, or the first element if that is no host.
-func ownerOf(path string) string {
-	host, rest, _ := strings.Cut(strings.TrimSuffix(path, "_test"), "/")
-	if next, _, _ := strings.Cut(rest, "/"); strings.Contains(host, ".") {
-		return host + "/" + next
-	}
-	return host
+	return strings.HasPrefix(path, protobufModule) || strings.HasPrefix(path+"/", module+"/") && !strings.HasSuffix(path, "_test")
 }
 
 // form is how a walk reads a type.
@@ -83,7 +68,7 @@ type shape struct {
 	isMessage bool
 	// hasLock and hasChannel are true for a struct with such a field. Other goroutines probably use it.
 	hasLock, hasChannel bool
-	// isForeign is true for a type of a library that is no container. The program does not put its state there.
+	// isForeign is true for a type of Go or Cajun that is no container. The program does not put its state there.
 	isForeign bool
 	key, elem *shape
 	fields    []shapeField
@@ -139,7 +124,7 @@ func (f *Finder) build(t reflect.Type, added map[reflect.Type]*shape) *shape {
 		return s
 	}
 	s := &shape{Type: t, kind: t.Kind(), form: formOf(t)}
-	s.isForeign = f.isLibrary(t.PkgPath()) && !strings.HasPrefix(t.PkgPath(), "container/") && !strings.Contains(t.Name(), "[")
+	s.isForeign = isPlatform(t.PkgPath()) && !strings.Contains(t.Name(), "[")
 	added[t] = s
 	if s.form != formPlain {
 		s.opens, s.hasTopics = s.form == formSyncMap || s.form == formAtomic, s.form == formTopic
@@ -160,7 +145,7 @@ func (f *Finder) build(t reflect.Type, added map[reflect.Type]*shape) *shape {
 	case reflect.UnsafePointer:
 		s.class = allClasses
 	case reflect.Func:
-		s.opens, s.hasRoom = true, !s.isForeign
+		s.opens, s.hasRoom = true, true
 	case reflect.Interface:
 		s.opens = true
 		s.fits = t.NumMethod() == 0 || slices.ContainsFunc(f.messages, func(m reflect.Type) bool { return reflect.PointerTo(m).Implements(t) })

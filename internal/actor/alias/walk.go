@@ -19,10 +19,10 @@ const (
 	zoneOwn zone = iota
 	// zoneNear is behind a pointer, without a lock or a channel on the way.
 	zoneNear
-	// zoneLocked is a struct of the program with a lock or a channel, and all behind it. The walk reads only single words, and
+	// zoneLocked is a struct with a lock or a channel, and all behind it. The walk reads only single words, and
 	// judges the rest by its types.
 	zoneLocked
-	// zoneShared is such a struct of a library. Only types that name messages of the state are in doubt there.
+	// zoneShared is such a struct of Go or Cajun. Only types that name messages of the state are in doubt there.
 	zoneShared
 )
 
@@ -41,7 +41,6 @@ type walk struct {
 	// isFull is true if the walk also looks beside locks, at dependencies and functions, and into messages of the state's types.
 	isFull bool
 	actor  *shape
-	self   uintptr
 
 	// knowledge may be nil. If collects is true, the walk fills anchors. depth counts the pointers to the present value.
 	knowledge              *knowledge
@@ -74,7 +73,7 @@ func (w *walk) run(instance any) {
 		w.dynamic(instance, zoneNear)
 	} else if s := w.actor.elem; !w.isRoot(v.Pointer()) && w.isNew(v.Pointer(), s, zoneOwn) {
 		z := zoneOwn
-		if w.actor, w.self = s, v.Pointer(); s.hasLock {
+		if w.actor = s; s.hasLock {
 			z = zoneNear
 		}
 		if s.kind == reflect.Struct {
@@ -177,8 +176,10 @@ func (w *walk) reference(p unsafe.Pointer, s *shape, z zone) {
 		w.pointer(target, s, z)
 	case reflect.UnsafePointer:
 		w.note(target, s.class)
-	case reflect.Func:
-		w.function(target, z)
+	case reflect.Func: // Go does not tell what a function has captured, and its name and its place in memory depend on the compiler
+		if target != nil && w.isFull && z != zoneShared {
+			w.suspect(target)
+		}
 	case reflect.Chan:
 		if s.elem.names && reflect.NewAt(s.Type, copyOf(target)).Elem().Len() > 0 {
 			w.doubts++

@@ -4,6 +4,8 @@ import (
 	"reflect"
 
 	"google.golang.org/protobuf/proto"
+
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
 
 // Watch is what is known about one instance. Only the goroutine that runs the actor uses it.
@@ -12,8 +14,8 @@ type Watch struct {
 	maps []mapUse
 	// messages is walk.messages before the present turn.
 	messages uintptr
-	// pause is the number of the next turns without a walk.
-	pause uint16
+	// pause is the number of the next turns without a walk, and linkPause that of the next changes without a search for links.
+	pause, linkPause uint16
 	// refers is true if the instance has had an alias. It stays true, because a turn can remove the alias and then be undone.
 	refers bool
 	// inDoubt is true if a walk could not rule out an alias. It stays true until the Finder has another generation of knowledge.
@@ -28,13 +30,22 @@ const (
 	likelyStepsPerTurn = 512
 )
 
+// searches reports whether the kind leaves it to a search whether an instance stays.
+func (f *Finder) searches() bool { return f.undo == cajunv1.Undo_UNDO_UNSPECIFIED }
+
+// Keeps reports whether the kind keeps its instances, whatever they refer to.
+func (f *Finder) Keeps() bool { return f.undo == cajunv1.Undo_UNDO_KEEP }
+
 // Watch begins to watch an instance that has just been activated for the actor with this key.
 func (f *Finder) Watch(key string, instance any, state proto.Message) Watch {
+	watch := Watch{maps: f.mapUses(state)}
+	if !f.searches() {
+		return watch
+	}
 	w := f.newWalk(state, true)
 	w.collects = true
 	w.run(instance)
 	f.learn(sample{key, w.anchors})
-	watch := Watch{maps: f.mapUses(state)}
 	if watch.update(&w, state); f.hasLinks(state) {
 		watch.refers = true
 		f.makesLinks.Store(true)
@@ -50,7 +61,7 @@ func (watch *Watch) update(w *walk, state proto.Message) {
 // nothing would show that it has belonged to it.
 func (f *Finder) BeforeTurn(watch *Watch, instance any, state proto.Message) {
 	hasLearned := watch.generation != f.known.Load().generation()
-	if watch.refers || watch.inDoubt && !hasLearned {
+	if !f.searches() || watch.refers || watch.inDoubt && !hasLearned {
 		return
 	}
 	if watch.pause > 0 && !hasLearned {
@@ -72,6 +83,9 @@ func (f *Finder) BeforeTurn(watch *Watch, instance any, state proto.Message) {
 // decoded again. A message that the turn has put into the instance counts, too, because the turn may have failed
 // just after it has taken the message from the state, or just before it would have added it.
 func (f *Finder) Refers(watch *Watch, instance any, state proto.Message) bool {
+	if !f.searches() {
+		return !f.Keeps()
+	}
 	if !watch.refers && !watch.inDoubt {
 		w := f.newWalk(state, true)
 		w.run(instance)
@@ -82,6 +96,9 @@ func (f *Finder) Refers(watch *Watch, instance any, state proto.Message) bool {
 
 // Retire notes an instance that is replaced, so that Watch compares its successor with it. They may share what other actors lack.
 func (f *Finder) Retire(key string, instance any, state proto.Message) {
+	if !f.searches() {
+		return
+	}
 	w := f.newWalk(state, true)
 	w.collects = true
 	w.run(instance)

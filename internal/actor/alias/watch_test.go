@@ -65,7 +65,7 @@ func newChain(n int) (c *chain) {
 }
 
 func refers(instance any, state proto.Message) bool {
-	return refersIn(alias.NewFinder(state, nil), "a", instance, state)
+	return refersIn(alias.NewFinder(state, 0), "a", instance, state)
 }
 
 func refersIn(f *alias.Finder, key string, instance any, state proto.Message) bool {
@@ -162,22 +162,18 @@ func TestOtherFieldsAreNoAliases(t *testing.T) {
 		"recorder":             hold(s, &guarded[[]string]{value: []string{"a"}}),
 		"logger beside a lock": hold(s, &guarded[*slog.Logger]{value: slog.Default()}),
 		"readers":              hold(s, map[int]chan *item{1: make(chan *item, 1)}),
-		"own method":           hold(s, new(index).add),
 		"copy of the state":    hold(s, proto.CloneOf(s)),
 		"topics": hold(s, &struct {
 			m map[string]*cajun.Topic[*item]
 		}{map[string]*cajun.Topic[*item]{"a": {}}}),
-		"Self":         hold(s, new(cajun.Self)),
-		"database":     hold(s, sql.OpenDB(nil)),
-		"logger":       hold(s, slog.New(slog.NewTextHandler(t.Output(), nil)).With("a", 1)),
-		"client":       hold(s, &http.Client{Transport: http.DefaultTransport}),
-		"test":         hold(s, t),
-		"context":      hold(s, ctx),
-		"function":     hold(s, time.Now),
-		"cancel":       hold(s, cancel),
-		"literal":      hold(s, func() {}),
-		"method value": hold(s, t.Name),
-		"plugins":      hold(s, &struct{ m map[string]http.Handler }{map[string]http.Handler{"a": http.NewServeMux()}}),
+		"Self":     hold(s, new(cajun.Self)),
+		"database": hold(s, sql.OpenDB(nil)),
+		"logger":   hold(s, slog.New(slog.NewTextHandler(t.Output(), nil)).With("a", 1)),
+		"client":   hold(s, &http.Client{Transport: http.DefaultTransport}),
+		"test":     hold(s, t),
+		"context":  hold(s, ctx),
+		"cancel":   hold(s, cancel),
+		"plugins":  hold(s, &struct{ m map[string]http.Handler }{map[string]http.Handler{"a": http.NewServeMux()}}),
 	} {
 		if refers(instance, s) {
 			t.Errorf("%s counts as an alias", name)
@@ -209,7 +205,7 @@ func TestAliasesOfTurnsAreFound(t *testing.T) {
 			func(a *actor, s *file) { a.names = s.Dependency }},
 	} {
 		a, s := new(actor), newFile()
-		f := alias.NewFinder(s, nil)
+		f := alias.NewFinder(s, 0)
 		w := f.Watch("a", a, s)
 		c.earlier(a, s)
 		f.BeforeTurn(&w, a, s)
@@ -243,7 +239,7 @@ func TestBusyDependenciesAreSafe(t *testing.T) {
 	defer writer.Wait()
 	defer done.Store(true)
 	s := newFile()
-	f, other := alias.NewFinder(s, nil), alias.NewFinder(s, nil)
+	f, other := alias.NewFinder(s, 0), alias.NewFinder(s, 0)
 	f.Watch("b", hold(s, locked), s)
 	for range 5000 {
 		a := hold(s, locked)
@@ -285,7 +281,7 @@ func TestHelpersAreToldFromDependencies(t *testing.T) {
 		"bare map":         func() any { return map[string]*struct{ tags []string }{} },
 		"large":            func() any { return make([]any, 1<<18) },
 	} {
-		f, shared := alias.NewFinder(s, nil), create()
+		f, shared := alias.NewFinder(s, 0), create()
 		first := hold(s, shared)
 		w := f.Watch("a", first, s)
 		if refersIn(f, "b", hold(s, shared), s) {
@@ -304,12 +300,33 @@ func TestHelpersAreToldFromDependencies(t *testing.T) {
 	}
 }
 
-func TestReceiversAreComparedBetweenInstances(t *testing.T) {
-	s, shared := newFile(), new(index)
-	f := alias.NewFinder(s, nil)
-	for i, receiver := range []*index{shared, shared, new(index)} {
-		if got := refersIn(f, fmt.Sprint(i), hold(s, receiver.add), s); got != (receiver != shared) {
-			t.Errorf("Refers is %v for instance %d", got, i)
+// TestFunctionsAreInDoubtUntilShared has functions that only their names or addresses would tell from closures.
+func TestFunctionsAreInDoubtUntilShared(t *testing.T) {
+	s := newFile()
+	for name, function := range map[string]any{
+		"function":            time.Now,
+		"literal":             func() {},
+		"method of a helper":  new(index).add,
+		"method of a library": list.New().Front,
+		"type of a library":   map[string]http.HandlerFunc{"a": http.NotFound},
+	} {
+		f := alias.NewFinder(s, 0)
+		if first, second := refersIn(f, "a", hold(s, function), s), refersIn(f, "b", hold(s, function), s); !first || second {
+			t.Errorf("%s: Refers is %v for the first instance, and %v for the second", name, first, second)
+		}
+	}
+}
+
+func TestLinkNamesItsFields(t *testing.T) {
+	for want, change := range map[string]func(*file){
+		"": func(s *file) { s.Package = s.Name },
+		"FileDescriptorProto.MessageType and DescriptorProto.NestedType":  func(s *file) { s.MessageType[1].NestedType = []*item{s.MessageType[0]} },
+		"FileDescriptorProto.Dependency and DescriptorProto.ReservedName": func(s *file) { s.MessageType[0].ReservedName = s.Dependency },
+	} {
+		s := newFile()
+		change(s)
+		if got := alias.NewFinder(s, 0).Link(new(alias.Watch), s); got != want {
+			t.Errorf("the link is %q, want %q", got, want)
 		}
 	}
 }
@@ -325,7 +342,7 @@ func TestRegistriesAreNoCatalogs(t *testing.T) {
 		"sync.Map": func(key string, s *file) any { synced.Store(key, s.MessageType[0]); return synced },
 		"catalog":  func(string, *file) any { return &index{catalog} },
 	} {
-		f := alias.NewFinder(newFile(), nil)
+		f := alias.NewFinder(newFile(), 0)
 		for i, key := range []string{"a", "a", "b", "a", "b"} {
 			s := newFile()
 			if got := refersIn(f, key, hold(s, construct(key, s)), s); got != (name != "catalog" || i < 2) {
@@ -338,7 +355,7 @@ func TestRegistriesAreNoCatalogs(t *testing.T) {
 func TestLinksInTheStateAreAliases(t *testing.T) {
 	linked, later := newFile(), newFile()
 	linked.MessageType[1].NestedType = []*item{linked.MessageType[0]}
-	f, a := alias.NewFinder(later, nil), hold(later, 0)
+	f, a := alias.NewFinder(later, 0), hold(later, 0)
 	w := f.Watch("b", a, later)
 	if later.MessageType[1] = later.MessageType[0]; f.Refers(&w, a, later) {
 		t.Error("a link that no constructor would make again counts")
@@ -351,7 +368,7 @@ func TestLinksInTheStateAreAliases(t *testing.T) {
 func TestOnlyMapsOfTheActivationAreMadeAgain(t *testing.T) {
 	for _, made := range []map[string]*structpb.Value{nil, {}} {
 		s := &structpb.Struct{Fields: made}
-		f := alias.NewFinder(s, nil)
+		f := alias.NewFinder(s, 0)
 		w := f.Watch("a", hold(s, 0), s)
 		s.Fields = map[string]*structpb.Value{"undone": {}}
 		if err := f.KeepMaps(&w, s, func() error { return proto.Unmarshal(nil, s) }); err != nil || (s.Fields == nil) != (made == nil) {
@@ -374,7 +391,7 @@ func BenchmarkBeforeTurn(b *testing.B) {
 	}
 	for name, a := range map[string]any{"state": &struct{ s *file }{s}, "copies": hold(s, copies),
 		"dependencies": hold(s, dependencies{slog.Default(), &http.Client{Transport: http.DefaultTransport}, time.Now, nil})} {
-		f := alias.NewFinder(s, nil)
+		f := alias.NewFinder(s, 0)
 		w := f.Watch("a", a, s)
 		b.Run(name, func(b *testing.B) {
 			b.ReportAllocs()

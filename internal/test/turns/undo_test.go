@@ -66,7 +66,11 @@ type actor[T any] interface {
 }
 
 func open[T any, A actor[T]](t testing.TB, nodes int, construct func(A), options ...cajun.Option) *shop {
-	k := &cajun.Kind{Name: "test.Tally", Shards: 32, Delivery: guarantee.ExactlyOnce}
+	return openKind(t, new(cajun.Kind), nodes, construct, options...)
+}
+
+func openKind[T any, A actor[T]](t testing.TB, k *cajun.Kind, nodes int, construct func(A), options ...cajun.Option) *shop {
+	k.Name, k.Shards, k.Delivery = "test.Tally", 32, guarantee.ExactlyOnce
 	s := &shop{t: t, kind: k,
 		do:    cajun.NewMethod[*text, *text](k, "Do", cajun.MethodOptions{}),
 		once:  cajun.NewMethod[*text, *text](k, "Once", cajun.MethodOptions{Delivery: guarantee.AtMostOnce}),
@@ -122,6 +126,8 @@ func (a *tally) do(ctx context.Context, r *text) (_ *text, err error) {
 				a.number = &a.state.Fields[key].Kind.(*structpb.Value_NumberValue).NumberValue
 			}
 			*a.number++
+		case "link":
+			a.state.Fields["link"] = a.state.Fields[key]
 		case "derive":
 			a.sum++
 		case "block":
