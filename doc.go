@@ -10,7 +10,7 @@
 // other actors of the kind, such as "alice". Its state is a protobuf message that Cajun loads and stores:
 //
 //	service Account {
-//	  option (cajun.v1.actor) = {state: "bank.v1.AccountState", delivery: DELIVERY_EXACTLY_ONCE};
+//	  option (cajun.v1.actor) = {state: "bank.v1.AccountState", undo: UNDO_RENEW, delivery: DELIVERY_EXACTLY_ONCE};
 //	  rpc Deposit(DepositRequest) returns (DepositResponse);
 //	  rpc Transfer(TransferRequest) returns (TransferResponse);
 //	}

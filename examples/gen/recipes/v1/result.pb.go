@@ -171,12 +171,12 @@ const file_recipes_v1_result_proto_rawDesc = "" +
 	"\afailure\x18\x03 \x01(\tH\x00R\afailureB\b\n" +
 	"\x06result\"%\n" +
 	"\rReportRequest\x12\x14\n" +
-	"\x05query\x18\x01 \x01(\tR\x05query2\xf2\x01\n" +
+	"\x05query\x18\x01 \x01(\tR\x05query2\xf5\x01\n" +
 	"\x06Report\x12:\n" +
 	"\x05Order\x12\x19.recipes.v1.ReportRequest\x1a\x16.google.protobuf.Empty\x12F\n" +
 	"\aProduce\x12\x19.recipes.v1.ReportRequest\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x040\x018\x01\x12>\n" +
-	"\x06Result\x12\x16.google.protobuf.Empty\x1a\x17.recipes.v1.ReportState\"\x03\x90\x02\x01\x1a$\xaa\xfd\x1b \n" +
-	"\x16recipes.v1.ReportState\x10\x03J\x04\b\x80\xf5$B=Z;github.com/cajun-go/cajun/examples/gen/recipes/v1;recipesv1b\x06proto3"
+	"\x06Result\x12\x16.google.protobuf.Empty\x1a\x17.recipes.v1.ReportState\"\x03\x90\x02\x01\x1a'\xaa\xfd\x1b#\n" +
+	"\x16recipes.v1.ReportState\x10\x03J\x04\b\x80\xf5$\x80\x01\x01B=Z;github.com/cajun-go/cajun/examples/gen/recipes/v1;recipesv1b\x06proto3"
 
 var (
 	file_recipes_v1_result_proto_rawDescOnce sync.Once
