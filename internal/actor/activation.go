@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"runtime"
 	"sync/atomic"
+	"time"
 
 	"github.com/cajun-go/cajun/internal/actor/workers"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -41,8 +42,7 @@ type activation struct {
 
 // rareFields has the fields that few actors need.
 type rareFields struct {
-	// refused holds the failures of calls whose results the state store will never accept. See rememberRefusal.
-	refused refusals
+	ordering
 	// stamp is nil unless a watch has read the actor since its last turn that may have changed it.
 	stamp atomic.Pointer[stamp]
 }
@@ -70,7 +70,7 @@ type recovering struct {
 	// unsharedTurns is the number of the next turns that must not share a commit. See commitFailure.
 	unsharedTurns atomic.Int32
 	pace          pace
-	// deferredMessage is the number of the accepted message whose handler has failed last. Calls do
+	// deferredMessage is the number of the accepted message whose run was undone last. Calls of other senders do
 	// not wait for it until its retry. The field is not part of durable, because that is dropped after
 	// a failure.
 	deferredMessage uint64
@@ -183,6 +183,14 @@ func (a *activation) logFields(others ...any) []any {
 	return append(all, others...)
 }
 
+// warnOfLoss logs that a write is not stored, once in a minute for each kind and text. The text is a constant.
+func (a *activation) warnOfLoss(text string, others ...any) {
+	n, key, now := a.shard.node, [2]string{a.self.Kind(), text}, time.Now()
+	if last, ok := n.warned.LoadOrStore(key, now); !ok || now.Sub(last.(time.Time)) >= time.Minute && n.warned.CompareAndSwap(key, last, now) {
+		n.Logger.Warn(text, a.logFields(others...)...)
+	}
+}
+
 // runTurns runs the turns of the actor, and passes them on. A commit has these stages:
 //
 //  1. A handler runs (runStages). The actors that it changes by calls are locked for its transaction (prepare).
@@ -257,9 +265,9 @@ func (a *activation) Run() {
 
 // gatherCalls lets the callers that got the last replies make their next calls. One commit for all
 // of them costs little more than one for the first call. It returns true if a call has arrived. It
-// does nothing for an actor with one caller, or with calls that wait for their admission.
+// does nothing for an actor with one caller, or with calls that cannot run yet.
 func (d *durable) gatherCalls() bool {
-	if !d.participant.IsContended() || d.activation.awaitsAdmission() {
+	if !d.participant.IsContended() || d.activation.hasBlockedCalls() {
 		return false
 	}
 	for range group.CallerSwitches {

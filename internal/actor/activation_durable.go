@@ -33,6 +33,8 @@ type durable struct {
 	reply *group.HeldReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool
+	// hasLostHook is true if the commit of a hook has failed. The instance in memory may then rely on timers that it does not have.
+	hasLostHook atomic.Bool
 	// mayFail is true if the handler of a stored task may have failed. participant guards it.
 	mayFail bool
 	// sends is true while the actor has stored messages to other actors.
@@ -62,7 +64,7 @@ type undoneTask struct {
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a
-// value to another field. The change is stored with the next commit of a handler.
+// value to another field. Only durable.encodeTurn and a refresh store the change. All other turns store durable.latestState.
 type activatedState struct{ before, after []byte }
 
 // storedState returns the stored state as the present instance of the actor would have it after its activation.
@@ -118,6 +120,15 @@ func (d *durable) isChanged() bool {
 	return err != nil || !bytes.Equal(encoded, d.base)
 }
 
+// presentState returns the encoded state in memory, or nil if it has no encoding. d may be nil.
+func (d *durable) presentState() []byte {
+	if d == nil || d.state == nil {
+		return nil
+	}
+	encoded, _ := encodeState(d.state)
+	return encoded
+}
+
 // updateFlags updates sends and accepted, which calls read without a lock, and the time of the next sweep. The caller must hold
 // d.participant, unless d is new.
 func (d *durable) updateFlags() {
@@ -167,13 +178,13 @@ func (d *durable) checkSize(turn journal.Delta) *rpc.Failure {
 
 // mustStoreUse reports whether a turn without changes must be stored, because the stored time of the latest use is too
 // old. This concerns only kinds with a ttl.
-func (d *durable) mustStoreUse() bool {
+func (d *durable) mustStoreUse(state []byte) bool {
 	if d.activation.shard.kind.ttl == 0 {
 		return false
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.journal.MustStoreUse(d.base)
+	return d.journal.MustStoreUse(state)
 }
 
 // encodeState encodes the state of an actor. Equal states have equal encodings. A panic of protobuf

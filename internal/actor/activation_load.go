@@ -129,7 +129,7 @@ func (a *activation) dropFailed() {
 	if group.IsCut(err) {
 		a.pace.refused()
 	}
-	if (isOutdated(err) || isRefused(err)) && !d.deletes {
+	if (isOutdated(err) || isRefused(err)) && !d.deletes && !d.hasLostHook.Load() {
 		a.reload()
 	} else {
 		a.dropMemory()

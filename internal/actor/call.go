@@ -24,7 +24,12 @@ import (
 // calls.
 type call struct {
 	mailboxEntry
-	state      atomic.Int32
+	state atomic.Int32
+	// isPaused is true during activation.pause. pauses counts those for an accepted message. mayPass is set by letPass. The
+	// activation's mutex guards them.
+	isPaused, mayPass bool
+	pauses            uint16
+
 	activation *activation
 	durable    *durable // the actor's durable part during the turn
 	method     *hostedMethod
@@ -135,8 +140,12 @@ type callExtras struct {
 	age         transaction.Age
 	attempt     int
 	requestCopy proto.Message
-	// firstRun is set for a one-way call that runs again because of a refused statement. See mailbox.insertInOrder.
-	firstRun time.Time
+	// refusal is set if the call only runs again to store this failure of its commit as its reply. isStoredAlone is true if it runs
+	// again to find out whether it is the reason of such a failure.
+	refusal       *rpc.Failure
+	isStoredAlone bool
+	// pause is the time before the next run of a call that keeps its place.
+	pause time.Duration
 	// circles counts the earlier runs that were undone because they waited in a circle.
 	circles uint32
 
@@ -212,10 +221,6 @@ func (c *call) answer(r rpc.Result) {
 
 // info returns the description of the call for handlers and interceptors.
 func (c *call) info() rpc.Info {
-	peer := c.activation.shard.node.id
-	if c.peer != nil {
-		peer = c.peer.Session()
-	}
 	i := rpc.Info{
 		Kind:   c.method.spec.Kind.Name,
 		Key:    c.activation.self.key,
@@ -223,7 +228,7 @@ func (c *call) info() rpc.Info {
 		ID:     c.idString(),
 		Level:  c.Level,
 		Repeat: c.repeat,
-		Peer:   peer,
+		Peer:   c.peerSession(),
 		Values: c.Headers,
 		Origin: c,
 	}

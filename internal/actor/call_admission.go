@@ -65,11 +65,11 @@ func (a *activation) needsAdmission(c *call) bool {
 	return true
 }
 
-// awaitsAdmission reports whether the first call in the mailbox waits in its lane.
-func (a *activation) awaitsAdmission() bool {
+// hasBlockedCalls reports whether the first call in the mailbox waits in its lane, or a call is paused.
+func (a *activation) hasBlockedCalls() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.head != nil && a.head.entry != nil && a.head.entry.Waits()
+	return a.head != nil && a.head.entry != nil && a.head.entry.Waits() || a.hasPaused()
 }
 
 // takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The

@@ -161,8 +161,10 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		return false, nil
 	}
 	switch {
-	case !c.firstRun.IsZero():
-		a.insertInOrder(c)
+	case c.keepsPlace():
+		if a.insertInOrder(c); c.pause > 0 {
+			a.pause(c, c.pause)
+		}
 	case a.tail == nil:
 		a.head, a.tail = c, c
 	default:
@@ -234,7 +236,7 @@ func (a *activation) nextWork() (c *call, next int) {
 		if a.departure == departIfUnused {
 			a.departure = departNever
 		}
-		if a.current = a.takeAdmitted(); a.current != nil {
+		if a.current = a.takeInOrder(); a.current != nil {
 			return a.current, nextTurn
 		}
 		if a.takeBackground() {
@@ -252,7 +254,8 @@ func (a *activation) nextWork() (c *call, next int) {
 }
 
 // takeNext removes the next call from the mailbox, which is not empty. If the first one belongs to a transaction, that of the
-// oldest transaction goes first, because it would otherwise undo the others one after the other. The caller holds a.mu.
+// oldest transaction goes first, because it would otherwise undo the others one after the other. It passes no one-way call, which may be
+// from its own sender. The caller holds a.mu.
 func (a *activation) takeNext() *call {
 	next, before := a.head, (*call)(nil)
 	if next.transaction != nil && !next.isWithdrawn() {
@@ -261,7 +264,7 @@ func (a *activation) takeNext() *call {
 			now = time.Now()
 		}
 		isHopeless := next.isHopeless(now)
-		for previous := next; previous.next != nil; previous = previous.next {
+		for previous := next; previous.next != nil && !previous.next.isOneWay(); previous = previous.next {
 			if c := previous.next; c.transaction != nil && (isHopeless || c.transaction.Age.Before(next.transaction.Age)) && !c.isHopeless(now) {
 				next, before, isHopeless = c, previous, false
 			}
@@ -318,18 +321,6 @@ func (a *activation) putBack(c *call) {
 	a.current = nil
 	a.insertInOrder(c)
 	a.queued++
-}
-
-// insertInOrder links a call at the front of the mailbox, behind the one-way calls that have run before it and were undone by a refused
-// statement. Their senders have not waited, so the mailbox may have later calls of them. The caller holds m.mu.
-func (m *mailbox) insertInOrder(c *call) {
-	at := &m.head
-	for *at != nil && !(*at).firstRun.IsZero() && (c.firstRun.IsZero() || !c.firstRun.Before((*at).firstRun)) {
-		at = &(*at).next
-	}
-	if c.next, *at = *at, c; c.next == nil {
-		m.tail = c
-	}
 }
 
 // maxDropped bounds how many calls of a full mailbox are checked for being withdrawn. Retries of transactions leave such calls

@@ -34,7 +34,7 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 	switch {
 	case c.mustRetry(r):
 		c.release().answerRepeats(rpc.Failed(turnIsRetried()))
-		c.retryTurn(r.Fail.Cause)
+		c.retryTurn()
 		return true
 	case !waits:
 		c.finish(r)
@@ -72,7 +72,9 @@ func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
 	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
 		r = rpc.Failed(undoneBy(err))
 	case err != nil && (r.Fail == nil || r.Fail.IsAnswer()):
-		r = rpc.Failed(c.notStored(d.commitFailure(c, r, group.CommitResult{Err: err})))
+		if r = rpc.Failed(c.notStored(notCommitted(err))); isForGood(notCommitted(err)) {
+			r.Fail = earlierTurnFailed() // this turn was not in that commit
+		}
 	case err == nil:
 		if fail := d.activation.shard.checkOwner(c, time.Now()); fail != nil {
 			r = rpc.Failed(fail)
@@ -98,10 +100,17 @@ func (d *durable) answerStored(c, joined *call, r rpc.Result, s group.CommitResu
 		r = rpc.Failed(gone)
 	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() && !c.isWatched() {
 		joined.answerRepeats(rpc.Failed(turnIsRetried()))
-		c.retryTurn(s.Err)
+		c.retryTurn()
 		return
 	} else if s.Err != nil && depends(r) {
-		r = rpc.Failed(c.notStored(d.commitFailure(c, r, s)))
+		fail, next := d.commitFailure(c, r, s)
+		if next != nil {
+			joined.answerRepeats(rpc.Failed(turnIsRetried()))
+			c.turn.span.End(fail.Code, fail.Message)
+			c.runAgain(next)
+			return
+		}
+		r = rpc.Failed(c.notStored(fail))
 	}
 	c.measure(r, now)
 	c.send(joined, r)
@@ -114,23 +123,27 @@ func depends(r rpc.Result) bool { return r.Fail == nil || r.Fail.Outcome != guar
 // shared commit for good.
 const maxUnsharedTurns = 64
 
-// commitFailure returns the failure of a call with result r whose commit has failed. If the store would reject
-// the commit again, and it contains only this call, the failure becomes the result of the call.
-// Otherwise it is unknown which call is the reason. Then all calls are retried, and each is stored
-// alone.
-func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) *rpc.Failure {
-	f := notCommitted(s.Err)
-	switch {
-	case f.Retryable || f.Outcome != guarantee.NotCommitted:
+// isForGood reports whether the store would reject a commit with this failure again.
+func isForGood(f *rpc.Failure) bool { return !f.Retryable && f.Outcome == guarantee.NotCommitted }
+
+// commitFailure returns the failure of a call with result r whose commit has failed. If the store would reject the commit again because
+// of this call, the failure is stored as its reply, so that no late repeat succeeds. If it is unknown which call is the reason, each
+// is stored alone. next is the run that does that, or nil. It carries all that it needs, because the actor may leave memory before.
+func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f *rpc.Failure, next *call) {
+	switch f = notCommitted(s.Err); {
+	case !isForGood(f):
 	case !s.Alone && !isRefused(s.Err):
 		d.activation.unsharedTurns.Store(maxUnsharedTurns)
-		return earlierTurnFailed()
+		if f = earlierTurnFailed(); c.Level > guarantee.AtMostOnce && c.transactionInfo() == nil && !c.isStoredAlone {
+			next = c.nextRun()
+			next.isStoredAlone = true
+		}
 	case c.CallID.Key != "" && isRefused(s.Err): // the data can change, so a repeat with the key runs again
 	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
-		c.rememberRefusal(f)
-		f.Retryable = true
+		next = c.nextRun()
+		next.refusal, f.Final = f, true
 	}
-	return f
+	return f, next
 }
 
 // mustRetry reports whether the turn has to run again after this result, because its transaction cannot be stored.
@@ -142,9 +155,8 @@ func (c *call) mustRetry(r rpc.Result) bool {
 // others. The first retry follows at once.
 var turnBackoff = sleep.Backoff{First: time.Millisecond, Longest: 200 * time.Millisecond, Jitter: sleep.BelowStep}
 
-// retryTurn puts the call of an undone turn back into the mailbox, behind the calls that are in it.
-// The caller keeps waiting. cause is the error of the commit that has undone the turn, or nil.
-func (c *call) retryTurn(cause error) {
+// retryTurn runs the call of an undone turn again. The caller keeps waiting.
+func (c *call) retryTurn() {
 	a := c.activation
 	a.shard.kind.metrics.Count(telemetry.Retry)
 	c.turn.span.End(connect.CodeAborted, "the turn runs again because of another transaction")
@@ -154,6 +166,11 @@ func (c *call) retryTurn(cause error) {
 		c.answer(rpc.Failed(f))
 		return
 	}
+	c.runAgain(c.nextRun())
+}
+
+// nextRun returns a copy of the call for another run.
+func (c *call) nextRun() *call {
 	next := &call{
 		method: c.method, req: cmp.Or(c.requestCopy, c.req), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
 		nested: c.nested, entry: c.entry, replyTo: c.replyTo, began: time.Now(),
@@ -168,6 +185,12 @@ func (c *call) retryTurn(cause error) {
 		}
 	}
 	next.turn.deadline, next.turn.caller, next.turn.cause = c.turn.deadline, c.turn.caller, c.turn.leftBecause()
+	return next
+}
+
+// runAgain puts the next run of a call into the mailbox: behind the other calls, unless it keeps its place.
+func (c *call) runAgain(next *call) {
+	a := c.activation
 	c.original.Store(next) // so that the caller can still cancel it
 	if next.turn.interruption() != nil {
 		next.answer(rpc.Failed(turnIsRetried()))
@@ -178,15 +201,16 @@ func (c *call) retryTurn(cause error) {
 			next.answer(rpc.Failed(fail))
 		}
 	}
-	pause := c.turn.retried().Pause()
-	if next.firstRun = (time.Time{}); group.IsCut(cause) && c.method.spec.OneWay {
-		next.firstRun = cmp.Or(c.firstRun, c.began)
+	// A call that keeps its place needs a pause at once, in which the transaction passes for which it was interrupted.
+	retried := c.turn.retried()
+	if next.pause = retried.Pause(); next.attempt > 1 && !next.keepsPlace() || retried != nil && next.keepsPlace() {
+		next.pause = max(next.pause, turnBackoff.Pause(max(1, next.attempt-1)))
 	}
-	if next.attempt == 1 && pause == 0 || !next.firstRun.IsZero() {
+	if next.pause == 0 || next.keepsPlace() {
 		put()
-		return
+	} else {
+		time.AfterFunc(next.pause, put)
 	}
-	time.AfterFunc(max(pause, turnBackoff.Pause(max(1, next.attempt-1))), put)
 }
 
 // endWaitForUpdate returns the answer to a call whose turn would have to run again because of retry, or nil if it runs again. Without

@@ -148,7 +148,7 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 		"what it has changed at other actors stays", a.logFields("method", u.GetMethod(), "error", fail.Message)...)
 	answer := *fail
 	answer.Outcome = guarantee.Answered
-	turn := journal.Delta{State: d.base, UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
+	turn := journal.Delta{State: d.latestState(), UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
 	if c.isRemembered() {
 		c.addReply(&turn, rpc.Failed(&answer))
 		turn.Method = u.GetMethod()

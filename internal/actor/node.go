@@ -132,6 +132,7 @@ type node struct {
 	agendas *agenda.Reader // nil if journal is nil
 	places  *process.Places
 	waiters sync.Pool // of *rpc.Waiter
+	warned  sync.Map  // see activation.warnOfLoss
 
 	// room keeps the process below its memory limit.
 	room *memory.Keeper

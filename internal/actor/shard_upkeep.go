@@ -168,7 +168,7 @@ func (a *activation) expire() {
 	if d := a.durable; d.stageDelta(turn, after) == nil {
 		a.undoReadsForHook()
 		d.base = nil
-		a.retire()
+		a.retire(nil)
 	}
 }
 

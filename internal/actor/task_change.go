@@ -1,8 +1,6 @@
 package actor
 
 import (
-	"cmp"
-
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -73,27 +71,6 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	}, nil, nil)
 }
 
-// deleteFor deletes the actor for an operator, with the elements of all its queues. The turn contains the reply.
-func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
-	e := &effects{deletion: deletion{wanted: true}}
-	d.clearActor(&turn, &e.deletion)
-	d.participant.Lock()
-	d.tasks().DropQueues(&turn, func(_ string, row *statev1.Queue) bool { row.Paused = false; return true })
-	d.participant.Unlock()
-	turn.Reply.Payload = foundReply(d.hasStoredState() || len(turn.Changes) > 0 || turn.Clear || turn.Rows != nil || d.keepsValues())
-	d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
-	if fail := d.checkSize(turn); fail != nil {
-		return rpc.Failed(fail)
-	}
-	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)
-	if r.Fail == nil {
-		d.activation.undoReadsForHook()
-		d.base = nil
-		d.activation.retire()
-	}
-	return r
-}
-
 // hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
 func (d *durable) hasStoredState() bool { return len(d.latestState()) > 0 }
 
@@ -119,9 +96,7 @@ func (d *durable) requestedChanges(c *call) (changes []journal.Change, after fun
 	case task.Kind.NamesMethod():
 		changes, fail = d.addRequested(c)
 	case task.Kind == link.TaskUnschedule:
-		if d.journal.TimerNamed(task.Name) != nil {
-			changes = []journal.Change{journal.RemoveTimer(task.Name)}
-		}
+		changes, fail = d.tasks().Unschedule(nil, task.Name)
 	case task.Kind.ChangesTimer():
 		changes, fail = d.tasks().ChangeTimer(task, c.idString())
 	default:
@@ -158,7 +133,7 @@ func (d *durable) enqueueRequested(c *call, turn *journal.Delta) *rpc.Failure {
 // ownMessage returns the call as a message that its actor stores, with its origin.
 func (c *call) ownMessage() (*statev1.Message, storedtask.Origin, *rpc.Failure) {
 	spec, e, id := c.method.spec, c.Envelope, c.idString()
-	from := storedtask.Origin{Sender: cmp.Or(c.CallID.Session, id), CallID: id}
+	from := storedtask.Origin{Sender: c.sender(), CallID: id}
 	e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
 	m, err := storedtask.NewMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: c.activation.self.key}, spec, link.TaskAccept, e, c.req)
 	if err != nil {

@@ -50,14 +50,14 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 		return rpc.Unreadable(err)
 	}
 	row := &statev1.StoredTask{Message: m, CallId: c.idString(), StartedNanos: a.shard.node.Clock.Now(), AddedNanos: c.storedTask.Added}
-	if c.origin == originTimer {
+	if m.Timer = c.storedTask.MadeBy; c.origin == originTimer {
 		m.Timer, row.StartedNanos = c.storedTask.Timer, c.storedTask.Due
 	}
 	e.durable.participant.Lock()
 	defer e.durable.participant.Unlock()
 	have, stopped := e.durable.journal.Counts(), e.durable.journal.StoppedProcesses()
 	switch {
-	case m.Timer != "" && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()):
+	case c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()):
 		return nil
 	case have.Processes+stopped >= MaxProcesses:
 		// A stopped process can continue. Other dead letters do not count, because they may be starts that wait for this room.

@@ -71,6 +71,14 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		}
 		d.participant.Lock()
 		defer d.participant.Unlock()
+		if o.Task.Kind == link.TaskUnschedule {
+			changes, fail := tasks.Unschedule(e.changes, m.GetTimer())
+			e.changes = changes
+			return fail
+		}
+		if o.Task.Kind.SetsTimer() && e.deletes() {
+			return afterDelete("the timer")
+		}
 		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Run: c.storedTask, Pending: len(e.changes)})
 		if fail == nil {
 			e.changes = append(e.changes, change)

@@ -266,8 +266,8 @@ func storeRequestOf(req proto.Message) *storeRequest {
 func (c *call) storeTransaction() rpc.Result {
 	a := c.activation
 	c.stores.isNew = true
-	if refused := c.earlierRefusal(); refused != nil && a.durable != nil {
-		return a.durable.stageTurn(c, rpc.Failed(refused), nil)
+	if c.refusal != nil {
+		return a.durable.stageTurn(c, rpc.Failed(c.refusal), nil)
 	}
 	own, parts := c.stores.parts[0], c.stores.parts[1:]
 	if fail := a.follow("", own.ID); fail != nil {
@@ -283,7 +283,7 @@ func (c *call) storeTransaction() rpc.Result {
 	if a.lock != nil { // also without a change, because the hand-over ends the lock
 		parts = append(parts, transaction.Part{ID: own.ID, Local: newCalledActor(d)})
 	}
-	turn := journal.Delta{State: d.base, Statements: c.stores.statements}
+	turn := journal.Delta{State: d.latestState(), Statements: c.stores.statements}
 	if c.isDeduplicated {
 		c.addReply(&turn, rpc.Result{})
 	}

@@ -83,10 +83,10 @@ func (c *call) prepare(r rpc.Result) rpc.Result {
 	if fail == nil {
 		parts := s.close(false)
 		var own []transaction.Part
-		if own, fail = c.ownParts(r, e, parts); fail == nil {
-			if e.deletion.wanted {
-				a.retire()
-			}
+		if own, fail = c.ownParts(r, e, parts); fail == nil && e.deletion.wanted {
+			own, fail = c.retireJoined(own)
+		}
+		if fail == nil {
 			r.Changes = c.changesWith(s, append(parts, own...), e.statements)
 			return r
 		}
@@ -121,14 +121,23 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 		}
 		return nil, nil
 	}
-	delta, changes, unstorable := d.encodeTurn(c, r, e)
+	turn, unstorable := d.encodeTurn(c, r, e)
 	if unstorable != nil {
 		return nil, unstorable
 	}
-	if !changes && !publishes && !isAwaited && (!c.isShown() || len(e.shown) == 0) {
+	if !turn.mustBeStored && !publishes && !isAwaited && (!c.isShown() || len(e.shown) == 0) {
 		return c.readParts(), nil
 	}
-	l, part, fail := d.lockWith(c.transaction.Info, c.transaction.Place, delta, e, d.afterTurn(c, delta, e, true))
+	if fail := d.stopSharingIfCut(e.scope.Load(), turn.Delta); fail != nil {
+		return nil, fail
+	}
+	return c.writeParts(turn, e)
+}
+
+// writeParts locks the called actor with the changes of a turn, and returns its part.
+func (c *call) writeParts(turn encodedTurn, e *effects) ([]transaction.Part, *rpc.Failure) {
+	d, publishes := c.activation.durable, len(c.turn.afterCommit) > 0
+	l, part, fail := d.lockWith(c.transaction.Info, c.transaction.Place, turn, e, d.afterTurn(c, turn.Delta, e, true))
 	if fail != nil {
 		return nil, fail
 	}

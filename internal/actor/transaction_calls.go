@@ -156,6 +156,11 @@ func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failur
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	defer s.end(o.ActorID)
+	return s.stopSharingAfter(s.addResult(o, r))
+}
+
+// addResult is the part of Returned that changes the transaction.
+func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	changes, fail := cmp.Or(r.Changes, new(transaction.Changes)), r.Fail
 	if s.Watch != nil {
 		return s.addSeen(changes.Seen, fail)
@@ -191,8 +196,9 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 
 // undoneCall returns the failure of a call that has run, and whose changes its transaction has not accepted.
 func undoneCall(o *rpc.Call, why *rpc.Failure) *rpc.Failure {
-	why.Outcome, why.Message = guarantee.NotCommitted, "the call of "+o.Method.Path()+" is undone: "+why.Message
-	return why
+	undone := *why // it may be the reason why the whole turn runs again
+	undone.Outcome, undone.Message = guarantee.NotCommitted, "the call of "+o.Method.Path()+" is undone: "+why.Message
+	return &undone
 }
 
 // accept adds the parts and the statements of a call to the transaction: all of them, or none.

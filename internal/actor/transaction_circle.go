@@ -189,7 +189,7 @@ func (w *Wait) search() {
 func (ws *waits) noteSharing(w *Wait, s *Scope) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if s != nil && s.followsTurns() && w.timer != nil && len(ws.sharing) < maxToldWaits {
+	if s.followsTurns() && s.root != nil && w.timer != nil && len(ws.sharing) < maxToldWaits {
 		ws.sharing[w] = s
 	}
 }
@@ -277,8 +277,11 @@ func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
 // AnswerAboutWait answers the question of a search for a circle, and does what it asks for. It does not block.
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
-	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO && w == nil {
+	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO && q.GetTransaction() != nil {
 		if s := n.transactions.RootOf(id); s != nil {
+			if t, isHandler := s.owner.(*Turn); isHandler && w != nil {
+				t.call.letPass(w)
+			}
 			s.isInCircle.Store(true)
 			s.abort(retryTransaction("it waits in a circle"))
 		}

@@ -207,7 +207,7 @@ func (l *actorLock) setStateTo(n int) *rpc.Failure {
 	a := l.activation
 	d := a.durable
 	if l.present, d.base = n, l.base; n > 0 {
-		d.base = l.writes[n-1].state
+		d.base = l.writes[n-1].base
 	}
 	if err := d.rollback(); err != nil {
 		a.dropMemory()

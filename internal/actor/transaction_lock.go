@@ -64,13 +64,15 @@ type preparedWrite struct {
 	id transaction.CommitID
 	// previous is the number of the write that this one is based on, or 0.
 	previous int
+	// place is that of the call.
+	place transaction.Place
 	// of is the stored part of the actor that has prepared the commit. The actor may have been loaded again since.
 	of *durable
 	// isAtStorer is true if the commit stays on this node, because that is the storer. See transaction_storer.go.
 	isAtStorer bool
 	effect     *effects
-	// state is the encoded state after the write.
-	state []byte
+	// state is the encoded state that the write stores, and base is durable.base after it.
+	state, base []byte
 	// after gets the result of the commit. It is nil if the write changes only the state.
 	after func(error)
 	// shown describes this write and those that it is based on, if the transaction is shown.
@@ -140,19 +142,20 @@ func (a *activation) lockFor(info transaction.Info, place transaction.Place) *ac
 
 // lockWith locks the actor for a transaction that makes this change, and returns its part. after is for the result of the
 // commit.
-func (d *durable) lockWith(info transaction.Info, place transaction.Place, delta journal.Delta, e *effects, after func(error)) (
+func (d *durable) lockWith(info transaction.Info, place transaction.Place, turn encodedTurn, e *effects, after func(error)) (
 	*actorLock, transaction.Part, *rpc.Failure,
 ) {
-	after = d.recordOther(&delta, after)
+	after = d.recordOther(&turn.Delta, after)
 	d.participant.Lock()
-	p, err := d.journal.Prepare(delta)
+	p, err := d.journal.Prepare(turn.Delta)
 	d.participant.Unlock()
 	if err != nil {
 		return nil, transaction.Part{}, notCommitted(err)
 	}
 	l, id := d.activation.lockFor(info, place), transaction.CommitID(p.ID)
-	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, of: d, effect: e, state: delta.State, after: after})
-	l.present, d.base = len(l.writes), delta.State
+	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, place: place, of: d, effect: e,
+		state: turn.State, base: turn.base, after: after})
+	l.present, d.base = len(l.writes), turn.base
 	l.hasWrites.Store(true)
 	return l, transaction.Part{ID: id, Commit: p.Commit}, nil
 }

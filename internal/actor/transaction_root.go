@@ -170,7 +170,7 @@ func (c *call) handOverReads(s *Scope) *rpc.Failure {
 	}
 	d := a.durable
 	c.turn.effect.durable = d
-	fail := d.handOver(journal.Delta{State: d.base, UseReserve: true}, nil, s, parts, nil)
+	fail := d.handOver(journal.Delta{State: d.latestState(), UseReserve: true}, nil, s, parts, nil)
 	if fail == nil {
 		s.handedOver(parts)
 	}
@@ -277,11 +277,11 @@ func calledParts(parts []transaction.Part) (called []group.Called) {
 func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write }
 
 // readParts returns the version of an actor that the call has read and not changed. It returns nil
-// if the caller knows the version already, or if the actor has no stored state. It locks the actor if the transaction locks what
-// it reads, also after an error of the handler.
+// if the caller knows the version already, or if the call has read nothing that is stored: neither a state nor the replies of
+// idempotency keys. It locks the actor if the transaction locks what it reads, also after an error of the handler.
 func (c *call) readParts() []transaction.Part {
 	a := c.activation
-	if _, known := c.transaction.Relies.Of(a.stateActor()); known || a.durable == nil || a.durable.state == nil {
+	if _, known := c.transaction.Relies.Of(a.stateActor()); known || a.durable == nil || a.durable.state == nil && !c.isDeduplicated {
 		return nil
 	}
 	if c.transaction.LockReads {

@@ -159,11 +159,9 @@ func (c *call) newTransaction() transaction.Info {
 	if info.Age == (transaction.Age{}) {
 		info.Age = transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	}
+	info.Age = c.ageBeforeFollowers(info.Age)
 	return info
 }
-
-// followsTurns reports whether earlier turns of the root have begun the transaction. Their commit may wait for this handler.
-func (s *Scope) followsTurns() bool { return s.root != nil && s.place != transaction.RootPlace(1) }
 
 // isShared reports whether the commit of the turn also stores earlier turns.
 func (s *Scope) isShared() bool { return !s.root.view.IsEmpty() }
@@ -176,7 +174,12 @@ func (t *Turn) owns(o *rpc.Call) bool {
 		return false
 	}
 	s := t.scope()
-	return o.Level > guarantee.AtMostOnce || s != nil && (s.IsShown() || s.contains(o))
+	return alwaysJoins(o) || s != nil && (s.IsShown() || s.contains(o))
+}
+
+// alwaysJoins reports whether a call of a handler belongs to its transaction, whichever actors that contains.
+func alwaysJoins(o *rpc.Call) bool {
+	return o.Level > guarantee.AtMostOnce && !o.Method.OneWay && !o.Method.Streams
 }
 
 // enlist adds a call to the transaction of its turn, which it begins if necessary.

@@ -113,17 +113,17 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	if r.Fail != nil || e.deletion.wanted || s.root.isTooOld() {
 		return undo(s.retryWithoutStorer("only the node of its first actor can store this result"))
 	}
-	delta, _, unstorable := d.encodeTurn(c, r, e)
+	turn, unstorable := d.encodeTurn(c, r, e)
 	if unstorable == nil {
 		if d.flush() != nil { // the other node must not store turns that may still fail
 			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
 		}
-		unstorable = d.checkSize(delta)
+		unstorable = d.checkSize(turn.Delta)
 	}
 	if unstorable != nil {
 		return undo(s.retryWithoutStorer(unstorable.Message))
 	}
-	l, own, fail := d.lockWith(s.Info, s.place, delta, e, c.turn.span.Commit(d.afterTurn(c, delta, e, true)))
+	l, own, fail := d.lockWith(s.Info, s.place, turn, e, c.turn.span.Commit(d.afterTurn(c, turn.Delta, e, true)))
 	if fail != nil {
 		return undo(s.retryWithoutStorer(fail.Message))
 	}

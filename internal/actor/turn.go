@@ -15,7 +15,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
-	"github.com/cajun-go/cajun/internal/commit/group"
 )
 
 // runStages is the life of a turn. Each stage may end it.
@@ -105,6 +104,9 @@ func (c *call) execute() rpc.Result {
 	if c.isMessage {
 		c.renewDeadline(began)
 	}
+	if c.isStoredAlone {
+		a.unsharedTurns.CompareAndSwap(0, 1) // the actor may have left memory since the first run
+	}
 	size := a.stateSize()
 	r := c.runStages()
 	if wasActive { // a new actor has reserved its room
@@ -178,8 +180,8 @@ func (c *call) loadActor() *rpc.Failure {
 			switch a.dropFailed(); { // an earlier task or one-way call may be undone, and has to run first
 			case c.isStoredTask():
 				return earlierTurnFailed()
-			case group.IsCut(err) && c.method.spec.OneWay && c.transaction == nil:
-				return undoneBy(err)
+			case a.lock == nil && c.sender() != "":
+				return earlierTurnConflicted()
 			}
 		}
 	}
@@ -206,10 +208,8 @@ func (c *call) handle() (r rpc.Result) {
 			r.Fail = c.panicked(p)
 		}
 	}()
-	if a.rare.Load() != nil && c.transaction == nil {
-		if fail := c.earlierRefusal(); fail != nil {
-			return rpc.Failed(fail) // the handler would have the same result
-		}
+	if c.refusal != nil {
+		return rpc.Failed(c.refusal) // the handler would have the same result
 	}
 	if c.transaction != nil {
 		if c.turn.effects().scope.Store(c.joinedScope()); c.entersQueue() {

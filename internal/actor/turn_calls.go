@@ -51,6 +51,9 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 			return nil, fail
 		}
 	}
+	if fail := t.stopSharingBefore(o); fail != nil {
+		return nil, fail
+	}
 	a := t.call.activation
 	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)
@@ -68,6 +71,9 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	}
 	o.Hops, o.Nested = t.call.Hops, true
 	caller, called := a.path(), o.Path()
+	if o.Method.OneWay {
+		o.CallID.Session = rpc.ActorSender(a.shard.node.id, caller) // it has no chain
+	}
 	inCircle := called == caller || slices.Contains(t.call.Chain, called)
 	switch {
 	case o.Method.OneWay && inCircle:
@@ -98,16 +104,8 @@ func (t *Turn) storeEarlierTurns() *rpc.Failure {
 	if t.IsOver() {
 		return turnHasEnded()
 	}
-	if d := t.call.durable; d != nil {
-		d.participant.Lock()
-		isShared := d.root.inUse()
-		d.participant.Unlock()
-		if isShared {
-			return nil // the transaction is stored as a whole
-		}
-		if d.participant.Settle() != nil {
-			return callNotMade()
-		}
+	if d := t.call.durable; d != nil && d.participant.Settle() != nil {
+		return callNotMade()
 	}
 	if s := t.scope(); s != nil {
 		return s.storeSeen()
@@ -124,14 +122,13 @@ func (t *Turn) BeforeQuery() *rpc.Failure {
 	if c.transaction != nil {
 		_ = t.withEffects(func(e *effects) *rpc.Failure { e.hasQueried = true; return nil })
 	}
-	if c.durable == nil || !c.durable.participant.IsPending() {
-		return nil
+	if t.scope().stopSharing() == nil && c.durable != nil && c.durable.participant.IsPending() {
+		c.activation.shard.node.workers.Yield(c.activation)
+		if c.durable.participant.Settle() != nil {
+			t.retry(retryTransaction("an earlier turn of %s could not be stored", c.activation.self.Kind()))
+		}
 	}
-	c.activation.shard.node.workers.Yield(c.activation)
-	if c.durable.participant.Settle() != nil {
-		t.retry(retryTransaction("an earlier turn of %s could not be stored", c.activation.self.Kind()))
-	}
-	if t.retried() != nil { // also if the turn has shared the transaction of the earlier ones
+	if t.retried() != nil {
 		return rpc.Unavailable("the query was not run, because the handler has to run again: return this error")
 	}
 	return nil

@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync/atomic"
@@ -11,7 +12,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
@@ -93,7 +93,10 @@ func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
 			}
 			e.durable = c.activation.durable
 		}
-		return f(e)
+		if fail := f(e); fail != nil {
+			return cmp.Or(e.scope.Load().stopSharing(), fail)
+		}
+		return nil
 	})
 }
 
@@ -132,32 +135,6 @@ func (e *effects) lose(a *activation, err error) {
 	} else if e != nil {
 		out.Unconfirmed(a.self.key, e.reserved)
 	}
-}
-
-// deletes reports whether the turn deletes its actor, unless its handler fails.
-func (e *effects) deletes() bool { return e != nil && e.deletion.wanted }
-
-// deletion is what a turn does to delete its actor. The turn stores an empty state, and removes the timers and dead
-// letters in the same commit. The messages of the actor stay until they are delivered. Replies to calls stay as long as
-// a caller can repeat its call, see journal.Actor.Remove.
-type deletion struct {
-	// wanted is true if the commit of the turn deletes the actor.
-	wanted bool
-	// numbers has the numbers of the deleted dead letters that their receivers may still remember.
-	numbers []outbox.Reservation
-	// processes has the numbers of the deleted processes. Their code may still run.
-	processes []uint64
-}
-
-// errDeleted ends the processes of a deleted actor.
-var errDeleted = errors.New("the actor was deleted")
-
-// stored releases the numbers of the deleted dead letters after the commit, and ends the processes.
-func (del *deletion) stored(out *outbox.Outbox, processes *process.Processes, key string) {
-	for _, r := range del.numbers {
-		out.Sequencer.Finish(r.To, r.Sequence)
-	}
-	processes.End(key, errDeleted, del.processes...)
 }
 
 // AfterCommit calls f after the changes of the handler that ctx belongs to are stored. f must

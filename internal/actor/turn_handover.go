@@ -21,8 +21,7 @@ func (d *durable) stageDelta(t journal.Delta, after func(error)) *rpc.Failure {
 	return d.handOver(t, after, nil, nil, nil)
 }
 
-// stageUpkeep is stageDelta for a turn that no handler and no use of the actor has caused. It keeps the latest state, and not d.base: a
-// read may have activated a deleted actor, and the state from its constructor would create it again.
+// stageUpkeep is stageDelta for a turn that no handler and no use of the actor has caused. It keeps the latest state.
 func (d *durable) stageUpkeep(t journal.Delta, after func(error)) {
 	t.State, t.UseReserve, t.Unused = d.latestState(), true, true
 	d.stageDelta(t, after)
@@ -59,9 +58,14 @@ func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), 
 	return r
 }
 
+// handOver passes a turn to the group. Only its transaction may do that for a locked actor, because each turn contains the state, with
+// the changes that are only prepared.
 func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts []transaction.Part,
 	reply *group.HeldReply) *rpc.Failure {
 	a := d.activation
+	if l := a.lock; l != nil && (s == nil || s.ID != l.ID) {
+		return notHandedOver(rpc.Unavailable("nothing was stored, because a transaction has locked the actor"), after)
+	}
 	a.shard.node.workers.Yield(a) // the hand-over may wait for the state store
 	after = d.recordOther(&t, after)
 	var shared group.Joiner
@@ -152,7 +156,7 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 		}
 		a.failures.Store(0)
 		if e.deletes() {
-			e.deletion.stored(out, a.shard.processes, key)
+			e.deletion.stored(a)
 		}
 		if e.deletes() || e != nil && (len(e.changes) > 0 || e.rows.Changes().NeedsUpkeep()) || c.origin == originTimer {
 			if e != nil && len(e.reserved) > 0 {

@@ -129,13 +129,18 @@ func (a *activation) hasWait(matches func(*Wait) bool) bool {
 	return slices.ContainsFunc(a.shard.node.waits.all(waiter{actor: a}), func(w *Wait) bool { return !w.turn.IsOver() && matches(w) })
 }
 
-// giveWay undoes the running turn for a call that waits in a circle. It returns false if a hook runs, which cannot be undone.
+// giveWay undoes the running turn for a call that waits in a circle. It returns false if a hook runs, which cannot be undone, or
+// if the call would wait for the next run, too.
 func (a *activation) giveWay(w *linkv1.Wait) bool {
 	isKept := a.keepsOutside(w)
 	a.mu.Lock()
 	running := a.current
 	isKept = a.hasQueuedLocked(func(c *call) bool { return c.isCallOf(w) }) || isKept
+	mustBeFirst := running.followerIn(w) != nil
 	a.mu.Unlock()
+	if mustBeFirst {
+		return false
+	}
 	if !isKept {
 		return true
 	}

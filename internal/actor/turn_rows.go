@@ -82,6 +82,9 @@ func useRows(ctx context.Context, c Collection, writes bool, f func(access) erro
 		}
 		rows := access{e.collections(), c.spec, t.call, e, a.shard.ctx}
 		err := f(rows)
+		if errors.Is(err, errDeleted) {
+			return afterDelete("the row")
+		}
 		if errors.Is(err, collection.ErrGaps) {
 			if err = rows.Sweep(rows.reading, c.spec.Number); err == nil {
 				err = f(rows)
@@ -226,6 +229,9 @@ func (c Collection) Append(ctx context.Context, row proto.Message) error {
 }
 
 func (a access) put(prefix string, row proto.Message, isAppended bool) error {
+	if a.effects.deletes() {
+		return errDeleted
+	}
 	m := row.ProtoReflect()
 	if !m.IsValid() {
 		return errors.New("it is nil")

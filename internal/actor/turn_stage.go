@@ -3,16 +3,12 @@ package actor
 import (
 	"bytes"
 	"cmp"
-	"slices"
 
 	"connectrpc.com/connect/v2"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // This file ends a turn after its handler has returned, and encodes what it has changed.
@@ -60,7 +56,7 @@ func (c *call) stage(r rpc.Result) rpc.Result {
 		c.runAfterCommit()
 	}
 	if e.deletes() {
-		a.retire()
+		a.retire(nil)
 	}
 	return r
 }
@@ -100,12 +96,13 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 			return r
 		}
 	}
-	delta, changes, unstorable := d.encodeTurn(c, r, e)
+	turn, unstorable := d.encodeTurn(c, r, e)
+	delta := turn.Delta
 	if unstorable == nil {
 		if e != nil {
 			delta.Statements = e.statements
 		}
-		if !changes && len(delta.Statements) == 0 && !mustStore(parts) && (len(parts) == 0 || !d.hasPending()) {
+		if !turn.mustBeStored && len(delta.Statements) == 0 && !mustStore(parts) && (len(parts) == 0 || !d.hasPending()) {
 			return r
 		}
 		if s != nil {
@@ -130,7 +127,7 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		after = c.turn.span.Commit(after)
 	}
 	before := d.base
-	d.base = delta.State
+	d.base = turn.base
 	c.entry.Stores(len(delta.State))
 	if r = d.stageResult(delta, r, after, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
 		d.base = before
@@ -140,12 +137,23 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	return r
 }
 
-// encodeTurn returns what a turn changes at its actor, with a reply that must be stored. The result changes is false if there is
-// nothing to store. The state and the effects of a turn that has failed are undone already.
-func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.Delta, changes bool, unstorable *rpc.Failure) {
+// encodedTurn is what a turn changes at its actor, with a reply that must be stored.
+type encodedTurn struct {
+	journal.Delta
+	// base is durable.base after the turn.
+	base []byte
+	// mustBeStored is false if the turn has changed nothing.
+	mustBeStored bool
+}
+
+// encodeTurn encodes a turn. The state and the effects of one that has failed are undone already.
+//
+// Only a handler that succeeds and may have effects stores what the activation has changed. Otherwise a read or a refused call would
+// create a deleted actor again, with the defaults of its constructor.
+func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (turn encodedTurn, unstorable *rpc.Failure) {
 	fail := r.Fail
-	deletes := fail == nil && e.deletes()
-	delta = journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.Step == ""}
+	deletes, changes := fail == nil && e.deletes(), false
+	delta := journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.Step == ""}
 	switch {
 	case c.unfinished != nil:
 		delta.Changes = c.unfinished.changes(d, c.storedTask, fail)
@@ -156,15 +164,20 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 		delta.Changes, delta.Rows = append(delta.Changes, e.changes...), e.rows.Changes()
 	}
 	if deletes {
-		d.clearActor(&delta, &e.deletion)
-		changes = len(d.base) > 0
+		if unstorable = d.clearForHandler(&delta, &e.deletion); unstorable != nil {
+			return turn, unstorable
+		}
+		changes = len(d.base) > 0 || d.hasStoredState()
 	} else if fail == nil && d.state != nil {
 		if delta.State, changes, unstorable = d.stateAfter(c); unstorable != nil {
-			return delta, false, unstorable
+			return turn, unstorable
 		}
 		if changes && d.hasProcesses.Load() {
 			d.checkWaits(c, &delta)
 		}
+	}
+	if turn.base = delta.State; d.activated != nil && (fail != nil || c.method.spec.Options.NoSideEffects) {
+		delta.State = d.latestState()
 	}
 	if c.isRemembered() {
 		c.addReply(&delta, r)
@@ -172,7 +185,9 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (delta journal.D
 	if changes || deletes || delta.Rows != nil {
 		d.recordTurn(&delta, c, e, deletes)
 	}
-	return delta, c.isRemembered() || changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(), nil
+	turn.Delta = delta
+	turn.mustBeStored = c.isRemembered() || changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(delta.State)
+	return turn, nil
 }
 
 // stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must
@@ -201,28 +216,4 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 		return nil, false, rpc.Unstorable(connect.CodeDataLoss, "the actor's state before the turn cannot be restored: %v", err)
 	}
 	return d.base, false, nil
-}
-
-// clearActor makes a turn remove what is stored for the actor besides its state. Messages stay, also in queues. The starts in queues
-// end like the processes.
-func (d *durable) clearActor(turn *journal.Delta, del *deletion) {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	if turn.Rows != nil && slices.ContainsFunc(turn.Changes, journal.Change.IsBroadcast) {
-		turn.Rows = turn.Rows.ThenDropAll()
-	} else {
-		turn.Rows = collection.DropAll(d.journal.Headers(), turn.Rows)
-	}
-	turn.State, turn.Clear = nil, !d.journal.IsClear()
-	turn.Changes = slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared)
-	d.tasks().DropQueues(turn, func(_ string, row *statev1.Queue) bool { return row.GetRules().GetIsProcess() })
-	del.numbers, del.processes = nil, nil
-	for number := range d.journal.Processes {
-		del.processes = append(del.processes, number)
-	}
-	for sequence, row := range d.journal.DeadLetters {
-		if to, ok := d.activation.shard.Receiver(row.GetMessage()); ok && journal.KeepsNumber(row) {
-			del.numbers = append(del.numbers, outbox.Reservation{To: to, Sequence: sequence})
-		}
-	}
 }

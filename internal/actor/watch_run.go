@@ -81,7 +81,7 @@ func (c *call) stampResult(r rpc.Result) rpc.Result {
 	s := e.scope.Load()
 	seen := s.closeWatched()
 	seen.IsPolled = seen.IsPolled || e.hasQueried
-	if d := a.durable; e.hasReplaced {
+	if d := a.durable; e.hasReplaced || e.hasActivated {
 		a.undoTurn(e) // nothing stores the messages of the hooks
 	} else if d != nil && d.state != nil && a.actor != nil {
 		if _, _, fail := d.stateAfter(c); fail != nil {

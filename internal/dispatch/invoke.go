@@ -145,7 +145,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 // number gives a call its ID. An EXACTLY_ONCE call waits while too many calls to its actor are outstanding.
 func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.Level < guarantee.ExactlyOnce {
-		o.CallID = guarantee.CallID{Session: d.session, Sequence: d.sequencer.Next()}
+		o.CallID = guarantee.CallID{Session: cmp.Or(o.CallID.Session, d.session), Sequence: d.sequencer.Next()}
 		return nil
 	}
 	if o.CallID.Key != "" || o.joined != nil || o.isStored() {

@@ -116,7 +116,7 @@ func undo(ctx context.Context, ask Ask, parties []party, isAlone bool) (_ party,
 	for _, p := range parties {
 		id := p.held.holder.GetTransaction()
 		if p.isWorthUndoing(isAlone, parties) &&
-			ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id}) != nil {
+			ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: p.held.wait}) != nil {
 			return p, true
 		}
 	}

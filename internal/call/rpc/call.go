@@ -2,7 +2,9 @@ package rpc
 
 import (
 	"context"
+	"hash/fnv"
 	"maps"
+	"strconv"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -66,6 +68,14 @@ func (c *Call) StateActor() state.Actor {
 
 // IsOneWay reports whether the caller waits for no answer at all.
 func (c *Call) IsOneWay() bool { return c.Method.OneWay && c.Task.Kind == link.TaskCall }
+
+// ActorSender returns the name of an actor as the sender of calls. It begins with the session of its node, and has no key, because it
+// is in the ID of one-way calls.
+func ActorSender(session, path string) string {
+	hash := fnv.New64a()
+	hash.Write([]byte(path))
+	return session + "." + strconv.FormatUint(hash.Sum64(), 36)
+}
 
 // IsMessage reports whether a task is, or is about, a stored message of another actor. Such a message belongs to the
 // shard of its sender, and not to the node that has sent it.

@@ -39,6 +39,9 @@ func Exceeded(l cajunv1.Limit, format string, args ...any) *Failure {
 	return Refuse(connect.CodeResourceExhausted, format, args...).Exceeds(l)
 }
 
+// IsTooLarge reports whether the call has exceeded a limit of size.
+func (f *Failure) IsTooLarge() bool { return errors.Is(f.limit(), ErrTooLarge) }
+
 // IsMemoryFull reports whether a node has refused the call because its memory is full.
 func (f *Failure) IsMemoryFull() bool { return errors.Is(f.limit(), ErrMemoryFull) }
 

@@ -53,7 +53,8 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 	for _, q := range queued.Queues() {
 		c.Queued += q.Waiting()
 	}
-	c.IsDeletable = c.Queued > 0 || slices.ContainsFunc(queued.Queues(), (*Queue).GetPaused) || len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
+	isStopped := func(q *Queue) bool { return q.GetPaused() || q.GetHeldNanos() != 0 }
+	c.IsDeletable = c.Queued > 0 || slices.ContainsFunc(queued.Queues(), isStopped) || len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
 		slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
 	return c, nil
 }

@@ -236,7 +236,14 @@ func (q *Queue) Wants(ahead bool) int {
 }
 
 // NeedsUpkeep reports whether rows of the queue have to change, also if no element may run.
-func (q *Queue) NeedsUpkeep() bool { return len(q.Dropped())+len(q.GetWoken())+q.Wants(false) > 0 }
+func (q *Queue) NeedsUpkeep() bool {
+	return len(q.Dropped())+len(q.GetWoken())+q.Wants(false) > 0 || q.HasRemovedTicks()
+}
+
+// HasRemovedTicks reports whether calls of a removed timer may be in memory. No element runs until they are dropped.
+func (q *Queue) HasRemovedTicks() bool {
+	return slices.ContainsFunc(q.GetRemovedTimers(), func(t *statev1.RemovedTimer) bool { return t.GetBelow() != 0 })
+}
 
 // Blocker returns the number of the dead letter that blocks the queue, or 0.
 func (q *Queue) Blocker() uint64 {
@@ -295,6 +302,9 @@ func (it *items) LacksRoomForProcess() bool {
 // sender before it. With strict order, all elements have the same sender in this sense. So have the starts of processes, because a
 // crash can delay one that has not failed. If there is none, wait is the time at which that changes in Unix nanoseconds, or 0 for never.
 func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
+	if q.HasRemovedTicks() {
+		return 0, nil, 0
+	}
 	opens := q.Opens()
 	if opens == UntilResumed || q.GetRules().GetIsProcess() && (len(it.Line(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess()) {
 		return 0, nil, 0

@@ -21,12 +21,9 @@ type Origin struct {
 	Pending int
 }
 
-// AddOwn returns the change that stores a message for the actor itself, or that sets or removes one of its timers. task
+// AddOwn returns the change that stores a message for the actor itself, or that sets one of its timers. task
 // tells which of these it is.
 func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none journal.Change, _ *rpc.Failure) {
-	if task == link.TaskUnschedule {
-		return journal.RemoveTimer(m.GetTimer()), nil
-	}
 	if fail := r.RoomFor(proto.Size(m)); fail != nil {
 		return none, fail
 	}

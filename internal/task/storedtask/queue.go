@@ -119,7 +119,10 @@ func (r Rules) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 		return rpc.Unreadable(err)
 	}
 	next := r.editQueue(t.Changes, method)
-	next.Rules, next.Added = cmp.Or(next.GetRules(), rules), next.GetAdded()+1
+	next.Rules, next.LastTick, next.Added = cmp.Or(next.GetRules(), rules), lastTick(next), next.GetAdded()+1
+	if next.TicksKnown = next.GetAdded(); isOfTimer(row, allTimers) {
+		next.LastTick = next.GetAdded()
+	}
 	if err := t.Rows().Push(collection.BacklogOf(method), next.GetAdded(), value); err != nil {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the message was not added to the queue for %s, whose elements count as rows: %v", method, err)
 	}
@@ -162,6 +165,9 @@ func (r Rules) KeepUpQueue(q *journal.Queue, rules *statev1.QueueRules) (changes
 		}
 		return changes
 	}
+	if q.HasRemovedTicks() {
+		return r.sweepTicks(q)
+	}
 	woken := q.GetWoken()
 	if len(woken) == 0 && q.GetDroppedBelow() == 0 && (rules == nil || q.GetRules() == rules || proto.Equal(q.GetRules(), rules)) {
 		return nil
@@ -194,15 +200,18 @@ func (r Rules) Refill(ctx context.Context, rows *collection.Turn, method string,
 	if missing := last - row.GetTaken() - uint64(len(values)); missing > 0 {
 		changes = append(changes, r.damaged(method, row, fmt.Errorf("the state store lacks %d of them", missing)))
 	}
-	for _, value := range values {
+	for i, value := range values {
 		element := new(statev1.StoredTask)
 		if err := proto.Unmarshal(value, element); err != nil || element.GetMessage().GetMethod() != method {
 			changes = append(changes, r.damaged(method, row, errors.Join(errors.New("one is damaged"), err)))
 			continue
 		}
-		changes = append(changes, journal.PutFront(r.nextNumber(), element))
+		if !isRemovedTick(row, last-uint64(len(values)-1-i), element) {
+			changes = append(changes, journal.PutFront(r.nextNumber(), element))
+		}
 	}
 	row.Taken = last
+	forgetPastTimers(row)
 	return append(changes, journal.PutQueue(method, row)), nil
 }
 
@@ -286,11 +295,12 @@ func (r Rules) DropQueues(turn *journal.Delta, change func(method string, row *s
 	for _, method := range slices.Compact(methods) {
 		q, next := r.Journal.Queue(method), r.editQueue(changes, method)
 		front, _ := changes.Count(method)
-		wasPaused := next.GetPaused()
-		if !change(method, next) || q.Waiting() == 0 && front == 0 && next.GetAdded() == next.GetTaken() && next.GetPaused() == wasPaused {
+		before := proto.CloneOf(next)
+		if !change(method, next) || q.Waiting() == 0 && front == 0 && next.GetAdded() == next.GetTaken() && proto.Equal(next, before) {
 			continue
 		}
 		next.Taken, next.DroppedBelow = next.GetAdded(), r.nextNumber()
+		forgetPastTimers(next)
 		changes = changes.WithQueue(method, next)
 		turn.Rows = turn.Rows.Without(r.Journal.Headers(), func(h collection.Header) bool { return h.Number() == collection.BacklogOf(method) })
 	}

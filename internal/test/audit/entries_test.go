@@ -198,7 +198,7 @@ func TestActivation(t *testing.T) {
 		const activation = "(activation); limit: 0 → 100"
 		b.want(account, "refreshed", "1 ann Change; cents: 0 → 1", "2 "+activation)
 		b.want(account, "called", "1 "+activation, "2 ann Change; limit: 100 → 200")
-		b.want(account, "failed", "1 "+activation)
+		b.want(account, "failed") // a refused call stores nothing
 		b.want(account, "joined", "1 "+activation)
 		b.want(account, "hook", "1 "+activation+`; owner: "" → "hook"`)
 	})

@@ -115,8 +115,11 @@ func TestDelete(t *testing.T) {
 					return err
 				}
 			}
-			return cajun.Schedule(ctx, counterFrom(self, self.Key()).Note, &probev1.AddRequest{Amount: 100},
-				cajun.Timer{Name: "late", After: time.Minute})
+			if cajun.Schedule(ctx, counterFrom(self, self.Key()).Note, &probev1.AddRequest{Amount: 100},
+				cajun.Timer{Name: "late", After: time.Minute}) == nil {
+				t.Error("a deleted actor has taken a timer")
+			}
+			return nil
 		})
 		for _, call := range []func(context.Context, *probev1.AddRequest) (*probev1.AddReply, error){a.Add, a.AddSure, a.AddOnce} {
 			if _, err := call(ctx, &probev1.AddRequest{Amount: 5}); err != nil {

@@ -216,7 +216,7 @@ func TestClear(t *testing.T) {
 	})
 }
 
-func TestDeletionKeepsMessagesAndEndsStarts(t *testing.T) {
+func TestDeletionKeepsElements(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.pause(w.worker.Loose)
 		w.pause(w.worker.Parallel)
@@ -226,9 +226,11 @@ func TestDeletionKeepsMessagesAndEndsStarts(t *testing.T) {
 			return errors.Join(a.Pid.Loose(ctx, job(201)), a.Pid.Parallel(ctx, job(1201)), a.Delete(ctx))
 		}))
 		w.resume(w.worker.Loose)
-		w.resume(w.worker.Parallel)
 		w.Advance(0)
 		w.wantDone(span(1, 201)...)
+		if status, err := cajun.QueueOf(w.worker.Parallel).Status(w.t.Context()); err != nil || status.Length != 201 {
+			w.t.Errorf("the queue of processes has the status %+v (%v), want 201 elements", status, err)
+		}
 	})
 }
 

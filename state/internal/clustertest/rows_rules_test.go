@@ -251,7 +251,7 @@ func numbersAreNotSkipped(t *testing.T, w *shelves) {
 	w.do(t, "numbers", appending("f"))
 	w.expect(t, "numbers", "312f")
 	w.do(t, "numbers", func(ctx context.Context, s *shelf) error {
-		return errors.Join(s.self.Delete(ctx), appending("dropped")(ctx, s))
+		return errors.Join(appending("dropped")(ctx, s), s.self.Delete(ctx))
 	})
 	w.do(t, "numbers", appending("g"))
 	w.expect(t, "numbers", "1g")

@@ -1,0 +1,131 @@
+package actor
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file runs the hooks of an actor, and stores their messages and timers. It warns of what it does not store, because an error
+// would cost the hook its other effects, too.
+
+// hookEffects says which messages and timers of a hook are stored.
+type hookEffects uint8
+
+const (
+	storeEffects hookEffects = iota
+	dropTimers               // the actor is deleted
+	dropEffects              // the hook is OnUndo
+	joinTurn                 // a locked actor gets another instance
+)
+
+// runHook runs a hook of an actor for the call that needs it, which may be nil. The hook can send messages, set timers and publish
+// events, which take effect if it returns nil. Its calls to other actors belong to no transaction. Its context ends after the node's
+// call timeout, because calls wait for the hook.
+func (a *activation) runHook(hook func(context.Context) error, mode hookEffects, needs *call) error {
+	c := &call{activation: a, method: a.shard.kind.taskMethod, durable: a.durable,
+		callExtras: &callExtras{origin: originHook}}
+	c.turn.call, c.turn.caller, c.turn.deadline = c, a.shard.ctx, time.Now().Add(a.shard.node.CallTimeout)
+	c.start()
+	isKept := false
+	defer func() {
+		c.state.Store(callDone)
+		c.turn.close()
+		if !isKept {
+			e, _ := c.turn.end()
+			e.cancel(a.shard.outbox)
+		}
+	}()
+	err := hook(&c.turn)
+	e, retry := c.turn.end()
+	if retry != nil { // it could not read rows
+		return retryCause{retry}
+	}
+	if err != nil {
+		return err
+	}
+	if mode == dropTimers && e != nil {
+		if slices.ContainsFunc(e.changes, journal.Change.SetsTimer) {
+			a.warnOfLoss("OnPassivate has set a timer of a deleted actor; the timer is dropped")
+		}
+		e.changes = slices.DeleteFunc(e.changes, journal.Change.IsCleared)
+	}
+	hasChanges := e != nil && len(e.changes) > 0
+	switch {
+	case !hasChanges && len(c.turn.afterCommit) == 0:
+	case mode == dropEffects:
+		a.warnOfLoss("OnUndo has sent a message, changed a timer or published an event; that is dropped: change only fields there")
+	case needs.takesHook(mode):
+		if isKept = true; hasChanges {
+			needs.adoptHook(e, mode == joinTurn)
+		}
+		needs.turn.afterCommit = append(needs.turn.afterCommit, c.turn.afterCommit...)
+	case !hasChanges:
+		c.runAfterCommit()
+	default:
+		err = a.durable.stageHook(c, e)
+		isKept = err == nil
+	}
+	return err
+}
+
+// takesHook reports whether the effects of a hook belong to the turn of c, which may be nil. They do if the hook has seen changes that
+// the transaction of c may still undo, or if that may store nothing at all.
+func (c *call) takesHook(mode hookEffects) bool {
+	return c != nil && c.transaction != nil && (c.activation.lock != nil || mode == dropTimers || c.isShown())
+}
+
+// stageHook hands over the effects of a hook as a turn of their own.
+func (d *durable) stageHook(c *call, e *effects) error {
+	turn := journal.Delta{State: d.latestState(), Changes: e.changes}
+	if unstorable := d.checkSize(turn); unstorable != nil {
+		return unstorable.Cause
+	}
+	after := d.afterTurn(c, turn, e, true)
+	fail := d.stageDelta(turn, func(err error) {
+		if after(err); err != nil {
+			d.hasLostHook.Store(true)
+			d.activation.warnOfLoss("the commit with the messages and timers of a hook has failed; OnActivate runs again, "+
+				"but those of OnPassivate may be lost", "error", err)
+		}
+	})
+	if fail != nil {
+		return errors.New(fail.Message)
+	}
+	return nil
+}
+
+// undoReadsForHook keeps OnPassivate from sending what a read has changed.
+func (a *activation) undoReadsForHook() {
+	if _, ok := a.actor.(passivator); ok && a.durable != nil {
+		a.durable.undoReads()
+	}
+}
+
+// runPassivator runs OnPassivate, if the actor has it. Errors are logged. needs is that of runHook.
+func (a *activation) runPassivator(mode hookEffects, needs *call) {
+	hook, ok := a.actor.(passivator)
+	if !ok || a.shard.phase.Load() == shardGone {
+		return
+	}
+	defer func() {
+		if p := recover(); p != nil {
+			a.shard.node.Logger.Error("OnPassivate panicked", a.logFields("panic", p, "stack", string(debug.Stack()))...)
+		}
+	}()
+	d := a.durable
+	if d != nil && d.isUndone {
+		a.tryOnUndo() // the hook must not report derived values that were undone
+	}
+	before := d.presentState()
+	if err := a.runHook(hook.OnPassivate, mode, needs); err != nil {
+		a.shard.node.Logger.Warn("OnPassivate failed", a.logFields("error", err)...)
+	} else if mode != dropTimers && !bytes.Equal(before, d.presentState()) {
+		a.warnOfLoss("OnPassivate has changed the state; the change is dropped: make it in a handler, or send the actor a message")
+	}
+}

@@ -1,0 +1,68 @@
+package actor
+
+import (
+	"slices"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/historyentry"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+)
+
+// This file keeps handlers from noticing that two turns of a root share a transaction.
+//
+// On other nodes, the changes of the earlier turns are only prepared. So no query sees them, their messages have not left, their
+// actors are locked, and they count towards the limits. A later turn to which this matters runs again, and a turn that runs again
+// never shares a transaction (Turn.openScope). It matters to each query, to each refusal of an effect, and to the cases in this file.
+
+// followsTurns reports whether earlier turns of the root have begun the transaction. s may be nil.
+func (s *Scope) followsTurns() bool { return s != nil && s.place.Root() > transaction.RootPlace(1) }
+
+// stopSharing makes the root run again if it follows earlier turns, and returns the failure for the handler. Otherwise it returns
+// nil. s may be nil.
+func (s *Scope) stopSharing() *rpc.Failure {
+	if !s.followsTurns() {
+		return nil
+	}
+	return s.abort(retryTransaction("the turns before it have to be stored first"))
+}
+
+// stopSharingAfter is stopSharing after a call that was too large. It returns the failure of the call, which may be nil.
+func (s *Scope) stopSharingAfter(fail *rpc.Failure) *rpc.Failure {
+	if fail != nil && s.followsTurns() && fail.IsTooLarge() {
+		return s.stopSharing()
+	}
+	return fail
+}
+
+// stopSharingBefore is stopSharing before a call that may be outside of the transaction, or that follows a message of an earlier turn.
+func (t *Turn) stopSharingBefore(o *rpc.Call) *rpc.Failure {
+	s := t.scope()
+	if !s.followsTurns() || alwaysJoins(o) && !t.call.activation.lock.hasEarlierMessage(s.place, o.ActorID) {
+		return nil
+	}
+	return s.stopSharing()
+}
+
+// hasEarlierMessage reports whether another turn of the root than the one above place has prepared a message to an actor. l may be nil.
+func (l *actorLock) hasEarlierMessage(place transaction.Place, to rpc.ActorID) bool {
+	return l != nil && slices.ContainsFunc(l.writes, func(w preparedWrite) bool {
+		return w.place.Root() != place.Root() &&
+			slices.ContainsFunc(w.effect.reserved, func(r outbox.Reservation) bool { return r.To == to })
+	})
+}
+
+// stopSharingIfCut is stopSharing for a turn whose entry in the history may be cut for lack of room.
+func (d *durable) stopSharingIfCut(s *Scope, turn journal.Delta) *rpc.Failure {
+	if d.activation.shard.kind.history == nil || !s.followsTurns() {
+		return nil
+	}
+	d.participant.Lock()
+	limit, free := d.journal.FreeBytes(turn)
+	d.participant.Unlock()
+	if historyentry.Room(limit, free) == historyentry.Room(limit, limit) {
+		return nil
+	}
+	return s.stopSharing()
+}

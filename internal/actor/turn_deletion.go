@@ -1,0 +1,158 @@
+package actor
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+)
+
+// This file deletes an actor for its handler or for an operator. storedtask.Rules.Clear decides which of its tasks stay.
+
+// deletion is what a turn does to delete its actor. The turn stores an empty state, and removes tasks in the same commit. Replies to
+// calls stay as long as a caller can repeat its call, see journal.Actor.Remove.
+type deletion struct {
+	// wanted is true if the commit of the turn deletes the actor. state is the encoded state when the handler asked for that.
+	wanted bool
+	state  []byte
+	storedtask.Cleared
+}
+
+// errDeleted ends the processes of a deleted actor.
+var errDeleted = errors.New("the actor was deleted")
+
+// deletes reports whether the turn deletes its actor, unless its handler fails.
+func (e *effects) deletes() bool { return e != nil && e.deletion.wanted }
+
+// delete implements owner.
+func (a *activation) delete(ctx context.Context) *rpc.Failure {
+	t := TurnFrom(ctx)
+	if t == nil || t.call.activation != a || t.call.origin == originHook {
+		return rpc.FailedPrecondition("%s cannot be deleted here: call Delete in a handler of the same actor, with the "+
+			"handler's context", a.self.Kind())
+	}
+	if a.shard.node.journal == nil {
+		return t.withEffects(func(e *effects) *rpc.Failure { e.deletion.wanted = true; return nil })
+	}
+	return t.change("the deletion of the actor", func(e *effects) *rpc.Failure {
+		d := e.durable
+		d.participant.Lock()
+		fail := d.tasks().RoomToKeep(storedtask.KeepAccepted)
+		d.participant.Unlock()
+		if fail == nil {
+			e.deletion.wanted, e.deletion.state = true, d.presentState()
+		}
+		return fail
+	})
+}
+
+// afterDelete refuses a write that the deletion of its actor in the same turn would drop.
+func afterDelete(what string) *rpc.Failure {
+	return rpc.FailedPrecondition("%s is not stored, because the handler has deleted its actor: to begin anew, send the actor a message", what)
+}
+
+// clearForHandler is clearActor for a handler that has asked for the deletion, and has returned nil.
+func (d *durable) clearForHandler(turn *journal.Delta, del *deletion) *rpc.Failure {
+	if now := d.presentState(); len(now) > 0 && !bytes.Equal(now, del.state) {
+		d.activation.warnOfLoss("a handler has changed the state after Self.Delete; the change is dropped: to begin anew, send the actor a message")
+	}
+	if fail := d.clearActor(turn, del, storedtask.KeepAccepted); fail != nil {
+		return rpc.Unstorable(fail.Code, "%s", fail.Message)
+	}
+	return nil
+}
+
+// clearActor makes a turn remove what is stored for the actor.
+func (d *durable) clearActor(turn *journal.Delta, del *deletion, keep storedtask.Keep) (fail *rpc.Failure) {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if turn.Rows != nil && slices.ContainsFunc(turn.Changes, journal.Change.IsBroadcast) {
+		turn.Rows = turn.Rows.ThenDropAll()
+	} else {
+		turn.Rows = collection.DropAll(d.journal.Headers(), turn.Rows)
+	}
+	turn.State = nil
+	del.Cleared, fail = d.tasks().Clear(turn, keep)
+	return fail
+}
+
+// deleteFor deletes the actor for an operator. The turn contains the reply.
+func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
+	e, keep := &effects{deletion: deletion{wanted: true}}, storedtask.KeepNothing
+	if c.task.Name == DeleteAlone {
+		keep = storedtask.KeepSent
+	}
+	if fail := d.clearActor(&turn, &e.deletion, keep); fail != nil {
+		return rpc.Failed(fail)
+	}
+	turn.Reply.Payload = foundReply(d.hasStoredState() || len(turn.Changes) > 0 || turn.Clear || turn.Rows != nil || d.keepsValues())
+	d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
+	if fail := d.checkSize(turn); fail != nil {
+		return rpc.Failed(fail)
+	}
+	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)
+	if r.Fail == nil {
+		d.activation.undoReadsForHook()
+		d.base = nil
+		d.activation.retire(nil)
+	}
+	return r
+}
+
+// DeleteAlone is the name of a link.TaskDelete for an actor whose home stays. The receivers of its messages then stay, too.
+const DeleteAlone = "alone"
+
+// stored releases the numbers of the deleted dead letters after the commit, and ends the processes.
+func (del *deletion) stored(a *activation) {
+	for _, r := range del.Numbers {
+		a.shard.outbox.Sequencer.Finish(r.To, r.Sequence)
+	}
+	a.shard.processes.End(a.self.key, errDeleted, del.Processes...)
+	if del.Unhandled > 0 {
+		a.warnOfLoss("the deletion of an actor has removed dead letters, or processes that had not begun", "count", del.Unhandled)
+	}
+}
+
+// retire removes the instance of a deleted actor from memory. The next call creates another instance with an empty state. needs is
+// that of runHook.
+func (a *activation) retire(needs *call) {
+	if a.actor != nil {
+		a.runPassivator(dropTimers, needs)
+		a.shard.kind.metrics.Count(telemetry.Passivation)
+	}
+	if a.durable != nil {
+		a.durable.deletes = true
+	}
+	a.dropInstance()
+}
+
+// retireJoined is retire for a call of a transaction. What OnPassivate does is a further write behind the deletion. retireJoined returns
+// the part of the actor, which has been own so far.
+func (c *call) retireJoined(own []transaction.Part) ([]transaction.Part, *rpc.Failure) {
+	a := c.activation
+	hook := &call{activation: a, method: c.method, callExtras: c.callExtras, began: c.began}
+	hook.turn.call = hook
+	a.retire(hook)
+	e, _ := hook.turn.end()
+	if a.durable == nil {
+		e.cancel(a.shard.outbox)
+		hook.runAfterCommit()
+	}
+	if a.durable == nil || e == nil && len(hook.turn.afterCommit) == 0 {
+		return own, nil
+	}
+	e = cmp.Or(e, new(effects))
+	own, fail := hook.writeParts(encodedTurn{Delta: journal.Delta{Changes: e.changes}}, e)
+	if fail != nil {
+		e.cancel(a.shard.outbox)
+	}
+	return own, fail
+}

@@ -1,0 +1,109 @@
+package storedtask
+
+import (
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+)
+
+// This file decides what the deletion of an actor does to its tasks. It ends timers and processes, and removes the dead letters that are
+// given up. Messages outside of queues stay as long as they are no dead letters.
+
+// Keep says what else a deletion leaves.
+type Keep uint8
+
+const (
+	// KeepNothing is for an actor that is deleted with the receivers of its messages.
+	KeepNothing Keep = iota
+	// KeepSent leaves the messages to other actors that are still retried.
+	KeepSent
+	// KeepAccepted also leaves the actor's own messages that are retried, and the elements of its queues that have not begun.
+	KeepAccepted
+)
+
+// maxKept and maxKeptBytes bound the dead letters and processes that a deletion leaves. Its commit removes all, and puts these again.
+const maxKept, maxKeptBytes = MaxSends / 2, 4 * journal.MaxItem
+
+// Cleared is what a deletion has removed.
+type Cleared struct {
+	// Numbers has the dead letters that their receivers may still remember.
+	Numbers []outbox.Reservation
+	// Processes has the numbers of the processes. Their code may still run.
+	Processes []uint64
+	// Unhandled counts the dead letters, and the processes that had not begun.
+	Unhandled int
+}
+
+// RoomToKeep returns the failure of Clear, or nil.
+func (r Rules) RoomToKeep(keep Keep) *rpc.Failure {
+	_, _, fail := r.divide(nil, keep)
+	return fail
+}
+
+// Clear adds the removal of the tasks to the turn that deletes the actor.
+func (r Rules) Clear(turn *journal.Delta, keep Keep) (Cleared, *rpc.Failure) {
+	kept, cleared, fail := r.divide(turn.Changes, keep)
+	if fail != nil {
+		return cleared, fail
+	}
+	turn.Clear = !r.Journal.IsClear()
+	turn.Changes = append(slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared), kept...)
+	if keep == KeepAccepted {
+		turn.Changes, fail = r.cancelTicks(turn.Changes, allTimers)
+		return cleared, fail
+	}
+	r.DropQueues(turn, func(_ string, row *statev1.Queue) bool {
+		row.Paused, row.HeldNanos = false, 0
+		return true
+	})
+	return cleared, nil
+}
+
+// divide returns the changes that put the dead letters and processes again which stay, and describes the others. The turn has ended
+// those that it has changed.
+func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Change, cleared Cleared, _ *rpc.Failure) {
+	bytes := 0
+	cleared.Unhandled = r.Journal.Counts().Archived
+	for number, row := range r.Journal.DeadLetters {
+		put := journal.PutDead(number, row)
+		switch isRetried := row.GetRetry().GetRetryNanos() != 0 && row.GetStartedNanos() == 0; {
+		case slices.ContainsFunc(changes, put.IsAboutSame):
+		case isRetried && (keep >= KeepSent && !row.GetInbox() || keep == KeepAccepted && !isOfTimer(row, allTimers)):
+			kept, bytes = append(kept, put), bytes+proto.Size(row)
+		default:
+			cleared.Unhandled++
+			if to, ok := r.Outbox.Shard.Receiver(row.GetMessage()); ok && journal.KeepsNumber(row) {
+				cleared.Numbers = append(cleared.Numbers, outbox.Reservation{To: to, Sequence: number})
+			}
+		}
+	}
+	for number, row := range r.Journal.Processes {
+		waits := !r.hasBegun(number, row) && !isOfTimer(row, allTimers)
+		if waits && keep == KeepAccepted && r.Journal.Queue(row.GetMessage().GetMethod()) != nil {
+			kept, bytes = append(kept, journal.PutProcess(number, row)), bytes+proto.Size(row)
+			continue
+		}
+		if cleared.Processes = append(cleared.Processes, number); waits {
+			cleared.Unhandled++
+		}
+	}
+	if len(kept) > maxKept || bytes > maxKeptBytes {
+		return nil, cleared, rpc.FailedPrecondition("%s is not deleted, because %d of its messages with %d bytes are retried or about "+
+			"to run, and a deletion can keep only %d with %d bytes: delete it later, or discard its dead letters first",
+			r.Kind, len(kept), bytes, maxKept, maxKeptBytes)
+	}
+	return kept, cleared, nil
+}
+
+// hasBegun reports whether the code of a process runs, or has left a trace.
+func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
+	for range r.Journal.Steps(number) {
+		return true
+	}
+	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || r.Processes.Runs(r.Key, number)
+}

@@ -1,0 +1,133 @@
+package storedtask
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"slices"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file removes a timer together with its calls that wait. A queue can have any number of these, and most are not in memory. So its
+// row lists the removed timer, and the upkeep drops the calls when it meets them.
+
+// MaxRemovedTimers bounds the removed timers that the row of a queue lists.
+const MaxRemovedTimers = 2048
+
+// allTimers stands for the hashes of all names.
+const allTimers = 0
+
+// hashOfTimer returns the hash of a timer's name. It is stored, so it must never change.
+func hashOfTimer(name string) uint64 {
+	sum := sha256.Sum256([]byte(name))
+	return binary.BigEndian.Uint64(sum[:]) | 1
+}
+
+// isOfTimer reports whether a timer with this hash has made a task of the actor itself.
+func isOfTimer(row *statev1.StoredTask, hash uint64) bool {
+	name := row.GetMessage().GetTimer()
+	return name != "" && (hash == allTimers || hash == hashOfTimer(name))
+}
+
+// Unschedule returns the changes of a turn with the removal of a timer. After a failure, they are the same as before.
+func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending, *rpc.Failure) {
+	changes, fail := r.cancelTicks(slices.Clone(before), hashOfTimer(name))
+	if fail != nil {
+		return before, fail
+	}
+	for number, row := range r.Journal.Processes {
+		if name != "" && row.GetMessage().GetTimer() == name && !r.hasBegun(number, row) {
+			changes = append(changes, journal.RemoveProcess(number))
+		}
+	}
+	return append(changes, journal.RemoveTimer(name)), nil
+}
+
+// cancelTicks lists a removed timer in the queues that may have calls of it.
+func (r Rules) cancelTicks(changes journal.Pending, hash uint64) (journal.Pending, *rpc.Failure) {
+	for _, q := range r.Journal.Queues() {
+		removed := &statev1.RemovedTimer{Hash: hash, Position: lastTick(q.Queue), Below: r.nextNumber()}
+		if r.dropTicks(q, removed) == nil {
+			if removed.Below = 0; removed.GetPosition() <= q.GetTaken() {
+				continue
+			}
+		}
+		next := r.editQueue(changes, q.Method)
+		next.RemovedTimers = slices.DeleteFunc(next.RemovedTimers, func(t *statev1.RemovedTimer) bool {
+			return hash == allTimers || hash == t.GetHash() || isPast(t, next)
+		})
+		if len(next.RemovedTimers) >= MaxRemovedTimers {
+			return nil, rpc.Exceeded(cajunv1.Limit_LIMIT_TIMERS, "the timer is not removed, because the queue for %s of %s has yet to drop "+
+				"the calls of %d other removed timers: try again when the queue is shorter", q.Method, r.Kind, MaxRemovedTimers)
+		}
+		next.RemovedTimers = append(next.RemovedTimers, removed)
+		changes = changes.WithQueue(q.Method, next)
+	}
+	return changes, nil
+}
+
+// lastTick returns the position behind which the backlog has no call of a timer.
+func lastTick(q *statev1.Queue) uint64 {
+	if q.GetTicksKnown() < q.GetAdded() {
+		return q.GetAdded()
+	}
+	return q.GetLastTick()
+}
+
+// isPast reports whether a queue has dropped all calls of a removed timer.
+func isPast(t *statev1.RemovedTimer, q *statev1.Queue) bool {
+	return t.GetBelow() == 0 && t.GetPosition() <= q.GetTaken()
+}
+
+// isRemovedTick reports whether the element at a position of the backlog is the call of a removed timer.
+func isRemovedTick(q *statev1.Queue, position uint64, element *statev1.StoredTask) bool {
+	if len(q.GetRemovedTimers()) == 0 || !isOfTimer(element, allTimers) {
+		return false
+	}
+	hash := hashOfTimer(element.GetMessage().GetTimer())
+	return slices.ContainsFunc(q.GetRemovedTimers(), func(t *statev1.RemovedTimer) bool {
+		return position <= t.GetPosition() && (t.GetHash() == allTimers || t.GetHash() == hash)
+	})
+}
+
+// dropTicks returns the removal of some calls of a removed timer that are in the front of a queue, or are retried as dead letters.
+func (r Rules) dropTicks(q *journal.Queue, t *statev1.RemovedTimer) (changes []journal.Change) {
+	for _, number := range q.First() {
+		if number < t.GetBelow() && isOfTimer(r.Journal.Front(number), t.GetHash()) {
+			changes = append(changes, journal.RemoveFront(number))
+		}
+	}
+	for number, row := range r.Journal.DeadLetters {
+		if number < t.GetBelow() && row.GetInbox() && row.GetRetry().GetRetryNanos() != 0 && row.GetStartedNanos() == 0 &&
+			row.GetMessage().GetMethod() == q.Method && isOfTimer(row, t.GetHash()) {
+			changes = append(changes, journal.RemoveDead(number))
+		}
+	}
+	return changes[:min(len(changes), journal.FrontStep)]
+}
+
+// sweepTicks returns the changes of the next step that drops calls of removed timers from memory.
+func (r Rules) sweepTicks(q *journal.Queue) (changes []journal.Change) {
+	next := q.Edit()
+	for _, t := range next.GetRemovedTimers() {
+		if t.GetBelow() == 0 {
+			continue
+		}
+		if changes = r.dropTicks(q, t); len(changes) < journal.FrontStep {
+			t.Below = 0
+		}
+		if changes != nil {
+			break
+		}
+	}
+	forgetPastTimers(next)
+	return append(changes, journal.PutQueue(q.Method, next))
+}
+
+// forgetPastTimers takes the removed timers from the row of a queue that has no calls of them any more.
+func forgetPastTimers(q *statev1.Queue) {
+	q.RemovedTimers = slices.DeleteFunc(q.RemovedTimers, func(t *statev1.RemovedTimer) bool { return isPast(t, q) })
+}

@@ -1,0 +1,134 @@
+package seams
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+func TestDeletionKeepsRetriedMessages(t *testing.T) {
+	for name, deletion := range map[string]func(*world){
+		"handler":     func(w *world) { w.do("from", remove) },
+		"transaction": func(w *world) { w.undone(false, "from", remove); w.do("admin", call("from", remove)) },
+	} {
+		run(t, name, 1, func(w *world) {
+			away := failFor(3 * time.Minute)
+			w.do("from", note("old"), tell("to", away, add(1)), tell("from", away, add(10)))
+			time.Sleep(2 * time.Minute)
+			deletion(w)
+			w.Kill(0)
+			w.Restart(0)
+			time.Sleep(5 * time.Minute)
+			w.want("to", 1, "")
+			w.want("from", 10, "")
+		})
+	}
+	run(t, "by the retried message", 1, func(w *world) {
+		w.do("a", tell("a", failFor(2*time.Minute), call("runs", add(1)), remove))
+		time.Sleep(10 * time.Minute)
+		w.want("runs", 1, "")
+	})
+	run(t, "too many", 1, func(w *world) {
+		for i := range 33 {
+			w.do("from", add(1), tell(fmt.Sprint(i), fail))
+		}
+		time.Sleep(2 * time.Minute)
+		w.wantError(w.try(w.ctx, "from", remove), "33 of its messages")
+		w.want("from", 33, "")
+	})
+}
+
+func TestDeletionKeepsQueuedProcesses(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		for range 8 {
+			w.check(w.cell("a").Run(w.ctx, w.script(call("runs", add(1)))))
+		}
+		time.Sleep(70 * time.Second)
+		w.do("a", remove)
+		time.Sleep(8 * time.Minute)
+		w.want("runs", 8, "")
+	})
+}
+
+func TestWritesAfterDelete(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.wantError(w.try(w.ctx, "a", remove, put("x")), "the row is not stored")
+		w.wantError(w.try(w.ctx, "a", remove, later(add(1))), "the timer is not stored")
+		w.do("a", remove, add(1), tell("a", note("anew")))
+		w.wantWarning("has changed the state after Self.Delete")
+		w.want("a", 0, "anew")
+	})
+}
+
+func TestNewTenantInheritsNoDelay(t *testing.T) {
+	for name, isCleared := range map[string]bool{"with elements": false, "without elements": true} {
+		run(t, name, 1, func(w *world) {
+			pid := w.cell("t/a")
+			w.check(pid.Work(w.ctx, w.script(func(context.Context, *cell) error { return cajun.RetryAllIn(errPlanned, 20*time.Hour) })))
+			if time.Sleep(time.Second); isCleared {
+				w.check(cajun.QueueOf(pid.Work).Clear(w.ctx))
+				time.Sleep(5 * time.Minute)
+			}
+			w.check(w.Node(0).Home("tenant", "t").Delete(w.ctx))
+			w.check(pid.Work(w.ctx, w.script(add(1))))
+			time.Sleep(time.Second)
+			w.want("t/a", 1, "")
+		})
+	}
+}
+
+// fill adds elements that each add 1 to the queue of the actor itself.
+func fill(n int) handler {
+	work := func(ctx context.Context, c *cell) error { return c.cell(c.Key()).Work(ctx, c.w.script(add(1))) }
+	return all(slices.Repeat([]handler{work}, n)...)
+}
+
+func unschedule(key, name string) handler {
+	return func(ctx context.Context, c *cell) error { return cajun.Unschedule(ctx, c.cell(key), name) }
+}
+
+func TestRemovedTimerLeavesQueue(t *testing.T) {
+	for name, cancel := range map[string]func(*world){
+		"outside":       func(w *world) { w.check(cajun.Unschedule(w.ctx, w.cell("a"), "t")) },
+		"handler":       func(w *world) { w.do("a", unschedule("a", "t")) },
+		"another actor": func(w *world) { w.do("b", unschedule("a", "t")); time.Sleep(time.Second) },
+		"deletion":      func(w *world) { w.do("a", remove) },
+	} {
+		run(t, name+", front and backlog", 1, func(w *world) {
+			pid := w.cell("a")
+			w.check(cajun.QueueOf(pid.Work).Pause(w.ctx))
+			w.check(cajun.Schedule(w.ctx, pid.Work, w.script(note("old ")), cajun.Timer{Name: "t", Every: 100 * time.Millisecond}))
+			time.Sleep(10 * time.Second)
+			w.do("a", fill(20))
+			cancel(w)
+			w.check(cajun.Schedule(w.ctx, pid.Work, w.script(note("new ")), cajun.Timer{Name: "t"}))
+			time.Sleep(time.Second)
+			w.do("a", unschedule("a", "other"))
+			w.undone(false, "a", unschedule("a", "t"))
+			w.Kill(0)
+			w.Restart(0)
+			w.check(cajun.QueueOf(w.cell("a").Work).Resume(w.ctx))
+			time.Sleep(10 * time.Second)
+			w.want("a", 20, "new ")
+		})
+		run(t, name+", retried", 1, func(w *world) {
+			w.check(cajun.Schedule(w.ctx, w.cell("a").Work, w.script(all(failFor(3*time.Minute), note("old "))), cajun.Timer{Name: "t"}))
+			time.Sleep(2 * time.Minute)
+			cancel(w)
+			time.Sleep(5 * time.Minute)
+			w.want("a", 0, "")
+		})
+		run(t, name+", process", 1, func(w *world) {
+			w.check(w.cell("a").Run(w.ctx, w.script(nil)))
+			w.check(cajun.Schedule(w.ctx, w.cell("a").Run, w.script(note("old ")), cajun.Timer{Name: "t", After: time.Second}))
+			time.Sleep(10 * time.Second)
+			cancel(w)
+			time.Sleep(2 * time.Minute)
+			w.want("a", 0, "")
+		})
+	}
+}

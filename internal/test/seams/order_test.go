@@ -1,0 +1,117 @@
+package seams
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
+)
+
+// priced takes 20 ms, and is undone if the price changes meanwhile, or if its read of a row fails.
+func priced(text string) handler {
+	return all(read("price"), pause(20*time.Millisecond), note(text),
+		func(ctx context.Context, c *cell) error { return errOf(c.items.Items.Get(ctx, "x")) })
+}
+
+func TestUndoneRunKeepsItsPlace(t *testing.T) {
+	sends := map[string]func(*world){
+		"message": func(w *world) { w.check(w.cell("cart").Tell(w.ctx, w.script(priced("1 ")))) },
+		"one-way": func(w *world) { w.check(w.cell("cart").Hint(w.ctx, w.script(priced("1 ")))) },
+		"behind another sender": func(w *world) {
+			other := seamsv1cajun.NewCellPid(w.Client(), "cart")
+			together(func() { w.check(other.Tell(w.ctx, w.script(pause(5*time.Millisecond)))) },
+				func() { w.check(other.Tell(w.ctx, w.script(priced("")))) },
+				func() { w.check(w.cell("cart").Tell(w.ctx, w.script(note("1 ")))) })
+		},
+	}
+	followers := map[string]func(*world){
+		"call":    func(w *world) { w.check(w.try(cajun.WithIdempotencyKey(w.ctx, "k"), "cart", note("2 "))) },
+		"message": func(w *world) { w.check(w.cell("cart").Tell(w.ctx, w.script(note("2 ")))) },
+		"one-way": func(w *world) { w.check(w.cell("cart").Hint(w.ctx, w.script(note("2 ")))) },
+		"transaction": func(w *world) {
+			w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
+				return errors.Join(w.try(ctx, "price", add(1)), w.try(ctx, "cart", note("2 ")))
+			}))
+		},
+	}
+	for first, send := range sends {
+		for second, follow := range followers {
+			run(t, first+", "+second, 1, func(w *world) {
+				w.do("cart", put("x"))
+				w.do("price")
+				w.Client()
+				w.store.failedReads.Store(2)
+				together(func() { time.Sleep(10 * time.Millisecond); w.do("price", add(1), call("cart")) }, func() { send(w); follow(w) })
+				time.Sleep(5 * time.Second)
+				w.want("cart", 0, "1 2 ")
+			})
+		}
+	}
+}
+
+func TestOneWayCallOfActorKeepsItsPlace(t *testing.T) {
+	for name, second := range map[string]func(string, ...handler) handler{"call": call, "message": tell, "one-way": hint} {
+		run(t, name, 2, func(w *world) {
+			sender, cart := w.on(0), w.on(1)
+			w.do(cart, put("x"))
+			w.store.failedReads.Store(3)
+			w.do(sender, hint(cart, priced("1 ")))
+			w.do(sender, second(cart, note("2 ")))
+			time.Sleep(time.Second)
+			w.want(cart, 0, "1 2 ")
+		})
+	}
+}
+
+// TestOrderCausesNoDeadlock has handlers of one-way calls that need what the calls behind them hold.
+func TestOrderCausesNoDeadlock(t *testing.T) {
+	slow := pause(5 * time.Millisecond)
+	run(t, "sent by the follower", 1, func(w *world) {
+		w.do("a", call("x", add(1)), hint("b", slow, read("x")), call("b", add(1)))
+		w.want("b", 1, "")
+	})
+	run(t, "crossing", 1, func(w *world) {
+		w.do("a")
+		w.do("b")
+		together(func() { w.do("a", slow, hint("b", slow, call("a", add(1)))) }, func() { w.do("b", slow, hint("a", slow, call("b", add(1)))) })
+		time.Sleep(3 * time.Second)
+		w.want("a", 1, "")
+		w.want("b", 1, "")
+	})
+	run(t, "follower outside of a transaction", 1, func(w *world) {
+		w.do("a", hint("b", slow, call("a", add(1))), outside("b", add(1)))
+		time.Sleep(3 * time.Second)
+		w.want("a", 1, "")
+	})
+	run(t, "follower is the handler of an awaited message", 1, func(w *world) {
+		w.do("a")
+		w.do("b")
+		together(func() { w.do("b", tell("a", call("b", add(1)))) }, func() { w.do("a", slow, hint("b", call("a", add(1)))) })
+		time.Sleep(5 * time.Second)
+		w.want("a", 1, "")
+		w.want("b", 1, "")
+	})
+}
+
+func TestMessagesWithKeysKeepOrder(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.check(w.cell("order").Tell(cajun.WithIdempotencyKey(w.ctx, "1"), w.script(all(failFor(time.Second), note("created ")))))
+		w.check(w.cell("order").Tell(cajun.WithIdempotencyKey(w.ctx, "2"), w.script(note("cancelled "))))
+		time.Sleep(10 * time.Second)
+		w.want("order", 0, "created cancelled ")
+	})
+}
+
+// failFor fails for a time from now on.
+func failFor(d time.Duration) handler {
+	end := time.Now().Add(d)
+	return func(context.Context, *cell) error {
+		if time.Now().Before(end) {
+			return errPlanned
+		}
+		return nil
+	}
+}

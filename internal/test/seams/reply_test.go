@@ -1,0 +1,44 @@
+package seams
+
+import (
+	"context"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
+)
+
+func TestReplyOfKeyIsRead(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		charge := w.script(call("account", add(100)))
+		pay := func(ctx context.Context, c *cell) error {
+			return errOf(seamsv1cajun.NewDeskPid(c.Self, "payments").Do(cajun.WithIdempotencyKey(ctx, "invoice"), charge))
+		}
+		w.want("order", 0, "")
+		paid := make(chan struct{})
+		signal := sync.OnceFunc(func() { close(paid) })
+		together(func() {
+			w.wantError(w.try(w.ctx, "other", pay, refused, func(context.Context, *cell) error { signal(); return nil }), "constraint rule")
+		}, func() {
+			<-paid
+			time.Sleep(time.Millisecond)
+			w.do("order", pay, note("paid"))
+		})
+		w.want("order", 0, "paid")
+		w.want("account", 100, "")
+	})
+}
+
+func TestRefusalOutlastsMemory(t *testing.T) {
+	run(t, "statement", 1, func(w *world) { w.wantError(w.try(w.ctx, "a", leave, refused), "failed_precondition") })
+	run(t, "Atomically", 1, func(w *world) {
+		w.wantError(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error { return w.try(ctx, "a", add(1), leave, refused) }),
+			"failed_precondition")
+		w.want("a", 0, "")
+	})
+	run(t, "state", 1, func(w *world) {
+		w.wantError(w.try(w.ctx, "a", leave, note("invalid"), call("b", add(1))), "internal: the state store has rejected")
+	})
+}

@@ -1,0 +1,79 @@
+package seams
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
+)
+
+// share calls a new root on node 0 so that its turns would share a transaction, and returns their errors.
+func (w *world) share(turns ...handler) error {
+	root, errs := w.on(0), make([]error, len(turns))
+	var calls []func()
+	for i, turn := range turns {
+		calls = append(calls, func() { errs[i] = w.try(w.ctx, root, turn, pause(130*time.Microsecond)) })
+	}
+	together(calls...)
+	return errors.Join(errs...)
+}
+
+func TestSharingHidesNoTurnFromQuery(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		room, first, second := w.on(1), w.on(1), w.on(1)
+		book := func(booking string) handler {
+			return call(room, func(ctx context.Context, c *cell) error {
+				if n, err := seamsv1cajun.CellsByValue(c.Self).Is(7).Count(ctx); err != nil || n > 0 {
+					return err
+				}
+				return call(booking, add(7))(ctx, c)
+			})
+		}
+		w.check(w.share(book(first), book(second)))
+		w.want(first, 7, "")
+		w.want(second, 0, "")
+	})
+}
+
+func TestSharingKeepsMessageBeforeCall(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		sender, receiver := w.on(1), w.on(1)
+		w.check(w.share(call(sender, tell(receiver, note("message "))), call(sender, call(receiver, note("call ")))))
+		time.Sleep(time.Second)
+		w.want(receiver, 0, "message call ")
+	})
+}
+
+func TestSharingCountsNoOtherTurns(t *testing.T) {
+	run(t, "calls", 2, func(w *world) {
+		called := w.on(1)
+		turn := all(slices.Repeat([]handler{call(called, add(1))}, 40)...)
+		w.check(w.share(turn, turn))
+		w.want(called, 80, "")
+	})
+	run(t, "rows", 2, func(w *world) {
+		called := w.on(1)
+		turn := call(called, func(ctx context.Context, c *cell) error {
+			for range 150 {
+				if put(fmt.Sprint(c.state.Value))(ctx, c) == nil { // the root does not see this error
+					c.state.Value++
+				}
+			}
+			return nil
+		})
+		w.check(w.share(turn, turn))
+		w.want(called, 300, "")
+	})
+}
+
+func TestSharingUndoesNoCallOutside(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		counter, other := w.on(1), w.on(1)
+		w.wantError(w.share(call(counter, add(1)), all(call(other, add(1)), outside(counter, add(10)), fail)), "planned")
+		w.want(counter, 11, "")
+	})
+}

@@ -1,0 +1,283 @@
+package seams
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	seamsv1 "github.com/cajun-go/cajun/internal/test/gen/seams/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+type (
+	handler = func(context.Context, *cell) error
+	script  = *seamsv1.Script
+)
+
+var errPlanned = errors.New("planned")
+
+// world is a cluster in fake time whose handlers run functions of the test.
+type world struct {
+	*cajuntest.Cluster
+	t     *testing.T
+	ctx   context.Context
+	store *store
+	// onActivate, onPassivate and onUndo have the hooks by the keys of their actors. Set them before the first call.
+	onActivate, onPassivate, onUndo map[string]handler
+
+	mu      sync.Mutex
+	scripts []handler
+	log     strings.Builder
+	keys    int
+}
+
+// run runs f with a new world. With a name, that is a subtest.
+func run(t *testing.T, name string, nodes int, f func(*world)) {
+	if name != "" {
+		t.Run(name, func(t *testing.T) { run(t, "", nodes, f) })
+		return
+	}
+	bubble.Test(t, func(t *testing.T) {
+		t.Cleanup(func() { time.Sleep(time.Minute) }) // the store may still sleep
+		w := &world{t: t, ctx: t.Context(), store: &store{Store: memstate.New()}, scripts: []handler{nil},
+			onActivate: map[string]handler{}, onPassivate: map[string]handler{}, onUndo: map[string]handler{}}
+		newCell := func(self *cajun.Self, s *seamsv1.State) (*cell, error) {
+			return &cell{Self: self, state: s, w: w, items: seamsv1cajun.NewCellCollections(self)}, nil
+		}
+		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{}),
+			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }),
+			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+		f(w)
+	})
+}
+
+// Write takes the log of the nodes.
+func (w *world) Write(b []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.log.Write(b)
+}
+
+func (w *world) wantWarning(text string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.t.Helper(); !strings.Contains(w.log.String(), text) {
+		w.t.Errorf("the log lacks %q:\n%s", text, &w.log)
+	}
+}
+
+// script returns a request whose handler is f.
+func (w *world) script(f handler) script {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.scripts = append(w.scripts, f)
+	return &seamsv1.Script{Id: int64(len(w.scripts) - 1)}
+}
+
+func add(n int64) handler {
+	return func(_ context.Context, c *cell) error { c.state.Value += n; return nil }
+}
+
+func note(text string) handler {
+	return func(_ context.Context, c *cell) error { c.state.Notes += text; return nil }
+}
+
+func pause(d time.Duration) handler {
+	return func(context.Context, *cell) error { time.Sleep(d); return nil }
+}
+
+func put(name string) handler {
+	return func(ctx context.Context, c *cell) error { return c.items.Items.Put(ctx, &seamsv1.Item{Name: name}) }
+}
+
+func remove(ctx context.Context, c *cell) error { return c.Delete(ctx) }
+func fail(context.Context, *cell) error         { return errPlanned }
+func leave(_ context.Context, c *cell) error    { c.Passivate(); return nil }
+
+// refused runs a statement. The store refuses each one.
+func refused(ctx context.Context, _ *cell) error {
+	return actor.Execute(ctx, state.Statement{SQL: "insert"})
+}
+
+// all runs handlers up to the first error.
+func all(steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error {
+		for _, step := range steps {
+			if err := step(ctx, c); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func call(key string, steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error { return errOf(c.cell(key).Do(ctx, c.w.script(all(steps...)))) }
+}
+
+// outside is call at AT_MOST_ONCE.
+func outside(key string, steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error {
+		return errOf(c.cell(key).Try(ctx, c.w.script(all(steps...))))
+	}
+}
+
+func read(key string) handler {
+	return func(ctx context.Context, c *cell) error { return errOf(c.cell(key).Get(ctx, new(seamsv1.Script))) }
+}
+
+func tell(key string, steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error { return c.cell(key).Tell(ctx, c.w.script(all(steps...))) }
+}
+
+func hint(key string, steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error { return c.cell(key).Hint(ctx, c.w.script(all(steps...))) }
+}
+
+// later sets a timer of the actor itself.
+func later(f handler) handler {
+	return func(ctx context.Context, c *cell) error {
+		return cajun.Schedule(ctx, c.cell(c.Key()).Tell, c.w.script(f), cajun.Timer{Name: "later", After: time.Second})
+	}
+}
+
+func errOf(_ any, err error) error { return err }
+
+func (w *world) cell(key string) seamsv1cajun.CellPid { return seamsv1cajun.NewCellPid(w.Node(0), key) }
+
+func (w *world) check(err error) {
+	if w.t.Helper(); err != nil {
+		w.t.Error(err)
+	}
+}
+
+func (w *world) try(ctx context.Context, key string, steps ...handler) error {
+	return errOf(w.cell(key).Do(ctx, w.script(all(steps...))))
+}
+
+func (w *world) do(key string, steps ...handler) {
+	w.t.Helper()
+	w.check(w.try(w.ctx, key, steps...))
+}
+
+func (w *world) wantError(err error, text string) {
+	if w.t.Helper(); err == nil || !strings.Contains(err.Error(), text) {
+		w.t.Errorf("the error is %v, want %q", err, text)
+	}
+}
+
+func (w *world) want(key string, value int64, notes string) {
+	w.t.Helper()
+	got, err := w.cell(key).Get(w.ctx, new(seamsv1.Script))
+	if w.check(err); got.GetValue() != value || got.GetNotes() != notes {
+		w.t.Errorf("%s has %d and %q, want %d and %q", key, got.GetValue(), got.GetNotes(), value, notes)
+	}
+}
+
+// on returns the key of a new cell on a node.
+func (w *world) on(node int) string {
+	for {
+		w.keys++
+		key := fmt.Sprint("cell", w.keys)
+		if w.want(key, 0, ""); w.Owner(w.cell(key)) == node {
+			return key
+		}
+	}
+}
+
+// together begins functions right after each other, and waits for all.
+func together(functions ...func()) {
+	var wg sync.WaitGroup
+	for _, f := range functions {
+		wg.Go(f)
+		time.Sleep(time.Microsecond)
+	}
+	wg.Wait()
+}
+
+// cell implements both kinds.
+type cell struct {
+	*cajun.Self
+	state *seamsv1.State
+	items seamsv1cajun.CellCollections
+	w     *world
+}
+
+func (c *cell) cell(key string) seamsv1cajun.CellPid { return seamsv1cajun.NewCellPid(c.Self, key) }
+
+func (c *cell) run(ctx context.Context, f handler) error {
+	if f == nil {
+		return nil
+	}
+	return f(ctx, c)
+}
+
+func (c *cell) Tell(ctx context.Context, s script) error {
+	c.w.mu.Lock()
+	f := c.w.scripts[s.GetId()]
+	c.w.mu.Unlock()
+	return c.run(ctx, f)
+}
+
+func (c *cell) Do(ctx context.Context, s script) (*seamsv1.State, error) {
+	return c.state, c.Tell(ctx, s)
+}
+func (c *cell) Get(ctx context.Context, s script) (*seamsv1.State, error) { return c.Do(ctx, s) }
+func (c *cell) Try(ctx context.Context, s script) (*seamsv1.State, error) { return c.Do(ctx, s) }
+func (c *cell) Hint(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
+func (c *cell) Work(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
+func (c *cell) OnActivate(ctx context.Context) error                      { return c.run(ctx, c.w.onActivate[c.Key()]) }
+func (c *cell) OnPassivate(ctx context.Context) error                     { return c.run(ctx, c.w.onPassivate[c.Key()]) }
+func (c *cell) OnUndo(ctx context.Context) error                          { return c.run(ctx, c.w.onUndo[c.Key()]) }
+
+type processes struct{}
+
+func (processes) Run(p *cajun.Process[*cell], s script) error {
+	return p.Turn("run", func(ctx context.Context, c *cell) error { return c.Tell(ctx, s) })
+}
+
+// store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".
+type store struct {
+	state.Store
+	// failedReads is the number of the next reads of rows that fail.
+	failedReads atomic.Int64
+}
+
+func (s *store) Limits() state.Limits {
+	l := s.Store.Limits()
+	l.Statements, l.SharesStatements = 256, true
+	return l
+}
+
+func (s *store) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	if s.failedReads.Add(-1) >= 0 {
+		return state.RowPage{}, errPlanned
+	}
+	return state.RowsOf(ctx, s.Store, q)
+}
+
+func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+	time.Sleep(2 * time.Millisecond)
+	for _, c := range commits {
+		if bytes.Contains(c.Record, []byte("invalid")) {
+			return state.ErrInvalid
+		}
+		if len(c.Statements) > 0 {
+			return &state.StatementError{Actor: c.Actor, Transaction: c.Statements[0].Transaction, Code: "23514", Constraint: "rule", Err: errPlanned}
+		}
+	}
+	return s.Store.Commit(ctx, commits)
+}
