@@ -89,6 +89,9 @@ func (a *activation) deactivate() {
 		defer a.rareFields().stamp.Store(s) // a call may keep the activation in memory
 	}
 	defer a.dropMemory()
+	if a.durable != nil {
+		a.durable.noteLink()
+	}
 	a.undoReadsForHook()
 	a.runPassivator(storeEffects, nil)
 }

@@ -208,7 +208,9 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 	case err != nil:
 		return nil, false, rpc.Unstorable(connect.CodeInternal, "the actor's state cannot be encoded, and the turn is undone: %v", err)
 	case !c.method.spec.Options.NoSideEffects:
-		a.noteSize(after)
+		if a.noteSize(after); d.watch.IsLinkDue() {
+			d.noteLink()
+		}
 		return after, true, nil
 	}
 	a.shard.node.Logger.Error(forbiddenChange, c.logFields()...)
