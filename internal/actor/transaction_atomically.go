@@ -265,7 +265,9 @@ func storeRequestOf(req proto.Message) *storeRequest {
 // the actor has prepared are stored with the reply, which retries get.
 func (c *call) storeTransaction() rpc.Result {
 	a := c.activation
-	c.stores.isNew = true
+	if c.stores.isNew = true; c.checksPreview() {
+		return c.checkForPreview()
+	}
 	if c.refusal != nil {
 		return a.durable.stageTurn(c, rpc.Failed(c.refusal), nil)
 	}

@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"errors"
+	"hash/crc32"
 	"slices"
 	"time"
 
@@ -30,14 +31,61 @@ func ShownParts(ctx context.Context) []transaction.Part {
 	return s.view.Parts()
 }
 
+// SkipNumbers makes Append leave gaps in the transaction whose function of Show has got ctx. The function calls it before any actor, and
+// must return an error.
+func SkipNumbers(ctx context.Context) {
+	_, s := Inside(ctx)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.SkipsNumbers = true
+}
+
+// skippedNumbers returns the gap before the next number of a log. It differs between logs, which may have the same next number.
+func (c *call) skippedNumbers(log string) int64 {
+	if !c.isShown() || !c.transaction.SkipsNumbers {
+		return 0
+	}
+	return 1 + int64(crc32.ChecksumIEEE([]byte(c.activation.path()+"/"+log))%1000)
+}
+
 // checkShown is function.store for a transaction that is shown, and is undone because of err. It has locked all its actors. But an
 // actor gives up its lock if it moves, or cannot reach this node. So the run may have seen only a part of another transaction, unless
-// the store still has the versions that it has read. This node asks the store itself, because an actor would write its record for that.
+// the store still has the versions that it has read. A node without the store lets the node of one of the actors ask it.
 func (f *function) checkShown(ctx context.Context, reads []transaction.Part, err error) (retry *rpc.Failure, _ error) {
-	store := f.scope.node.State
-	if retry = f.retried(); retry != nil || len(reads) < 2 || store == nil {
+	if retry = f.retried(); retry != nil || len(reads) < 2 {
 		return retry, err
 	}
+	var fail *rpc.Failure
+	if s := f.scope; s.node.State != nil {
+		fail = checkVersions(ctx, s.node.State, reads)
+	} else {
+		fail = s.storeParts(ctx, guarantee.AtMostOnce, reads)
+	}
+	switch {
+	case fail == nil:
+		return nil, err
+	case fail.Code == connect.CodeAborted:
+		return fail, nil
+	}
+	fail = rpc.Unavailable("nothing was stored, and there is no preview, because what it has read cannot be checked now: %s: try again",
+		fail.Message).WithCause(fail.Cause)
+	return nil, rpc.CallerError(ctx, time.Time{}, fail.WithOutcome(guarantee.NotCommitted).Err())
+}
+
+// checksPreview reports whether a request of storeParts comes from checkShown.
+func (c *call) checksPreview() bool {
+	return c.stores.IsShown() && !c.isDeduplicated && !slices.ContainsFunc(c.stores.parts, func(p transaction.Part) bool { return p.Writes() })
+}
+
+// checkForPreview answers such a request, and writes nothing. A node of v0.4.0 writes the unchanged record of the actor for the check.
+func (c *call) checkForPreview() rpc.Result {
+	shard := c.activation.shard
+	shard.node.workers.Yield(c.activation)
+	return rpc.Result{Fail: checkVersions(shard.ctx, shard.node.State, c.stores.parts)}
+}
+
+// checkVersions returns a failure unless the store has the versions that a transaction has read.
+func checkVersions(ctx context.Context, store state.Store, reads []transaction.Part) *rpc.Failure {
 	partitions := map[int][]state.Commit{} // all checks follow all reads, so they need no common moment
 	for _, p := range reads {
 		n := store.Limits().Partition(p.Commit.Actor.Shard)
@@ -48,13 +96,12 @@ func (f *function) checkShown(ctx context.Context, reads []transaction.Part, err
 	for _, checks := range partitions {
 		switch refusal := store.Commit(ctx, checks); {
 		case errors.As(refusal, new(*state.ConflictError)), errors.As(refusal, new(*state.FencedError)):
-			return retryTransaction("an actor was changed after the preview had read it"), nil
+			return retryTransaction("an actor was changed after the preview had read it")
 		case refusal != nil:
-			fail := rpc.Unavailable("nothing was stored, and there is no preview, because the state store does not answer: try again")
-			return nil, rpc.CallerError(ctx, time.Time{}, fail.WithCause(refusal).WithOutcome(guarantee.NotCommitted).Err())
+			return rpc.Unavailable("the state store does not answer").WithCause(refusal)
 		}
 	}
-	return nil, err
+	return nil
 }
 
 // ErrNotShown is the cause of the error of Show for a transaction that cannot be undone.

@@ -20,7 +20,7 @@ const Hidden = "(hidden)"
 // Clock writes the times that derive from the present. Its methods return "" for other values.
 type Clock interface {
 	String(s string) string
-	Number(n int64, field string) string
+	Number(n int64, field protoreflect.FullName) string
 }
 
 // Writer writes the values of one actor as texts. Different values have different texts, except for hidden ones and the present time.
@@ -101,7 +101,7 @@ func (w *Writer) number(f protoreflect.FieldDescriptor, n int64) string {
 	if w.Clock == nil {
 		return ""
 	}
-	return w.Clock.Number(n, string(f.Name()))
+	return w.Clock.Number(n, f.FullName())
 }
 
 // Message returns a whole message.

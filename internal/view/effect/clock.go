@@ -1,7 +1,6 @@
 package effect
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -76,15 +75,11 @@ func roundDistance(t, began, ended time.Time) (time.Duration, bool) {
 	return 0, false
 }
 
-// timeWords are the ends of the names of integer fields that may contain a time at a distance from now.
-const timeWords = "at time timestamp unix epoch seconds secs millis ms micros us nanos ns expires expiry deadline due until"
-
-// Number is text for an integer that may be a time in one of the usual units.
-func (c *clock) Number(n int64, field string) string {
-	isTime := slices.Contains(strings.Fields(timeWords), strings.ToLower(field[strings.LastIndexByte(field, '_')+1:]))
+// number is text for an integer that may be a time in one of the usual units.
+func (c *clock) number(n int64) string {
 	for _, t := range []time.Time{time.Unix(n, 0), time.UnixMilli(n), time.UnixMicro(n), time.Unix(0, n)} {
 		if min(t.Sub(c.ended).Abs(), t.Sub(c.ended.Add(c.ahead)).Abs()) < 10*365*24*time.Hour {
-			if text := c.text(t); text == "now" || isTime {
+			if text := c.text(t); text != "" {
 				return text
 			}
 		}

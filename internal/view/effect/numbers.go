@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
-	"unicode"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -19,79 +17,102 @@ import (
 const next = "next"
 
 // numbers adds to a clock which integers derive from the numbers that the run has appended. Others may append while a person reads, so
-// these are written relative to the first one. An integer is only a value, and may be equal by chance. So it also needs a field
-// whose name fits, and no such field may have had it before the run.
+// these are written relative to the first one. An integer may be equal to such a number by chance. So it derives from it only if it
+// has moved with it in a probe, which is a run in which Append gives other numbers.
 type numbers struct {
 	*clock
+	// logs has the collections with appended rows.
 	logs []appendedLog
-	// named has the integers before the run in fields whose names fit. any has those of all fields.
-	named, any map[int64]bool
+	// actor is the one whose values are written.
+	actor string
+	// found is filled by this run. probed is that of the probe, or nil.
+	found, probed *integers
 	// own is the key of the appended row that is being written. It is the log's number in any case.
 	own struct {
-		field, text string
-		number      int64
+		field  protoreflect.FullName
+		text   string
+		number int64
 	}
 }
 
-// appendedLog is a collection with appended rows.
+// appendedLog is a collection of an actor.
 type appendedLog struct {
 	*changedCollection
-	// words are the ends of the names of the fields that may have one of its numbers.
-	words []string
+	actor string
+}
+
+// integers has the integers in the changes of a run that has appended rows.
+type integers struct {
+	// matches has those that may derive from an appended number, and others has the rest.
+	matches map[match]int64
+	others  map[integer]bool
+}
+
+// integer is a value of a field in the changes of an actor.
+type integer struct {
+	actor string
+	field protoreflect.FullName
+	value int64
+}
+
+// match is an integer whose value is its distance from the appended number with this index. The end of a range has no field.
+type match struct {
+	integer
+	logActor, log string
+	index         int
 }
 
 func newNumbers(c *clock, actors []changedActor) *numbers {
-	n := &numbers{clock: c, named: make(map[int64]bool), any: make(map[int64]bool)}
+	n := &numbers{clock: c, found: &integers{make(map[match]int64), make(map[integer]bool)}}
 	for _, a := range actors {
 		for _, c := range a.collections {
 			if len(c.appended) > 0 {
-				n.logs = append(n.logs, appendedLog{c, []string{"number", lastWord(string(c.Key[0].Name())), lastWord(string(c.Row.Name())), lastWord(c.Name)}})
+				n.logs = append(n.logs, appendedLog{c, a.path()})
 			}
 		}
 	}
 	return n
 }
 
-// lastWord returns "entry" for last_entry, LedgerEntry and entries.
-func lastWord(name string) string {
-	word := strings.TrimPrefix(name[max(0, strings.LastIndexFunc(name, func(r rune) bool { return r == '_' || unicode.IsUpper(r) })):], "_")
-	if stem, ok := strings.CutSuffix(strings.ToLower(word), "ies"); ok {
-		return stem + "y"
-	}
-	return strings.TrimSuffix(strings.ToLower(word), "s")
-}
+func (a *changedActor) path() string { return nameOf(a.kind) + "/" + a.key }
 
-// of returns the numbers for the values of one actor. Its own logs are the first ones, in case that several have appended the same number.
-func (n *numbers) of(a *changedActor) *numbers {
-	var own, others []appendedLog
-	for _, log := range n.logs {
-		if slices.Contains(a.collections, log.changedCollection) {
-			own = append(own, log)
-		} else {
-			others = append(others, log)
-		}
-	}
-	return &numbers{clock: n.clock, logs: append(own, others...), named: n.named, any: n.any}
+// of returns the numbers for the values of one actor.
+func (n numbers) of(a *changedActor) *numbers {
+	n.actor = a.path()
+	return &n
 }
 
 // Number implements difference.Clock.
-func (n *numbers) Number(value int64, field string) string {
-	if len(n.logs) == 0 {
-		return n.clock.Number(value, field)
+func (n *numbers) Number(value int64, field protoreflect.FullName) string {
+	if len(n.logs) == 0 || n.isLearning {
+		return n.number(value)
 	}
 	if field == n.own.field && value == n.own.number {
 		return n.own.text
 	}
-	text, word := "", lastWord(field)
+	text, isOther := "", true
 	for _, log := range n.logs {
-		switch fits := slices.Contains(log.words, word); {
-		case n.isLearning:
-			n.any[value], n.named[value] = true, n.named[value] || fits
-		case fits && !n.named[value]:
-			text = cmp.Or(text, log.nameOf(value))
+		if i, isAppended := slices.BinarySearch(log.appended, value); isAppended {
+			if isOther = false; n.follows(log, i, field, value) {
+				text = cmp.Or(text, log.fromNext(value))
+			}
 		}
 	}
-	return cmp.Or(text, n.clock.Number(value, field))
+	if isOther {
+		n.found.others[integer{n.actor, field, value}] = true
+	}
+	return cmp.Or(text, n.number(value))
+}
+
+// follows notes a match, and reports whether the probe had it with another value. It had the same value if its node has not skipped
+// numbers. A field of several rows may have the number in one and a constant in another, and then both are bound.
+func (n *numbers) follows(log appendedLog, index int, field protoreflect.FullName, value int64) bool {
+	m := match{integer{n.actor, field, value - log.appended[index]}, log.actor, log.Name, index}
+	if n.found.matches[m] = value; n.probed == nil {
+		return false
+	}
+	probed, found := n.probed.matches[m]
+	return found && probed != value && !n.probed.others[integer{n.actor, field, value}]
 }
 
 // nameOf returns a text such as "next+1" for an appended number, and otherwise "".
@@ -116,20 +137,21 @@ func (n *numbers) enter(c *changedCollection, row protoreflect.Message) {
 	}
 	number := row.Get(c.Key[0]).Int()
 	if text := c.nameOf(number); text != "" {
-		n.own.field, n.own.text, n.own.number = string(c.Key[0].Name()), text, number
+		n.own.field, n.own.text, n.own.number = c.Key[0].FullName(), text, number
 	}
 }
 
 func (n *numbers) leave() { n.own.field = "" }
 
 // trimmed returns the last deleted number as a text such as "next-1000", if a run appends to a log and deletes its beginning. It returns
-// "" for other ranges, and if the run has begun with that limit.
+// "" for other ranges, and if the limit does not move with the appended numbers.
 func (n *numbers) trimmed(c *changedCollection, span state.Span) string {
 	if len(c.appended) == 0 || span.From != "" || span.To == state.EndOfKeys {
 		return ""
 	}
 	values, _ := difference.End(c.Spec, span)
-	if last := values[0].(int64); last > 0 && last <= c.appended[len(c.appended)-1] && !n.any[last] && !n.any[last+1] {
+	last, log := values[0].(int64), appendedLog{c, n.actor}
+	if ofFirst, ofLast := n.follows(log, 0, "", last), n.follows(log, len(c.appended)-1, "", last); ofFirst || ofLast {
 		return c.fromNext(last)
 	}
 	return ""

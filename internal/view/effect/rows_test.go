@@ -168,6 +168,56 @@ func TestApprovalSurvivesAppends(t *testing.T) {
 	})
 }
 
+// TestOriginOfANumberDecides has fields whose names say the opposite of what they hold. The next number is 21.
+func TestOriginOfANumberDecides(t *testing.T) {
+	var chosen int64
+	for want, c := range map[string]struct {
+		set     func(ctx context.Context, r *club.Room, number int64) error
+		isBound bool
+	}{
+		"cents: 0 → next": {func(_ context.Context, r *club.Room, n int64) error { r.State.Cents = n; return nil }, false},
+		"cents: 0 → now+15m": {func(ctx context.Context, r *club.Room, _ int64) error {
+			r.State.Cents = cajun.Now(ctx).Unix() + 900
+			return nil
+		}, false},
+		"pinned_message: 0 → 21": {func(_ context.Context, r *club.Room, _ int64) error { r.State.PinnedMessage = chosen; return nil }, true},
+		"messages[up to 11]": {func(ctx context.Context, r *club.Room, _ int64) error {
+			return r.Messages.UpTo(chosen - 10).DeleteAll(ctx)
+		}, true},
+		`written["b", 21]`: {func(ctx context.Context, r *club.Room, n int64) error {
+			return r.Written.Put(ctx, &clubv1.Written{Author: "a", AtNumber: n}, &clubv1.Written{Author: "b", AtNumber: chosen})
+		}, true},
+		"cents: 0 → 21": {func(_ context.Context, r *club.Room, n int64) error {
+			if r.State.Cents = n; n != chosen {
+				return errors.New("the log has a gap")
+			}
+			return nil
+		}, true},
+	} {
+		inRooms(t, func(s *rooms) {
+			r := s.Request(func(ctx context.Context, r *club.Room) error {
+				m := text(0, "")
+				return errors.Join(r.Messages.Append(ctx, m), c.set(ctx, r, m.GetNumber()))
+			})
+			chosen = 21
+			e := s.try(r, "").Effect
+			s.Fill(s, s.host, "go", 1)
+			time.Sleep(7 * time.Second)
+			chosen++
+			if stored := s.try(r, e.GetId()).IsStored; stored == c.isBound || e.GetId() == "" || !strings.Contains(e.GetText(), want) {
+				s.Errorf("stored: %v, with this preview, which should have %s:\n%s", stored, want, e.GetText())
+			}
+			s.Club.Run(s, s.host, "go", func(ctx context.Context, r *club.Room) error {
+				m := text(0, "")
+				if err := r.Messages.Append(ctx, m); err != nil || m.GetNumber() > 23 {
+					return fmt.Errorf("a probe has left a gap before %d: %v", m.GetNumber(), err)
+				}
+				return nil
+			})
+		})
+	}
+}
+
 // TestApprovalBindsRows changes one thing between the preview and the approval.
 func TestApprovalBindsRows(t *testing.T) {
 	inRooms(t, func(s *rooms) {

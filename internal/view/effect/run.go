@@ -3,11 +3,13 @@
 //  1. Runner.Try makes the call in a transaction that is shown (package actor). Its actors stay locked.
 //  2. describe compares their states and rows, and lists their messages, timers and statements. A time that derives from the present
 //     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each run.
+//     If other values look like appended numbers, a probe finds out whether they are, and the call runs again (series.show).
 //  3. The transaction is stored if the ID of an approval is a signature of this text (id.go). Otherwise it is undone.
 //  4. A second run tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
 package effect
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -49,19 +51,67 @@ type run struct {
 	parts []transaction.Part
 	// shown has no values of hidden fields. whole has them, and only its signature leaves the node.
 	shown, whole *effectv1.Effect
+	integers     *integers
 }
 
-// describeRun calls fn in a transaction that is shown, and describes its changes. request may be nil.
-func (r *Runner) describeRun(ctx context.Context, request proto.Message, fn func(context.Context) error) (*run, error) {
+// errUnprobed ends a run that cannot be described without a probe.
+var errUnprobed = errors.New("effect: the run needs a probe")
+
+// series is the runs of the same calls, which fn makes.
+type series struct {
+	*Runner
+	name string
+	fn   func(context.Context) error
+	// request may be nil. probed is nil until a run needs a probe. See numbers.
+	request proto.Message
+	probed  *integers
+}
+
+// show calls fn in a transaction that is shown, and stores it if decide returns nil.
+func (r *series) show(ctx context.Context, showing transaction.Showing, decide func(context.Context, *run) error) error {
+	err := r.Calls.Actors.Show(ctx, r.name, showing, func(ctx context.Context) error {
+		result, err := r.describeRun(ctx)
+		switch {
+		case err != nil:
+			return err
+		case r.probed == nil && len(result.integers.matches) > 0 && showing == transaction.Shown:
+			return errUnprobed
+		}
+		return decide(ctx, result)
+	})
+	if !errors.Is(err, errUnprobed) {
+		return err
+	}
+	r.probed = r.probe(ctx)
+	return r.show(ctx, showing, decide)
+}
+
+// probe returns the integers of a run in which Append skips numbers. If that fails, there are none, so an approval binds all values.
+func (r *series) probe(ctx context.Context) *integers {
+	var result *run
+	err := r.Calls.Actors.Show(ctx, r.name, transaction.Shown, func(ctx context.Context) (err error) {
+		actor.SkipNumbers(ctx)
+		result, err = r.describeRun(ctx)
+		return cmp.Or(err, errUndo)
+	})
+	if !errors.Is(err, errUndo) {
+		return new(integers)
+	}
+	return result.integers
+}
+
+// describeRun calls fn, and describes its changes.
+func (r *series) describeRun(ctx context.Context) (*run, error) {
 	began := time.Now()
-	if err := fn(ctx); err != nil {
+	if err := r.fn(ctx); err != nil {
 		return nil, err
 	}
 	result := &run{parts: actor.ShownParts(ctx)}
-	d, err := newDescription(ctx, r.Kinds, result.parts, request, began)
+	d, err := newDescription(ctx, r.Kinds, result.parts, r.request, began)
 	if err != nil {
 		return nil, err
 	}
+	d.numbers.probed, result.integers = r.probed, d.numbers.found
 	result.whole, result.shown = d.effects()
 	return result, nil
 }
@@ -76,11 +126,8 @@ func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Conte
 	if err != nil {
 		return err
 	}
-	return r.Calls.Actors.Show(ctx, name, transaction.Shown, func(ctx context.Context) error {
-		result, err := r.describeRun(ctx, nil, fn)
-		if err != nil {
-			return err
-		}
+	runs := &series{Runner: r, name: name, fn: fn}
+	return runs.show(ctx, transaction.Shown, func(_ context.Context, result *run) error {
 		if result.shown.GetRefusal() == "" {
 			result.shown.Id = hex.EncodeToString(key.sign([]byte(name), result.whole))
 		}

@@ -71,8 +71,8 @@ func (r TryResult) IsEmpty() bool { return !r.Effect.GetIsUnknown() && len(r.Eff
 // trial is a Proposal on its way.
 type trial struct {
 	Proposal
-	runner *Runner
-	key    secret
+	runs series
+	key  secret
 	// approval has the name of the call, also if nothing is approved. identity is a hash of it, the principal and the call.
 	approval id
 	identity []byte
@@ -118,7 +118,7 @@ func (r *Runner) newTrial(ctx context.Context, c Proposal) (t *trial, err error)
 	if c.Method.Streams() {
 		return nil, rpc.FailedPrecondition("%s replies with a stream, which has no preview", c.Method.Spec().Path()).WithCause(ErrNoPreview).Err()
 	}
-	t = &trial{Proposal: c, runner: r}
+	t = &trial{Proposal: c}
 	if t.key, err = r.loadSecret(ctx); err != nil {
 		return nil, err
 	}
@@ -130,6 +130,7 @@ func (r *Runner) newTrial(ctx context.Context, c Proposal) (t *trial, err error)
 		name = "id " + string(t.approval.name[:])
 	}
 	t.identity, err = c.Identity(name)
+	t.runs = series{Runner: r, name: hex.EncodeToString(t.identity), fn: t.call, request: c.Request}
 	return t, err
 }
 
@@ -145,27 +146,25 @@ func (c Proposal) Identity(name string) ([]byte, error) {
 	return journal.RequestHash(fmt.Sprintf("%q %q %q %q", c.Principal, c.Method.Descriptor().FullName(), c.Key, name), request)
 }
 
-// run makes the call once, and stores it if accept returns true.
+// call makes the call of one run.
+func (t *trial) call(ctx context.Context) error {
+	if t.isRemembered() {
+		ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+t.runs.name)
+	}
+	reply, err := t.Method.Call(ctx, t.runs.Runner, t.Key, proto.Clone(t.Request))
+	t.result = TryResult{Reply: reply.Message}
+	return err
+}
+
+// run makes the call, and stores it if accept returns true.
 func (t *trial) run(ctx context.Context, showing transaction.Showing, accept func(*run) bool) error {
 	if timeout := t.Method.Spec().Options.Timeout; timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, timeout)
 		defer cancel()
 	}
-	name := hex.EncodeToString(t.identity)
-	err := t.runner.Calls.Actors.Show(ctx, name, showing, func(ctx context.Context) (err error) {
-		t.result = TryResult{}
-		t.latest, err = t.runner.describeRun(ctx, t.Request, func(ctx context.Context) error {
-			if t.isRemembered() {
-				ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+name)
-			}
-			reply, err := t.Method.Call(ctx, t.runner, t.Key, proto.Clone(t.Request))
-			t.result.Reply = reply.Message
-			return err
-		})
-		if err != nil {
-			return err
-		}
+	err := t.runs.show(ctx, showing, func(ctx context.Context, latest *run) error {
+		t.latest = latest
 		if t.note(); !t.result.IsReplayed && !accept(t.latest) {
 			return errUndo
 		}

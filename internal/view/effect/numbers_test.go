@@ -1,0 +1,17 @@
+package effect
+
+import (
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/rowspec"
+)
+
+// TestProbeWithoutGapsProvesNothing has the probe of a node of v0.4.0, which does not skip numbers.
+func TestProbeWithoutGapsProvesNothing(t *testing.T) {
+	n := newNumbers(new(clock), nil)
+	n.logs = []appendedLog{{changedCollection: &changedCollection{Spec: new(rowspec.Spec), appended: []int64{21}}}}
+	n.Number(21, "cents")
+	if n.probed = n.found; n.Number(21, "cents") != "" {
+		t.Error("a value that has not moved counts as an appended number")
+	}
+}
