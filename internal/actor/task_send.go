@@ -258,12 +258,21 @@ func (c *call) renewDeadline(began time.Time) {
 	}
 }
 
-// Store implements outbox.Shard.
+// Store implements outbox.Shard. A shard that drains does no background work, but a turn that waits for later messages stores the update.
 func (s *Shard) Store(key string, u outbox.Update) {
-	s.addWork(key, func(a *activation) {
+	isAdded := false
+	add := func(a *activation) {
 		w := a.background.work()
-		w.updates = append(w.updates, u)
-	})
+		w.updates, isAdded = append(w.updates, u), true
+	}
+	if s.addWork(key, add); isAdded {
+		return
+	}
+	if a := s.find(key); a != nil {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		add(a)
+	}
 }
 
 // stageUpdates hands over the pending updates of the actor's messages.

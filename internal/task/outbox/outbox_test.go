@@ -161,6 +161,27 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 	})
 }
 
+// TestHeldBroadcastKeepsPauses checks that a message keeps its backoff while a broadcast waits for it.
+func TestHeldBroadcastKeepsPauses(t *testing.T) {
+	var attempts []time.Time
+	test(t, func(*Delivery) *FailedAttempt {
+		if attempts = append(attempts, time.Now()); len(attempts) < 6 {
+			time.Sleep(time.Nanosecond) // until the broadcast is there
+			return &FailedAttempt{Reason: "no route", Outcome: guarantee.NotExecuted}
+		}
+		return nil
+	}, func(o *Outbox) {
+		send(o, "a", 1)
+		m := &statev1.Message{Kind: "receiver", Key: Everybody, Audience: &statev1.Audience{Collection: 1}}
+		o.Add("sender", []journal.Outgoing{{Sequence: o.Sequencer.Next(), Row: &statev1.StoredTask{Message: m}}}, false)
+		time.Sleep(time.Hour)
+		synctest.Wait()
+		if took := attempts[5].Sub(attempts[0]); took < time.Millisecond {
+			t.Errorf("six attempts have taken %v", took)
+		}
+	})
+}
+
 // TestFirstBackoff: the handler of a message whose method has no retry options runs again within the default backoff.
 func TestFirstBackoff(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {

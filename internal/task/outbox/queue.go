@@ -97,7 +97,7 @@ func (q *queue) schedule(pause time.Duration) {
 	if q.resumed {
 		q.resumed, pause = false, 0
 	}
-	if q.isAwaited() {
+	if q.isAwaited() && !q.awaitsUpdate {
 		pause = min(pause, awaitedBackoff.Pause(q.failures))
 	}
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
@@ -292,8 +292,8 @@ func (q *queue) release(pause time.Duration) {
 	defer q.outbox.mu.Unlock()
 	q.busy = false
 	q.wakeCalls()
+	q.schedule(pause) // first, because a held broadcast would schedule the queue without a pause
 	q.wakeHeld()
-	q.schedule(pause)
 	q.removeIfEmpty()
 }
 
