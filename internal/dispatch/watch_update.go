@@ -26,7 +26,7 @@ type Read struct {
 // NextField returns the number of the field in which a reply names the next request of a log, or 0 without one.
 func NextField(request, reply protoreflect.MessageDescriptor) protowire.Number {
 	f := reply.Fields().ByName("next")
-	if f == nil || f.IsList() || f.Kind() != protoreflect.MessageKind || f.Message().FullName() != request.FullName() {
+	if f == nil || f.IsList() || f.Message() == nil || f.Message().FullName() != request.FullName() {
 		return 0
 	}
 	return f.Number()
@@ -91,9 +91,12 @@ func (u *Update) findNext(next protowire.Number) {
 		if size < 0 {
 			return
 		}
-		if number == next && kind == protowire.BytesType {
+		if number == next && (kind == protowire.BytesType || kind == protowire.StartGroupType) {
 			_, _, tag := protowire.ConsumeTag(rest)
 			value, _ := protowire.ConsumeBytes(rest[tag:])
+			if kind == protowire.StartGroupType { // the message has the encoding DELIMITED
+				value, _ = protowire.ConsumeGroup(number, rest[tag:])
+			}
 			u.Next, u.HasNext = u.Next+string(value), true
 		}
 		rest = rest[size:]
