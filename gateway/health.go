@@ -106,7 +106,7 @@ func (h health) check(ctx context.Context, service string, tell func(protoreflec
 func (h health) watch(ctx context.Context, service string, tell func(protoreflect.EnumNumber) error) error {
 	in, err := inboundFrom(ctx)
 	if err == nil {
-		err = in.response.place.reserveStreams(1)
+		err = in.response.reserveStreams(1)
 	}
 	if err != nil {
 		return err

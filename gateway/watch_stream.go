@@ -55,7 +55,7 @@ func (s *watchStream) open(asked []*watchv1.Watch) error {
 		return refuse(connect.CodeInvalidArgument, "the stream has %d watches: send 1 to %d, and open more streams for more",
 			len(asked), maxWatchesPerStream)
 	}
-	if err := s.transfer.place.reserveStreams(len(asked)); err != nil {
+	if err := s.transfer.reserveStreams(len(asked)); err != nil {
 		return err
 	}
 	s.transfer.becomeStream()
