@@ -37,6 +37,8 @@ type durable struct {
 	hasLostHook atomic.Bool
 	// mayFail is true if the handler of a stored task may have failed. participant guards it.
 	mayFail bool
+	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
+	areWaitsSettled bool
 	// sends is true while the actor has stored messages to other actors.
 	sends atomic.Bool
 	// accepted is the number of the first accepted message that no handler has run for, or 0.

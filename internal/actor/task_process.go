@@ -158,28 +158,6 @@ func (a *processActor) Store(changes ...journal.Change) error {
 	}).Err()
 }
 
-// checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which has changed it.
-func (d *durable) checkWaits(c *call, turn *journal.Delta) {
-	a := d.activation
-	var next []uint64
-	d.participant.Lock()
-	for number := range d.journal.NextProcesses {
-		next = append(next, number)
-	}
-	d.participant.Unlock()
-	room := a.shard.node.State.Limits().Rows/2 - len(turn.Changes)
-	changes, woken := a.shard.processes.Changed(a.self.key, &processActor{durable: d, before: turn.State}, next, room)
-	if len(changes)+len(woken) == 0 {
-		return
-	}
-	d.participant.Lock()
-	turn.Changes, turn.UseReserve = d.tasks().Wake(append(turn.Changes, changes...), woken), true
-	d.participant.Unlock()
-	c.turn.mu.Lock()
-	defer c.turn.mu.Unlock()
-	c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
-}
-
 // startProcesses starts the actor's processes that are due, and returns the time of the next one, or 0. The caller holds
 // d.participant.
 func (d *durable) startProcesses(now int64) (next int64) {

@@ -56,7 +56,10 @@ func (c *call) runStages() rpc.Result {
 	if fail := a.ready(c); fail != nil {
 		return rpc.Failed(fail)
 	}
-	// 6. The handler runs.
+	// 6. The handler runs, after all waits of processes have seen the present state.
+	if fail := c.settleWaits(); fail != nil {
+		return rpc.Failed(fail)
+	}
 	c.durable = a.durable
 	var r rpc.Result
 	if c.entry == nil {

@@ -95,45 +95,77 @@ func (p *process) keepOnly(waits map[string]bool) (isSeen bool) {
 	return isSeen
 }
 
-// Changed returns the changes of the processes that a turn of an actor causes with its change of the state. The turn must
-// store them, and call Start afterwards. next lists the processes whose turn it is.
-//
-// The turn has room for about this many changes, and a queue may have more processes than that. The others are returned as woken: they
-// have to look at their waits themselves.
-func (s *Processes) Changed(key string, a Actor, next []uint64, room int) (changes []journal.Change, woken []uint64) {
-	now, size := s.Clock.Now(), 0
-	for _, number := range next {
-		p, row := s.present(key, number, a), a.Process(number)
-		s.mu.Lock()
-		names := slices.Collect(maps.Keys(p.conditions))
-		s.mu.Unlock()
-		wakes, hasEnded := false, false
-		isFull := len(changes) >= room && row.GetAddedNanos() != 0
-		for _, name := range names {
-			ended, ok := p.check(name, a, now)
-			if ended != nil {
-				// The turn of a caller must not fail because of large results.
-				if size += proto.Size(ended); isFull || size > MaxResult || a.Room(size) != nil {
-					ended, ok = nil, false
-				}
-			}
-			if ended != nil {
-				changes, hasEnded = append(changes, journal.PutStep(number, name, &statev1.StoredTask{Step: ended})), true
-			} else if !ok {
-				wakes = p.markUnseen(name) || wakes
-			}
+// Ends collects what one turn stores about the waits that the state of its actor has ended.
+type Ends struct {
+	// Room is about the number of changes that the turn may have.
+	Room int
+	// IsLate is true if an earlier turn has made the state. It may then have come in time for a wait whose time is over now.
+	IsLate bool
+
+	Changes []journal.Change
+	// Woken has the processes of queues that have to run, and whose rows had no room.
+	Woken []uint64
+	// Wakes is true if a process has to look at a wait itself.
+	Wakes bool
+	// IsPartial is true if results had no room. The state must not change until a late turn has stored them.
+	IsPartial bool
+	bytes     int
+}
+
+// EndWaits checks the waits of some processes of an actor. The turn must store e, and call Start afterwards.
+func (s *Processes) EndWaits(key string, a Actor, numbers []uint64, e *Ends) {
+	now := s.Clock.Now()
+	for _, number := range numbers {
+		if e.IsLate && e.IsPartial {
+			return
 		}
-		if wakes && isFull {
-			woken = append(woken, number)
-		} else if retries := hasEnded && row.GetRetry().GetRetryNanos() > now; wakes || retries || hasEnded && row.GetWaitsNanos() != 0 {
+		row, isFull := a.Process(number), len(e.Changes) >= e.Room
+		hasEnded, wakes := s.present(key, number, a).endWaits(a, now, e)
+		retries := hasEnded && row.GetRetry().GetRetryNanos() > now
+		switch {
+		case !retries && (row.GetWaitsNanos() == 0 || !hasEnded && !wakes): // it is awake, or goes on to wait
+		case isFull && s.hasQueue(row):
+			e.Woken = append(e.Woken, number)
+		default:
 			row = proto.CloneOf(row)
 			if row.WaitsNanos = 0; retries { // the wait is beside a step that fails
 				row.Retry.RetryNanos = now
 			}
-			changes = append(changes, journal.PutProcess(number, row))
+			e.Changes = append(e.Changes, journal.PutProcess(number, row))
 		}
 	}
-	return changes, woken
+}
+
+// hasQueue reports whether a process has come from a queue, or its method has got one since.
+func (s *Processes) hasQueue(row *statev1.StoredTask) bool {
+	m := s.Method(row.GetMessage().GetMethod())
+	return row.GetAddedNanos() != 0 || m != nil && m.Spec.Options.Queue != nil
+}
+
+// endWaits adds the results of the waits of the process to e. wakes is true if the process has to look at further ones.
+func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
+	p.mu.Lock()
+	names := slices.Collect(maps.Keys(p.conditions))
+	p.mu.Unlock()
+	for _, name := range names {
+		ended, ok := p.check(name, a, now, e.IsLate)
+		switch size := e.bytes + proto.Size(ended); {
+		case ended == nil && ok:
+			continue
+		case ended == nil:
+		case len(e.Changes) >= e.Room || e.bytes > 0 && size > MaxResult: // the turn of a caller must not fail because of waits
+			e.IsPartial = true
+		case a.Room(size) == nil:
+			e.Changes = append(e.Changes, journal.PutStep(p.number, name, &statev1.StoredTask{Step: ended}))
+			e.bytes, hasEnded = size, true
+			continue
+		}
+		if wakes = p.markUnseen(name) || wakes; e.IsPartial && e.IsLate {
+			break
+		}
+	}
+	e.Wakes = e.Wakes || wakes
+	return hasEnded, wakes
 }
 
 // markUnseen notes that the process has to look at a wait itself. It returns false if the wait has ended meanwhile.
@@ -151,7 +183,7 @@ func (p *process) markUnseen(name string) bool {
 const maxSearches = 3
 
 // check returns the ended step of a wait, or nil. It returns ok as false if the process has to look itself.
-func (p *process) check(name string, a Actor, now int64) (ended *statev1.Step, ok bool) {
+func (p *process) check(name string, a Actor, now int64, isLate bool) (ended *statev1.Step, ok bool) {
 	if a.Step(p.number, name).GetEndedNanos() != 0 {
 		return nil, true
 	}
@@ -165,7 +197,7 @@ func (p *process) check(name string, a Actor, now int64) (ended *statev1.Step, o
 			return nil, true
 		case isLost:
 			return nil, false
-		case now >= c.row.GetDueNanos(): // the change comes too late, although the process has not noticed that yet
+		case !isLate && now >= c.row.GetDueNanos(): // the change comes too late, although the process has not noticed that yet
 			return c.ended(now, nil, true), true
 		}
 		if ended, ok, isOutdated := c.lookSafely(a, now); !isOutdated {

@@ -1,0 +1,101 @@
+package queues_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/queues"
+)
+
+func (w world) setOpen(ctx context.Context, isOpen bool) error {
+	w.Change(func(c *queues.Code) {
+		c.Handler = func(_ context.Context, a *queues.Worker) error { a.State.IsOpen = isOpen; return nil }
+	})
+	_, err := w.worker.Run(ctx, job(0))
+	return err
+}
+
+// awaitingOpen returns a process with some waits for an hour, whose results have a size. It fails if the time of one is over.
+func awaitingOpen(waits, size int) func(*cajun.Process[*queues.Worker], *queuesv1.Job) error {
+	return func(p *cajun.Process[*queues.Worker], _ *queuesv1.Job) error {
+		var all sync.WaitGroup
+		var missed atomic.Bool
+		wait := func(i int) {
+			if _, ok := cajun.Wait(p, fmt.Sprint("open ", i), time.Hour, func(a *queues.Worker) (string, bool) {
+				return strings.Repeat("x", size), a.State.GetIsOpen()
+			}); !ok {
+				missed.Store(true)
+			}
+		}
+		for i := 1; i < waits; i++ {
+			all.Go(func() { wait(i) })
+		}
+		wait(0)
+		if all.Wait(); missed.Load() {
+			return cajun.Final(errAway)
+		}
+		return nil
+	}
+}
+
+// The queue is paused, so no process can look at the state itself.
+func TestAllWaitsSeeChangeThatIsTakenBack(t *testing.T) {
+	for name, load := range map[string]struct{ processes, waits, size int }{
+		"processes": {100, 1, 1}, "goroutines": {1, 150, 1}, "large results": {4, 1, 60_000},
+	} {
+		for _, way := range []string{"calls", "crash", "late", "transactions"} {
+			t.Run(name+"/"+way, func(t *testing.T) {
+				inWorld(t, func(w world) {
+					w.Change(func(c *queues.Code) { c.Process = awaitingOpen(load.waits, load.size) })
+					jobs := span(1, int64(load.processes))
+					w.send(w.worker.Wide, jobs...)
+					w.Advance(time.Minute)
+					w.pause(w.worker.Wide)
+					for _, isOpen := range []bool{true, false} {
+						if way == "transactions" {
+							w.check(cajun.Atomically(w.t.Context(), w.client, func(ctx context.Context) error { return w.setOpen(ctx, isOpen) }))
+							continue
+						}
+						if w.check(w.setOpen(w.t.Context(), isOpen)); way != "calls" && isOpen {
+							w.crash()
+						}
+						if way == "late" {
+							w.Advance(2 * time.Hour)
+						}
+					}
+					w.resume(w.worker.Wide)
+					w.Advance(10 * time.Minute)
+					w.wantDoneInAnyOrder(jobs...)
+				}, cajun.WithProcessReplay(false))
+			})
+		}
+	}
+}
+
+func TestWaitBehindResentProcess(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.Change(func(c *queues.Code) {
+			c.Process = func(*cajun.Process[*queues.Worker], *queuesv1.Job) error { return cajun.Final(errAway) }
+		})
+		w.send(w.worker.Parallel, 1)
+		w.Advance(time.Minute)
+		w.Change(func(c *queues.Code) { c.Process = awaitingOpen(1, 1) })
+		w.send(w.worker.Parallel, 2, 3, 4, 5)
+		w.Advance(time.Minute)
+		w.check(w.client.Resend(w.t.Context(), w.deadLetters()[0]))
+		w.Advance(time.Minute)
+		w.pause(w.worker.Parallel)
+		w.check(w.setOpen(w.t.Context(), true))
+		w.check(w.setOpen(w.t.Context(), false))
+		w.resume(w.worker.Parallel)
+		w.Advance(time.Minute)
+		w.wantDoneInAnyOrder(span(1, 5)...)
+	})
+}
