@@ -8,9 +8,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -34,6 +36,15 @@ func (d *durable) changeDead(c *call, turn *journal.Delta) (after func(error), f
 	archived, fail := d.readArchived(numbers)
 	if fail != nil {
 		return nil, fail
+	}
+	// A process has a turn of its own, because it may have many steps.
+	if i := slices.IndexFunc(numbers, func(n uint64) bool { return archived[n].GetIsArchived() }); i > 0 {
+		numbers = numbers[:i]
+	} else if i == 0 {
+		if fail := d.fetchProcess(archived[numbers[0]], c.task.Kind); fail != nil {
+			return nil, fail
+		}
+		numbers, archived = numbers[:1], nil
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
@@ -64,6 +75,50 @@ func (d *durable) readArchived(numbers []uint64) (map[uint64]*statev1.StoredTask
 	}
 	found, err := d.journal.ReadArchived(d.activation.shard.ctx, others)
 	return found, d.activation.unreadArchive(err)
+}
+
+// archiveProcesses makes room for new processes, if the actor has many that are dead letters.
+func (d *durable) archiveProcesses() {
+	d.participant.Lock()
+	changes := d.journal.ArchiveProcesses()
+	d.participant.Unlock()
+	if changes != nil {
+		d.stageUpkeep(journal.Delta{Changes: changes}, d.activation.whenStored(d.activation.wakeBackground))
+	}
+}
+
+// fetchRequested is fetchProcess for a request that may name a process in the archive.
+func (d *durable) fetchRequested(task link.Task) *rpc.Failure {
+	if !task.Kind.ChangesProcess() {
+		return nil
+	}
+	archived, fail := d.readArchived([]uint64{task.Sequence})
+	if row := archived[task.Sequence]; row.GetIsArchived() {
+		return d.fetchProcess(row, task.Kind)
+	}
+	return fail
+}
+
+// fetchProcess brings a dead process from the archive into memory, for a request of this kind. An operator may resend millions at once, so
+// these leave room for new processes and their steps. The request is repeated meanwhile.
+func (d *durable) fetchProcess(row *statev1.StoredTask, kind link.TaskKind) *rpc.Failure {
+	a := d.activation
+	change, bytes, err := d.journal.FetchProcess(a.shard.ctx, row)
+	if err != nil {
+		return a.unreadArchive(err)
+	}
+	d.participant.Lock()
+	have := d.journal.Counts()
+	d.participant.Unlock()
+	isFull := have.Processes >= MaxProcesses-2*journal.HeldDeadProcesses || have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3
+	if isFull && kind != link.TaskDiscard && kind != link.TaskCancelProcess {
+		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process does not continue, because %s has %d other processes with %d bytes: "+
+			"try again when some have ended", a.self.Kind(), have.Processes, have.Bytes)
+		fail.Retryable = true
+		return fail
+	}
+	turn := journal.Delta{State: d.latestState(), Changes: []journal.Change{change}, UseReserve: true, Unused: true}
+	return d.stageDelta(turn, a.whenStored(a.wakeBackground))
 }
 
 // settleForRead stores all turns, so that a read of the store sees them.

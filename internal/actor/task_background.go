@@ -140,6 +140,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	}
 	nextForRows := d.keepUpRows()
 	d.sweepKeys()
+	d.archiveProcesses()
 	nextForPast := d.forgetPast()
 	nextForQueues := d.keepUpQueues()
 	c, next := d.nextTask()

@@ -90,6 +90,9 @@ func encodeDeadList(list *statev1.DeadList) []byte {
 // requestedChanges returns the changes that a request makes to the actor's stored tasks. The function after is nil, or
 // called with the result of the commit.
 func (d *durable) requestedChanges(c *call) (changes []journal.Change, after func(error), fail *rpc.Failure) {
+	if fail := d.fetchRequested(c.task); fail != nil {
+		return nil, nil, fail
+	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	switch task := c.task; {

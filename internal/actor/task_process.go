@@ -26,7 +26,7 @@ import (
 
 // This file starts processes, and runs their steps as turns. Package process runs their code.
 
-// MaxProcesses limits the processes of one actor, including those that are dead letters.
+// MaxProcesses limits the processes of one actor, including the dead letters in memory.
 const MaxProcesses = 1024
 
 // processCode is the function of a process.

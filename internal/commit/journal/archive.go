@@ -31,6 +31,8 @@ type archive struct {
 	hasArchive bool
 	// archived is the number of the dead letters in the archive.
 	archived int
+	// mayHaveProcesses is true if some of them may be processes, see process_dead.go.
+	mayHaveProcesses bool
 	// ends has the ends of the processes in the archive, and search tells how far the search for old ones is.
 	ends   ends
 	search pastSearch
@@ -41,7 +43,7 @@ func (a *Actor) HasArchive() bool { return a.shard.Journal.hasCollections }
 
 // isInArchive reports whether the row with this name may belong to the archive.
 func isInArchive(name string) bool {
-	return strings.HasPrefix(name, deadRow) || strings.HasPrefix(name, pastRow)
+	return strings.HasPrefix(name, deadRow) || strings.HasPrefix(name, pastRow) || strings.HasPrefix(name, stepRow)
 }
 
 // file notes a change of the archive, and returns the change that is left for the items in memory.
@@ -66,6 +68,9 @@ func (it *items) summary() *statev1.ActorRecord {
 		return nil
 	}
 	r := &statev1.ActorRecord{Dead: it.deadSummary()}
+	if it.mayHaveProcesses {
+		r.Dead, r.DeadWithProcesses = nil, r.GetDead()
+	}
 	if it.ends.last != 0 {
 		r.Past = &statev1.PastSummary{FirstNanos: it.ends.first, LastNanos: it.ends.last}
 	}
@@ -81,15 +86,19 @@ func (it *items) summaryBytes(t Delta) int {
 	return fixed + perNumber*(len(it.dead)+len(t.Changes))
 }
 
-// loadArchive reads what the actor has to know of its dead letters and ended processes. rows has the result of the load.
+// loadArchive reads what the actor has to know of its dead letters, steps and ended processes. rows has the result of the load.
 func (a *Actor) loadArchive(ctx context.Context, record *statev1.ActorRecord, rows []state.Row) error {
 	if !a.HasArchive() {
 		return nil
 	}
 	if dead := rowsWith(rows, deadRow); len(dead) > 0 {
-		if err := a.loadDead(ctx, record.GetDead(), dead); err != nil {
+		a.own().mayHaveProcesses = record.GetDeadWithProcesses() != nil
+		if err := a.loadDead(ctx, deadSummaryIn(record), dead); err != nil {
 			return err
 		}
+	}
+	if err := a.loadSteps(ctx, rowsWith(rows, stepRow)); err != nil {
+		return err
 	}
 	return a.loadPast(record.GetPast(), rowsWith(rows, pastRow))
 }

@@ -64,8 +64,8 @@ func CountDeadLetters(ctx context.Context, store state.Store, a state.Actor, sto
 	if n = len(rowsWith(stored.Rows, deadRow)); n < FirstRows {
 		return n, nil
 	}
-	if record := new(statev1.ActorRecord); proto.Unmarshal(stored.Record, record) == nil && record.GetDead() != nil {
-		return int(record.GetDead().GetArchived()) + len(record.GetDead().GetHeld()), nil
+	if record := new(statev1.ActorRecord); proto.Unmarshal(stored.Record, record) == nil && deadSummaryIn(record) != nil {
+		return int(deadSummaryIn(record).GetArchived()) + len(deadSummaryIn(record).GetHeld()), nil
 	}
 	n = 0
 	for page, err := range sourceOf(store, a).pages(ctx, state.RowQuery{Spans: []state.Span{state.PrefixSpan(deadRow)}, Limit: archivePage, KeysOnly: true}) {

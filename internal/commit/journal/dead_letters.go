@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -23,9 +24,9 @@ func KeepsNumber(row *statev1.StoredTask) bool {
 func isRetried(row *statev1.StoredTask) bool { return row.GetRetry().GetRetryNanos() != 0 }
 
 // isHeld reports whether an actor needs a dead letter in memory. That is so if it is retried, if the watermark must not pass its number,
-// if it is a process, whose steps are loaded with the actor, or if it blocks a queue.
+// if it is one of the latest processes, or if it blocks a queue.
 func isHeld(row *statev1.StoredTask) bool {
-	return isRetried(row) || KeepsNumber(row) || row.GetStartedNanos() != 0 || row.GetRetry().GetBlocks()
+	return isRetried(row) || KeepsNumber(row) || isHeldProcess(row) || row.GetRetry().GetBlocks()
 }
 
 // RemoveArchived removes a dead letter that ReadArchived has returned in the same turn.
@@ -48,14 +49,14 @@ func (d *deadLetters) replace(sequence uint64, old, row *statev1.StoredTask) {
 }
 
 func (d *deadLetters) count(row *statev1.StoredTask, n int) {
-	if row.GetStartedNanos() != 0 {
+	if isHeldProcess(row) {
 		d.stopped += n
 	} else if isRetried(row) {
 		d.retried += n
 	}
 }
 
-// StoppedProcesses returns the number of dead letters that are processes.
+// StoppedProcesses returns the number of dead letters in memory that are processes.
 func (d *deadLetters) StoppedProcesses() int { return d.stopped }
 
 // deadSummary returns the summary for the record. It is nil if a load can read all dead letters without waste.
@@ -68,6 +69,11 @@ func (it *items) deadSummary() *statev1.DeadSummary {
 		s.Held[i] -= s.Held[i-1]
 	}
 	return s
+}
+
+// deadSummaryIn returns the summary in a record, or nil.
+func deadSummaryIn(record *statev1.ActorRecord) *statev1.DeadSummary {
+	return cmp.Or(record.GetDead(), record.GetDeadWithProcesses())
 }
 
 // heldRows returns the rows of the dead letters that a summary lists. first has the rows that the load has returned. Rows are missing if
@@ -96,7 +102,7 @@ func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []st
 		if err == nil {
 			err = a.loadItems(rows)
 		}
-		a.own().archived = int(s.GetArchived())
+		a.own().archived += int(s.GetArchived()) // release v0.4.0 lists archived processes as held
 		return err
 	}
 	if err := a.loadItems(first); err != nil || len(first) < FirstRows {
@@ -127,13 +133,13 @@ func peekItems(ctx context.Context, store state.Store, a state.Actor, fence *sta
 	if err := proto.Unmarshal(s.Record, record); err != nil {
 		return s, false, err
 	}
-	if record.GetDead() == nil { // pages would not be of one moment
+	if deadSummaryIn(record) == nil { // pages would not be of one moment
 		s, err = state.Peek(withAllRows(ctx, deadRow), store, a, fence)
 		return s, true, err
 	}
-	held, err := sourceOf(store, a).heldRows(ctx, record.GetDead(), first)
+	held, err := sourceOf(store, a).heldRows(ctx, deadSummaryIn(record), first)
 	s.Rows = append(s.Rows, held...)
-	return s, len(held) == len(record.GetDead().GetHeld()), err
+	return s, len(held) == len(deadSummaryIn(record).GetHeld()), err
 }
 
 // withAllRows changes a context of WithFirstRows for a reader that needs all rows with one prefix.

@@ -18,6 +18,6 @@ func WithFirstRows(ctx context.Context, store state.Store) context.Context {
 	}
 	return state.WithFirstRows(ctx, &state.FirstRows{Limit: FirstRows, Prefixes: []string{
 		// The prefixes of the rows that are read on demand, in ascending order.
-		deadRow, pastRow, keyRow,
+		deadRow, pastRow, keyRow, stepRow,
 	}})
 }

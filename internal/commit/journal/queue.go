@@ -27,7 +27,7 @@ const (
 	frontRow = "w/" // + sequence: an element in the front
 )
 
-// MaxQueuedProcesses is the number of an actor's processes, with those that are dead letters, at which its queues start no further
+// MaxQueuedProcesses is the number of an actor's processes, with the dead letters in memory, at which its queues start no further
 // ones. The rest of the actor's room is for its other methods.
 const MaxQueuedProcesses = 768
 

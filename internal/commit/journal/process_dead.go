@@ -1,0 +1,136 @@
+package journal
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file moves processes that are dead letters to the archive and back, so that any number of them leaves room for new ones. Their
+// steps stay in their rows. The latest ones stay in memory, where operators see them among the processes of the actor.
+//
+// Both moves need turns of their own, because Restore cannot undo them.
+
+const (
+	// HeldDeadProcesses is the number of the dead processes that stay in memory. None stays if the items have more than heldDeadBytes.
+	HeldDeadProcesses = 64
+	heldDeadBytes     = 4 << 20
+)
+
+// isHeldProcess reports whether a dead letter is a process that is loaded with its actor.
+func isHeldProcess(row *statev1.StoredTask) bool {
+	return row.GetStartedNanos() != 0 && !row.GetIsArchived()
+}
+
+// ArchiveProcesses returns the changes of a turn that moves the oldest dead processes to the archive, or nil if all may stay.
+func (it *items) ArchiveProcesses() (changes []Change) {
+	excess, bytes := it.stopped-HeldDeadProcesses, 0
+	if it.bytes > heldDeadBytes {
+		excess = it.stopped
+	}
+	if !it.hasArchive || excess <= 0 {
+		return nil
+	}
+	for _, number := range it.held {
+		if !isHeldProcess(it.dead[number]) {
+			continue
+		}
+		row := proto.CloneOf(it.dead[number])
+		if row.IsArchived = true; isHeld(row) { // it blocks a queue
+			continue
+		}
+		changes, bytes = append(changes, PutDead(number, row)), bytes+proto.Size(row)
+		if len(changes) == min(excess, MaxChanges/2) || bytes >= MaxItem/2 {
+			break
+		}
+	}
+	return changes
+}
+
+// FetchProcess returns the change that brings a process from ReadArchived back into memory as a dead letter, and the size of its rows. It
+// may be called beside the other methods.
+func (a *Actor) FetchProcess(ctx context.Context, archived *statev1.StoredTask) (c Change, bytes int, err error) {
+	number, row := archived.GetSequence(), proto.CloneOf(archived)
+	row.Sequence, row.IsArchived = 0, false
+	var fetched items
+	if err := a.readSteps(ctx, []state.Span{stepsOf(number)}, &fetched); err != nil {
+		return c, 0, err
+	}
+	c = PutDead(number, row)
+	c.wasArchived, c.steps = true, fetched.steps[number]
+	return c, fetched.bytes + proto.Size(row), nil
+}
+
+// moveSteps lets the steps in memory follow a change that moves their process.
+func (it *items) moveSteps(c Change) {
+	number := c.name[len(deadRow):]
+	if c.row.GetIsArchived() && !isHeld(c.row) {
+		it.mayHaveProcesses = true
+		it.setStep(number, nil)
+	}
+	for name, row := range c.steps {
+		it.setStep(number+name, row)
+	}
+}
+
+func stepsOf(process uint64) state.Span { return state.PrefixSpan(numberedName(stepRow, process)) }
+
+// loadSteps reads the steps of the processes in memory. first has the rows that the load has returned.
+func (a *Actor) loadSteps(ctx context.Context, first []state.Row) error {
+	if len(first) == 0 {
+		return nil
+	}
+	rest := state.Span{From: state.KeySpan(first[len(first)-1].Name).To, To: state.PrefixSpan(stepRow).To}
+	wanted, unread := first, []state.Span{rest}
+	if a.mayHaveProcesses {
+		wanted, unread = nil, nil
+		numbers := slices.AppendSeq(slices.Clone([]uint64(a.held)), maps.Keys(a.bySequence))
+		slices.Sort(numbers)
+		for _, number := range numbers {
+			wanted = append(wanted, rowsWith(first, numberedName(stepRow, number))...)
+			unread = append(unread, stepsOf(number))
+		}
+	}
+	if err := a.loadItems(wanted); err != nil || len(first) < FirstRows {
+		return err
+	}
+	return a.readSteps(ctx, spansFrom(unread, rest.From), &a.own().items)
+}
+
+// readSteps adds the stored rows in some ascending spans to items.
+func (a *Actor) readSteps(ctx context.Context, spans []state.Span, to *items) error {
+	for len(spans) > 0 {
+		n := min(len(spans), state.MaxSpans)
+		page, err := a.ReadRows(ctx, state.RowQuery{Spans: spans[:n], Limit: archivePage})
+		if err != nil {
+			return err
+		}
+		for _, row := range page.Rows {
+			if _, err := to.load(row); err != nil {
+				return a.corrupt(fmt.Sprintf("row %q", row.Name), err)
+			}
+		}
+		if page.More {
+			spans = spansFrom(spans, state.KeySpan(page.Rows[len(page.Rows)-1].Name).To)
+		} else {
+			spans = spans[n:]
+		}
+	}
+	return nil
+}
+
+// spansFrom returns the parts of some spans from a name on.
+func spansFrom(spans []state.Span, name string) (rest []state.Span) {
+	for _, s := range spans {
+		if s.From = max(s.From, name); !s.IsEmpty() {
+			rest = append(rest, s)
+		}
+	}
+	return rest
+}
