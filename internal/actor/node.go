@@ -126,6 +126,7 @@ type node struct {
 	waits        waits
 	marks        maphash.Seed // see durable.mark
 	stamps       stamps
+	parcels      parcels
 	members      membersRefresher
 	// loads has a token for each actor that is being loaded without a call.
 	loads   slots.Slots

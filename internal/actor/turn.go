@@ -294,7 +294,7 @@ func (c *call) handlerFailure(err error) *rpc.Failure {
 // immutable, because later turns may change that memory. A reply is encoded here or never. takeReply refuses one that is nil,
 // too large or not encodable, or that has the wrong type. Only an interceptor can return another type.
 func (c *call) takeReply(reply proto.Message) rpc.Result {
-	spec, limit := c.method.spec, c.activation.shard.node.MaxMessage
+	spec, limit := c.method.spec, c.maxReply()
 	if !spec.Replies() {
 		return rpc.Result{}
 	}

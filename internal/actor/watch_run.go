@@ -108,7 +108,7 @@ func (c *call) stampResult(r rpc.Result) rpc.Result {
 		a.lockFor(c.transaction.Info, c.transaction.Place)
 	}
 	seen.Stamps = append(seen.Stamps, a.takeStamp())
-	return r
+	return c.packReply(r)
 }
 
 // closeWatched ends the scope with its handler, and returns what that has seen.

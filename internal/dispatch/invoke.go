@@ -247,6 +247,7 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 	if o.joined.MustRunAlone(o.ActorID, habit, r) {
 		return rpc.Result{}, true
 	}
+	d.fetchParcel(ctx, o.Method, &r)
 	r.Fail = o.joined.Returned(&o.Call, r)
 	return r, false
 }

@@ -251,6 +251,7 @@ func (f *feed) runWithin(ctx context.Context, limit time.Duration, run actor.Wat
 func (f *feed) runOnce(ctx context.Context, run actor.WatchRun) (*Update, actor.WatchResult) {
 	var reply proto.Message
 	var err error
+	run.IsLog = f.read.Next != 0
 	run.Call = func(ctx context.Context) { reply, err = f.invoke(ctx) }
 	run.Check = func(ctx context.Context, seen transaction.Seen) *rpc.Failure {
 		if len(seen.Stamps) == 1 && (err == nil || rpc.OutcomeOf(err) == guarantee.Answered) {

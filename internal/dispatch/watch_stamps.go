@@ -153,7 +153,7 @@ func (d *Dispatcher) askAboutStamps(ctx context.Context, session string, numbers
 	return answer.GetEnded(), r.Fail
 }
 
-// AnswerAboutStamps answers askAboutStamps of another node. It does not block.
+// AnswerAboutStamps answers askAboutStamps and fetchParcel of another node. It does not block.
 func (d *Dispatcher) AnswerAboutStamps(from *peer.Peer, r *link.Request) *rpc.Failure {
 	q, id := new(linkv1.StampQuestion), r.ID // the link reuses r
 	if err := proto.Unmarshal(r.Payload, q); err != nil {
@@ -168,6 +168,10 @@ func (d *Dispatcher) AnswerAboutStamps(from *peer.Peer, r *link.Request) *rpc.Fa
 	d.Tasks.Go(func() {
 		defer d.watches.questions.Add(-1)
 		defer cancel()
+		if q.GetParcel() != 0 {
+			from.Respond(id, rpc.Result{Message: &linkv1.StampAnswer{Piece: d.Actors.Piece(q.GetParcel(), q.GetOffset())}})
+			return
+		}
 		ended := d.Actors.AwaitStamps(ctx, q.GetNumbers(), min(time.Duration(q.GetWaitNanos()), maxStampWait))
 		from.Respond(id, rpc.Result{Message: &linkv1.StampAnswer{Ended: ended}})
 	})

@@ -7,6 +7,8 @@ type Watch struct {
 	// Reuses is true if handlers may get the replies that their calls had in earlier runs, except those with a stamp in Ended.
 	Reuses bool
 	Ended  []Stamp
+	// IsLog is true if the watch is that of a log.
+	IsLog bool
 }
 
 // IsPolite reports whether the transaction is a run of a watch without locks. Such a run makes no other transaction run again, and
@@ -27,6 +29,8 @@ type Seen struct {
 	IsPolled bool
 	// IsPersonal is true if a handler or an interceptor has asked for a header.
 	IsPersonal bool
+	// Parcel is set if the caller has to fetch the reply. Add leaves it out.
+	Parcel *linkv1.Parcel
 }
 
 // Add adds what a call has seen.
@@ -39,28 +43,28 @@ func (w *Watch) message() *linkv1.WatchRun {
 	if w == nil {
 		return nil
 	}
-	return &linkv1.WatchRun{Reuses: w.Reuses, Ended: stampMessages(w.Ended)}
+	return &linkv1.WatchRun{Reuses: w.Reuses, Ended: stampMessages(w.Ended), IsLog: w.IsLog}
 }
 
 func watchOf(m *linkv1.WatchRun) *Watch {
 	if m == nil {
 		return nil
 	}
-	return &Watch{Reuses: m.GetReuses(), Ended: stampsOf(m.GetEnded())}
+	return &Watch{Reuses: m.GetReuses(), Ended: stampsOf(m.GetEnded()), IsLog: m.GetIsLog()}
 }
 
 func (s *Seen) message() *linkv1.Seen {
 	if s == nil {
 		return nil
 	}
-	return &linkv1.Seen{Stamps: stampMessages(s.Stamps), IsPolled: s.IsPolled, IsPersonal: s.IsPersonal}
+	return &linkv1.Seen{Stamps: stampMessages(s.Stamps), IsPolled: s.IsPolled, IsPersonal: s.IsPersonal, Parcel: s.Parcel}
 }
 
 func seenOf(m *linkv1.Seen) *Seen {
 	if m == nil {
 		return nil
 	}
-	return &Seen{Stamps: stampsOf(m.GetStamps()), IsPolled: m.GetIsPolled(), IsPersonal: m.GetIsPersonal()}
+	return &Seen{Stamps: stampsOf(m.GetStamps()), IsPolled: m.GetIsPolled(), IsPersonal: m.GetIsPersonal(), Parcel: m.GetParcel()}
 }
 
 func stampMessages(stamps []Stamp) []*linkv1.Stamp {

@@ -27,12 +27,17 @@ type text = livev1.Text
 // code is the handler of a room. The field code of a request names it.
 type code func(ctx context.Context, r *room, req *text) (*text, error)
 
+// logCode replaces the method Messages of a room.
+type logCode = func(ctx context.Context, r *room, req *livev1.After) (*livev1.Page, error)
+
 // world is a cluster of three nodes and a client.
 type world struct {
 	*cajuntest.Cluster
 	t      *testing.T
 	client *cajun.Node
 	codes  sync.Map
+	// logs has a logCode for the keys of some rooms.
+	logs sync.Map
 	// reads counts the handlers without side effects, and activations the new instances of rooms.
 	reads, activations atomic.Int64
 }
@@ -212,6 +217,9 @@ func pageOf(texts []*text) *livev1.Page {
 
 func (r *room) Messages(ctx context.Context, req *livev1.After) (*livev1.Page, error) {
 	r.reads.Add(1)
+	if c, ok := r.logs.Load(r.self.Key()); ok {
+		return c.(logCode)(ctx, r, req)
+	}
 	texts, err := r.rows.Messages.After(req.GetAfter()).Limit(pageSize).Collect(ctx)
 	return pageOf(texts), err
 }
