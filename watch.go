@@ -10,6 +10,10 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
+// ErrLogRestarted matches the error with which [Watch] tells that a log has begun anew, for example after the deletion of its actor. The
+// watch goes on with its first request, so drop the entries that you have.
+var ErrLogRestarted = dispatch.ErrLogRestarted
+
 // Watch returns the result of a call at once, and again whenever it changes. The method needs the option NO_SIDE_EFFECTS, and no
 // other code. Pass the method of a Pid itself, because Watch refuses a function around it:
 //
@@ -20,7 +24,8 @@ import (
 // moves of actors and failures of nodes. It ends with an error when ctx ends or the node is closed, or if it cannot begin.
 //
 // If a reply sets a field "next" with the type of the request, the watch continues with that request. So the reader of a log gets
-// each page once. Watch copies req, and each loop over its result begins with that copy. The page docs/live.md has all rules.
+// each page once, or [ErrLogRestarted].
+// Watch copies req, and each loop over its result begins with that copy. The page docs/live.md has all rules.
 func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) iter.Seq2[Res, error] {
 	read, err := dispatch.CaptureRead(ctx, method, req)
 	return typed[Res](follow(ctx, read, err))

@@ -34,4 +34,6 @@ export interface WatchError {
   details: { type: string; value?: string }[];
   /** True if the gateway has ended the watch. After other errors, it goes on. */
   last: boolean;
+  /** True if the log has begun anew. The watch goes on with its first request, so drop the entries that you have. */
+  restarted?: boolean;
 }

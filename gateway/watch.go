@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connectproto"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
@@ -117,16 +118,22 @@ func (w *watch) startReader(ctx context.Context, key string, req proto.Message, 
 	if err != nil {
 		return publicError(err)
 	}
-	if w.stream.isIntercepted() {
-		read.Next = 0 // each next request has to pass the interceptors, which may change or refuse it
-	}
+	read.Stays = w.stream.isIntercepted() // each next request has to pass the interceptors, which may change or refuse it
+	read.Lives = w.tag.lives
 	if w.reader, err = dispatch.Watch(ctx, read, w.stream.bell); err != nil {
 		return publicError(err)
 	}
 	encoded, _ := encodeBinary(req) // dispatch.Watch has done the same
 	w.principal, w.request = dispatch.Principal(ctx), string(encoded)
-	if w.tag.isAdvanced && !w.stream.isIntercepted() {
+	switch {
+	case !w.tag.isAdvanced && read.Next == 0:
+	case !w.stream.isIntercepted():
 		w.tag.next = w.request // in the same form as for all other readers of the feed
+	case !w.tag.isAdvanced:
+		first := w.target.NewRequest(false) // without the changes of the interceptors
+		_ = w.decodeFirst(ctx, first)       // the route has done the same
+		encoded, _ = encodeBinary(first)
+		w.tag.next = string(encoded)
 	}
 	return nil
 }
@@ -158,7 +165,7 @@ func (w *watch) fail(err error) *update {
 
 // ifNew returns the update and notes its tag, or returns nil if the client already has this result.
 func (w *watch) ifNew(u *update) *update {
-	if u.tag == w.tag && !w.isEnded {
+	if w.tag.lives = u.tag.lives; u.tag == w.tag && !w.isEnded {
 		return nil
 	}
 	w.tag = u.tag
@@ -214,9 +221,12 @@ func (w *watch) passResult(ctx context.Context, result *dispatch.Update) (u *upd
 	case !isSamePrincipal:
 		w.stop() // the result is for somebody else
 		return nil, true
+	case result.IsRestart:
+		return w.restart(result.Err), true
 	case result.Err == nil && !w.stream.isIntercepted():
 		return nil, false
 	}
+	lives := w.reader.Lives()
 	next, isPage := w.nextOf(result.Reply)
 	if p.err != nil || !p.hasReply {
 		return w.failResult(cmp.Or(p.err, refuse(connect.CodeInternal, "an interceptor has sent no reply and no error")), isPage), true
@@ -224,7 +234,15 @@ func (w *watch) passResult(ctx context.Context, result *dispatch.Update) (u *upd
 	if w.failures = 0; isPage {
 		w.stop()
 	}
-	return w.ifNew(w.replyUpdate(p.reply, next, isPage)), true
+	return w.ifNew(w.replyUpdate(p.reply, next, isPage, lives)), true
+}
+
+// restart takes the watch back to its first request, and returns the update that tells so. No interceptor can hide that.
+func (w *watch) restart(reason error) *update {
+	w.stop()
+	e, _ := forClient(publicError(reason), w.stream.config.noCallStatus)
+	detail, _ := connectproto.NewErrorDetail(new(watchv1.LogRestarted)) // it has no fields
+	return w.ifNew(w.stream.format.errorUpdate(e.WithDetail(detail), tag{}, false))
 }
 
 // failResult returns the update for an error that takes the place of a result. A log must not go on without one of its pages.
@@ -256,11 +274,12 @@ func (w *watch) nextOf(reply proto.Message) (next string, isPage bool) {
 type form struct {
 	format               format
 	isBinary, isAdvanced bool
+	lives                dispatch.Lives
 }
 
 // sharedUpdate returns the update for a reply that no interceptor changes. Only the first reader with each form encodes it.
 func (w *watch) sharedUpdate(result *dispatch.Update) (*update, error) {
-	f := form{w.stream.format, w.isBinary, w.tag.isAdvanced}
+	f := form{w.stream.format, w.isBinary, w.tag.isAdvanced, w.reader.Lives()}
 	known, ok := result.Forms.Load(f)
 	if !ok {
 		known, _ = result.Forms.LoadOrStore(f, new(sharedForm))
@@ -269,7 +288,7 @@ func (w *watch) sharedUpdate(result *dispatch.Update) (*update, error) {
 	shared.once.Do(func() {
 		reply, err := w.encodeReply(context.Background(), result.Reply)
 		if shared.err = err; err == nil {
-			shared.update = w.replyUpdate(reply, result.Next, result.HasNext && result.Next != w.request)
+			shared.update = w.replyUpdate(reply, result.Next, result.HasNext && result.Next != w.request, f.lives)
 		}
 	})
 	return shared.update, shared.err

@@ -180,6 +180,7 @@ class Stream {
     watch.tag = tag;
     watch.resend = false;
     if (last) this.#drop(watch);
+    if (error?.details?.some((detail) => detail.type === "cajun.watch.v1.LogRestarted")) error.restarted = true;
     guard(watch.callback, reply, error && { message: "", details: [], ...error, last: Boolean(last) });
   }
 }

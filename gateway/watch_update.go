@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/dispatch"
 )
 
 // This file encodes the updates of watches, so that a stream only has to copy bytes.
@@ -24,9 +25,31 @@ import (
 type tag struct {
 	// hash is that of the result that the client does not need.
 	hash [12]byte
-	// next is the encoded request at which the client is, if it has got a page of a log.
+	// next is the encoded request at which the client of a log is. isAdvanced is true if it replaces the client's first request.
 	next       string
 	isAdvanced bool
+	lives      dispatch.Lives
+}
+
+// livesField is the field of the request in a tag that has the lives, because gateways of v0.4.0 refuse a tag with a further part. Protobuf
+// reserves this number, so no request declares it.
+const livesField = 19_999
+
+// cutLives divides the request in a tag.
+func cutLives(encoded []byte) (request []byte, lives dispatch.Lives) {
+	for {
+		number, kind, size := protowire.ConsumeField(encoded)
+		if size < 0 {
+			return append(request, encoded...), lives
+		}
+		if number == livesField && kind == protowire.BytesType {
+			value, _ := protowire.ConsumeBytes(encoded[protowire.SizeTag(livesField):])
+			lives = dispatch.Lives(value)
+		} else {
+			request = append(request, encoded[:size]...)
+		}
+		encoded = encoded[size:]
+	}
 }
 
 // originOf returns the beginning of all tags of a watch. With the tag of another watch, a log would silently begin in its middle.
@@ -38,8 +61,12 @@ func originOf(method, key, request string) string {
 // String returns the text behind the origin. Clients keep both across updates of the gateways.
 func (t tag) String() string {
 	text := base64.RawURLEncoding.EncodeToString(t.hash[:])
-	if t.isAdvanced {
-		text += "." + base64.RawURLEncoding.EncodeToString([]byte(t.next))
+	next := []byte(t.next)
+	if t.lives != "" {
+		next = protowire.AppendString(protowire.AppendTag(next, livesField, protowire.BytesType), string(t.lives))
+	}
+	if t.isAdvanced || t.lives != "" {
+		text += "." + base64.RawURLEncoding.EncodeToString(next)
 	}
 	return text
 }
@@ -55,7 +82,8 @@ func parseTag(origin, text string) (t tag, err error) {
 	if !isOwn || hashErr != nil || nextErr != nil || len(hash) != len(t.hash) {
 		return t, invalidTag()
 	}
-	return tag{hash: [12]byte(hash), next: string(next), isAdvanced: isAdvanced}, nil
+	next, lives := cutLives(next)
+	return tag{hash: [12]byte(hash), next: string(next), isAdvanced: isAdvanced, lives: lives}, nil
 }
 
 func invalidTag() error {
@@ -98,15 +126,17 @@ type sharedForm struct {
 
 // replyUpdate returns the update for an encoded reply. The tag of a page has the hash of an empty reply, so that the end of the log is
 // left out after it, also in another stream.
-func (w *watch) replyUpdate(reply []byte, next string, isPage bool) *update {
+func (w *watch) replyUpdate(reply []byte, next string, isPage bool, lives dispatch.Lives) *update {
 	m, empty := &watchv1.Update{Result: &watchv1.Update_Binary{Binary: reply}}, ""
 	if !w.isBinary {
 		m.Result, empty = &watchv1.Update_Json{Json: string(reply)}, "{}"
 	}
 	if isPage {
-		return w.stream.format.encode(m, tag{next: next, isAdvanced: true}.withHash([]byte(empty)))
+		return w.stream.format.encode(m, tag{next: next, isAdvanced: true, lives: lives}.withHash([]byte(empty)))
 	}
-	return w.stream.format.encode(m, w.tag.withHash(reply))
+	t := w.tag.withHash(reply)
+	t.lives = lives
+	return w.stream.format.encode(m, t)
 }
 
 // errorUpdate returns the update for an error in the form for clients. before is the tag of the last update.

@@ -45,6 +45,8 @@ type rareFields struct {
 	ordering
 	// stamp is nil unless a watch has read the actor since its last turn that may have changed it.
 	stamp atomic.Pointer[stamp]
+	// birth names the instance of an actor without a state, once the watch of a log has read it.
+	birth atomic.Uint32
 }
 
 // rareFields returns a.rare, which it creates if necessary.

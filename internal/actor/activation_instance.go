@@ -69,6 +69,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 
 // setInstance replaces the instance of the actor. actor may be nil.
 func (a *activation) setInstance(actor any) {
+	a.endLife()
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.actor, a.hasInstance = actor, actor != nil

@@ -42,6 +42,8 @@ type effects struct {
 	scope atomic.Pointer[Scope]
 	// hasQueried is true if the handler of a called actor has run a query. See Turn.BeforeQuery.
 	hasQueried bool
+	// hasReadNumbered is true if the handler has read a range of rows whose keys are numbers. See activation.life.
+	hasReadNumbered bool
 	// deletion is set if the turn deletes the actor.
 	deletion deletion
 	// shown describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.

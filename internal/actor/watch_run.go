@@ -108,6 +108,9 @@ func (c *call) stampResult(r rpc.Result) rpc.Result {
 		a.lockFor(c.transaction.Info, c.transaction.Place)
 	}
 	seen.Stamps = append(seen.Stamps, a.takeStamp())
+	if c.isInLog() {
+		seen.Lives = append(seen.Lives, a.life(e))
+	}
 	return c.packReply(r)
 }
 

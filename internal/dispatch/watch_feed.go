@@ -145,7 +145,7 @@ func (f *feed) publish(u *Update, isPersonal bool) {
 	before := f.result.Load()
 	now := &feedResult{ended: before.ended, latest: before.latest, isPersonal: isPersonal || u == nil && before.isPersonal}
 	if u != nil {
-		if now.ended = f.begun; now.latest == nil || now.latest.Hash != u.Hash {
+		if now.ended = f.begun; now.latest == nil || now.latest.Hash != u.Hash || !now.latest.lives.equals(u.lives) {
 			now.latest = u
 		}
 	}
@@ -264,7 +264,9 @@ func (f *feed) runOnce(ctx context.Context, run actor.WatchRun) (*Update, actor.
 		return nil, r
 	}
 	r.IsPolled = r.IsPolled || len(r.Stamps) == 0 // an outbound interceptor has answered
-	return newUpdate(reply, err, f.read.Next), r
+	u := newUpdate(reply, err, f.read.Next)
+	u.lives = livesIn(r.Seen)
+	return u, r
 }
 
 // invoke makes the watched call.

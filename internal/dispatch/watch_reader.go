@@ -59,6 +59,8 @@ type Reader struct {
 	bell    sleep.Bell
 	id      feedID
 	feed    *feed
+	// firstRequest is the encoded request with which a log begins.
+	firstRequest string
 	// first is the number of the first run of the feed that has begun after the reader came.
 	first uint64
 	// last is the latest update that the reader has taken or left out.
@@ -74,6 +76,10 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 		return nil, err
 	}
 	request, err := encode(read.Request)
+	first := request
+	if err == nil && read.First != nil {
+		first, err = encode(read.First)
+	}
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", read.Method.Path(), err).Err()
 	}
@@ -83,7 +89,7 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 		return nil, rpc.Refuse(connect.CodeResourceExhausted, "node %s already has %d watches, which is the maximum: use more nodes",
 			d.Node, maxReaders).Err()
 	}
-	r := &Reader{read: read, values: context.Background(), bell: bell,
+	r := &Reader{read: read, values: context.Background(), bell: bell, firstRequest: string(first),
 		headers: withoutTrace(rpc.AddPrincipal(Headers(ctx), rpc.InheritedPrincipal(ctx))),
 		id:      feedID{method: read.Method, key: read.Pid.key, request: string(request)}}
 	if d.HasInterceptors() { // they may read any value of ctx
@@ -177,7 +183,15 @@ func (r *Reader) Take() *Update {
 	case !isPersonal && u != nil:
 		next.headers = ""
 	}
-	if u != nil && u.HasNext {
+	if u != nil && u != r.last {
+		if r.read.Lives.haveEnded(u.lives) {
+			return r.restart()
+		}
+		if u.Err == nil {
+			r.read.Lives = r.read.Lives.after(u.lives, u.HasNext && u.Next != r.id.request)
+		}
+	}
+	if u != nil && u.HasNext && !r.read.Stays {
 		next.request = u.Next
 	}
 	if next != r.id {
@@ -188,7 +202,7 @@ func (r *Reader) Take() *Update {
 		return nil
 	}
 	last := r.last
-	if r.last = u; last != nil && (last.Hash == u.Hash || last.HasNext && u.isEmpty()) {
+	if r.last = u; last != nil && (last.Hash == u.Hash || last.HasNext && !r.read.Stays && u.isEmpty()) {
 		return nil
 	}
 	return u

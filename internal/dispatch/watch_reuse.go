@@ -29,6 +29,8 @@ const (
 type reuseKey struct {
 	actor           rpc.ActorID
 	method, request string
+	// isLog is true for the watches of logs, whose replies come with lives.
+	isLog bool
 	// isPersonal is true if the reply is only for calls with these headers.
 	isPersonal bool
 	headers    string
@@ -86,7 +88,7 @@ func (rs *reusedReplies) replace(key reuseKey, r *reusedReply) {
 	delete(rs.older, key)
 	if delete(rs.newer, key); r != nil {
 		rs.newer[key] = r
-		rs.bytes += replyOverhead + len(key.actor.Key) + len(key.request) + len(key.headers) + len(r.payload) + stampSize*len(r.seen.Stamps)
+		rs.bytes += replyOverhead + len(key.actor.Key) + len(key.request) + len(key.headers) + len(r.payload) + stampSize*(len(r.seen.Stamps)+len(r.seen.Lives))
 	}
 }
 
@@ -96,7 +98,7 @@ func (d *Dispatcher) sendOrReuse(ctx context.Context, o *outgoing) rpc.Result {
 	if err != nil || len(request) > maxReusedReply {
 		return d.sendInTransaction(ctx, o)
 	}
-	shared := reuseKey{actor: o.ActorID, method: o.Method.Name, request: string(request)}
+	shared := reuseKey{actor: o.ActorID, method: o.Method.Name, request: string(request), isLog: o.joined.Watch.IsLog}
 	personal := func() reuseKey {
 		key := shared
 		key.isPersonal, key.headers = true, describeHeaders(withoutTrace(o.Headers))

@@ -21,6 +21,11 @@ type Read struct {
 	Request proto.Message
 	// Next is the result of NextField for the method.
 	Next protowire.Number
+	// Stays is true if the reader keeps its request after a page, because its owner begins another watch then.
+	Stays bool
+	// First and Lives are set if the watch continues an earlier one. They are its first request, and the last result of Reader.Lives.
+	First proto.Message
+	Lives Lives
 }
 
 // NextField returns the number of the field in which a reply names the next request of a log, or 0 without one.
@@ -45,6 +50,9 @@ type Update struct {
 	HasNext bool
 	// IsLast is true if the watch has ended. Err is then the reason.
 	IsLast bool
+	// IsRestart is true if Err tells that the log has begun anew.
+	IsRestart bool
+	lives     seenLives
 	// Forms keeps what readers make of the result, such as its JSON, so that only one of them does that work.
 	Forms sync.Map
 }

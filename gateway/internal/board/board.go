@@ -15,12 +15,18 @@ import (
 
 // Host returns the option with which a node hosts boards.
 func Host() cajun.Option {
-	return boardv1cajun.HostBoard(func(_ *cajun.Self, s *boardv1.BoardState) (*board, error) { return &board{s}, nil })
+	return boardv1cajun.HostBoard(func(self *cajun.Self, s *boardv1.BoardState) (*board, error) { return &board{self, s}, nil })
 }
 
-type board struct{ state *boardv1.BoardState }
+type board struct {
+	self  *cajun.Self
+	state *boardv1.BoardState
+}
 
-func (b *board) Post(_ context.Context, n *boardv1.Note) (*boardv1.CountResponse, error) {
+func (b *board) Post(ctx context.Context, n *boardv1.Note) (*boardv1.CountResponse, error) {
+	if n.GetText() == "delete" {
+		return new(boardv1.CountResponse), b.self.Delete(ctx)
+	}
 	b.state.Notes = append(b.state.Notes, n)
 	return &boardv1.CountResponse{Count: int32(len(b.state.Notes))}, nil
 }

@@ -29,13 +29,15 @@ type Seen struct {
 	IsPolled bool
 	// IsPersonal is true if a handler or an interceptor has asked for a header.
 	IsPersonal bool
+	// Lives describes the actors with the stamps, in the watch of a log. Nobody modifies its elements.
+	Lives []*linkv1.Life
 	// Parcel is set if the caller has to fetch the reply. Add leaves it out.
 	Parcel *linkv1.Parcel
 }
 
 // Add adds what a call has seen.
 func (s *Seen) Add(other Seen) {
-	s.Stamps = append(s.Stamps, other.Stamps...)
+	s.Stamps, s.Lives = append(s.Stamps, other.Stamps...), append(s.Lives, other.Lives...)
 	s.IsPolled, s.IsPersonal = s.IsPolled || other.IsPolled, s.IsPersonal || other.IsPersonal
 }
 
@@ -57,14 +59,15 @@ func (s *Seen) message() *linkv1.Seen {
 	if s == nil {
 		return nil
 	}
-	return &linkv1.Seen{Stamps: stampMessages(s.Stamps), IsPolled: s.IsPolled, IsPersonal: s.IsPersonal, Parcel: s.Parcel}
+	return &linkv1.Seen{Stamps: stampMessages(s.Stamps), IsPolled: s.IsPolled, IsPersonal: s.IsPersonal, Parcel: s.Parcel, Lives: s.Lives}
 }
 
 func seenOf(m *linkv1.Seen) *Seen {
 	if m == nil {
 		return nil
 	}
-	return &Seen{Stamps: stampsOf(m.GetStamps()), IsPolled: m.GetIsPolled(), IsPersonal: m.GetIsPersonal(), Parcel: m.GetParcel()}
+	return &Seen{Stamps: stampsOf(m.GetStamps()), IsPolled: m.GetIsPolled(), IsPersonal: m.GetIsPersonal(), Parcel: m.GetParcel(),
+		Lives: m.GetLives()}
 }
 
 func stampMessages(stamps []Stamp) []*linkv1.Stamp {

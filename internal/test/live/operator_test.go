@@ -3,13 +3,16 @@ package live
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connectinprocess"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 )
 
 // await calls AwaitCommit of the API for operators on the client.
@@ -100,5 +103,43 @@ func TestAwaitCommitIsBounded(t *testing.T) {
 		if _, err := w.await(fmt.Sprint(i-1), 0); err != nil {
 			t.Errorf("old tickets stay: %v", err)
 		}
+	})
+}
+
+func TestOperatorContinuesLogThatHasBegunAnew(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		server := connect.NewServer()
+		adminv1connect.RegisterLiveServiceHandler(server, w.client.Runtime().Live())
+		client := adminv1connect.NewLiveServiceClient(connect.NewClient(connectinprocess.New(server)))
+		// watch checks the first results of a stream, and returns the position after the first one.
+		watch := func(from []byte, want ...string) (position []byte) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			stream, err := client.WatchCall(ctx, &adminv1.WatchCallRequest{Kind: "live.v1.Room", Key: "log", Method: "Messages", Position: from})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer stream.Close()
+			for len(want) > 0 {
+				reply, err := stream.Receive()
+				if err == nil && reply.GetPosition() == nil {
+					continue
+				}
+				if got := reply.GetReplyJson() + reply.GetError(); !strings.Contains(got, want[0]) {
+					t.Fatalf("got %q, %v, want %q", got, err, want[0])
+				}
+				if want = want[1:]; position == nil {
+					position = reply.GetPosition()
+				}
+			}
+			return position
+		}
+		w.run("log", w.appending("old"))
+		position := watch(nil, "old")
+		if _, err := w.client.Runtime().Admin().DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: "live.v1.Room", Key: "log"}); err != nil {
+			t.Fatal(err)
+		}
+		w.run("log", w.appending("young"))
+		watch(watch(position, "has begun anew", "young"), "young")
 	})
 }

@@ -85,7 +85,7 @@ func (l Live) WatchCall(ctx context.Context, r *adminv1.WatchCallRequest, stream
 		case u != nil && u.IsLast:
 			return u.Err
 		case u != nil:
-			reply = w.show(u)
+			reply = w.show(u, reader.Lives())
 		}
 		if reply == nil && time.Since(sent) < heartbeat {
 			bell.Sleep(ctx, heartbeat-time.Since(sent))
@@ -130,10 +130,12 @@ func (l Live) newWatch(ctx context.Context, r *adminv1.WatchCallRequest) (w *wat
 	if w.cipher, err = l.Cipher(ctx); err != nil {
 		return nil, read, err
 	}
+	first := proto.Clone(request)
 	if len(r.GetPosition()) > 0 && w.resume(r.GetPosition(), request) != nil {
 		return nil, read, connect.Errorf(connect.CodeInvalidArgument, "the position is not from this call in this cluster: begin without one")
 	}
 	read, err = method.ReadOf(l.Local, r.GetKey(), request)
+	read.First, read.Lives = first, dispatch.Lives(w.position.GetLives())
 	return w, read, err
 }
 
@@ -151,7 +153,7 @@ func (w *watch) resume(position []byte, request proto.Message) error {
 
 // show returns the message for a result, and moves the position behind it. It returns nil if the result tells nothing new: an earlier
 // stream has sent it, or only hidden fields have changed.
-func (w *watch) show(u *dispatch.Update) *adminv1.WatchCallResponse {
+func (w *watch) show(u *dispatch.Update, lives dispatch.Lives) *adminv1.WatchCallResponse {
 	last, reply, err := w.position, new(adminv1.WatchCallResponse), u.Err
 	if err == nil {
 		if last.GetIsPage() && len(u.Payload) == 0 {
@@ -170,8 +172,10 @@ func (w *watch) show(u *dispatch.Update) *adminv1.WatchCallResponse {
 	if bytes.Equal(hash[:], last.GetHash()) {
 		return nil
 	}
-	if w.position = (&adminv1.WatchPosition{Request: last.Request, Hash: hash[:], IsPage: u.HasNext}); u.HasNext {
+	if w.position = (&adminv1.WatchPosition{Request: last.Request, Hash: hash[:], IsPage: u.HasNext, Lives: []byte(lives)}); u.HasNext {
 		w.position.Request = append([]byte{}, u.Next...) // not nil, also if it is empty
+	} else if u.IsRestart {
+		w.position.Request = nil
 	}
 	plain, _ := proto.Marshal(w.position) // it has no text that could be invalid
 	reply.Position = w.cipher.Seal(nil, nil, plain, w.scope)

@@ -39,6 +39,16 @@ function fakeTimers() {
 }
 
 const tests = {
+  async "a log that begins anew"() {
+    await post("anew", "old");
+    const live = connect(second), log = follow(live, "Notes", "anew");
+    await until(() => log.length > 0);
+    await post("anew", "delete");
+    await post("anew", "new");
+    await until(() => log.at(-1).notes?.[0].text === "new");
+    assert(log[1].restarted && !log[1].last);
+    live.close();
+  },
   async "each page once while watches come and go, and connections break"() {
     let cut = 0;
     globalThis.fetch = async (url, init) => { // single bytes, and an end in the middle of a message

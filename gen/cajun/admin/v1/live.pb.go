@@ -177,8 +177,10 @@ type WatchPosition struct {
 	// The encoded request with which the watch continues. Missing until a reply has named one.
 	Request []byte `protobuf:"bytes,1,opt,name=request,proto3,oneof" json:"request,omitempty"`
 	// A hash of the latest result, and whether that was a page of a log.
-	Hash          []byte `protobuf:"bytes,2,opt,name=hash,proto3" json:"hash,omitempty"`
-	IsPage        bool   `protobuf:"varint,3,opt,name=is_page,json=isPage,proto3" json:"is_page,omitempty"`
+	Hash   []byte `protobuf:"bytes,2,opt,name=hash,proto3" json:"hash,omitempty"`
+	IsPage bool   `protobuf:"varint,3,opt,name=is_page,json=isPage,proto3" json:"is_page,omitempty"`
+	// Tells whether the log has begun anew since then.
+	Lives         []byte `protobuf:"bytes,4,opt,name=lives,proto3" json:"lives,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -232,6 +234,13 @@ func (x *WatchPosition) GetIsPage() bool {
 		return x.IsPage
 	}
 	return false
+}
+
+func (x *WatchPosition) GetLives() []byte {
+	if x != nil {
+		return x.Lives
+	}
+	return nil
 }
 
 type AwaitCommitRequest struct {
@@ -356,11 +365,12 @@ const file_cajun_admin_v1_live_proto_rawDesc = "" +
 	"reply_json\x18\x01 \x01(\tB\x03\x80\x01\x01R\treplyJson\x12\x12\n" +
 	"\x04code\x18\x02 \x01(\tR\x04code\x12\x19\n" +
 	"\x05error\x18\x03 \x01(\tB\x03\x80\x01\x01R\x05error\x12\x1f\n" +
-	"\bposition\x18\x04 \x01(\fB\x03\x80\x01\x01R\bposition\"l\n" +
+	"\bposition\x18\x04 \x01(\fB\x03\x80\x01\x01R\bposition\"\x82\x01\n" +
 	"\rWatchPosition\x12\"\n" +
 	"\arequest\x18\x01 \x01(\fB\x03\x80\x01\x01H\x00R\arequest\x88\x01\x01\x12\x12\n" +
 	"\x04hash\x18\x02 \x01(\fR\x04hash\x12\x17\n" +
-	"\ais_page\x18\x03 \x01(\bR\x06isPageB\n" +
+	"\ais_page\x18\x03 \x01(\bR\x06isPage\x12\x14\n" +
+	"\x05lives\x18\x04 \x01(\fR\x05livesB\n" +
 	"\n" +
 	"\b_request\"W\n" +
 	"\x12AwaitCommitRequest\x12\x12\n" +

@@ -478,6 +478,43 @@ func (x *ErrorDetail) GetValue() []byte {
 	return nil
 }
 
+// LogRestarted is a detail of the error which tells that a log has begun anew. The watch goes on with its first request.
+type LogRestarted struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LogRestarted) Reset() {
+	*x = LogRestarted{}
+	mi := &file_cajun_watch_v1_watch_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LogRestarted) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LogRestarted) ProtoMessage() {}
+
+func (x *LogRestarted) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_watch_v1_watch_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LogRestarted.ProtoReflect.Descriptor instead.
+func (*LogRestarted) Descriptor() ([]byte, []int) {
+	return file_cajun_watch_v1_watch_proto_rawDescGZIP(), []int{6}
+}
+
 var File_cajun_watch_v1_watch_proto protoreflect.FileDescriptor
 
 const file_cajun_watch_v1_watch_proto_rawDesc = "" +
@@ -509,7 +546,8 @@ const file_cajun_watch_v1_watch_proto_rawDesc = "" +
 	"\adetails\x18\x03 \x03(\v2\x1b.cajun.watch.v1.ErrorDetailR\adetails\"7\n" +
 	"\vErrorDetail\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\fR\x05value2V\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value\"\x0e\n" +
+	"\fLogRestarted2V\n" +
 	"\fWatchService\x12F\n" +
 	"\x05Watch\x12\x1c.cajun.watch.v1.WatchRequest\x1a\x1d.cajun.watch.v1.WatchResponse0\x01B6Z4github.com/cajun-go/cajun/gen/cajun/watch/v1;watchv1b\x06proto3"
 
@@ -525,7 +563,7 @@ func file_cajun_watch_v1_watch_proto_rawDescGZIP() []byte {
 	return file_cajun_watch_v1_watch_proto_rawDescData
 }
 
-var file_cajun_watch_v1_watch_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_cajun_watch_v1_watch_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_cajun_watch_v1_watch_proto_goTypes = []any{
 	(*WatchRequest)(nil),  // 0: cajun.watch.v1.WatchRequest
 	(*Watch)(nil),         // 1: cajun.watch.v1.Watch
@@ -533,6 +571,7 @@ var file_cajun_watch_v1_watch_proto_goTypes = []any{
 	(*Update)(nil),        // 3: cajun.watch.v1.Update
 	(*Error)(nil),         // 4: cajun.watch.v1.Error
 	(*ErrorDetail)(nil),   // 5: cajun.watch.v1.ErrorDetail
+	(*LogRestarted)(nil),  // 6: cajun.watch.v1.LogRestarted
 }
 var file_cajun_watch_v1_watch_proto_depIdxs = []int32{
 	1, // 0: cajun.watch.v1.WatchRequest.watches:type_name -> cajun.watch.v1.Watch
@@ -568,7 +607,7 @@ func file_cajun_watch_v1_watch_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_watch_v1_watch_proto_rawDesc), len(file_cajun_watch_v1_watch_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

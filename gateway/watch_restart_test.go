@@ -1,0 +1,48 @@
+package gateway_test
+
+import (
+	"encoding/base64"
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/gateway"
+	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
+)
+
+func TestLogBeginsAnewWhileClientIsAway(t *testing.T) {
+	t.Parallel()
+	for _, opts := range [][]gateway.Option{nil, {gateway.WithInterceptors(passOn)}} {
+		o := openBoards(t, opts...)
+		o.post("a", "1", "2")
+		log, tail := watchOf("Notes", "a", ""), watchOf("Notes", "a", `{"after":2}`)
+		w := watchAt(t, o.here, log, tail)
+		w.wantNotes(0, "1", "2")
+		w.want(1, "{}")
+		w.leave()
+		for _, tag := range []string{log.GetTag(), tail.GetTag()} { // as a gateway of v0.4.0 reads it
+			_, text, _ := strings.Cut(tag, ".")
+			encoded, err := base64.RawURLEncoding.DecodeString(text)
+			if next := new(boardv1.NotesRequest); err != nil || proto.Unmarshal(encoded, next) != nil || next.GetAfter() != 2 {
+				t.Errorf("the tag %s has the request %v", tag, next)
+			}
+		}
+		o.post("a", "delete", "a", "b", "c")
+
+		sse := eventsAt(t, o.here+"/keys/a/board.v1.Board/Notes", "Last-Event-ID", log.GetTag())
+		sse.want("failure", "cajun.watch.v1.LogRestarted")
+		sse.want("", `"text":"a"`)
+		w = watchAt(t, o.elsewhere, log, tail)
+		w.want(0, "out_of_range")
+		w.want(1, "out_of_range")
+		w = watchAt(t, o.here, log)
+		w.wantNotes(0, "a", "b", "c")
+
+		o.post("a", "delete")
+		w.want(0, "out_of_range")
+		w.want(0, "{}")
+		o.post("a", "x")
+		w.wantNotes(0, "x")
+	}
+}

@@ -1,0 +1,57 @@
+package journal
+
+import (
+	"encoding/binary"
+	"hash/fnv"
+
+	"google.golang.org/protobuf/encoding/protowire"
+)
+
+// This file tells the lives of an actor apart, for the readers of its logs. Nothing of a deleted actor stays in the store, so a counter
+// cannot do that.
+
+const (
+	// NoBirth is the birth of an actor without data. UnknownBirth is that of data which a release before protocol 5 has stored.
+	NoBirth, UnknownBirth = 0, 1
+	// birthField is the number of ActorRecord.birth, and birthBytes its size.
+	birthField, birthBytes = 5, 5
+)
+
+// Birth returns a number that stays the same from the actor's first data until it has none any more. It counts the staged turns.
+func (a *Actor) Birth() uint32 {
+	if a.Waiting() > 0 {
+		return a.staged.birth
+	}
+	if len(a.state) == 0 {
+		return NoBirth
+	}
+	return max(a.birth, UnknownBirth)
+}
+
+// birthAfter returns the birth after one more turn of a stage. It is not random, because restore adds prepared turns again.
+func (a *Actor) birthAfter(s *stage, t Delta) uint32 {
+	birth := s.birth
+	if s.size.Turns == 0 {
+		birth = a.Birth()
+	}
+	switch {
+	case len(t.State) == 0:
+		return NoBirth
+	case birth != NoBirth:
+		return birth
+	}
+	hash := fnv.New32a()
+	var encoded [8]byte
+	for _, n := range [...]uint64{a.shard.Fence.Epoch, a.number, a.position, uint64(s.size.Turns)} {
+		hash.Write(binary.BigEndian.AppendUint64(encoded[:0], n))
+	}
+	return max(hash.Sum32(), UnknownBirth+1)
+}
+
+// appendBirth adds a birth to an encoded record. It comes behind the check of the size, because it must not take room from the state.
+func appendBirth(record []byte, birth uint32) []byte {
+	if birth <= UnknownBirth {
+		return record
+	}
+	return protowire.AppendFixed32(protowire.AppendTag(record, birthField, protowire.Fixed32Type), birth)
+}

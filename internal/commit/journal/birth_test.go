@@ -1,0 +1,47 @@
+package journal_test
+
+import (
+	"testing"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/state"
+)
+
+func TestBirth(t *testing.T) {
+	f, data := newArchive(t, withRows), journal.Delta{State: []byte("x")}
+	a, known := f.load("a"), map[uint32]bool{journal.NoBirth: true, journal.UnknownBirth: true}
+	check := func(after string, isNew bool, want uint32) uint32 {
+		t.Helper()
+		got := a.Birth()
+		if stored := f.load("a").Birth(); stored != got || isNew && known[got] || !isNew && got != want {
+			t.Errorf("after %s, the birth is %d, and %d in the store", after, got, stored)
+		}
+		known[got] = true
+		return got
+	}
+	f.must(a.Commit(t.Context(), data))
+	first := check("the first commit", true, 0)
+	_, err := a.Resolve(t.Context(), []byte("lost"))
+	f.must(err)
+	check("a lost commit", false, first)
+
+	f.rewrite("a", func(r *statev1.ActorRecord) { r.Birth = 0 })
+	a = f.load("a")
+	f.must(a.Commit(t.Context(), data))
+	check("release v0.4.0", false, journal.UnknownBirth)
+
+	a.Stage(journal.Delta{})
+	a.Stage(data)
+	f.must(a.Flush(t.Context()))
+	check("a deletion in the same commit", true, 0)
+
+	var prepared [3]journal.Prepared
+	for i, turn := range []journal.Delta{{}, data, {}} {
+		prepared[i], err = a.Prepare(turn)
+		f.must(err)
+	}
+	f.must(f.store.Commit(t.Context(), []state.Commit{prepared[1].Commit}))
+	a.End(prepared[1].ID)
+	check("the commit of another node", true, 0)
+}
