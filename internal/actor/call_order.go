@@ -174,7 +174,9 @@ func (a *activation) pause(c *call, d time.Duration) {
 	rare := a.rareFields()
 	c.isPaused = true
 	rare.paused++
+	a.shard.enter() // a drain waits for the call
 	time.AfterFunc(d, func() {
+		defer a.shard.leave()
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		c.isPaused = false
@@ -199,6 +201,9 @@ func (a *activation) takeInOrder() (next *call) {
 	for c := a.head; c != nil; c = c.next {
 		switch all = append(all, c); {
 		case slices.ContainsFunc(paused, c.follows):
+			if c.isOneWay() && !slices.ContainsFunc(paused, func(p *call) bool { return p.isOneWay() && c.follows(p) }) {
+				paused = append(paused, c) // more calls follow this one than a call whose caller waits
+			}
 		case c.isPaused:
 			paused = append(paused, c)
 		default:

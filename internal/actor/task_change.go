@@ -21,6 +21,9 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	if c.task.Kind == link.TaskReadQueue {
 		return d.readQueue(c.task.Name)
 	}
+	if c.refusal != nil {
+		return d.stageTurn(c, rpc.Failed(c.refusal), nil)
+	}
 	if c.stores != nil {
 		return c.storeTransaction()
 	}

@@ -268,9 +268,6 @@ func (c *call) storeTransaction() rpc.Result {
 	if c.stores.isNew = true; c.checksPreview() {
 		return c.checkForPreview()
 	}
-	if c.refusal != nil {
-		return a.durable.stageTurn(c, rpc.Failed(c.refusal), nil)
-	}
 	own, parts := c.stores.parts[0], c.stores.parts[1:]
 	if fail := a.follow("", own.ID); fail != nil {
 		return rpc.Failed(fail)

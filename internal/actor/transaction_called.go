@@ -64,7 +64,7 @@ func (a *activation) follow(place transaction.Place, relied transaction.CommitID
 // joinedScope returns the scope of a handler in the transaction of another actor.
 func (c *call) joinedScope() *Scope {
 	s := newScope(c.transaction.Info, c.activation.shard.node, &c.turn, c.transaction.Relies)
-	s.place = c.transaction.Place
+	s.place, s.earlierReceivers = c.transaction.Place, c.activation.lock.earlierReceivers(c.transaction.Place)
 	if callers, ok := c.transaction.Local.([]*durable); ok {
 		s.callers = callers[:len(callers):len(callers)]
 		if c.durable != nil {

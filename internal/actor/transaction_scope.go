@@ -24,6 +24,8 @@ type Scope struct {
 	owner scopeOwner
 	// place is that of the handler among the calls of the transaction.
 	place transaction.Place
+	// earlierReceivers is the result of actorLock.earlierReceivers for a called actor.
+	earlierReceivers []rpc.ActorID
 	// root is the transaction that this node stores. It is nil for the handler of a called actor.
 	root *rootTransaction
 	// isStaged is true after the hand-over of the turn. The lock of the root guards it.

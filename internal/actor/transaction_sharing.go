@@ -7,7 +7,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // This file keeps handlers from noticing that two turns of a root share a transaction.
@@ -39,18 +38,20 @@ func (s *Scope) stopSharingAfter(fail *rpc.Failure) *rpc.Failure {
 // stopSharingBefore is stopSharing before a call that may be outside of the transaction, or that follows a message of an earlier turn.
 func (t *Turn) stopSharingBefore(o *rpc.Call) *rpc.Failure {
 	s := t.scope()
-	if !s.followsTurns() || alwaysJoins(o) && !t.call.activation.lock.hasEarlierMessage(s.place, o.ActorID) {
+	if !s.followsTurns() || alwaysJoins(o) && !slices.Contains(s.earlierReceivers, o.ActorID) {
 		return nil
 	}
 	return s.stopSharing()
 }
 
-// hasEarlierMessage reports whether another turn of the root than the one above place has prepared a message to an actor. l may be nil.
-func (l *actorLock) hasEarlierMessage(place transaction.Place, to rpc.ActorID) bool {
-	return l != nil && slices.ContainsFunc(l.writes, func(w preparedWrite) bool {
-		return w.place.Root() != place.Root() &&
-			slices.ContainsFunc(w.effect.reserved, func(r outbox.Reservation) bool { return r.To == to })
-	})
+// earlierReceivers returns the actors to which other turns of the root than the one above place have prepared messages. l may be nil.
+func (l *actorLock) earlierReceivers(place transaction.Place) (to []rpc.ActorID) {
+	for i := 0; l != nil && i < len(l.writes) && l.writes[i].place.Root() != place.Root(); i++ {
+		for _, r := range l.writes[i].effect.reserved {
+			to = append(to, r.To)
+		}
+	}
+	return to
 }
 
 // stopSharingIfCut is stopSharing for a turn whose entry in the history may be cut for lack of room.

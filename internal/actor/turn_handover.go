@@ -144,7 +144,9 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 	out, key := a.shard.outbox, a.self.key
 	return func(err error) {
 		if err != nil {
-			e.lose(a, err)
+			if e.lose(a, err); e != nil && e.hasActivated {
+				d.hasLostHook.Store(true)
+			}
 			if fail := notCommitted(err); c.isStoredTask() && !fail.Retryable {
 				a.mu.Lock()
 				w := a.background.work()

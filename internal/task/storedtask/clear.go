@@ -54,7 +54,7 @@ func (r Rules) Clear(turn *journal.Delta, keep Keep) (Cleared, *rpc.Failure) {
 	turn.Clear = !r.Journal.IsClear()
 	turn.Changes = append(slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared), kept...)
 	if keep == KeepAccepted {
-		turn.Changes, fail = r.cancelTicks(turn.Changes, allTimers)
+		turn.Changes, fail = r.cancelTicks(turn.Changes, allTimers, nil)
 		return cleared, fail
 	}
 	r.DropQueues(turn, func(_ string, row *statev1.Queue) bool {

@@ -119,10 +119,8 @@ func (r Rules) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 		return rpc.Unreadable(err)
 	}
 	next := r.editQueue(t.Changes, method)
-	next.Rules, next.LastTick, next.Added = cmp.Or(next.GetRules(), rules), lastTick(next), next.GetAdded()+1
-	if next.TicksKnown = next.GetAdded(); isOfTimer(row, allTimers) {
-		next.LastTick = next.GetAdded()
-	}
+	next.Rules = cmp.Or(next.GetRules(), rules)
+	addToBacklog(next, row)
 	if err := t.Rows().Push(collection.BacklogOf(method), next.GetAdded(), value); err != nil {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the message was not added to the queue for %s, whose elements count as rows: %v", method, err)
 	}

@@ -3,6 +3,7 @@ package storedtask
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"math"
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -34,7 +35,7 @@ func isOfTimer(row *statev1.StoredTask, hash uint64) bool {
 
 // Unschedule returns the changes of a turn with the removal of a timer. After a failure, they are the same as before.
 func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending, *rpc.Failure) {
-	changes, fail := r.cancelTicks(slices.Clone(before), hashOfTimer(name))
+	changes, fail := r.cancelTicks(slices.Clone(before), hashOfTimer(name), r.Journal.TimerNamed(name))
 	if fail != nil {
 		return before, fail
 	}
@@ -46,10 +47,15 @@ func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending,
 	return append(changes, journal.RemoveTimer(name)), nil
 }
 
-// cancelTicks lists a removed timer in the queues that may have calls of it.
-func (r Rules) cancelTicks(changes journal.Pending, hash uint64) (journal.Pending, *rpc.Failure) {
+// cancelTicks lists a removed timer in the queues that may have calls of it. timer is its row, or nil.
+func (r Rules) cancelTicks(changes journal.Pending, hash uint64, timer *statev1.StoredTask) (journal.Pending, *rpc.Failure) {
 	for _, q := range r.Journal.Queues() {
-		removed := &statev1.RemovedTimer{Hash: hash, Position: lastTick(q.Queue), Below: r.nextNumber()}
+		removed := &statev1.RemovedTimer{Hash: hash, Below: r.nextNumber()}
+		last, filter := ticksIn(q.Queue)
+		isElsewhere := filter == anyTimer && timer != nil && timer.GetMessage().GetMethod() != q.Method
+		if hash == allTimers || filter&bitsOf(hash) == bitsOf(hash) && !isElsewhere {
+			removed.Position = last
+		}
 		if r.dropTicks(q, removed) == nil {
 			if removed.Below = 0; removed.GetPosition() <= q.GetTaken() {
 				continue
@@ -57,7 +63,7 @@ func (r Rules) cancelTicks(changes journal.Pending, hash uint64) (journal.Pendin
 		}
 		next := r.editQueue(changes, q.Method)
 		next.RemovedTimers = slices.DeleteFunc(next.RemovedTimers, func(t *statev1.RemovedTimer) bool {
-			return hash == allTimers || hash == t.GetHash() || isPast(t, next)
+			return hash == allTimers || hash == t.GetHash() && t.GetPosition() <= removed.GetPosition() || isPast(t, next)
 		})
 		if len(next.RemovedTimers) >= MaxRemovedTimers {
 			return nil, rpc.Exceeded(cajunv1.Limit_LIMIT_TIMERS, "the timer is not removed, because the queue for %s of %s has yet to drop "+
@@ -69,12 +75,30 @@ func (r Rules) cancelTicks(changes journal.Pending, hash uint64) (journal.Pendin
 	return changes, nil
 }
 
-// lastTick returns the position behind which the backlog has no call of a timer.
-func lastTick(q *statev1.Queue) uint64 {
-	if q.GetTicksKnown() < q.GetAdded() {
-		return q.GetAdded()
+// anyTimer is the filter that tells nothing.
+const anyTimer = math.MaxUint64
+
+// bitsOf returns the bits of a timer in a filter.
+func bitsOf(hash uint64) uint64 { return 1<<(hash>>8%64) | 1<<(hash>>16%64) | 1<<(hash>>24%64) }
+
+// ticksIn returns the position behind which a backlog has no call of a timer, and a Bloom filter of the timers before it.
+func ticksIn(q *statev1.Queue) (last, filter uint64) {
+	if last, filter = q.GetLastTick(), q.GetTickFilter(); q.GetTicksKnown() < q.GetAdded() {
+		last, filter = q.GetAdded(), anyTimer
 	}
-	return q.GetLastTick()
+	if last <= q.GetTaken() {
+		return 0, 0
+	}
+	return last, filter
+}
+
+// addToBacklog counts a new element of the backlog in the row of its queue.
+func addToBacklog(q *statev1.Queue, element *statev1.StoredTask) {
+	q.LastTick, q.TickFilter = ticksIn(q)
+	q.Added++
+	if q.TicksKnown = q.Added; isOfTimer(element, allTimers) {
+		q.LastTick, q.TickFilter = q.Added, q.TickFilter|bitsOf(hashOfTimer(element.GetMessage().GetTimer()))
+	}
 }
 
 // isPast reports whether a queue has dropped all calls of a removed timer.

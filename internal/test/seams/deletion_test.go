@@ -2,12 +2,16 @@ package seams
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
 )
 
 func TestDeletionKeepsRetriedMessages(t *testing.T) {
@@ -131,4 +135,40 @@ func TestRemovedTimerLeavesQueue(t *testing.T) {
 			w.want("a", 0, "")
 		})
 	}
+}
+
+func TestLimitOfRemovedTimers(t *testing.T) {
+	for timers, isRefused := range map[int]bool{1: false, 200: true} {
+		run(t, fmt.Sprint(timers), 1, func(w *world) {
+			pid := w.cell("a")
+			w.check(cajun.QueueOf(pid.Work).Pause(w.ctx))
+			w.do("a", fill(20))
+			for i := range timers {
+				w.check(cajun.Schedule(w.ctx, pid.Work, w.script(nil), cajun.Timer{Name: fmt.Sprint(i)}))
+			}
+			time.Sleep(time.Second)
+			var err error
+			for n := 0; err == nil && n < 2*storedtask.MaxRemovedTimers; n += 32 {
+				var steps []handler
+				for i := range 32 {
+					steps = append(steps, unschedule("a", fmt.Sprint("other", n+i)))
+				}
+				err = w.try(w.ctx, "a", steps...)
+			}
+			if errors.Is(err, cajun.ErrTooManyTimers) != isRefused {
+				w.t.Errorf("the error is %v, want the limit: %t", err, isRefused)
+			}
+		})
+	}
+}
+
+func TestOperatorKeepsSentMessages(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.do("from", add(1), tell("to", failFor(3*time.Minute), add(1)))
+		time.Sleep(2 * time.Minute)
+		w.check(errOf(w.Node(0).Runtime().Admin().DeleteActor(w.ctx, &adminv1.DeleteActorRequest{Kind: seamsv1cajun.CellKind, Key: "from"})))
+		time.Sleep(5 * time.Minute)
+		w.want("from", 0, "")
+		w.want("to", 1, "")
+	})
 }

@@ -115,3 +115,29 @@ func failFor(d time.Duration) handler {
 		return nil
 	}
 }
+
+func TestOrderBehindAnotherCaller(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.do("cart", put("x"))
+		w.store.failedReads.Store(2)
+		w.check(w.cell("cart").Tell(w.ctx, w.script(priced("1 "))))
+		together(func() { w.do("cart") }, func() {
+			w.check(w.cell("cart").Hint(w.ctx, w.script(note("2 "))))
+			w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error { return w.try(ctx, "cart", note("3 ")) }))
+		})
+		w.want("cart", 0, "1 2 3 ")
+	})
+}
+
+func TestDrainWaitsForPausedCall(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onPassivate["cart"] = tell("log", note("left"))
+		w.do("cart", put("x"))
+		w.store.failedReads.Store(5)
+		w.do("sender", hint("cart", priced("1 ")))
+		w.check(w.Node(0).Drain(w.ctx))
+		w.Restart(0)
+		time.Sleep(time.Second)
+		w.want("log", 0, "left")
+	})
+}
