@@ -18,13 +18,15 @@ const waitsInTransaction = 2
 func (d *durable) checkWaits(c *call, turn *journal.Delta) {
 	a := d.activation
 	d.participant.Lock()
-	numbers := d.journal.BegunProcesses()
+	numbers := slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool { // Unschedule may have removed it
+		return slices.ContainsFunc(turn.Changes, func(c journal.Change) bool { return c.EndsProcess() && c.IsAboutSame(journal.RemoveProcess(n)) })
+	})
 	d.participant.Unlock()
 	ends := process.Ends{Room: a.shard.node.State.Limits().Rows/2 - len(turn.Changes)}
 	if c.transaction != nil {
 		ends.Room = min(ends.Room, waitsInTransaction)
 	}
-	a.shard.processes.EndWaits(a.self.key, &processActor{durable: d, before: turn.State}, numbers, &ends)
+	d.endWaits(turn.State, numbers, &ends)
 	d.areWaitsSettled = d.areWaitsSettled && !ends.IsPartial
 	if len(ends.Changes) == 0 && !ends.Wakes {
 		return
@@ -37,12 +39,22 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) {
 	c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
 }
 
+// endWaits checks the waits of some processes in the present state, which has this encoding.
+func (d *durable) endWaits(state []byte, numbers []uint64, ends *process.Ends) {
+	a := d.activation
+	if a.shard.processes.EndWaits(a.self.key, &processActor{durable: d, before: state}, numbers, ends); ends.HasFailed {
+		a.warnOfLoss("the wait of a process may miss a change, because its condition has failed or was not reached, or its result " +
+			"cannot be stored; the process looks again, and fails if the reason lasts")
+	}
+}
+
 // settleWaits stores the results for which the latest change of the state had no room, before the handler of c may change it again.
 func (c *call) settleWaits() *rpc.Failure {
 	a := c.activation
 	switch d := a.durable; {
 	case d == nil || d.areWaitsSettled || d.state == nil:
 	case a.lock != nil: // the first call of this transaction has done it
+		return a.lock.stopSharing(c.transaction.Place)
 	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.origin == originProcess && c.storedTask.Step == "":
 	default:
 		hasStaged, fail := d.stageLateWaits()
@@ -65,7 +77,7 @@ func (d *durable) stageLateWaits() (hasStaged bool, fail *rpc.Failure) {
 	d.participant.Unlock()
 	for {
 		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true}
-		a.shard.processes.EndWaits(a.self.key, &processActor{durable: d, before: d.base}, numbers, &ends)
+		d.endWaits(d.base, numbers, &ends)
 		if len(ends.Changes) == 0 {
 			return hasStaged, nil
 		}

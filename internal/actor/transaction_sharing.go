@@ -24,7 +24,19 @@ func (s *Scope) stopSharing() *rpc.Failure {
 	if !s.followsTurns() {
 		return nil
 	}
-	return s.abort(retryTransaction("the turns before it have to be stored first"))
+	return s.abort(mustNotShare())
+}
+
+// stopSharing is Scope.stopSharing for a call at this place whose handler has not begun, if an earlier turn has made the latest write.
+func (l *actorLock) stopSharing(place transaction.Place) *rpc.Failure {
+	if l.present == 0 || l.writes[l.present-1].place.Root() == place.Root() {
+		return nil
+	}
+	return mustNotShare()
+}
+
+func mustNotShare() *rpc.Failure {
+	return retryTransaction("the turns before it have to be stored first")
 }
 
 // stopSharingAfter is stopSharing after a call that was too large. It returns the failure of the call, which may be nil.

@@ -58,6 +58,9 @@ func (c *call) runStages() rpc.Result {
 	}
 	// 6. The handler runs, after all waits of processes have seen the present state.
 	if fail := c.settleWaits(); fail != nil {
+		if e, _ := c.turn.end(); e != nil { // those of hooks
+			a.undoTurn(e)
+		}
 		return rpc.Failed(fail)
 	}
 	c.durable = a.durable

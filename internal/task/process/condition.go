@@ -107,6 +107,8 @@ type Ends struct {
 	Woken []uint64
 	// Wakes is true if a process has to look at a wait itself.
 	Wakes bool
+	// HasFailed is true if a condition has failed, or no turn can store its result.
+	HasFailed bool
 	// IsPartial is true if results had no room. The state must not change until a late turn has stored them.
 	IsPartial bool
 	bytes     int
@@ -153,12 +155,15 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 		case ended == nil && ok:
 			continue
 		case ended == nil:
+			e.HasFailed = true
 		case len(e.Changes) >= e.Room || e.bytes > 0 && size > MaxResult: // the turn of a caller must not fail because of waits
 			e.IsPartial = true
 		case a.Room(size) == nil:
 			e.Changes = append(e.Changes, journal.PutStep(p.number, name, &statev1.StoredTask{Step: ended}))
 			e.bytes, hasEnded = size, true
 			continue
+		default:
+			e.HasFailed = true
 		}
 		if wakes = p.markUnseen(name) || wakes; e.IsPartial && e.IsLate {
 			break

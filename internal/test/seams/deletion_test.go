@@ -2,9 +2,9 @@ package seams
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -155,7 +155,7 @@ func TestLimitOfRemovedTimers(t *testing.T) {
 				}
 				err = w.try(w.ctx, "a", steps...)
 			}
-			if errors.Is(err, cajun.ErrTooManyTimers) != isRefused {
+			if strings.Contains(fmt.Sprint(err), "other removed timers") != isRefused {
 				w.t.Errorf("the error is %v, want the limit: %t", err, isRefused)
 			}
 		})

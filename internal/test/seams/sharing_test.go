@@ -77,3 +77,25 @@ func TestSharingUndoesNoCallOutside(t *testing.T) {
 		w.want(counter, 11, "")
 	})
 }
+
+func TestSharingHidesNoChangeFromWaits(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		called := w.on(1)
+		for range 5 {
+			w.check(w.cell(called).Await(w.ctx, w.script(note("x"))))
+		}
+		time.Sleep(10 * time.Second)
+		w.check(w.share(call(called, add(1)), call(called, add(1))))
+		time.Sleep(10 * time.Second)
+		w.want(called, 2, "xxxxx")
+	})
+}
+
+func TestFailedConditionIsLogged(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.check(w.cell("a").Await(w.ctx, w.script(nil)))
+		time.Sleep(10 * time.Second)
+		w.do("a", add(-1))
+		w.wantWarning("may miss a change")
+	})
+}

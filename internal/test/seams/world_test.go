@@ -249,6 +249,16 @@ func (processes) Run(p *cajun.Process[*cell], s script) error {
 	return p.Turn("run", func(ctx context.Context, c *cell) error { return c.Tell(ctx, s) })
 }
 
+func (ps processes) Await(p *cajun.Process[*cell], s script) error {
+	cajun.Wait(p, "one", cajun.NoLimit, func(c *cell) (bool, bool) {
+		if c.state.Value == -1 {
+			panic(errPlanned)
+		}
+		return true, c.state.Value == 1
+	})
+	return ps.Run(p, s)
+}
+
 // store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".
 type store struct {
 	state.Store

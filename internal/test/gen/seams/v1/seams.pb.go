@@ -223,14 +223,16 @@ const file_seams_v1_seams_proto_rawDesc = "" +
 	"\xd2\xfd\x1b\x06\n" +
 	"\x04nameR\x05items\"\x1a\n" +
 	"\x04Item\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name2\xc1\x03\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name2\x80\x04\n" +
 	"\x04Cell\x12'\n" +
 	"\x02Do\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\x120\n" +
 	"\x03Try\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\"\x06\xb2\xfd\x1b\x02\b\x01\x12-\n" +
 	"\x03Get\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\"\x03\x90\x02\x01\x128\n" +
 	"\x04Tell\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12:\n" +
 	"\x04Hint\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x01\x18\x01\x128\n" +
-	"\x04Work\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02B\x00\x12C\n" +
+	"\x04Work\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02B\x00\x12=\n" +
+	"\x05Await\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\n" +
+	"\xb2\xfd\x1b\x068\x01B\x02\x10\b\x12C\n" +
 	"\x03Run\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x12\xb2\xfd\x1b\x0e8\x01B\n" +
 	"\x10\x04\x1a\x06\b\x01\x12\x02\b<\x1a:\xaa\xfd\x1b6\n" +
 	"\x0eseams.v1.State\x10\x03(\bJ\x05\b\x80\xac\x8f\x04Z\x11seams.v1.CellRowsr\x06tenant29\n" +
@@ -258,28 +260,30 @@ var file_seams_v1_seams_proto_goTypes = []any{
 	(*emptypb.Empty)(nil), // 4: google.protobuf.Empty
 }
 var file_seams_v1_seams_proto_depIdxs = []int32{
-	3, // 0: seams.v1.CellRows.items:type_name -> seams.v1.Item
-	0, // 1: seams.v1.Cell.Do:input_type -> seams.v1.Script
-	0, // 2: seams.v1.Cell.Try:input_type -> seams.v1.Script
-	0, // 3: seams.v1.Cell.Get:input_type -> seams.v1.Script
-	0, // 4: seams.v1.Cell.Tell:input_type -> seams.v1.Script
-	0, // 5: seams.v1.Cell.Hint:input_type -> seams.v1.Script
-	0, // 6: seams.v1.Cell.Work:input_type -> seams.v1.Script
-	0, // 7: seams.v1.Cell.Run:input_type -> seams.v1.Script
-	0, // 8: seams.v1.Desk.Do:input_type -> seams.v1.Script
-	1, // 9: seams.v1.Cell.Do:output_type -> seams.v1.State
-	1, // 10: seams.v1.Cell.Try:output_type -> seams.v1.State
-	1, // 11: seams.v1.Cell.Get:output_type -> seams.v1.State
-	4, // 12: seams.v1.Cell.Tell:output_type -> google.protobuf.Empty
-	4, // 13: seams.v1.Cell.Hint:output_type -> google.protobuf.Empty
-	4, // 14: seams.v1.Cell.Work:output_type -> google.protobuf.Empty
-	4, // 15: seams.v1.Cell.Run:output_type -> google.protobuf.Empty
-	1, // 16: seams.v1.Desk.Do:output_type -> seams.v1.State
-	9, // [9:17] is the sub-list for method output_type
-	1, // [1:9] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	3,  // 0: seams.v1.CellRows.items:type_name -> seams.v1.Item
+	0,  // 1: seams.v1.Cell.Do:input_type -> seams.v1.Script
+	0,  // 2: seams.v1.Cell.Try:input_type -> seams.v1.Script
+	0,  // 3: seams.v1.Cell.Get:input_type -> seams.v1.Script
+	0,  // 4: seams.v1.Cell.Tell:input_type -> seams.v1.Script
+	0,  // 5: seams.v1.Cell.Hint:input_type -> seams.v1.Script
+	0,  // 6: seams.v1.Cell.Work:input_type -> seams.v1.Script
+	0,  // 7: seams.v1.Cell.Await:input_type -> seams.v1.Script
+	0,  // 8: seams.v1.Cell.Run:input_type -> seams.v1.Script
+	0,  // 9: seams.v1.Desk.Do:input_type -> seams.v1.Script
+	1,  // 10: seams.v1.Cell.Do:output_type -> seams.v1.State
+	1,  // 11: seams.v1.Cell.Try:output_type -> seams.v1.State
+	1,  // 12: seams.v1.Cell.Get:output_type -> seams.v1.State
+	4,  // 13: seams.v1.Cell.Tell:output_type -> google.protobuf.Empty
+	4,  // 14: seams.v1.Cell.Hint:output_type -> google.protobuf.Empty
+	4,  // 15: seams.v1.Cell.Work:output_type -> google.protobuf.Empty
+	4,  // 16: seams.v1.Cell.Await:output_type -> google.protobuf.Empty
+	4,  // 17: seams.v1.Cell.Run:output_type -> google.protobuf.Empty
+	1,  // 18: seams.v1.Desk.Do:output_type -> seams.v1.State
+	10, // [10:19] is the sub-list for method output_type
+	1,  // [1:10] is the sub-list for method input_type
+	1,  // [1:1] is the sub-list for extension type_name
+	1,  // [1:1] is the sub-list for extension extendee
+	0,  // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_seams_v1_seams_proto_init() }

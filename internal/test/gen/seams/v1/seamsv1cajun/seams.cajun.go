@@ -72,6 +72,12 @@ type Cell interface {
 	// the actor; see [cajun.QueueOf]. The handler may run several times.
 	Work(context.Context, *seamsv1.Script) error
 
+	// Await waits for the value 1, and then runs its function in a turn. Its condition panics at -1.
+	//
+	// The call returns when the start of a process is stored. The start waits in a
+	// queue of the actor; see [cajun.QueueOf].
+	Await(context.Context, *seamsv1.Script) error
+
 	// Run runs its function in a turn, once in a minute.
 	//
 	// The call returns when the start of a process is stored. The start waits in a
@@ -93,6 +99,7 @@ type CellHandlers interface {
 // CellProcesses has the processes of Cell actors of the Go type A. They run
 // beside the actor: see [cajun.Process].
 type CellProcesses[A any] interface {
+	Await(*cajun.Process[A], *seamsv1.Script) error
 	Run(*cajun.Process[A], *seamsv1.Script) error
 }
 
@@ -111,6 +118,7 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *seamsv1.State) (A, error)
 		cajun.HandleOneWay(cell_Tell, A.Tell),
 		cajun.HandleOneWay(cell_Hint, A.Hint),
 		cajun.HandleOneWay(cell_Work, A.Work),
+		cajun.HandleProcess(cell_Await, processes.Await),
 		cajun.HandleProcess(cell_Run, processes.Run),
 	)
 }
@@ -166,6 +174,12 @@ func (p CellPid) Hint(ctx context.Context, req *seamsv1.Script) error {
 // handler.
 func (p CellPid) Work(ctx context.Context, req *seamsv1.Script) error {
 	return cell_Work.Send(ctx, p.Pid, req)
+}
+
+// Await calls [Cell.Await] with exactly-once delivery, without waiting for the
+// handler.
+func (p CellPid) Await(ctx context.Context, req *seamsv1.Script) error {
+	return cell_Await.Send(ctx, p.Pid, req)
 }
 
 // Run calls [Cell.Run] with exactly-once delivery, without waiting for the
@@ -240,6 +254,10 @@ func (UnimplementedCell) Work(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(CellKind, "Work")
 }
 
+func (UnimplementedCell) Await(context.Context, *seamsv1.Script) error {
+	return cajun.Unimplemented(CellKind, "Await")
+}
+
 func (UnimplementedCell) Run(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(CellKind, "Run")
 }
@@ -258,17 +276,22 @@ var (
 		TTL:      2400 * time.Hour,
 		Shards:   8,
 		Comments: map[string]string{
-			"seams.v1.Cell":     "Cell runs functions of a test as its handlers.",
-			"seams.v1.Cell.Run": "Run runs its function in a turn, once in a minute.",
+			"seams.v1.Cell":       "Cell runs functions of a test as its handlers.",
+			"seams.v1.Cell.Await": "Await waits for the value 1, and then runs its function in a turn. Its condition panics at -1.",
+			"seams.v1.Cell.Run":   "Run runs its function in a turn, once in a minute.",
 		},
 	}
-	cell_Do   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Do", cajun.MethodOptions{})
-	cell_Try  = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Try", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
-	cell_Get  = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Get", cajun.MethodOptions{NoSideEffects: true})
-	cell_Tell = cajun.NewOneWay[*seamsv1.Script](cellKind, "Tell", cajun.MethodOptions{})
-	cell_Hint = cajun.NewOneWay[*seamsv1.Script](cellKind, "Hint", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
-	cell_Work = cajun.NewOneWay[*seamsv1.Script](cellKind, "Work", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
-	cell_Run  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Run", cajun.MethodOptions{
+	cell_Do    = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Do", cajun.MethodOptions{})
+	cell_Try   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Try", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
+	cell_Get   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+	cell_Tell  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Tell", cajun.MethodOptions{})
+	cell_Hint  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Hint", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
+	cell_Work  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Work", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
+	cell_Await = cajun.NewOneWay[*seamsv1.Script](cellKind, "Await", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Queue:    &cajun.QueueOptions{AtOnce: 8},
+	})
+	cell_Run = cajun.NewOneWay[*seamsv1.Script](cellKind, "Run", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
 		Queue: &cajun.QueueOptions{
 			AtOnce: 4,
