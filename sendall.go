@@ -46,8 +46,9 @@ func (r rowRange) audience(field any) (*actor.Audience, *rpc.Failure) {
 // The message is stored with the commit of the handler, and undone with it. It is delivered in the background, and has its effect
 // once at each receiver, whatever the level of the method. Each receiver gets the messages of one sender in their order.
 //
-// The rows are read during the delivery, so the commit does not grow with their number. A row that is added or deleted before the
-// delivery has ended may or may not count, also if the same handler does that. Only DeleteAll and [Self.Delete] remove no receivers.
+// The rows are read during the delivery, so the commit does not grow with their number. What the same transaction changes
+// afterwards does not change the receivers. A row that a later one adds or deletes before the delivery has ended may or may not count.
+// Only DeleteAll and [Self.Delete] remove no receivers.
 //
 // If the handler of a receiver fails, this receiver keeps the message and retries it. The others do not wait for that. See "Messages to
 // many" in docs/messages.md.

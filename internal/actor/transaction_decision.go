@@ -164,6 +164,9 @@ func (l *actorLock) settle() error {
 
 // endEffects lets the effects of the stored write, and of those that it is based on, begin, and drops the others.
 func (l *actorLock) endEffects(stored int) {
+	if !l.isStaged {
+		deliverLatest(l.effectsUpTo(stored))
+	}
 	chain := l.chain(stored)
 	for i, w := range l.writes {
 		if !slices.Contains(chain, i+1) {

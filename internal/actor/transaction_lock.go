@@ -220,7 +220,11 @@ func (l *actorLock) afterStored() func(error) {
 	if told == nil {
 		return nil
 	}
+	turns := l.presentEffects()
 	return func(err error) {
+		if err == nil {
+			deliverLatest(turns)
+		}
 		for _, f := range told {
 			f(err)
 		}

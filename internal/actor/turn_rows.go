@@ -267,14 +267,14 @@ func (c Collection) Delete(ctx context.Context, key string) error {
 	})
 }
 
-// changeRow calls change, and notes it if a person sees the transaction. Only then does a change read the old row.
+// changeRow calls change, and notes it if a person sees the transaction. Only then, or after SendAll, does a change read the old row.
 func (a access) changeRow(key string, after []byte, isAppended bool, change func() error) error {
 	if !a.call.isShown() {
-		return change()
+		return a.keepReceivers(key, after != nil, change)
 	}
 	found, err := a.Get(a.reading, a.spec.Number, []string{key}, func() []string { return nil })
 	if err == nil {
-		err = change()
+		err = a.keepReceivers(key, after != nil, change)
 	}
 	if err != nil {
 		return err

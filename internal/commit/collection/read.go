@@ -50,6 +50,34 @@ func (t *Turn) Get(ctx context.Context, number uint32, keys []string, guess func
 	return found, t.rows.get(ctx, id, keys, found, guess, t.beforeWait)
 }
 
+// WillBeStored reports whether the store would have a row after the commit of the turn. A deleted row in a gap counts, because a broadcast
+// reads it.
+func (t *Turn) WillBeStored(ctx context.Context, number uint32, key string) (bool, error) {
+	h, span := t.Header(number), state.KeySpan(key)
+	if !isInGap(h.Gaps, key) {
+		found, err := t.Get(ctx, number, []string{key}, func() []string { return nil })
+		return len(found) > 0, err
+	}
+	var latest *op
+	for o := range opsOf(h.ID, t.unstoredTurns()) {
+		if o.span.Overlaps(span) {
+			latest = o
+		}
+	}
+	if latest != nil {
+		return latest.kind == put, nil
+	}
+	p, err := t.rows.read(ctx, state.RowQuery{Collection: h.ID, Spans: []state.Span{span}, Limit: 1, KeysOnly: true}, t.beforeWait)
+	return len(p.Rows) > 0, err
+}
+
+// unstoredTurns returns the changes that the store may not have yet, with those of this turn.
+func (t *Turn) unstoredTurns() []*Changes {
+	t.rows.mu.Lock()
+	defer t.rows.mu.Unlock()
+	return slices.Concat(t.rows.unstored, t.prepared, []*Changes{t.own})
+}
+
 // page returns the beginning of a query, whose span is not empty. It covers something.
 func (t *Turn) page(ctx context.Context, number uint32, q Query) (page, error) {
 	id, changed := t.Header(number).ID, t.changed()

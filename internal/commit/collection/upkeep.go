@@ -152,10 +152,7 @@ func (t *Turn) sweepGaps(ctx context.Context, h Header, b *budget) error {
 
 // unstoredKeys returns the keys that were put into a collection, and that the store may not have yet.
 func (t *Turn) unstoredKeys(id uint64) (keys []string) {
-	t.rows.mu.Lock()
-	turns := slices.Concat(t.rows.unstored, t.prepared, []*Changes{t.own})
-	t.rows.mu.Unlock()
-	for _, c := range turns {
+	for _, c := range t.unstoredTurns() {
 		for i := range c.ops {
 			if o := &c.ops[i]; o.id == id && o.kind == put {
 				keys = append(keys, o.span.From)

@@ -41,6 +41,14 @@ func RemoveBroadcast(sequence uint64) Change {
 // IsBroadcast reports whether the change puts a broadcast.
 func (c Change) IsBroadcast() bool { return IsBroadcast(c.row.GetMessage()) }
 
+// Broadcast returns the broadcast that the change puts with its number, or 0 and nil.
+func (c Change) Broadcast() (sequence uint64, m *statev1.Message) {
+	if !c.IsBroadcast() {
+		return 0, nil
+	}
+	return numberInName(c.name[len(outboxRow):][:8]), c.row.GetMessage()
+}
+
 func isBroadcastRow(name string) bool {
 	return len(name) == len(outboxRow)+8+len(broadcastSuffix) && strings.HasPrefix(name, outboxRow) && strings.HasSuffix(name, broadcastSuffix)
 }

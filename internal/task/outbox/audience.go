@@ -2,6 +2,7 @@ package outbox
 
 import (
 	"encoding/binary"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file divides the receivers of a broadcast into pages.
+// This file divides the receivers of a broadcast into pages. If it has both rows and keys, the rows come first.
 
 // pageKeys and pageBytes bound the keys of a page. A large page has several actors of each shard, whose commits then share the check of the
 // fence. The first page is small, so that the delivery begins soon.
@@ -100,6 +101,35 @@ func (p *page) behind(n int) *statev1.Message {
 			spans[0].From = max(spans[0].From, next)
 		}
 		to.Spans = collection.EncodeSpans(spans)
+	}
+	return m
+}
+
+// ReadsRow reports whether a broadcast would find a row of this generation of a collection.
+func ReadsRow(m *statev1.Message, generation uint64, row string) bool {
+	return m.GetAudience().GetCollection() == generation && spanWith(m.GetAudience(), row) >= 0
+}
+
+// spanWith returns where the span with a row begins among the bounds of an audience, or -1.
+func spanWith(to *statev1.Audience, row string) int {
+	for i, bounds := 0, to.GetSpans(); i+1 < len(bounds); i += 2 {
+		if string(bounds[i]) <= row && row < string(bounds[i+1]) {
+			return i
+		}
+	}
+	return -1
+}
+
+// DespiteChange returns a broadcast that has the same receivers after a row that it reads is added, or else deleted.
+func DespiteChange(m *statev1.Message, row string, isAdded bool) *statev1.Message {
+	m = proto.CloneOf(m)
+	to := m.GetAudience()
+	if isAdded {
+		i := spanWith(to, row)
+		parts := []state.Span{{From: string(to.Spans[i]), To: row}, {From: state.KeySpan(row).To, To: string(to.Spans[i+1])}}
+		to.Spans = slices.Replace(to.Spans, i, i+2, collection.EncodeSpans(slices.DeleteFunc(parts, state.Span.IsEmpty))...)
+	} else if at, isListed := slices.BinarySearch(to.Keys, keyIn(row, to)); !isListed {
+		to.Keys = slices.Insert(to.Keys, at, keyIn(row, to))
 	}
 	return m
 }

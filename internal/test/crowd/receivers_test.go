@@ -1,0 +1,67 @@
+package crowd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
+)
+
+func leave(key string) function {
+	return func(ctx context.Context, s *stage) error { return s.Tickets.Delete(ctx, key) }
+}
+
+// TestRowsChangedAfterSendAll changes rows in the transaction of a SendAll. Ann and bob have tickets before, and only they get the message.
+func TestRowsChangedAfterSendAll(t *testing.T) {
+	deleteRange := func(ctx context.Context, s *stage) error { return s.Tickets.From("a").DeleteAll(ctx) }
+	for name, change := range map[string]function{
+		"single rows":    steps(leave("ann"), join("bob"), join("cay"), leave("dan")),
+		"back and forth": steps(leave("ann"), join("ann"), leave("bob"), join("bob"), leave("bob"), join("cay"), leave("cay"), join("dan"), join("dan")),
+		"deleted range":  steps(deleteRange, join("ann"), leave("bob"), join("cay"), leave("dan")),
+		"deleted actor":  steps(leave("ann"), join("cay"), func(ctx context.Context, s *stage) error { return s.self.Delete(ctx) }),
+	} {
+		send := steps(join("bob"), post(note(1)))
+		for way, f := range map[string]function{
+			"same call":  call("room", send, change),
+			"later call": steps(call("room", send), call("room", change)),
+			"undone call": steps(call("room", send), func(ctx context.Context, s *stage) error {
+				_ = call("other", call("room", change), has(-1))(ctx, s)
+				return nil
+			}),
+			"next owner": steps(call("room", tell("eve", rest(1000)), send), call("room", change)),
+		} {
+			onNodes(t, name+"/"+way, func(_ *testing.T, c *crowd) {
+				c.run("room", join("ann"))
+				if c.run("root", f); way == "next owner" {
+					owner := c.Owner(crowdv1cajun.NewStagePid(c.Client(), "room"))
+					c.Kill(owner)
+					c.Restart(owner)
+					pass(30 * time.Second)
+				}
+				pass(time.Second)
+				for key, digit := range map[string]int64{"ann": 1, "bob": 1, "cay": 0, "dan": 0} {
+					c.run(key, has(digit))
+				}
+			})
+		}
+	}
+}
+
+func TestTooManyRowsChangedAfterSendAll(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		err := start(t, 1).try("room", steps(post(), func(ctx context.Context, s *stage) (err error) {
+			for i := 0; i < 200 && err == nil; i++ {
+				err = join(fmt.Sprintf("%0400d", i))(ctx, s)
+			}
+			return err
+		}))
+		if err == nil || !strings.Contains(err.Error(), "before SendAll") {
+			t.Errorf("got %v", err)
+		}
+	})
+}
