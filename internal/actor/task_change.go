@@ -133,6 +133,7 @@ func (d *durable) enqueueRequested(c *call, turn *journal.Delta) *rpc.Failure {
 	if fail != nil {
 		return fail
 	}
+	from.HoldsMany = c.broadcast != nil || c.task.HoldsMany
 	return d.withRows(turn, func(t *storedtask.Turn) *rpc.Failure { return d.enqueue(t, c.method, m, from) })
 }
 

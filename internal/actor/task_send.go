@@ -159,7 +159,7 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 		Shard:  kind.ShardOf(m.GetKey()),
 		Task: link.Task{
 			Kind: link.TaskKind(m.GetTask()), Name: m.GetTimer(), Every: time.Duration(m.GetEveryNanos()), Due: m.GetDueNanos(),
-			Calendar: m.GetCalendar(), Apart: d.Retry.GetCrashes() >= outbox.AloneCrashes,
+			Calendar: m.GetCalendar(), Apart: d.Retry.GetCrashes() >= outbox.AloneCrashes, HoldsMany: d.HoldsMany,
 		},
 		Payload: m.GetPayload(), Repeat: d.Repeat, Awaited: d.Awaited,
 	}

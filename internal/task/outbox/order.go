@@ -89,11 +89,21 @@ func (q *queue) isHeld() bool {
 	last := holders[len(holders)-1]
 	if q.heldBy != last {
 		q.heldBy, last.held = last, append(last.held, q)
+		for _, h := range holders {
+			h.hurry()
+		}
 	}
 	if q.isBroadcast() {
 		last.schedule(0) // in a shard that drains, it may have become awaited only now
 	}
 	return true
+}
+
+// hurry ends the pause of a message that has found its receiver full, because that takes it now. See Delivery.HoldsMany.
+func (q *queue) hurry() {
+	if q.awaitsRoom && q.timer != nil && q.timer.Stop() {
+		q.start()
+	}
 }
 
 // wakeHeld schedules the queues that wait for this one.

@@ -55,6 +55,8 @@ type Delivery struct {
 	Repeat bool
 	// Awaited is true if a running turn waits until the message is handled.
 	Awaited bool
+	// HoldsMany is true if a broadcast waits for the message.
+	HoldsMany bool
 	// Retry is the record of the earlier attempts, or nil.
 	Retry *statev1.RetryState
 	// NeedsMark is true if the message must not run on this node. Send then returns a failure with Unmarked.

@@ -60,6 +60,8 @@ type queue struct {
 	heldBy *queue
 	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
 	awaitsUpdate bool
+	// awaitsRoom is true if the receiver was full at the latest attempt, which held no broadcast.
+	awaitsRoom bool
 	// circles counts the circles of the calls that wait for the first message. See Wait.CountCircle.
 	circles map[uint64]int
 }
@@ -103,7 +105,7 @@ func (q *queue) schedule(pause time.Duration) {
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
 		pause = max(pause, o.Clock.Until(due))
 	}
-	if pause > 0 {
+	if pause > 0 && !(q.awaitsRoom && q.holdsBroadcast()) {
 		q.timer = time.AfterFunc(pause, q.start)
 		return
 	}
@@ -127,8 +129,8 @@ func (q *queue) start() { q.outbox.Workers.add(q.deliver, q.failures > 0 || q.is
 func (q *queue) deliver() {
 	o := q.outbox
 	o.mu.Lock()
-	first, awaited, hasCalls := q.waiting[0], q.isAwaited(), q.waits > 0
-	q.awaitsUpdate = false
+	first, awaited, hasCalls, holdsMany := q.waiting[0], q.isAwaited(), q.waits > 0, q.holdsBroadcast()
+	q.awaitsUpdate, q.awaitsRoom = false, false
 	o.mu.Unlock()
 	if !o.Shard.Delivers(awaited) {
 		q.release(0)
@@ -150,11 +152,16 @@ func (q *queue) deliver() {
 	q.full = 0
 	d := &Delivery{
 		Message: first.message, ID: o.messageID(first.sequence),
-		Repeat: first.repeat, Awaited: awaited,
+		Repeat: first.repeat, Awaited: awaited, HoldsMany: holdsMany,
 		Retry: first.retry, NeedsMark: q.needsMark(first, hasCalls), Whereabouts: &first.whereabouts,
 		Failed: func(reason string, skip bool) { q.failed(first, reason, skip) },
 	}
 	failure := o.Shard.Send(d)
+	if failure != nil && failure.Waits && !holdsMany {
+		o.mu.Lock()
+		q.awaitsRoom = true
+		o.mu.Unlock()
+	}
 	switch {
 	case o.Shard.IsGone(): // the next owner delivers the message
 	case failure != nil && failure.Unmarked:

@@ -19,6 +19,8 @@ type Origin struct {
 	Run Run
 	// Pending is the number of changes that the same turn has made before. The journal does not count them yet.
 	Pending int
+	// HoldsMany is true if the receivers of a broadcast would wait with the message. So max_length does not refuse it.
+	HoldsMany bool
 }
 
 // AddOwn returns the change that stores a message for the actor itself, or that sets one of its timers. task

@@ -65,7 +65,7 @@ func (r Rules) HasAccepted(changes journal.Pending, method string) bool {
 
 // Enqueue adds a message to the end of the queue of its method. After a failure, the turn has not changed.
 func (r Rules) Enqueue(t *Turn, rules *statev1.QueueRules, m *statev1.Message, from Origin) *rpc.Failure {
-	if fail := r.roomInQueue(t.Changes, rules, m.GetMethod()); fail != nil {
+	if fail := r.roomInQueue(t.Changes, rules, m.GetMethod()); fail != nil && !from.HoldsMany {
 		return fail
 	}
 	if fail := checkItem(proto.Size(m)); fail != nil {

@@ -65,3 +65,22 @@ func TestTooManyRowsChangedAfterSendAll(t *testing.T) {
 		}
 	})
 }
+
+// TestFullReceiver has a receiver whose queue is full. An ordinary message has waited for it for long.
+func TestFullReceiver(t *testing.T) {
+	all := func(digit int64) function {
+		return func(ctx context.Context, s *stage) error {
+			return cajun.SendAll(ctx, crowdv1cajun.StagePid.Work, s.crowd.request(note(digit)), cajun.Keys{"ann", "bob"})
+		}
+	}
+	onNodes(t, "", func(_ *testing.T, c *crowd) {
+		resume := c.pauseQueue("ann")
+		c.run("room", steps(work("ann", note(1)), work("ann", note(2))))
+		pass(30 * time.Second)
+		c.run("room", steps(all(3), work("ann", note(4)), all(5), work("ann", note(6))))
+		pass(50 * time.Millisecond)
+		c.run("bob", has(35))
+		resume()
+		c.run("ann", has(123456))
+	})
+}

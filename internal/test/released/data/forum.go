@@ -23,7 +23,7 @@ const (
 	paused = "acme/paused"
 	// failing has a mailer that retries the second post. blocked has one that has given it up.
 	failing, blocked = "acme/failing", "zeta/blocked"
-	// alarmed has a SendAll that only the reader ann has handled, and further ones behind it.
+	// In the data of v0.4.0, alarmed has a SendAll that only the reader ann has handled, and further ones behind it.
 	alarmed = "zeta/alarmed"
 	// closed is deleted.
 	closed = "acme/closed"
@@ -45,7 +45,7 @@ func HostForum() cajun.Option {
 	}}.Host()
 }
 
-// FillForum stores rows, homes and history, with unfinished work in queues and in a SendAll. It returns when all other work is done.
+// FillForum stores rows, homes and history, with unfinished work in queues. It returns when all other work is done.
 func FillForum(ctx context.Context, node *cajun.Node) error {
 	ctx = cajun.WithPrincipal(ctx, "olga")
 	board := func(key string) forumv1cajun.BoardPid { return forumv1cajun.NewBoardPid(node, key) }
@@ -85,8 +85,8 @@ func forumRests(ctx context.Context, node *cajun.Node) error {
 		wantReceived(ctx, forumv1cajun.NewMailerPid(node, alarmed).Get, upTo(1), upTo(1)),
 		wantReceived(ctx, forumv1cajun.NewMailerPid(node, closed).Get, upTo(1), upTo(1)),
 		wantReceived(ctx, forumv1cajun.NewReaderPid(node, "eve").Get, upTo(pausedPosts), nil),
-		wantReceived(ctx, forumv1cajun.NewReaderPid(node, "ann").Get, nil, upTo(2)),
-		wantReceived(ctx, forumv1cajun.NewReaderPid(node, "slow").Get, nil, nil))...)
+		wantReceived(ctx, forumv1cajun.NewReaderPid(node, "ann").Get, upTo(1), upTo(3)),
+		wantReceived(ctx, forumv1cajun.NewReaderPid(node, "slow").Get, upTo(1), nil))...)
 }
 
 // wantQueues compares the lengths of both queues of a mailer, and the reasons why they wait.

@@ -174,7 +174,8 @@ func (f reopened) checkPausedQueues() {
 
 // checkSendAll lets the SendAll go on that had reached only one of its receivers. That one must not handle it again.
 func (f reopened) checkSendAll() {
-	f.must(wantReceived(f.Context(), f.reader("ann").Get, nil, upTo(2)), cajun.QueueOf(f.reader("slow").Alert).Resume(f.Context()))
+	waitFor(f.T, func() error { return wantReceived(f.Context(), f.reader("ann").Get, upTo(1), upTo(3)) }) // although the other one is full
+	f.must(cajun.QueueOf(f.reader("slow").Alert).Resume(f.Context()))
 	for _, key := range []string{"ann", "slow"} {
 		waitFor(f.T, func() error { return wantReceived(f.Context(), f.reader(key).Get, upTo(1), upTo(3)) })
 	}
