@@ -49,8 +49,12 @@ func (q *queue) isBroadcast() bool { return q.id.receiver.Key == Everybody }
 func (q *queue) broadcast(e *entry) {
 	o := q.outbox
 	o.mu.Lock()
-	letters := e.letters
+	letters, isEnded := e.letters, e.isEnded
 	o.mu.Unlock()
+	if isEnded {
+		q.finish(e, nil)
+		return
+	}
 	if letters != nil { // its commit may have failed
 		o.Shard.Store(q.id.sender, *letters)
 		q.awaitUpdate()
@@ -180,14 +184,30 @@ func (q *queue) storeRefused(e *entry) {
 	q.awaitUpdate()
 }
 
+// EndBroadcast stops a broadcast after its present attempt, because its row is removed. If isStored is false, the next Load finds that out.
+func (o *Outbox) EndBroadcast(sender string, sequence uint64, isStored bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, q := range o.broadcasting[sender] {
+		if e := q.stored[sequence]; e != nil {
+			e.isEnded, e.mayBeEnded = e.isEnded || isStored, true
+			q.schedule(0)
+		}
+	}
+}
+
 // confirmEnds finds the broadcasts whose ends were stored by a commit without an outcome, because later messages wait for that.
 func (o *Outbox) confirmEnds(sender string, stored *journal.Actor) {
 	var confirmed []func()
 	o.mu.Lock()
 	for _, q := range o.broadcasting[sender] {
 		for _, e := range q.stored {
-			if e.removal != nil && stored.Sending(e.sequence) == nil {
+			switch {
+			case stored.Sending(e.sequence) != nil:
+			case e.removal != nil:
 				confirmed = append(confirmed, e.removal.Stored)
+			case e.mayBeEnded:
+				confirmed = append(confirmed, func() { o.EndBroadcast(sender, e.sequence, true) })
 			}
 		}
 	}

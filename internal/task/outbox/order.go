@@ -37,7 +37,7 @@ func (q *queue) holdsBroadcast() bool {
 	}
 	next := b.waiting[0]
 	_, isListed := slices.BinarySearch(next.message.GetAudience().GetKeys(), q.id.receiver.Key)
-	return next.progress == nil && q.waiting[0].sequence < next.sequence && (isListed || next.readsRows())
+	return next.progress == nil && !next.isEnded && q.waiting[0].sequence < next.sequence && (isListed || next.readsRows())
 }
 
 // readsRows reports whether the receivers of a broadcast are rows.

@@ -84,6 +84,8 @@ type entry struct {
 	whereabouts    Whereabouts
 	// removal removes the row of a message that is delivered or given up. It is nil before.
 	removal *Update
+	// isEnded is true if an operator has ended the broadcast, and mayBeEnded if the commit of that has failed.
+	isEnded, mayBeEnded bool
 	// progress is nil unless the message is a broadcast that has begun.
 	*progress
 }

@@ -39,3 +39,11 @@ func (r Rules) AcceptBroadcast(row *statev1.StoredTask, failed *outbox.FailedAtt
 		Reason: "the message of SendAll is given up, so that its other receivers do not wait: " + full.Message}
 	return r.NewDeadLetter(r.nextNumber(), row), nil
 }
+
+// endBroadcast adds the end of the broadcast with this number to d, if the actor has one.
+func (r Rules) endBroadcast(d *DeadChanges, number uint64) {
+	if journal.IsBroadcast(r.Journal.Sending(number).GetMessage()) {
+		d.Changes, d.Found = append(d.Changes, journal.RemoveBroadcast(number)), d.Found+1
+		d.after = append(d.after, func(err error) { r.Outbox.EndBroadcast(r.Key, number, err == nil) })
+	}
+}

@@ -57,6 +57,8 @@ func (r Rules) ChangeDeadLetters(kind link.TaskKind, numbers []uint64, archived 
 				break
 			}
 			d.Found, d.bytes = d.Found+1, d.bytes+size
+		} else if kind == link.TaskDiscard {
+			r.endBroadcast(d, number)
 		}
 		if d.Done++; isProcess { // it may have many changes
 			break

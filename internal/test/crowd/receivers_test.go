@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
 )
 
@@ -82,5 +83,38 @@ func TestFullReceiver(t *testing.T) {
 		c.run("bob", has(35))
 		resume()
 		c.run("ann", has(123456))
+	})
+}
+
+// TestOperatorEndsSendAll ends one that is in its first page, and one that waits behind it.
+func TestOperatorEndsSendAll(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, last := start(t, 2), fanKey(twoPages-1)
+		c.sell("a", twoPages)
+		g, admin := c.hold(fanKey(0), 1), c.Node(0).Runtime().Admin()
+		c.run("a", steps(singToAll, singToAll, func(ctx context.Context, s *stage) error {
+			return errors.Join(s.sing(ctx, cajun.Keys{last}), crowdv1cajun.NewFanPid(s.self, last).Hear(ctx, s.next()))
+		}))
+		<-g.reached
+		shown, err := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: crowdv1cajun.StageKind, Key: "a"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		discard := func(id uint64, want uint32) {
+			r, err := admin.DiscardDeadLetters(t.Context(), &adminv1.DiscardDeadLettersRequest{
+				Selection: &adminv1.DeadLetterSelection{Kind: crowdv1cajun.StageKind, Key: "a", Id: id}})
+			if err != nil || r.GetDiscarded() != want {
+				t.Fatalf("the ID %d has ended %v, want %d: %v", id, r, want, err)
+			}
+		}
+		discard(0, 0)
+		for _, m := range shown.GetSent()[:2] {
+			discard(m.GetId(), 1)
+			discard(m.GetId(), 0)
+		}
+		close(g.opened)
+		pass(time.Second)
+		c.want(fanKey(0), 1)
+		c.want(last, 3, 4)
 	})
 }

@@ -72,7 +72,11 @@ func addStored(reply *adminv1.GetActorResponse, j *journal.Actor) {
 		reply.Received = append(reply.Received, describeMessage(row))
 	}
 	for _, out := range j.Outbox() {
-		reply.Sent = append(reply.Sent, describeMessage(out.Row))
+		m := describeMessage(out.Row)
+		if journal.IsBroadcast(out.Row.GetMessage()) {
+			m.Id = out.Sequence
+		}
+		reply.Sent = append(reply.Sent, m)
 	}
 }
 

@@ -184,7 +184,26 @@ func (c *Cluster) ResendDeadLetters(ctx context.Context, r *adminv1.ResendDeadLe
 // DiscardDeadLetters implements the API.
 func (c *Cluster) DiscardDeadLetters(ctx context.Context, r *adminv1.DiscardDeadLettersRequest) (*adminv1.DiscardDeadLettersResponse, error) {
 	n, next, err := c.changeDeadLetters(ctx, r, link.TaskDiscard)
+	if err == nil && n == 0 && r.GetSelection().GetId() != 0 {
+		n, err = c.endBroadcast(ctx, r)
+	}
 	return &adminv1.DiscardDeadLettersResponse{Discarded: n, NextPageToken: next}, err
+}
+
+// endBroadcast ends the SendAll with the ID of a request, and returns 1 if there was one. No wider selection ends one, because it has not
+// failed.
+func (c *Cluster) endBroadcast(ctx context.Context, r deadRequest) (n uint32, err error) {
+	sel, d := r.GetSelection(), &deadChange{Cluster: c, deadRequest: r, kind: link.TaskDiscard}
+	shown, fail := c.actor(ctx, sel.GetKind(), sel.GetKey())
+	if fail != nil && fail.Code != connect.CodeNotFound {
+		return 0, fail.Err()
+	}
+	for _, m := range shown.GetSent() {
+		if d.selects(m.GetId(), m.GetMethod()) {
+			err = d.change(ctx, state.Actor{Shard: state.Shard{Kind: sel.GetKind()}, Key: sel.GetKey()}, []uint64{m.GetId()})
+		}
+	}
+	return d.changed, err
 }
 
 // deadRequest is a request that resends or discards dead letters.

@@ -197,10 +197,18 @@ func newDiscard(g *globals) *cobra.Command {
 	sel := new(selection)
 	cmd := &cobra.Command{
 		Use:   "discard KIND[/KEY] | --all",
-		Short: "Delete dead letters",
-		Long:  "Delete dead letters. Their handlers never run again, and the messages cannot be restored.",
+		Short: "Delete dead letters, or end a SendAll",
+		Long: `Delete dead letters. Their handlers never run again, and the messages cannot be restored.
+
+With --id, it also ends a SendAll that is under way. cajun show of its sender has the ID.`,
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			n, err := changeDead(s, aboutDead(s, which, "Discard %s? The messages cannot be restored."), func(token string) (uint32, string, error) {
+			question, sendAll := aboutDead(s, which, "Discard %s? The messages cannot be restored."), selectedSendAll(s, which)
+			if sendAll != "" {
+				question = func() (string, error) {
+					return "End " + sendAll + "? Its remaining receivers never get the message.", nil
+				}
+			}
+			n, err := changeDead(s, question, func(token string) (uint32, string, error) {
 				request := &adminv1.DiscardDeadLettersRequest{Selection: which, InPages: true, PageToken: token}
 				reply, err := remote.Change(s.ctx, s.Client, s.DiscardDeadLetters, request)
 				return reply.GetDiscarded(), reply.GetNextPageToken(), err
@@ -208,11 +216,30 @@ func newDiscard(g *globals) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return printChanged(s, &adminv1.DiscardDeadLettersResponse{Discarded: n}, which, n, "Discarded")
+			reply := &adminv1.DiscardDeadLettersResponse{Discarded: n}
+			if sendAll != "" && n > 0 {
+				return s.print(reply, "Ended %s.\n", sendAll)
+			}
+			return printChanged(s, reply, which, n, "Discarded")
 		}),
 	}
 	sel.add(cmd, g)
 	return consent.Require(cmd)
+}
+
+// selectedSendAll describes the SendAll with the selected ID, or returns an empty text. It only serves the texts of the command, so it
+// leaves errors to the change.
+func selectedSendAll(s *session, which *adminv1.DeadLetterSelection) string {
+	if which.GetId() == 0 {
+		return ""
+	}
+	actor, _ := s.actor(which.GetKind(), which.GetKey())
+	for _, m := range actor.GetSent() {
+		if m.GetId() == which.GetId() {
+			return human.Clean(fmt.Sprintf("the SendAll of %s to %s", m.GetMethod(), m.GetReceivers()))
+		}
+	}
+	return ""
 }
 
 // aboutDead returns a question with the number of the selected dead letters.

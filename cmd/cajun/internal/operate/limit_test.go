@@ -56,7 +56,8 @@ type paged struct{ *adminfake.Service }
 func nextOfThree(token string) string { return map[string]string{"": "2", "2": "3"}[token] }
 
 func (paged) GetActor(_ context.Context, r *adminv1.GetActorRequest) (*adminv1.GetActorResponse, error) {
-	reply := &adminv1.GetActorResponse{DeadLetterCount: 300, EarlierProcesses: nextOfThree(r.GetEarlierProcesses())}
+	reply := &adminv1.GetActorResponse{DeadLetterCount: 300, EarlierProcesses: nextOfThree(r.GetEarlierProcesses()),
+		Sent: []*adminv1.StoredMessage{{Method: "Notify", Receivers: "the keys in members", Id: 77}}}
 	for range 100 {
 		reply.Processes = append(reply.Processes, &adminv1.Process{Method: "Pay", Ended: timestamppb.Now()})
 	}
@@ -85,6 +86,8 @@ func TestPagesOfOneActor(t *testing.T) {
 		{"dead Account/a", 100, "There are more than 100 dead letters: 300 in all."},
 		{"dead Account/a --limit 1000", 300, "Pay99"},
 		{"dead discard Account/a --yes", 0, "Discarded 300 dead letters."},
+		{"dead discard Account/a --id 77 --yes", 0, "Ended the SendAll of Notify to the keys in members."},
+		{"show Account/a", 100, "0 done, ID 77"},
 		{"processes Account/a --limit 150", 150, "More than 150 processes have ended."},
 		{"processes Account/a --limit 1000", 300, "Pay"},
 		{"show Account/a", 100, "and 300 more: cajun dead lists them."},

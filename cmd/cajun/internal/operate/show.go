@@ -148,6 +148,9 @@ func (c clock) messageTable(messages []*adminv1.StoredMessage) *human.Table {
 		if m.GetReceivers() != "" {
 			to = fmt.Sprintf("%s: %s, %d done", m.GetKind(), m.GetReceivers(), m.GetPassed())
 		}
+		if m.GetId() != 0 {
+			to += fmt.Sprintf(", ID %d", m.GetId())
+		}
 		t.Row(to, m.GetMethod(), fmt.Sprint(m.GetAttempts()),
 			strings.Replace(c.until(m.GetNextAttempt()), "overdue for", "since", 1), m.GetError())
 	}

@@ -2665,8 +2665,10 @@ type StoredMessage struct {
 	// Only for an element of a queue: when it was added.
 	Added *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=added,proto3" json:"added,omitempty"`
 	// The receivers of cajun.SendAll, such as "the keys in members", and how many of them it has passed. Then key is empty.
-	Receivers     string `protobuf:"bytes,20,opt,name=receivers,proto3" json:"receivers,omitempty"`
-	Passed        uint64 `protobuf:"varint,21,opt,name=passed,proto3" json:"passed,omitempty"`
+	Receivers string `protobuf:"bytes,20,opt,name=receivers,proto3" json:"receivers,omitempty"`
+	Passed    uint64 `protobuf:"varint,21,opt,name=passed,proto3" json:"passed,omitempty"`
+	// Only for cajun.SendAll: the ID with which DiscardDeadLetters ends it.
+	Id            uint64 `protobuf:"varint,22,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2760,6 +2762,13 @@ func (x *StoredMessage) GetReceivers() string {
 func (x *StoredMessage) GetPassed() uint64 {
 	if x != nil {
 		return x.Passed
+	}
+	return 0
+}
+
+func (x *StoredMessage) GetId() uint64 {
+	if x != nil {
+		return x.Id
 	}
 	return 0
 }
@@ -6926,7 +6935,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05ended\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05ended\x12,\n" +
 	"\x03due\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\x03due\x12\x18\n" +
 	"\aelapsed\x18\x05 \x01(\bR\aelapsed\x12\x19\n" +
-	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xb0\x02\n" +
+	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xc0\x02\n" +
 	"\rStoredMessage\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -6936,7 +6945,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fnext_attempt\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x120\n" +
 	"\x05added\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\x05added\x12\x1c\n" +
 	"\treceivers\x18\x14 \x01(\tR\treceivers\x12\x16\n" +
-	"\x06passed\x18\x15 \x01(\x04R\x06passed\"\x98\x02\n" +
+	"\x06passed\x18\x15 \x01(\x04R\x06passed\x12\x0e\n" +
+	"\x02id\x18\x16 \x01(\x04R\x02id\"\x98\x02\n" +
 	"\n" +
 	"RecentCall\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x120\n" +

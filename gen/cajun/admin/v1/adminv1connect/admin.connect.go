@@ -303,7 +303,7 @@ type AdminServiceClient interface {
 	ListFailingMessages(context.Context, *v1.ListFailingMessagesRequest) (*v1.ListFailingMessagesResponse, error)
 	// ResendDeadLetters makes the calls of dead letters again at once.
 	ResendDeadLetters(context.Context, *v1.ResendDeadLettersRequest) (*v1.ResendDeadLettersResponse, error)
-	// DiscardDeadLetters deletes dead letters.
+	// DiscardDeadLetters deletes dead letters. With the ID of a cajun.SendAll, it ends that one.
 	DiscardDeadLetters(context.Context, *v1.DiscardDeadLettersRequest) (*v1.DiscardDeadLettersResponse, error)
 	// PassivateActor removes an actor from memory after the calls that wait for it. The next call loads it again.
 	PassivateActor(context.Context, *v1.PassivateActorRequest) (*v1.PassivateActorResponse, error)
@@ -390,7 +390,7 @@ type AdminServiceHandler interface {
 	ListFailingMessages(context.Context, *v1.ListFailingMessagesRequest) (*v1.ListFailingMessagesResponse, error)
 	// ResendDeadLetters makes the calls of dead letters again at once.
 	ResendDeadLetters(context.Context, *v1.ResendDeadLettersRequest) (*v1.ResendDeadLettersResponse, error)
-	// DiscardDeadLetters deletes dead letters.
+	// DiscardDeadLetters deletes dead letters. With the ID of a cajun.SendAll, it ends that one.
 	DiscardDeadLetters(context.Context, *v1.DiscardDeadLettersRequest) (*v1.DiscardDeadLettersResponse, error)
 	// PassivateActor removes an actor from memory after the calls that wait for it. The next call loads it again.
 	PassivateActor(context.Context, *v1.PassivateActorRequest) (*v1.PassivateActorResponse, error)
