@@ -179,7 +179,7 @@ func (c *call) nextRun() *call {
 	next.callExtras, extras.requestCopy = &extras, nil // the next run may change the copy, so it needs another one
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
-		next.age, next.refusesStorer = s.Age, next.refusesStorer || s.refusesStorer()
+		next.age, next.refusesStorer = s.nextAge(), next.refusesStorer || s.refusesStorer()
 		if s.isInCircle.Load() {
 			next.circles++
 		}

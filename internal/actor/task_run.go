@@ -169,7 +169,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	}
 	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
 		if s := c.turn.scope(); s != nil && a.durable != nil {
-			a.durable.undone = &undoneTask{c.storedTask.CallID, s.Age}
+			a.durable.undone = &undoneTask{c.storedTask.CallID, s.nextAge()}
 		}
 		return false
 	}

@@ -80,7 +80,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 		if isNotShown(retry) {
 			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNotShown).WithOutcome(guarantee.NotCommitted).Err()
 		}
-		refusesStorer = refusesStorer || s.refusesStorer()
+		age, refusesStorer = s.nextAge(), refusesStorer || s.refusesStorer()
 		if pause := retry.Pause(); pause > 0 {
 			sleep.For(ctx, pause)
 		}

@@ -37,6 +37,8 @@ type Scope struct {
 	callers []*durable
 	// isInCircle is true if the root is undone because it has waited in a circle.
 	isInCircle atomic.Bool
+	// hasGivenWay is true if that was for a message.
+	hasGivenWay atomic.Bool
 	// hasCalled is true if the handler of a called actor has called an actor, or has tried to.
 	hasCalled atomic.Bool
 	// waited is the sum of the waits of its calls, and nodeWait the longest one that their nodes have reported, in nanoseconds.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"hash/fnv"
+	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/state"
 )
@@ -129,28 +131,63 @@ func (a *activation) hasWait(matches func(*Wait) bool) bool {
 	return slices.ContainsFunc(a.shard.node.waits.all(waiter{actor: a}), func(w *Wait) bool { return !w.turn.IsOver() && matches(w) })
 }
 
-// giveWay undoes the running turn for a call that waits in a circle. It returns false if a hook runs, which cannot be undone, or
-// if the call would wait for the next run, too.
+// giveWay lets a call that waits in a circle run next. It returns false if a hook runs, which cannot be undone, or if the call would wait
+// for the next run, too. It undoes the running turn, unless the root of a transaction has yet to do that: see Scope.nextAge.
 func (a *activation) giveWay(w *linkv1.Wait) bool {
-	isKept := a.keepsOutside(w)
 	a.mu.Lock()
-	running := a.current
-	isKept = a.hasQueuedLocked(func(c *call) bool { return c.isCallOf(w) }) || isKept
-	mustBeFirst := running.followerIn(w) != nil
+	mustBeFirst := a.current.followerIn(w) != nil
 	a.mu.Unlock()
 	if mustBeFirst {
 		return false
 	}
-	if !isKept {
+	if !a.putFirst(w) && !a.keepsOutside(w) {
 		return true
 	}
 	if a.hasWait(func(own *Wait) bool { return own.turn.call.origin == originHook }) {
 		return false
 	}
-	if a.hasWait(func(own *Wait) bool { return own.turn.call == running && (own.follower != nil || own.isJoined) }) {
-		running.turn.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
+	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
+		t := own.turn
+		if t.call.isPolite() || own.follower != nil && t.call.origin != originHook && (t.scope() == nil || t.interruption() != nil) {
+			t.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
+		}
 	}
 	return true
+}
+
+// putFirst moves a call to the front of the mailbox, and reports whether it is there. Otherwise each call before it could close the same
+// circle. It passes no one-way call, which may be from its own sender.
+func (a *activation) putFirst(w *linkv1.Wait) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	front := &a.head
+	for before, c := (*call)(nil), a.head; c != nil; before, c = c, c.next {
+		if c.isWithdrawn() || !c.isCallOf(w) {
+			if c.isSent() && !c.isMessage {
+				front = &c.next
+			}
+			continue
+		}
+		if head := *front; head != c && head.entry != nil && a.needsAdmission(head) {
+			front = &head.next // its lane expects it there
+		}
+		if *front != c {
+			a.unlink(c, before)
+			c.next, *front = *front, c
+			a.queued++
+		}
+		return true
+	}
+	return false
+}
+
+// nextAge returns the age of the transaction's next run. After it has given way to a message, it is the youngest. Otherwise it would undo
+// the handler of that message again and again, and then wait for it.
+func (s *Scope) nextAge() transaction.Age {
+	if s.hasGivenWay.Load() {
+		return transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
+	}
+	return s.Age
 }
 
 // describeRelay returns the waits that another one stands for. See circle.IsRelay.

@@ -83,7 +83,7 @@ func (p party) giveWay(ctx context.Context, ask Ask) bool {
 		return false // a hook holds the actor
 	}
 	if id != nil {
-		ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id})
+		ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: w})
 	}
 	return true
 }

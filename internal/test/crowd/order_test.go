@@ -113,10 +113,46 @@ func TestCallsGiveWay(t *testing.T) {
 	} {
 		for way, f := range map[string]function{"first call": call("bob", has(1)), "later call": steps(call("dan"), call("bob", has(1)))} {
 			onNodes(t, name+"/"+way, func(_ *testing.T, c *crowd) {
-				c.callBehind(send, time.Second, func(int) error { return c.try("room", f) })
+				c.callBehind(send, 250*time.Millisecond, func(int) error { return c.try("room", f) })
 			})
 		}
 	}
+}
+
+// TestOlderTransactionsGiveWay has transactions that wait for a message, and are older than the one of its slow handler.
+func TestOlderTransactionsGiveWay(t *testing.T) {
+	send, callBob := tell("bob", rest(5), call("room", call("dan")), rest(50)), call("bob", has(1))
+	onNodes(t, "handlers", func(_ *testing.T, c *crowd) {
+		c.callBehind(send, 3*time.Second, func(i int) error { return c.try(fmt.Sprint("root", i), call("room", callBob)) })
+	})
+	onNodes(t, "functions", func(t *testing.T, c *crowd) {
+		c.callBehind(send, 3*time.Second, func(int) error {
+			return cajun.Atomically(t.Context(), c.Node(0), func(ctx context.Context) error {
+				_, err := crowdv1cajun.NewStagePid(c.Node(0), "room").Run(ctx, c.request(callBob))
+				return err
+			})
+		})
+	})
+}
+
+// TestDrainBehindSendAll drains the node of a call that waits through a SendAll for messages to another actor.
+func TestDrainBehindSendAll(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := start(t, 3)
+		c.run("room", steps(tell("cay", rest(200)), tell("cay", rest(200)), tell("cay"), join("ann"), post(), tell("bob", note(1))))
+		var draining sync.WaitGroup
+		defer draining.Wait()
+		draining.Go(func() {
+			pass(50 * time.Millisecond)
+			if err := c.Node(c.Owner(crowdv1cajun.NewStagePid(c.Client(), "room"))).Drain(t.Context()); err != nil {
+				t.Error(err)
+			}
+		})
+		began := time.Now()
+		if c.run("room", call("bob", has(1))); time.Since(began) > 2*time.Second {
+			t.Errorf("the call has taken %v", time.Since(began))
+		}
+	})
 }
 
 // TestMessageBehindItsHandler has handlers that wait for a message which needs their end.
