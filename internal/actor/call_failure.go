@@ -32,14 +32,6 @@ func turnIsRetried() *rpc.Failure {
 	return rpc.Unavailable("the turn was undone because of another transaction, and runs again").WithOutcome(guarantee.NotCommitted)
 }
 
-// deadlockSuspected returns the answer to a message whose handler waits for an earlier message of
-// its own actor, perhaps in a deadlock with the sender.
-func deadlockSuspected() *rpc.Failure {
-	f := turnIsRetried()
-	f.Code = connect.CodeAborted
-	return f
-}
-
 // retryTransaction returns the failure of a call whose transaction must be retried.
 func retryTransaction(format string, args ...any) *rpc.Failure {
 	f := rpc.Refuse(connect.CodeAborted, "the transaction is retried: "+format, args...)

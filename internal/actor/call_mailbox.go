@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"math"
-	"slices"
 	"sync"
 	"time"
 
@@ -356,21 +355,6 @@ func (a *activation) unlink(c, before *call) {
 	}
 	c.next = nil
 	a.queued--
-}
-
-// isAwaitedBy reports whether a turn of the named actor waits for a call in this mailbox, directly
-// or through other actors. It ignores repeats of the call of the present turn.
-func (a *activation) isAwaitedBy(actor string, present *Turn) bool {
-	return a.hasQueued(func(c *call) bool { return c.CallID != present.call.CallID && slices.Contains(c.Chain, actor) })
-}
-
-// isAwaited reports whether any turn may wait for a call or message in this mailbox, or for space
-// in it. Repeats of the call of the present turn do not count.
-func (a *activation) isAwaited(present *Turn) bool {
-	return a.hasQueued(func(c *call) bool {
-		full := int(a.queued) >= a.shard.kind.capacity
-		return full || c.CallID != present.call.CallID && (len(c.Chain) > 0 || c.isMessage)
-	})
 }
 
 // mayNeedStore reports whether the next turn may have to wait for the state store: for a running

@@ -25,9 +25,6 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 	if c.mustRetry(r) {
 		r.Fail = cmp.Or(c.endWaitForUpdate(r.Fail), r.Fail)
 	}
-	if c.mustRetry(r) && r.Fail.Retryable && c.isMessage {
-		r.Fail = deadlockSuspected()
-	}
 	if !c.mustRetry(r) && (c.transaction == nil || !c.isLocal() && !c.isStorer) {
 		r, waits = a.durable.holdReply(c, r)
 	}
