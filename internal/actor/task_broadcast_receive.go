@@ -153,6 +153,10 @@ func (b *broadcast) call(i int, accepts bool, now time.Time) {
 	if accepts {
 		c.callExtras, c.turn.deadline = &b.accepting, now.Add(deliveryTimeout)
 	}
+	if b.Awaited && !s.admits(false) { // only in a drain, because such a call needs no admission
+		extras := *c.callExtras
+		c.callExtras, extras.awaited = &extras, true
+	}
 	fail := rpc.CheckKey(b.kind.Identity, key)
 	if fail == nil {
 		fail = s.deliver(key, c)

@@ -193,7 +193,8 @@ func (d *Dispatcher) broadcastPart(ctx context.Context, session string, all *lin
 	failures []*linkv1.BroadcastFailure, hasAnswered bool,
 ) {
 	r := &linkv1.BroadcastRequest{Message: all.Message, CallSession: all.CallSession, CallSequence: all.CallSequence, Watermark: all.Watermark,
-		Sender: all.Sender, Repeat: all.Repeat, Accepts: all.Accepts, TimeoutNanos: all.TimeoutNanos, Keys: make([]string, len(part))}
+		Sender: all.Sender, Repeat: all.Repeat, Accepts: all.Accepts, TimeoutNanos: all.TimeoutNanos, Awaited: all.Awaited,
+		Keys: make([]string, len(part))}
 	for i, at := range part {
 		r.Keys[i] = all.Keys[at]
 	}

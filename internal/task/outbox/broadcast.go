@@ -106,6 +106,9 @@ func (q *queue) sendPage(e *entry) (reason string) {
 	r := &linkv1.BroadcastRequest{Message: single(p.of, ""), Keys: make([]string, len(p.open)), CallSession: journal.BroadcastCaller(o.ID),
 		CallSequence: e.sequence, Sender: sender[:8], Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
 		TimeoutNanos: int64(o.Shard.Timeout(p.of))}
+	o.mu.Lock()
+	r.Awaited = q.isAwaited()
+	o.mu.Unlock()
 	r.Watermark, _ = o.Sequencer.Watermark(q.id.receiver)
 	for i, at := range p.open {
 		r.Keys[i] = p.keys[at]

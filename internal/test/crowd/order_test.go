@@ -139,7 +139,8 @@ func TestOlderTransactionsGiveWay(t *testing.T) {
 func TestDrainBehindSendAll(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c := start(t, 3)
-		c.run("room", steps(tell("cay", rest(200)), tell("cay", rest(200)), tell("cay"), join("ann"), post(), tell("bob", note(1))))
+		c.sell("room", 40) // some are in the shard of the room
+		c.run("room", steps(tell("cay", rest(200)), tell("cay", rest(200)), tell("cay"), post(), tell("bob", note(1))))
 		var draining sync.WaitGroup
 		defer draining.Wait()
 		draining.Go(func() {
