@@ -283,7 +283,7 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 				t.call.letPass(w)
 			}
 			s.isInCircle.Store(true)
-			s.hasGivenWay.CompareAndSwap(false, w != nil)
+			s.hasGivenWay.CompareAndSwap(false, circle.IsRelay(w))
 			s.abort(retryTransaction("it waits in a circle"))
 		}
 		return new(linkv1.WaitAnswer)

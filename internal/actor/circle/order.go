@@ -83,7 +83,8 @@ func (p party) giveWay(ctx context.Context, ask Ask) bool {
 		return false // a hook holds the actor
 	}
 	if id != nil {
-		ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: w})
+		forMessages := &linkv1.Wait{FollowsMessages: true} // see IsRelay
+		ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: forMessages})
 	}
 	return true
 }
