@@ -18,6 +18,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
@@ -29,20 +30,17 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
-// shakyStore takes time, and leaves the result of some commits open.
-type shakyStore struct {
+// receiptStore is the store behind the faults.
+type receiptStore struct {
 	*memstate.Store
-	mu     sync.Mutex
-	random *rand.Rand
-	// lossRate is the share of commits without an answer. Half of them are stored.
-	lossRate float64
+	mu sync.Mutex
 	// hasReceipts has the actors whose records have receipts. isDropped is true if a later record has had none.
 	hasReceipts map[state.Actor]bool
 	isDropped   bool
 }
 
-// commit stores commits, and looks at their records. A node that searches for the result of a commit writes a record, too.
-func (s *shakyStore) commit(ctx context.Context, commits []state.Commit) error {
+// Commit stores commits, and looks at their records. A node that searches for the result of a commit writes a record, too.
+func (s *receiptStore) Commit(ctx context.Context, commits []state.Commit) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	err := s.Store.Commit(ctx, commits)
@@ -55,27 +53,7 @@ func (s *shakyStore) commit(ctx context.Context, commits []state.Commit) error {
 	return err
 }
 
-func (s *shakyStore) AllowsRows(outer state.Store) bool { return outer == s }
-
-func (s *shakyStore) setLossRate(rate float64) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.lossRate = rate
-}
-
-func (s *shakyStore) Commit(ctx context.Context, commits []state.Commit) error {
-	s.mu.Lock()
-	delay, dice, rate := time.Duration(s.random.IntN(3000))*time.Microsecond, s.random.Float64(), s.lossRate
-	s.mu.Unlock()
-	if pass(delay); dice < rate/2 {
-		return errors.New("the commit is lost")
-	}
-	err := s.commit(ctx, commits)
-	if err == nil && dice < rate {
-		return errors.New("the answer is lost")
-	}
-	return err
-}
+func (s *receiptStore) AllowsRows(outer state.Store) bool { return outer == s }
 
 // crashLog is the log of nodes. It notes whether a third crash has hit one message.
 type crashLog struct{ hasThird atomic.Bool }
@@ -96,12 +74,15 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-func singThroughFaults(t *testing.T, seed uint64) {
+func singThroughFaults(t *testing.T, number uint64) {
 	const stages, fans, songs, perStage = 12, 10, 10, 1000 // some stages share a shard, and not all shards fit into a record
-	random := rand.New(rand.NewPCG(seed, 1))
-	store := &shakyStore{Store: memstate.New(), random: rand.New(rand.NewPCG(seed, 2)), hasReceipts: make(map[state.Actor]bool)}
+	random := rand.New(rand.NewPCG(number, 1))
+	store := &receiptStore{Store: memstate.New(), hasReceipts: make(map[state.Actor]bool)}
+	stores := faults.NewStores(seed.New(number, 2))
+	stores.SetPace(1500*time.Microsecond, 0)
+	t.Cleanup(stores.Wait)
 	var crashes crashLog
-	c := start(t, 3, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(&crashes, nil))))
+	c := start(t, 3, cajun.WithState(stores.Connect().State(store)), cajun.WithLogger(slog.New(slog.NewTextHandler(&crashes, nil))))
 	var failed sync.Map
 	c.whenHeard(func(ctx context.Context, f *fan, song int64) error {
 		// Only the last fan fails, because an ordinary message passes a failed one.
@@ -117,17 +98,17 @@ func singThroughFaults(t *testing.T, seed uint64) {
 		c.sell(fmt.Sprint(i), fans)
 		c.run(fmt.Sprint(i), func(_ context.Context, s *stage) error { s.state.Songs = int64(i * perStage); return nil })
 	}
-	c.Faults(link.Faults{Seed: seed, Loss: 0.02, Duplicate: 0.05, Reorder: 0.05, Delay: 2 * time.Millisecond})
+	c.Faults(link.Faults{Seed: number, Loss: 0.02, Duplicate: 0.05, Reorder: 0.05, Delay: 2 * time.Millisecond})
 	kills := 0
 	for range songs {
-		store.setLossRate(0.1)
+		stores.SetTrouble(faults.Trouble{Commits: 0.1})
 		for i := range stages {
 			c.run(fmt.Sprint(i), func(ctx context.Context, s *stage) error {
 				return errors.Join(singToAll(ctx, s), crowdv1cajun.NewFanPid(s.self, fanKey(0)).Hear(ctx, &crowdv1.Song{Number: -s.state.Songs}))
 			})
 		}
 		pass(time.Duration(random.IntN(8000)) * time.Microsecond)
-		store.setLossRate(0)                                          // a node does not start otherwise
+		stores.SetTrouble(faults.Trouble{})
 		if node := random.IntN(3); random.IntN(3) == 0 && kills < 3 { // further crashes may make dead letters
 			kills++
 			c.Kill(node)

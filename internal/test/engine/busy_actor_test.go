@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -240,7 +241,7 @@ func drawBusy(rnd *rand.Rand, pause time.Duration) program {
 // TestBusyActorIsSerializable is TestTransactionsAreSerializable for transactions that all change one actor.
 func TestBusyActorIsSerializable(t *testing.T) {
 	histories(t, func(s *storm, h *history, rnd *rand.Rand) {
-		s.w.commit.Store(int64(20 * time.Millisecond))
+		s.stores.SetPace(20*time.Millisecond, 0)
 		s.network.SetFaults(link.Faults{Seed: rnd.Uint64(), Delay: time.Duration(rnd.IntN(3)) * time.Millisecond})
 		h.clients(s, rnd, drawBusy, 2*time.Millisecond, 30*time.Second)
 	})
@@ -250,14 +251,14 @@ func TestBusyActorIsSerializable(t *testing.T) {
 func TestBusyActorInAStorm(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	histories(t, func(s *storm, h *history, rnd *rand.Rand) {
-		s.w.commit.Store(int64(20 * time.Millisecond))
-		s.w.bad.Store(true)
+		s.stores.SetPace(20*time.Millisecond, 0)
+		s.stores.SetTrouble(faults.Storm())
 		var clients sync.WaitGroup
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))
 		clients.Go(func() { h.clients(s, own, drawBusy, 20*time.Millisecond, 10*time.Second) })
 		for range 8 {
 			during(time.Duration(rnd.Int64N(int64(300 * time.Millisecond))))
-			s.disturb(rnd, rnd.IntN(len(s.nodes)))
+			s.disturb(rnd)
 		}
 		clients.Wait()
 		s.calm()

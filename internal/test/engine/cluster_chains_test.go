@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -245,14 +246,14 @@ func TestChainStorm(t *testing.T) {
 				plans[caller] = append(plans[caller], e)
 			}
 		}
-		c.w.bad.Store(true)
+		c.stores.SetTrouble(faults.Storm())
 		var callers sync.WaitGroup
 		for caller, tasks := range maps.All(plans) {
 			callers.Go(func() { c.call(caller, tasks) })
 		}
 		for range 10 {
 			during(time.Duration(rnd.Int64N(int64(4 * time.Second))))
-			c.disturb(rnd, rnd.IntN(len(c.nodes)))
+			c.disturb(rnd)
 		}
 		callers.Wait()
 		c.calm()

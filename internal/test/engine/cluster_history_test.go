@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -69,7 +70,7 @@ func (h *history) clients(s *storm, rnd *rand.Rand, draw func(*rand.Rand, time.D
 				ctx, cancel := context.WithTimeout(s.t.Context(), limit)
 				err := h.transact(ctx, s.node(client%(len(s.nodes)+1)-1), p)
 				cancel()
-				if err != nil && !s.w.bad.Load() {
+				if err != nil && !s.stores.IsTroubled() {
 					s.t.Errorf("a transaction failed although there was no fault: %v", err)
 				}
 			}
@@ -121,13 +122,13 @@ func TestTransactionsAreSerializable(t *testing.T) {
 // without a reply may have taken effect or not.
 func TestTransactionsInAStorm(t *testing.T) {
 	histories(t, func(s *storm, h *history, rnd *rand.Rand) {
-		s.w.bad.Store(true)
+		s.stores.SetTrouble(faults.Storm())
 		var clients sync.WaitGroup
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))
 		clients.Go(func() { h.clients(s, own, drawAny, 200*time.Millisecond, 10*time.Second) })
 		for range 8 {
 			during(time.Duration(rnd.Int64N(int64(2 * time.Second))))
-			s.disturb(rnd, rnd.IntN(len(s.nodes)))
+			s.disturb(rnd)
 		}
 		clients.Wait()
 		s.calm()

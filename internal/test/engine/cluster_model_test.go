@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/seed"
@@ -143,14 +144,6 @@ func (m *model) run(rnd *rand.Rand, through []int, disturb func()) {
 // during waits for d, which takes no real time in a bubble.
 func during(d time.Duration) { <-time.After(d) }
 
-// anyFaults returns random faults of the link.
-func anyFaults(rnd *rand.Rand) link.Faults {
-	return link.Faults{
-		Seed: rnd.Uint64(), Loss: rnd.Float64() / 5, Duplicate: rnd.Float64() / 3, Reorder: rnd.Float64() / 3,
-		Delay: time.Duration(rnd.IntN(100)) * time.Millisecond,
-	}
-}
-
 // TestClusterWithABadLink checks that all guarantees hold on a link that loses, repeats, reorders and delays frames.
 // Calls that may be retried must succeed.
 func TestClusterWithABadLink(t *testing.T) {
@@ -158,7 +151,7 @@ func TestClusterWithABadLink(t *testing.T) {
 		m := newModel(t, 3)
 		m.run(rnd, []int{0, 0, 1, 1, 2, 2, 3, 3, 3, 3}, func() {
 			for range 4 {
-				m.c.Faults(anyFaults(rnd))
+				m.c.Faults(faults.BadLink(rnd))
 				during(2 * time.Second)
 			}
 			m.c.Faults(link.Faults{})
@@ -183,7 +176,7 @@ func TestClusterCampaign(t *testing.T) {
 		m := newModel(t, nodes)
 		m.run(rnd, []int{0, 1, 2, nodes, nodes}, func() {
 			for range 5 {
-				m.disturb(rnd, rnd.IntN(nodes), nodes)
+				m.disturb(rnd, nodes)
 				during(time.Duration(rnd.IntN(2000)) * time.Millisecond)
 			}
 		})
@@ -191,51 +184,25 @@ func TestClusterCampaign(t *testing.T) {
 	})
 }
 
-// disturb causes a random fault at node i, and ends the fault again.
-func (m *model) disturb(rnd *rand.Rand, i, nodes int) {
+// disturb causes a random fault of one of the first nodes or of the link, and ends it.
+func (m *model) disturb(rnd *rand.Rand, nodes int) {
 	m.t.Helper()
-	long := time.Duration(rnd.IntN(8000)) * time.Millisecond // longer than the lease, or shorter
-	short := time.Duration(rnd.IntN(500)) * time.Millisecond
-	switch rnd.IntN(6) {
-	case 0:
-		m.t.Logf("node %d is killed for %v", i, short)
-		m.c.Kill(i)
-		during(short)
-		m.c.Restart(i)
-	case 1:
-		m.t.Logf("node %d is killed for %v", i, long)
-		m.c.Kill(i)
-		during(long)
-		m.c.Restart(i)
-	case 2:
-		m.t.Logf("node %d is paused for %v", i, long)
-		m.c.Pause(i)
-		during(long)
-		m.c.Resume(i)
+	in := &faults.Injector{Cluster: m.c, Nodes: nodes}
+	f := in.Draw(rnd, faults.Kill, faults.Kill, faults.Pause, faults.Partition, faults.Link, faults.Drain)
+	f.Lasts, f.Link = faults.UpTo(rnd, 8*time.Second), faults.BadLink(rnd)
+	f.Other = (f.Node + 1 + rnd.IntN(nodes)) % (nodes + 1) // perhaps the client
+	switch f.Kind {
+	case faults.Drain:
+		f.Lasts = 30 * time.Second
+	case faults.Kill: // the node stays away for longer than its lease, or shorter
+		f.Lasts = faults.UpTo(rnd, 2*time.Second, 32*time.Second)
+	}
+	m.t.Log(f)
+	if err := in.Cause(f); err != nil {
+		m.t.Error("the drain failed:", err)
+	}
+	if f.Kind == faults.Pause {
 		during(2 * time.Second) // a node that has lost its session notices it
-		select {
-		case <-m.c.Node(i).Done():
-			m.c.Restart(i)
-		default:
-		}
-	case 3:
-		other := (i + 1 + rnd.IntN(nodes)) % (nodes + 1)
-		m.t.Logf("cut the link between nodes %d and %d for %v", i, other, long)
-		m.c.Partition(i, other)
-		during(long)
-		m.c.Heal()
-	case 4:
-		m.t.Logf("faults on the link for %v", long)
-		m.c.Faults(anyFaults(rnd))
-		during(long)
-		m.c.Faults(link.Faults{})
-	case 5:
-		m.t.Logf("node %d drains", i)
-		ctx, cancel := context.WithTimeout(m.t.Context(), 30*time.Second)
-		defer cancel()
-		if err := m.c.Node(i).Drain(ctx); err != nil {
-			m.t.Error("the drain failed:", err)
-		}
-		m.c.Restart(i)
+		in.Revive()
 	}
 }

@@ -2,7 +2,6 @@ package engine_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
@@ -12,223 +11,22 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
-	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// weather makes stores slow and unreliable while bad is true.
-type weather struct {
-	bad atomic.Bool
-	// commit is how long a commit takes at least, in nanoseconds.
-	commit atomic.Int64
-	mu     sync.Mutex
-	rnd    *rand.Rand
-}
-
-// upTo returns a random duration below d.
-func (w *weather) upTo(d time.Duration) time.Duration {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return time.Duration(w.rnd.Int64N(int64(d)))
-}
-
-func (w *weather) oneIn(n int) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.rnd.IntN(n) == 0
-}
-
-var errWeather = errors.New("the test has dropped this message to or from a store")
-
-// way delays a message to or from a store. Most delays are short, and some are longer than a lease. Some messages get
-// lost.
-func (w *weather) way(ctx context.Context) error {
-	if !w.bad.Load() {
-		return nil
-	}
-	d := w.upTo(20 * time.Millisecond)
-	switch {
-	case w.oneIn(40):
-		d = w.upTo(7 * time.Second)
-	case w.oneIn(40):
-		return errWeather
-	}
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-// door connects one node to its stores, with the delays and losses of the weather. It is shut when the node is
-// killed. A write that has started then may still take effect, but the node gets no result.
-type door struct {
-	*weather
-	shut atomic.Bool
-}
-
-var errShut = errors.New("the node was killed")
-
-func (d *door) way(ctx context.Context) error {
-	if d.shut.Load() {
-		return errShut
-	}
-	if err := d.weather.way(ctx); err != nil {
-		return err
-	}
-	if d.shut.Load() {
-		return errShut
-	}
-	return nil
-}
-
-// write sends a write to a store. After a loss of the request, the write may still take effect later. After a loss of
-// the response, it has taken effect.
-func (d *door) write(ctx context.Context, write func(context.Context) error) error {
-	if d.shut.Load() {
-		return errShut
-	}
-	if err := d.way(ctx); err != nil {
-		if d.oneIn(2) {
-			time.AfterFunc(d.upTo(8*time.Second), func() { _ = write(context.WithoutCancel(ctx)) })
-		}
-		return err
-	}
-	if err := write(ctx); err != nil {
-		return err
-	}
-	return d.way(ctx)
-}
-
-type weatheredMeta struct {
-	metadata.Store
-	*door
-}
-
-func (s weatheredMeta) Get(ctx context.Context, key string) (metadata.Entry, bool, error) {
-	if err := s.way(ctx); err != nil {
-		return metadata.Entry{}, false, err
-	}
-	return s.Store.Get(ctx, key)
-}
-
-func (s weatheredMeta) List(ctx context.Context, prefix string) (metadata.Snapshot, error) {
-	if err := s.way(ctx); err != nil {
-		return metadata.Snapshot{}, err
-	}
-	return s.Store.List(ctx, prefix)
-}
-
-func (s weatheredMeta) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, error) {
-	var r metadata.Result
-	err := s.write(ctx, func(ctx context.Context) error {
-		got, err := s.Store.Commit(ctx, t)
-		if err == nil {
-			r = got
-		}
-		return err
-	})
-	if err != nil {
-		return metadata.Result{}, err
-	}
-	return r, nil
-}
-
-// KeepAlive and Revoke have no faults, but fail after the node was killed.
-func (s weatheredMeta) KeepAlive(ctx context.Context, id metadata.LeaseID) error {
-	if s.shut.Load() {
-		return errShut
-	}
-	return s.Store.KeepAlive(ctx, id)
-}
-
-func (s weatheredMeta) Revoke(ctx context.Context, id metadata.LeaseID) error {
-	if s.shut.Load() {
-		return errShut
-	}
-	return s.Store.Revoke(ctx, id)
-}
-
-// Watch delays events, and sometimes ends with an error.
-func (s weatheredMeta) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	ctx, cancel := context.WithCancel(ctx)
-	in, out := s.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
-	go func() {
-		defer close(out)
-		defer cancel()
-		for b := range in {
-			switch {
-			case s.shut.Load():
-				b = metadata.Batch{Err: errShut}
-			case !s.bad.Load():
-			case s.oneIn(200):
-				b = metadata.Batch{Err: metadata.ErrCompacted}
-			case s.oneIn(100):
-				during(s.upTo(3 * time.Second))
-			default:
-				during(s.upTo(20 * time.Millisecond))
-			}
-			select {
-			case out <- b:
-			case <-ctx.Done():
-				return
-			}
-			if b.Err != nil {
-				return
-			}
-		}
-	}()
-	return out
-}
-
-type weatheredState struct {
-	state.Store
-	*door
-}
-
-func (s weatheredState) Seal(ctx context.Context, seals []state.Seal) []error {
-	var told []error
-	err := s.write(ctx, func(ctx context.Context) error { told = s.Store.Seal(ctx, seals); return nil })
-	if err == nil {
-		return told
-	}
-	errs := make([]error, len(seals))
-	for i := range errs {
-		errs[i] = err
-	}
-	return errs
-}
-
-func (s weatheredState) Commit(ctx context.Context, commits []state.Commit) error {
-	during(time.Duration(s.commit.Load()))
-	return s.write(ctx, func(ctx context.Context) error { return s.Store.Commit(ctx, commits) })
-}
-
-func (s weatheredState) Load(ctx context.Context, a state.Actor, fence state.Fence) (state.Snapshot, error) {
-	if err := s.way(ctx); err != nil {
-		return state.Snapshot{}, err
-	}
-	return s.Store.Load(ctx, a, fence)
-}
-
-func (s weatheredState) Agenda(ctx context.Context, id state.Shard, after string, limit int) ([]state.Entry, error) {
-	if err := s.way(ctx); err != nil {
-		return nil, err
-	}
-	return s.Store.Agenda(ctx, id, after, limit)
-}
-
-// storm is a small cluster with unreliable stores. Its nodes are closed, drained, killed, cut off and restarted.
+// storm is a small cluster with unreliable stores. Its nodes are closed, drained, killed, cut off and restarted. Unlike
+// those of cajuntest, they also start while the stores fail. It implements faults.Cluster.
 type storm struct {
 	t       *testing.T
-	w       *weather
+	stores  *faults.Stores
+	random  seed.Random
 	host    cajun.Option
 	network *memlink.Network
 	meta    *memmeta.Store
@@ -236,16 +34,17 @@ type storm struct {
 	// remains waits for the killed nodes to release their goroutines.
 	remains sync.WaitGroup
 
-	mu     sync.Mutex // protects the nodes, which the callers use
-	nodes  []*cajun.Node
-	client *cajun.Node
-	doors  map[*cajun.Node]*door
+	mu          sync.Mutex // protects the nodes, which the callers use
+	nodes       []*cajun.Node
+	client      *cajun.Node
+	connections map[*cajun.Node]*faults.Connection
 }
 
 // newStorm starts nodes whose stores are reliable at first.
 func newStorm(t *testing.T, rnd *rand.Rand, nodes int, host cajun.Option) *storm {
-	s := &storm{t: t, w: &weather{rnd: rand.New(rand.NewPCG(rnd.Uint64(), 0))}, host: host, network: memlink.NewNetwork(), meta: memmeta.New(), records: memstate.New(),
-		nodes: make([]*cajun.Node, nodes), doors: make(map[*cajun.Node]*door)}
+	random := seed.New(rnd.Uint64(), 0)
+	s := &storm{t: t, stores: faults.NewStores(random), random: random, host: host, network: memlink.NewNetwork(), meta: memmeta.New(),
+		records: memstate.New(), nodes: make([]*cajun.Node, nodes), connections: make(map[*cajun.Node]*faults.Connection)}
 	for i := range s.nodes {
 		s.start(i)
 	}
@@ -257,16 +56,16 @@ func newStorm(t *testing.T, rnd *rand.Rand, nodes int, host cajun.Option) *storm
 func (s *storm) start(i int) {
 	s.t.Helper()
 	for {
-		d, own := &door{weather: s.w}, s.host
+		d, own := s.stores.Connect(), s.host
 		if i < 0 {
 			own = cajun.WithClientOnly()
 		}
-		n, err := cajun.Start(s.t.Context(), own, cajun.WithMetadata(weatheredMeta{s.meta, d}), cajun.WithState(weatheredState{s.records, d}),
+		n, err := cajun.Start(s.t.Context(), own, cajun.WithMetadata(d.Metadata(s.meta)), cajun.WithState(d.State(s.records)),
 			cajun.WithTransport(s.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 		if err == nil {
 			s.mu.Lock()
 			defer s.mu.Unlock()
-			s.doors[n] = d
+			s.connections[n] = d
 			if i < 0 {
 				s.client = n
 			} else {
@@ -274,7 +73,7 @@ func (s *storm) start(i int) {
 			}
 			return
 		}
-		if !s.w.bad.Load() {
+		if !s.stores.IsTroubled() {
 			s.t.Fatal(err)
 		}
 	}
@@ -296,69 +95,45 @@ func (s *storm) close() {
 		s.node(i).Close()
 	}
 	s.remains.Wait()
+	s.stores.Wait()
 }
 
-// kill ends a node without a chance to release its shards.
-func (s *storm) kill(i int) {
+// Kill ends a node without a chance to release its shards.
+func (s *storm) Kill(i int) {
 	n := s.node(i)
-	s.doors[n].shut.Store(true)
+	s.connections[n].Cut()
+	delete(s.connections, n)
 	s.network.Kill(n.ID())
 	s.remains.Go(func() { n.Close() })
 }
 
-// disturb causes a random fault: it closes, drains or kills a node and restarts it, or disturbs the link for a while.
-// A node that has lost its session is also restarted.
-func (s *storm) disturb(rnd *rand.Rand, i int) {
-	n := s.node(i)
-	long := time.Duration(rnd.Int64N(int64(10 * time.Second))) // longer than the lease, or shorter
-	choice := rnd.IntN(9)
-	if s.isOver(n) {
-		n.Close()
-		s.start(i)
-		return
-	}
-	switch choice {
-	case 0, 1:
-		ctx, cancel := context.WithTimeout(s.t.Context(), long)
-		defer cancel()
-		_ = n.Drain(ctx)
-		n.Close()
-	case 2:
-		n.Close()
-	case 3, 4, 5:
-		s.kill(i)
-		during(long / 4)
-	case 6:
-		s.network.Partition(n.ID(), s.node((i+1)%len(s.nodes)).ID())
-		during(long)
-		s.network.Heal()
-		return
-	case 7:
-		s.network.SetFaults(anyFaults(rnd))
-		during(long)
-		s.network.SetFaults(link.Faults{})
-		return
-	default:
-		return
+func (s *storm) Node(i int) *cajun.Node { return s.node(i) }
+func (s *storm) Partition(a, b int)     { s.network.Partition(s.node(a).ID(), s.node(b).ID()) }
+func (s *storm) Lose(from, to int)      { s.network.Lose(s.node(from).ID(), s.node(to).ID()) }
+func (s *storm) Heal()                  { s.network.Heal() }
+func (s *storm) Faults(f link.Faults)   { s.network.SetFaults(f) }
+
+func (s *storm) Restart(i int) {
+	if old := s.node(i); s.connections[old] != nil { // a second Close of a killed node would stop the fake time
+		old.Close()
 	}
 	s.start(i)
 }
 
-func (s *storm) isOver(n *cajun.Node) bool {
-	select {
-	case <-n.Done():
-		return true
-	default:
-		return false
-	}
+// disturb causes a random fault of a node or of the link, and ends it.
+func (s *storm) disturb(rnd *rand.Rand) {
+	in := &faults.Injector{Cluster: s, Nodes: len(s.nodes)}
+	f := in.Draw(rnd, faults.Drain, faults.Drain, faults.Close, faults.Kill, faults.Kill, faults.Kill, faults.Partition, faults.Link)
+	f.Lasts, f.Link = faults.UpTo(rnd, 10*time.Second), faults.BadLink(rnd)
+	_ = in.Cause(f) // a drain stops its node in any case
 }
 
 // calm ends all faults, and restarts the nodes that have lost their sessions.
 func (s *storm) calm() {
-	s.w.bad.Store(false)
+	s.stores.SetTrouble(faults.Trouble{})
 	during(time.Minute)
 	for i := -1; i < len(s.nodes); i++ {
-		if n := s.node(i); s.isOver(n) {
+		if n := s.node(i); faults.HasStopped(n) {
 			n.Close()
 			s.start(i)
 		}
@@ -389,7 +164,7 @@ func TestClusterStorm(t *testing.T) {
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		s, b := newStorm(t, rnd, 3, newStage().options()), new(bookings)
 		defer s.close()
-		s.w.bad.Store(true)
+		s.stores.SetTrouble(faults.Storm())
 		over := make(chan struct{})
 		var callers sync.WaitGroup
 		for actor := range b.told {
@@ -398,7 +173,7 @@ func TestClusterStorm(t *testing.T) {
 					select {
 					case <-over:
 						return
-					case <-time.After(s.w.upTo(2 * time.Second)):
+					case <-time.After(s.random.Below(2 * time.Second)):
 						_ = b.add(s, actor, 20*time.Second)
 					}
 				}
@@ -406,7 +181,7 @@ func TestClusterStorm(t *testing.T) {
 		}
 		for range 25 {
 			during(time.Duration(rnd.Int64N(int64(4 * time.Second))))
-			s.disturb(rnd, rnd.IntN(len(s.nodes)))
+			s.disturb(rnd)
 		}
 		close(over)
 		callers.Wait()

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -253,7 +254,7 @@ func TestStreamStorm(t *testing.T) {
 		s.run(rnd, func() {
 			for range 6 {
 				during(time.Duration(rnd.IntN(2000)) * time.Millisecond)
-				m.disturb(rnd, rnd.IntN(nodes), nodes)
+				m.disturb(rnd, nodes)
 			}
 		}, func() {})
 	})
@@ -272,11 +273,11 @@ func TestStreamStormOverBadStores(t *testing.T) {
 			}
 			return m.node(i)
 		})
-		m.w.bad.Store(true)
+		m.stores.SetTrouble(faults.Storm())
 		s.run(rnd, func() {
 			for range 10 {
 				during(time.Duration(rnd.Int64N(int64(4 * time.Second))))
-				m.disturb(rnd, rnd.IntN(len(m.nodes)))
+				m.disturb(rnd)
 			}
 		}, m.calm)
 	})

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/seed"
@@ -49,7 +50,7 @@ func TestRandomDeletions(t *testing.T) {
 			}
 			return counterFrom(self, safe).NoteOnce(ctx, &probev1.AddRequest{Amount: r.GetSum()})
 		})
-		w.Faults(anyFaults(rand.New(rand.NewPCG(1+seed.First(t), 2))))
+		w.Faults(faults.BadLink(rand.New(rand.NewPCG(1+seed.First(t), 2))))
 		var all sync.WaitGroup
 		var mu sync.Mutex
 		given, taken := int64(0), int64(0)

@@ -9,43 +9,35 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	"github.com/cajun-go/cajun/internal/test/histories/gen/v1/historiesv1cajun"
-	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 )
 
-type faultKind string
+// This file decides when the faults of package faults happen, and records them.
 
+// These faults begin when a root returns. They hit its node, or the node of an actor that it has called.
 const (
-	faultLink      faultKind = "link"  // The link loses, duplicates and reorders messages.
-	faultStore     faultKind = "store" // Commits fail before or after they are stored.
-	faultKill      faultKind = "kill"
-	faultDrain     faultKind = "drain"
-	faultPartition faultKind = "partition"
-	faultLose      faultKind = "lose" // All messages in one direction are lost.
-	faultPause     faultKind = "pause"
-	faultClock     faultKind = "clock"
-	// These faults begin when a root returns. They hit its node, or the node of an actor that it has called.
-	faultCutAtReturn  faultKind = "cut at return"
-	faultKillAtReturn faultKind = "kill at return"
+	faultCutAtReturn  faults.Kind = "cut at return"
+	faultKillAtReturn faults.Kind = "kill at return"
 )
 
 // forever is the end of a fault that has not ended yet.
 const forever = time.Duration(math.MaxInt64)
 
 type fault struct {
-	Kind         faultKind
+	Kind         faults.Kind
 	Detail       string `json:",omitempty"`
 	Began, Ended time.Duration
 }
 
 // losesSilently reports whether the fault can lose messages while the nodes keep their connection.
 func (f *fault) losesSilently() bool {
-	return f.Kind == faultLink || f.Kind.isCut() && f.Ended-f.Began <= memlink.DetectionDelay
+	return f.Kind == faults.Link || isCut(f.Kind) && f.Ended-f.Began <= memlink.DetectionDelay
 }
 
-func (k faultKind) isCut() bool {
-	return k == faultPartition || k == faultCutAtReturn || k == faultLose
+func isCut(k faults.Kind) bool {
+	return k == faults.Partition || k == faultCutAtReturn || k == faults.Lose
 }
 
 // longestCalm returns the longest time without a fault between two moments. The faults are in the order of their begins.
@@ -67,7 +59,7 @@ func (w *world) disturb(ctx context.Context) {
 		for calm := time.Now(); w.recorder.hasOpen(calm); {
 			time.Sleep(w.Commit + time.Since(calm)/10)
 		}
-		w.revive()
+		w.injector.Revive()
 	}
 }
 
@@ -78,39 +70,35 @@ func (w *world) someCommits(r *rand.Rand, n int64) time.Duration {
 // round causes one fault. Faults of the link and of the store can accompany it.
 func (w *world) round(ctx context.Context, r *rand.Rand) {
 	kind := pick(r, w.Faults...)
-	has := func(k faultKind) bool { return kind == k || slices.Contains(w.Faults, k) && r.IntN(2) == 0 }
-	noisyLink, noisyStore := kind != faultDrain && has(faultLink), kind != faultDrain && has(faultStore)
+	has := func(k faults.Kind) bool { return kind == k || slices.Contains(w.Faults, k) && r.IntN(2) == 0 }
+	noisyLink, noisyStore := kind != faults.Drain && has(faults.Link), kind != faults.Drain && has(faults.Store)
 	if noisyLink {
-		defer w.recorder.beginFault(faultLink, "")()
-		w.cluster.Faults(link.Faults{Seed: r.Uint64(), Loss: pick(r, 0.003, 0.02), Duplicate: 0.03, Reorder: 0.05, Delay: w.Delay})
-		defer w.cluster.Faults(link.Faults{Seed: r.Uint64(), Delay: w.Delay})
+		defer w.recorder.beginFault(faults.Link, "")()
+		defer w.injector.Begin(w.injector.Draw(r, faults.Link))()
 	}
 	if noisyStore {
-		defer w.recorder.beginFault(faultStore, "")()
-		w.database.faulty.Store(true)
-		defer w.database.faulty.Store(false)
+		defer w.recorder.beginFault(faults.Store, "")()
+		defer w.injector.Begin(faults.Fault{Kind: faults.Store, Trouble: faults.Trouble{Commits: 0.07, Rows: 0.07}})()
 	}
 	if noisyLink || noisyStore {
 		sleep.For(ctx, w.someCommits(r, 100))
 	}
-	if kind == faultLink || kind == faultStore {
+	if kind == faults.Link || kind == faults.Store {
 		return
 	}
-	a := r.IntN(w.Nodes)
-	b := (a + 1 + r.IntN(w.Nodes-1)) % w.Nodes
-	lasts := time.Duration(r.Int64N(int64(pick(r, 100*time.Millisecond, 1500*time.Millisecond, 7*time.Second))))
+	f := w.injector.Draw(r, kind)
 	if kind == faultCutAtReturn || kind == faultKillAtReturn {
 		var ok bool
-		if a, b, ok = w.awaitReturn(ctx, r); !ok {
+		if f.Node, f.Other, ok = w.awaitReturn(ctx, r); !ok {
 			return
 		}
 		// A locked actor asks for the decision after 1 s, so most cuts are a little longer.
-		lasts = time.Duration(r.Int64N(int64(time.Second))) + pick(r, 0, time.Second, time.Second, 2*time.Second)
+		f.Lasts = faults.UpTo(r, time.Second) + pick(r, 0, time.Second, time.Second, 2*time.Second)
 		if kind == faultKillAtReturn && r.IntN(3) > 0 {
-			a, b = b, a
+			f.Node, f.Other = f.Other, f.Node
 		}
 	}
-	w.strike(kind, a, b, lasts, r)
+	w.strike(f)
 }
 
 // awaitReturn waits until a root returns that has called an actor of another node. It returns both nodes. It prefers roots
@@ -140,70 +128,34 @@ func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int
 	}
 }
 
-// strike causes a fault of node a, or of its link to node b, and ends it.
-func (w *world) strike(kind faultKind, a, b int, lasts time.Duration, r *rand.Rand) {
-	detail := fmt.Sprint("node ", a)
-	if kind.isCut() {
-		detail += fmt.Sprint(" to node ", b)
+// strike causes a fault of a node or of its link, and ends it.
+func (w *world) strike(f faults.Fault) {
+	detail := fmt.Sprint("node ", f.Node)
+	if isCut(f.Kind) {
+		detail += fmt.Sprint(" to node ", f.Other)
 	}
-	end := w.recorder.beginFault(kind, detail)
-	switch kind {
-	case faultKill, faultKillAtReturn:
-		w.connections[a].killed.Store(true)
-		w.cluster.Kill(a)
+	end := w.recorder.beginFault(f.Kind, detail)
+	switch f.Kind {
+	case faults.Kill, faultKillAtReturn:
+		f.Kind = faults.Kill
+		w.killed.Store(w.cluster.Node(f.Node))
 		end() // The other nodes must do without this one.
-		time.Sleep(lasts / 4)
-		w.connections[a].killed.Store(false)
-		w.cluster.Restart(a)
-	case faultDrain:
+	case faults.Drain:
+		f.Lasts = 2 * longDeadline
 		end() // Drain waits for handlers, so its time is no excuse for them.
-		ctx, cancel := context.WithTimeout(context.Background(), 2*longDeadline)
-		defer cancel()
-		_ = w.cluster.Node(a).Drain(ctx)
-	case faultPartition, faultCutAtReturn, faultLose:
-		if kind == faultLose {
-			w.cluster.Lose(a, b)
-		} else {
-			w.cluster.Partition(a, b)
-		}
-		time.Sleep(lasts)
-		w.cluster.Heal()
-		end()
-	case faultPause:
-		w.connections[a].paused.Store(true)
-		w.cluster.Pause(a)
-		time.Sleep(lasts)
-		w.connections[a].paused.Store(false)
-		w.cluster.Resume(a)
-		end()
-	case faultClock:
-		w.cluster.StepClock(a, time.Duration(r.IntN(7200)-3600)*time.Second)
-		end()
-	}
-}
-
-// revive restarts the nodes that have stopped.
-func (w *world) revive() {
-	for i := range w.Nodes {
-		if w.hasStopped(i) {
-			w.cluster.Restart(i)
-		}
-	}
-}
-
-func (w *world) hasStopped(node int) bool {
-	select {
-	case <-w.cluster.Node(node).Done():
-		return true
+	case faultCutAtReturn:
+		f.Kind = faults.Partition
+		defer end()
 	default:
-		return false
+		defer end()
 	}
+	_ = w.injector.Cause(f)
 }
 
 // liveNode returns a random node. It prefers those that run.
 func (w *world) liveNode(r *rand.Rand) int {
 	node := r.IntN(w.Nodes)
-	if w.connections[node].killed.Load() || w.hasStopped(node) {
+	if w.killed.Load() == w.cluster.Node(node) || faults.HasStopped(w.cluster.Node(node)) {
 		return (node + 1) % w.Nodes
 	}
 	return node

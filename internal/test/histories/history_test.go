@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
 // A history is everything that the checks need. Its times count from the start of the load, in fake time.
@@ -133,7 +135,7 @@ func (r *recorder) end(a *attempt, res result) {
 }
 
 // beginFault records a fault, and returns the function that records its end.
-func (r *recorder) beginFault(kind faultKind, detail string) (end func()) {
+func (r *recorder) beginFault(kind faults.Kind, detail string) (end func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	f := &fault{Kind: kind, Detail: detail, Began: time.Since(r.start), Ended: forever}

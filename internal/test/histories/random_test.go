@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/faults"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
@@ -69,14 +70,14 @@ func runSeed(t *testing.T, s settings, on *server, sum *summary) {
 // recordWatched records a history, and reports if the fake time stands still. If it stays so, the process ends with a panic, because
 // nothing can stop the goroutines of a bubble.
 func recordWatched(t *testing.T, s settings, on *server, sum *summary) (h *history, hang string, findings []finding) {
-	ticker, dog := time.NewTicker(time.Second), new(watchdog)
+	ticker, dog := time.NewTicker(time.Second), new(faults.Watchdog)
 	defer ticker.Stop()
-	stop := dog.start(ticker.C, func(stacks string, isStuck bool) {
+	stop := dog.Start(ticker.C, func(stacks string, isStuck bool) {
 		path, err := saveText(*folder, s, "The fake time stood still.\n\n"+stacks)
 		if err != nil {
 			path = fmt.Sprintf("no file (%v):\n%s", err, stacks)
 		}
-		text := fmt.Sprintf("the fake time of seed %d has stood still for %d s; the stacks are in %s", s.Seed, patience, path)
+		text := fmt.Sprintf("the fake time of seed %d has stood still for %d s; the stacks are in %s", s.Seed, faults.Patience, path)
 		if isStuck {
 			panic(fmt.Sprintf("%s: %s\n%v", flawLivelock, text, sum))
 		}
@@ -126,7 +127,7 @@ func (s *summary) add(h *history, findings []finding) {
 	s.withHomes += min(h.Settings.Homes, 1)
 	s.compared, s.rowReads, s.gaps = s.compared+h.Compared, s.rowReads+h.RowReads, s.gaps+h.Gaps
 	for _, f := range h.Faults {
-		if f.Kind == faultKill || f.Kind == faultKillAtReturn {
+		if f.Kind == faults.Kill || f.Kind == faultKillAtReturn {
 			s.kills++
 		}
 	}
@@ -154,7 +155,7 @@ func (s *summary) add(h *history, findings []finding) {
 }
 
 func (s *summary) String() string {
-	text := fmt.Sprintf("%d seeds (%d to %d), %d operations (%d succeeded, %d with an unknown outcome), %d faults, %d failed commits, "+
+	text := fmt.Sprintf("%d seeds (%d to %d), %d operations (%d succeeded, %d with an unknown outcome), %d faults, %d failed requests of the store, "+
 		"%d inner timeouts, slowest call %v, %d undecided, %d histories with findings", s.seeds, s.first, s.first+uint64(s.seeds)-1,
 		s.operations, s.succeeded, s.unknown, s.faults, s.failedCommits, s.givenUp, s.slowest.Round(time.Millisecond),
 		s.flaws[flawUndecided], s.refused)

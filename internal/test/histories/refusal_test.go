@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
 // A sketch builds a history by hand.
@@ -60,7 +62,7 @@ func (k *sketch) op(s status, from, to int64, calls ...*step) *entry {
 
 // fault adds a fault that lasts from one second to another.
 func (k *sketch) fault(from, to time.Duration) {
-	k.Faults = append(k.Faults, &fault{Kind: faultPause, Began: from * time.Second, Ended: to * time.Second})
+	k.Faults = append(k.Faults, &fault{Kind: faults.Pause, Began: from * time.Second, Ended: to * time.Second})
 }
 
 type lists = map[string][]int64
@@ -248,7 +250,7 @@ func TestCheckerRefusesSabotage(t *testing.T) {
 func TestHangIsReportedWithStacks(t *testing.T) {
 	s := settings{Nodes: 1, Clients: 1, Commit: time.Millisecond}
 	root := &step{ID: 1, Do: doRun, Key: "x", Steps: []*step{{ID: 2, Do: doSleep, Time: hangBound + time.Second}}}
-	h, hang := record(t, s, nil, []operation{{Way: waySingle, Root: root}}, nil, new(watchdog))
+	h, hang := record(t, s, nil, []operation{{Way: waySingle, Root: root}}, nil, new(faults.Watchdog))
 	if findings := check(h); !has(findings, flawHang) {
 		t.Errorf("the findings are %v, want a hang", findings)
 	}
@@ -256,25 +258,5 @@ func TestHangIsReportedWithStacks(t *testing.T) {
 		if !strings.Contains(hang, want) {
 			t.Errorf("the report lacks %q:\n%s", want, hang)
 		}
-	}
-}
-
-// TestWatchdogReportsStandstill checks that the watchdog is silent while the time passes, and then reports twice.
-func TestWatchdogReportsStandstill(t *testing.T) {
-	var reports []bool
-	ticks, dog := make(chan time.Time), new(watchdog)
-	stop := dog.start(ticks, func(stacks string, isStuck bool) {
-		if reports = append(reports, isStuck); !strings.Contains(stacks, t.Name()) {
-			t.Errorf("the stacks lack the test:\n%s", stacks)
-		}
-	})
-	for i := range 4*patience + 2 {
-		if i < 2*patience {
-			dog.beats.Add(1)
-		}
-		ticks <- time.Time{}
-	}
-	if stop(); !slices.Equal(reports, []bool{false, true}) {
-		t.Errorf("the reports are %v, want one for a standstill and one for a stuck test", reports)
 	}
 }

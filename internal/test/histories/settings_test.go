@@ -3,6 +3,8 @@ package histories
 import (
 	"math/rand/v2"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
 const (
@@ -30,7 +32,7 @@ type settings struct {
 	GiveUp int
 	// Errors turns on handlers that fail or abandon a call, short deadlines of clients, and idempotency keys.
 	Errors, Panics bool
-	Faults         []faultKind
+	Faults         []faults.Kind
 	// Rows is nil if the handlers use no collections.
 	Rows *rowSettings `json:",omitempty"`
 	// Homes is the number of homes, or 0 if the kinds have none.
@@ -41,16 +43,16 @@ type settings struct {
 
 func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
-func networkFaults() []faultKind {
-	return []faultKind{faultPartition, faultLose, faultPause, faultCutAtReturn}
+func networkFaults() []faults.Kind {
+	return []faults.Kind{faults.Partition, faults.Lose, faults.Pause, faultCutAtReturn}
 }
 
-func nodeFaults() []faultKind {
-	return []faultKind{faultKill, faultDrain, faultClock, faultKillAtReturn}
+func nodeFaults() []faults.Kind {
+	return []faults.Kind{faults.Kill, faults.Drain, faults.Clock, faultKillAtReturn}
 }
 
-func allFaults() []faultKind {
-	return append(append(networkFaults(), nodeFaults()...), faultLink, faultStore)
+func allFaults() []faults.Kind {
+	return append(append(networkFaults(), nodeFaults()...), faults.Link, faults.Store)
 }
 
 // drawSettings returns the settings of a seed. Consecutive seeds have different sorts of faults.
@@ -77,14 +79,14 @@ func drawSettings(seed uint64) settings {
 	case 0, 4:
 		s.Nodes = pick(r, 1, 2, 2, 3, 3)
 	case 1:
-		s.Faults = []faultKind{faultCutAtReturn}
+		s.Faults = []faults.Kind{faultCutAtReturn}
 		if r.IntN(3) > 0 { // An older transaction gets an actor that a cut has freed, and needs one that is still locked.
 			s.Ways, s.Operations, s.Hot = []way{wayAtomically, wayAtomically, wayOld}, 300, 2+r.IntN(2)
 		}
 	case 2:
-		s.Faults = []faultKind{faultLink}
+		s.Faults = []faults.Kind{faults.Link}
 	case 3:
-		s.Nodes, s.Faults = pick(r, 1, 2, 3, 3), []faultKind{faultStore}
+		s.Nodes, s.Faults = pick(r, 1, 2, 3, 3), []faults.Kind{faults.Store}
 	case 5:
 		s.Faults = networkFaults()
 	case 6:

@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/test/faults"
 	historiesv1 "github.com/cajun-go/cajun/internal/test/histories/gen/v1"
 	"github.com/cajun-go/cajun/state"
 )
@@ -68,7 +69,7 @@ func (w *world) compareStored(ctx context.Context, h *history, states states) er
 			h.Lists[key] = w.workload.valuesOf(key, got.GetList())
 		}
 		notes := got.GetNotes()
-		if slices.Contains(w.Faults, faultClock) { // The next search for old rows may be hours away.
+		if slices.Contains(w.Faults, faults.Clock) { // The next search for old rows may be hours away.
 			notes = slices.DeleteFunc(notes, isOld)
 		}
 		h.WronglyStored = slices.Concat(h.WronglyStored, differ(key, "log", got.GetLog(), rowsOf(s.GetLog(), numbered)),

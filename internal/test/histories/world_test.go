@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	"github.com/cajun-go/cajun/internal/test/histories/gen/v1/historiesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/link"
@@ -28,19 +29,22 @@ const settleTime = 3 * time.Minute
 // A world is the cluster of one history.
 type world struct {
 	settings
-	cluster     *cajuntest.Cluster
-	database    *database
-	connections []*connection
-	workload    *workload
-	recorder    *recorder
+	cluster  *cajuntest.Cluster
+	database *database
+	stores   *faults.Stores
+	injector *faults.Injector
+	workload *workload
+	recorder *recorder
+	// killed is the latest node that was killed.
+	killed atomic.Pointer[cajun.Node]
 }
 
 // record runs the load and then the probes in fake time, on a server or in memory if that is nil. It returns the history. If a call
 // hangs, it also returns the open operations and the stacks of that moment.
-func record(t *testing.T, s settings, on *server, load, probes []operation, dog *watchdog) (h *history, hang string) {
+func record(t *testing.T, s settings, on *server, load, probes []operation, dog *faults.Watchdog) (h *history, hang string) {
 	h = &history{Settings: s}
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, h, on, newWorkload(slices.Concat(load, probes), s), &dog.stalled)
+		w := newWorld(t, h, on, newWorkload(slices.Concat(load, probes), s), &dog.Stalled)
 		ctx, stop := context.WithCancel(t.Context())
 		var observer sync.WaitGroup
 		defer observer.Wait()
@@ -56,7 +60,7 @@ func record(t *testing.T, s settings, on *server, load, probes []operation, dog 
 		}
 		probing.Wait()
 		w.settle(t, h)
-		h.GivenUp, h.FailedCommits = int(w.workload.givenUp.Load()), int(w.database.failed.Load())
+		h.GivenUp, h.FailedCommits = int(w.workload.givenUp.Load()), w.stores.Failed()
 		h.Compared, h.RowReads, h.Gaps = int(w.workload.compared.Load()), int(w.database.rowReads.Load()), int(w.database.gaps.Load())
 		h.Stopped = int(w.workload.stopped.Load())
 		h.Mismatches, h.WronglyStored = w.workload.mismatches, append(unswept, h.WronglyStored...)
@@ -66,27 +70,28 @@ func record(t *testing.T, s settings, on *server, load, probes []operation, dog 
 
 func newWorld(t *testing.T, h *history, on *server, load *workload, stalled *atomic.Bool) *world {
 	s := h.Settings
-	w := &world{settings: s, workload: load, database: &database{backend: on, rows: s.Rows, commit: s.Commit, load: s.Load, stalled: stalled,
-		random: seed.New(s.Seed, 300), written: map[collection]bool{}}}
+	w := &world{settings: s, workload: load, stores: faults.NewStores(seed.New(s.Seed, 300)),
+		database: &database{backend: on, rows: s.Rows, stalled: stalled, written: map[collection]bool{}}}
+	w.stores.SetPace(s.Commit, s.Load)
 	if on == nil {
 		w.database.backend = memstate.New()
 	}
 	t.Cleanup(func() { // This runs after the nodes have stopped.
 		time.Sleep(time.Second) // A closed node does not wait for handlers that ignore their context.
 		load.abandoned.Wait()
-		w.database.late.Wait()
+		w.stores.Wait()
 		w.database.Close()
 	})
 	w.cluster = cajuntest.Start(t, 0, cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	for i := range s.Nodes {
-		w.connections = append(w.connections, &connection{database: w.database})
-		options := append(load.hosts(i), cajun.WithState(w.connections[i]))
+		options := append(load.hosts(i), cajun.WithState(w.stores.Connect().State(w.database)))
 		if s.Rows != nil {
 			options = append(options, cajun.WithRowCache(s.Rows.Cache))
 		}
 		w.cluster.Add(options...)
 	}
 	w.cluster.Faults(link.Faults{Seed: s.Seed, Delay: s.Delay})
+	w.injector = &faults.Injector{Cluster: w.cluster, Nodes: s.Nodes, Stores: w.stores, Delay: s.Delay}
 	w.recorder = &recorder{start: time.Now(), history: h, open: map[*attempt]*entry{}}
 	return w
 }
@@ -122,15 +127,15 @@ func (w *world) runLoad(ctx context.Context, load []operation) {
 }
 
 // observe tells the watchdog that the fake time passes, until ctx ends. It returns a description of the first hang.
-func (w *world) observe(ctx context.Context, dog *watchdog) (hang string) {
+func (w *world) observe(ctx context.Context, dog *faults.Watchdog) (hang string) {
 	for sleep.For(ctx, 20*time.Millisecond) {
 		w.recorder.giveUpLost()
-		if dog.beats.Add(1); hang != "" {
+		if dog.Beats.Add(1); hang != "" {
 			continue
 		}
 		if open := w.recorder.hanging(); open != nil {
 			hang = fmt.Sprintf("A call hung at %v. These operations were open:\n%s\n\n%s", time.Since(w.recorder.start),
-				strings.Join(open, "\n"), stacks())
+				strings.Join(open, "\n"), faults.Stacks())
 		}
 	}
 	return hang
@@ -140,7 +145,7 @@ func (w *world) observe(ctx context.Context, dog *watchdog) (hang string) {
 func (w *world) settle(t *testing.T, h *history) {
 	for began := time.Now(); ; {
 		time.Sleep(100*time.Millisecond + time.Since(began)/2)
-		w.revive()
+		w.injector.Revive()
 		mirrors, mirrorsErr := collect(historiesv1cajun.MirrorsByKey(w.cluster.Node(0)).States(t.Context()))
 		chains, listsErr := collect(historiesv1cajun.ChainsByKey(w.cluster.Node(0)).States(t.Context()))
 		if h.Mirrors, h.Lists = mirrors.lists(), chains.lists(); listsErr == nil && w.Rows != nil {

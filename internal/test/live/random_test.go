@@ -16,12 +16,12 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -68,26 +68,6 @@ func (a *account) Read(ctx context.Context, r *livev1.Keys) (*livev1.States, err
 	return all, nil
 }
 
-// slowStore takes time for commits. While it fails, it refuses or loses some commits, and loses the answers to others.
-type slowStore struct {
-	*memstate.Store
-	random seed.Random
-	fails  atomic.Bool
-}
-
-func (s *slowStore) AllowsRows(state.Store) bool { return true }
-
-func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if <-time.After(s.random.Below(4 * time.Millisecond)); s.fails.Load() && s.random.IntN(4) == 0 {
-		return []error{errors.New("the commit is lost"), state.ErrFull}[s.random.IntN(2)]
-	}
-	err := s.Store.Commit(ctx, commits)
-	if <-time.After(s.random.Below(2 * time.Millisecond)); s.fails.Load() && s.random.IntN(8) == 0 {
-		return errors.New("the answer is lost")
-	}
-	return err
-}
-
 // TestRandom makes transfers under faults. It compares each reply of each watch with the stored histories of the accounts. A reply
 // has to be stored, whole, and not older than the one before. The first one has to be fresh, and the last one current.
 func TestRandom(t *testing.T) {
@@ -95,8 +75,10 @@ func TestRandom(t *testing.T) {
 		t.Run(fmt.Sprint(number), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &slowStore{Store: memstate.New(), random: seed.New(number, 2)}
-				b := &bank{world: newWorld(t, cajun.WithState(store)), store: store, seed: number, keys: keys(6),
+				stores := faults.NewStores(seed.New(number, 2))
+				stores.SetPace(3*time.Millisecond, 0)
+				t.Cleanup(stores.Wait)
+				b := &bank{world: newWorld(t, cajun.WithState(stores.Connect().State(memstate.New()))), stores: stores, seed: number, keys: keys(6),
 					random: rand.New(rand.NewPCG(number, 1)), chance: seed.New(number, 3)}
 				b.test()
 			})
@@ -107,8 +89,8 @@ func TestRandom(t *testing.T) {
 // bank is one run of TestRandom.
 type bank struct {
 	*world
-	store *slowStore
-	seed  uint64
+	stores *faults.Stores
+	seed   uint64
 	// random chooses the watches and the faults, and chance the calls.
 	random *rand.Rand
 	chance seed.Random
@@ -165,11 +147,7 @@ func (b *bank) test() {
 			_, _ = b.room("log").Write(b.t.Context(), req)
 		}
 	})
-	for range 8 {
-		<-time.After(time.Duration(b.random.IntN(700)) * time.Millisecond)
-		b.disturb()
-		b.Faults(link.Faults{Seed: b.seed, Delay: time.Millisecond})
-	}
+	b.disturb()
 	stopWriting()
 	writers.Wait()
 	during(35 * time.Second) // the renewal of a wait repairs its lost answer
@@ -211,38 +189,17 @@ func (b *bank) read(ctx context.Context, w *watcher, rest time.Duration) {
 	}
 }
 
-// disturb makes one fault, and ends it.
+// disturb causes some faults, one after the other.
 func (b *bank) disturb() {
-	i, lasts := b.random.IntN(3), time.Duration(b.random.IntN(1500))*time.Millisecond
-	switch b.random.IntN(7) {
-	case 0:
-		b.Kill(i)
-		<-time.After(lasts)
-		b.Restart(i)
-	case 1:
-		b.Pause(i)
-		<-time.After(6 * lasts)
-		b.Resume(i)
-		select {
-		case <-b.Node(i).Done(): // it has lost its lease
-			b.Restart(i)
-		case <-time.After(2 * time.Second):
+	in := &faults.Injector{Cluster: b.Cluster, Nodes: 3, Stores: b.stores, Delay: time.Millisecond}
+	for range 8 {
+		<-time.After(faults.UpTo(b.random, 700*time.Millisecond))
+		f := in.Draw(b.random, faults.Kill, faults.Pause, faults.Partition, faults.Link, faults.Drain, faults.Store, faults.Store)
+		if f.Kind != faults.Pause { // several faults in a row must be shorter than the timeout of a watch
+			f.Lasts = faults.UpTo(b.random, 1500*time.Millisecond)
 		}
-	case 2:
-		b.Partition(i, (i+1)%3)
-		<-time.After(lasts)
-		b.Heal()
-	case 3:
-		b.Faults(link.Faults{Seed: b.seed, Loss: 0.03, Duplicate: 0.05, Reorder: 0.05, Delay: 3 * time.Millisecond})
-		<-time.After(lasts)
-	case 4:
-		if b.Node(i).Drain(b.t.Context()) == nil {
-			b.Restart(i)
-		}
-	default:
-		b.store.fails.Store(true)
-		<-time.After(lasts)
-		b.store.fails.Store(false)
+		_ = in.Cause(f) // a drain stops its node in any case
+		b.Faults(link.Faults{Seed: b.seed, Delay: in.Delay})
 	}
 }
 

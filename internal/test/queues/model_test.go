@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/faults"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -58,9 +59,11 @@ func TestModel(t *testing.T) {
 type model struct {
 	t *testing.T
 	*program
-	cluster *cajuntest.Cluster
-	client  *cajun.Node
-	store   *slowStore
+	cluster  *cajuntest.Cluster
+	client   *cajun.Node
+	store    *jobStore
+	stores   *faults.Stores
+	injector *faults.Injector
 
 	mu     sync.Mutex
 	moment int
@@ -118,14 +121,16 @@ type request struct {
 
 func newModel(t *testing.T, number uint64) *model {
 	r := rand.New(rand.NewPCG(number, 0))
-	m := &model{t: t, elements: []*element{nil}, store: &slowStore{Store: memstate.New(), random: seed.New(number, 1<<32)}}
+	m := &model{t: t, elements: []*element{nil}, store: &jobStore{Store: memstate.New()}, stores: faults.NewStores(seed.New(number, 1<<32))}
 	m.program = newProgram(m.run, m.handle, randomRules(r, number%2 == 0, false), randomRules(r, number/2%2 == 0, r.IntN(4) > 0))
-	m.cluster = cajuntest.Start(t, modelNodes, m.host, cajun.WithState(m.store), cajun.WithLogger(slog.New(slog.DiscardHandler)),
-		cajun.WithProcessReplay(false))
+	t.Cleanup(m.stores.Wait)
+	m.cluster = cajuntest.Start(t, modelNodes, m.host, cajun.WithState(m.stores.Connect().State(m.store)),
+		cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.WithProcessReplay(false))
 	m.client = m.cluster.Client()
-	m.store.commit.Store(int64(pick(r, time.Millisecond, 10*time.Millisecond, 40*time.Millisecond)))
+	m.injector = &faults.Injector{Cluster: m.cluster, Nodes: modelNodes, Stores: m.stores}
+	m.stores.SetPace(faults.Pick(r, time.Millisecond, 10*time.Millisecond, 40*time.Millisecond), 0)
 	t.Cleanup(func() {
-		if m.store.late.Wait(); t.Failed() {
+		if t.Failed() {
 			m.mu.Lock()
 			defer m.mu.Unlock()
 			for i, r := range m.rules {
@@ -138,15 +143,15 @@ func newModel(t *testing.T, number uint64) *model {
 }
 
 func randomRules(r *rand.Rand, isStrict, isProcess bool) rules {
-	o := &cajun.QueueOptions{StrictOrder: isStrict, MaxLength: pick(r, 0, 0, 0, 150)}
+	o := &cajun.QueueOptions{StrictOrder: isStrict, MaxLength: faults.Pick(r, 0, 0, 0, 150)}
 	if r.IntN(3) > 0 {
-		o.Per = pick(r, 100*time.Millisecond, time.Second, 5*time.Second)
-		o.Rate = max(1, int(o.Per.Seconds()*pick(r, 5.0, 20, 50)))
+		o.Per = faults.Pick(r, 100*time.Millisecond, time.Second, 5*time.Second)
+		o.Rate = max(1, int(o.Per.Seconds()*faults.Pick(r, 5.0, 20, 50)))
 	}
 	if isProcess && !isStrict {
-		o.AtOnce = pick(r, 1, 3, 20)
+		o.AtOnce = faults.Pick(r, 1, 3, 20)
 	}
-	return rules{o, isProcess, pick(r, 0, 0, 3)}
+	return rules{o, isProcess, faults.Pick(r, 0, 0, 3)}
 }
 
 // note adds an event to the record, and returns its moment. m.mu is held.
@@ -243,14 +248,14 @@ func (m *model) live(seed uint64) {
 	}
 	for _, sender := range []string{"client", "timer", "w", "w", "other", "another"} {
 		start(func(r *rand.Rand) {
-			for sleep.For(ctx, upTo(r, 100*time.Millisecond, 4*time.Second)) {
+			for sleep.For(ctx, faults.UpTo(r, 100*time.Millisecond, 4*time.Second)) {
 				m.send(r, sender)
 			}
 		})
 	}
 	for queue := range m.rules {
 		start(func(r *rand.Rand) {
-			for sleep.For(ctx, upTo(r, 2*time.Second)) {
+			for sleep.For(ctx, faults.UpTo(r, 2*time.Second)) {
 				m.operate(r, queue, seed%3 == 2)
 			}
 		})
@@ -270,10 +275,10 @@ func (m *model) plan(r *rand.Rand, sender string, n int) (batch []*element) {
 			queue = 1 - queue
 		}
 		e := &element{number: int64(len(m.elements)), queue: queue, sender: sender, began: began, ended: never, batch: first,
-			takes: upTo(r, 1, 1, 5*time.Millisecond, 50*time.Millisecond)}
+			takes: faults.UpTo(r, 1, 1, 5*time.Millisecond, 50*time.Millisecond)}
 		for fails := r.IntN(25) == 0; fails; fails = r.IntN(2) == 0 {
-			e.failures = append(e.failures, pick(r, errAway, errAway, cajun.RetryIn(errAway, upTo(r, time.Second, 100*time.Second)),
-				cajun.RetryAllIn(errAway, upTo(r, time.Second)), cajun.Final(errAway)))
+			e.failures = append(e.failures, faults.Pick(r, errAway, errAway, cajun.RetryIn(errAway, faults.UpTo(r, time.Second, 100*time.Second)),
+				cajun.RetryAllIn(errAway, faults.UpTo(r, time.Second)), cajun.Final(errAway)))
 		}
 		m.elements, batch = append(m.elements, e), append(batch, e)
 	}
@@ -293,9 +298,9 @@ func (m *model) send(r *rand.Rand, sender string) {
 	case "timer":
 		batch = m.plan(r, sender, 1)
 		err = cajun.Schedule(ctx, m.to(m.client, batch[0].queue), job(batch[0].number),
-			cajun.Timer{Name: fmt.Sprint(batch[0].number), After: 1 + upTo(r, 5*time.Second)})
+			cajun.Timer{Name: fmt.Sprint(batch[0].number), After: 1 + faults.UpTo(r, 5*time.Second)})
 	default:
-		n := 1 + r.IntN(pick(r, 3, 12))
+		n := 1 + r.IntN(faults.Pick(r, 3, 12))
 		if sender == "w" && r.IntN(4) == 0 {
 			n = 50 + r.IntN(100)
 		}
@@ -332,7 +337,7 @@ func (m *model) inTransaction(ctx context.Context, r *rand.Rand, sender string, 
 		e.isUndone = middle.fails
 	}
 	m.mu.Unlock()
-	shared, isUndone, waits := pick(r, "w", "other", "another"), r.IntN(6) == 0, upTo(r, 1, 100*time.Millisecond)
+	shared, isUndone, waits := faults.Pick(r, "w", "other", "another"), r.IntN(6) == 0, faults.UpTo(r, 1, 100*time.Millisecond)
 	return cajun.Atomically(ctx, m.client, func(ctx context.Context) error {
 		if err := m.order(ctx, sender, order{adds: batch[:first]}); err != nil {
 			return err
@@ -376,7 +381,7 @@ func (m *model) operate(r *rand.Rand, queue int, clears bool) {
 	switch n := r.IntN(20); {
 	case n < 3:
 		_ = m.ask("pause", queue, q.Pause)
-		time.Sleep(upTo(r, 100*time.Millisecond, 4*time.Second))
+		time.Sleep(faults.UpTo(r, 100*time.Millisecond, 4*time.Second))
 		_ = m.ask("resume", queue, q.Resume)
 	case n < 11:
 		_ = m.ask("retry", queue, withoutResult(q.Retry))
@@ -386,7 +391,7 @@ func (m *model) operate(r *rand.Rand, queue int, clears bool) {
 		_ = m.ask("clear", queue, q.Clear)
 	default:
 		if letters := m.deadLetters(queue); len(letters) > 0 {
-			_ = m.change(pick(r, letters...), r.IntN(3) == 0)
+			_ = m.change(faults.Pick(r, letters...), r.IntN(3) == 0)
 		}
 	}
 }
@@ -426,12 +431,12 @@ func (m *model) must(err error) {
 
 // workOff ends the faults, and lets the queues become empty. It compares their lengths with what comes out, and returns the jobs that are done.
 func (m *model) workOff() (done []int64) {
-	m.store.commit.Store(0)
+	m.stores.SetPace(0, 0)
 	m.mu.Lock()
 	m.isCalm = true
 	m.mu.Unlock()
 	time.Sleep(10 * time.Second) // a paused node finds out that it has lost its lease
-	m.revive()
+	m.injector.Revive()
 	queues := []cajun.Queue{cajun.QueueOf(m.to(m.client, 0)), cajun.QueueOf(m.to(m.client, 1))}
 	for i, q := range queues {
 		m.must(m.ask("pause", i, q.Pause))
