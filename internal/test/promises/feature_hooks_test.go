@@ -1,0 +1,65 @@
+package promises
+
+import (
+	"context"
+	"math/rand/v2"
+	"sync/atomic"
+
+	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
+)
+
+const (
+	wayHookTell way = "Tell of a hook"
+
+	hooksSend promise = "fields: the messages of hooks are stored, also after a deletion"
+)
+
+// Hooks lets OnActivate and OnPassivate call cells, and send messages.
+func (catalog) Hooks() feature {
+	return feature{50, []promise{hooksSend}, func(w *world, r *rand.Rand) {
+		// The budget ends chains in which each hook activates the next actor.
+		var budget atomic.Int64
+		budget.Store(150)
+		d := draft{Rand: seed.New(w.seed, r.Uint64()).Rand, w: w, partner: faults.Pick(r, "", w.cells[0], w.cells[2], w.cells[2])}
+		// neighbours has the run of the instance that is next to each hook. If that is stored, no undo has dropped the hook's message.
+		neighbours := map[*run]*moment{}
+		hook := func(name string, neighbour func(*actor) *moment) func(context.Context, *actor) {
+			calls, sends := r.IntN(4) > 0, r.IntN(4) > 0
+			return func(ctx context.Context, a *actor) {
+				if a.self.Key() != notary && w.isLoaded.Load() && (calls || sends) && budget.Add(-1) > 0 {
+					r := &run{w: w, caller: a.self, actor: a, key: a.self.Key(), isHook: true, plan: d.planOf(drawHook(d, name, calls, sends))}
+					w.locked(func() { neighbours[r] = neighbour(a) })
+					_ = r.execute(ctx) // a hook that fails would fail the calls of its actor
+				}
+			}
+		}
+		w.activators = append(w.activators, hook("OnActivate", func(a *actor) *moment { return &a.first }))
+		w.passivators = append(w.passivators, hook("OnPassivate", func(a *actor) *moment { return &a.latest }))
+		w.reasons = append(w.reasons, func(q *request) bool { return says(q.err, "waits in a circle") })
+		w.checks = append(w.checks, func() {
+			for _, q := range w.requests {
+				if q.way != wayHookTell || q.err != nil || !w.isCalm() {
+					continue
+				}
+				if r := subject[run](&w.trace, int64(*neighbours[q.from])); r != nil && r.stored != 0 {
+					w.expect(hooksSend, q.effect() != nil, "%v has had no effect, beside %v", q, r)
+				}
+			}
+		})
+	}}
+}
+
+func drawHook(d draft, name string, calls, sends bool) *step {
+	return &step{text: name, do: func(ctx context.Context, r *run) error {
+		if to := d.cell(); calls && to != r.key && d.IntN(4) > 0 {
+			_ = call(ctx, r, &request{way: faults.Pick(d.Rand, wayGet, wayDo), to: to, plan: d.planOf()})
+		}
+		if !sends || d.IntN(4) == 0 {
+			return nil
+		}
+		q := &request{way: wayHookTell, to: d.cell(), plan: d.planOf(), mayLack: func() bool { return true }}
+		return send(ctx, r, q, promisesv1cajun.CellPid.Tell)
+	}}
+}
