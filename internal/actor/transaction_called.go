@@ -23,16 +23,27 @@ func (c *call) join() *rpc.Failure {
 	if c.isWatched() {
 		return nil // the actor goes on, and holdReply keeps the reply until the earlier turns are stored
 	}
-	if c.isStorer = c.becomesStorer(); !c.isStorer && !c.isLocal() {
-		switch err := a.durable.flush(); {
-		case isOutdated(err):
-			return earlierTurnConflicted()
-		case err != nil:
-			return rpc.Unavailable("an earlier turn of the actor could not be stored")
-		}
+	c.isStorer = c.becomesStorer()
+	if fail := c.storeForOtherNode(); fail != nil {
+		return fail
 	}
 	if isKnown && relied.Commit == (transaction.CommitID{}) && !a.durable.hasStill(relied) {
 		return retryTransaction("%s was changed after the transaction had read it", a.self.Kind())
+	}
+	return nil
+}
+
+// storeForOtherNode stores the turns of the actor if another node stores the transaction of the call, because its commit names the stored
+// version.
+func (c *call) storeForOtherNode() *rpc.Failure {
+	if c.transaction == nil || c.isStorer || c.isLocal() || c.isWatched() {
+		return nil
+	}
+	switch err := c.activation.durable.flush(); {
+	case isOutdated(err):
+		return earlierTurnConflicted()
+	case err != nil:
+		return rpc.Unavailable("an earlier turn of the actor could not be stored")
 	}
 	return nil
 }

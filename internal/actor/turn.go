@@ -56,8 +56,8 @@ func (c *call) runStages() rpc.Result {
 	if fail := a.ready(c); fail != nil {
 		return rpc.Failed(fail)
 	}
-	// 6. The handler runs, after all waits of processes have seen the present state.
-	if fail := c.settleWaits(); fail != nil {
+	// 6. The handler runs, after all waits of processes have seen the present state. What they and the hooks have staged comes first.
+	if fail := cmp.Or(c.settleWaits(), c.storeForOtherNode()); fail != nil {
 		if e, _ := c.turn.end(); e != nil { // those of hooks
 			a.undoTurn(e)
 		}

@@ -40,6 +40,14 @@ func (q *queue) holdsBroadcast() bool {
 	return next.progress == nil && !next.isEnded && q.waiting[0].sequence < next.sequence && (isListed || next.readsRows())
 }
 
+// holdsOtherMethod reports whether a message for another method waits behind the first one.
+func (q *queue) holdsOtherMethod() bool {
+	return slices.ContainsFunc(q.waiting, func(e *entry) bool { return e.message.GetMethod() != q.waiting[0].message.GetMethod() })
+}
+
+// holdsMany returns Delivery.HoldsMany for the first message.
+func (q *queue) holdsMany() bool { return q.holdsBroadcast() || q.waits > 0 && q.holdsOtherMethod() }
+
 // readsRows reports whether the receivers of a broadcast are rows.
 func (e *entry) readsRows() bool { return e.message.GetAudience().GetCollection() != 0 }
 

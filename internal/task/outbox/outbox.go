@@ -55,7 +55,7 @@ type Delivery struct {
 	Repeat bool
 	// Awaited is true if a running turn waits until the message is handled.
 	Awaited bool
-	// HoldsMany is true if a broadcast waits for the message.
+	// HoldsMany is true if a broadcast waits for the message, or a call that holds up all callers of the sender.
 	HoldsMany bool
 	// Retry is the record of the earlier attempts, or nil.
 	Retry *statev1.RetryState

@@ -60,7 +60,7 @@ type queue struct {
 	heldBy *queue
 	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
 	awaitsUpdate bool
-	// awaitsRoom is true if the receiver was full at the latest attempt, which held no broadcast.
+	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
 	awaitsRoom bool
 	// circles counts the circles of the calls that wait for the first message. See Wait.CountCircle.
 	circles map[uint64]int
@@ -107,7 +107,7 @@ func (q *queue) schedule(pause time.Duration) {
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
 		pause = max(pause, o.Clock.Until(due))
 	}
-	if pause > 0 && !(q.awaitsRoom && q.holdsBroadcast()) {
+	if pause > 0 && !(q.awaitsRoom && q.holdsMany()) {
 		q.timer = time.AfterFunc(pause, q.start)
 		return
 	}
@@ -131,8 +131,8 @@ func (q *queue) start() { q.outbox.Workers.add(q.deliver, q.failures > 0 || q.is
 func (q *queue) deliver() {
 	o := q.outbox
 	o.mu.Lock()
-	first, awaited, hasCalls, holdsMany := q.waiting[0], q.isAwaited(), q.waits > 0, q.holdsBroadcast()
-	q.awaitsUpdate, q.awaitsRoom = false, false
+	first, awaited, hasCalls, holdsMany := q.waiting[0], q.isAwaited(), q.waits > 0, q.holdsMany()
+	q.awaitsUpdate = false
 	o.mu.Unlock()
 	if !o.Shard.Delivers(awaited) {
 		q.release(0)
@@ -147,6 +147,9 @@ func (q *queue) deliver() {
 		return
 	}
 	if !o.Sequencer.hasRoom(q.id.receiver, first.sequence) {
+		o.mu.Lock()
+		q.awaitsRoom = false // that would end each pause
+		o.mu.Unlock()
 		q.full++
 		q.release(fullBackoff.Pause(q.full))
 		return
@@ -159,11 +162,10 @@ func (q *queue) deliver() {
 		Failed: func(reason string, skip bool) { q.failed(first, reason, skip) },
 	}
 	failure := o.Shard.Send(d)
-	if failure != nil && failure.Waits && !holdsMany {
-		o.mu.Lock()
-		q.awaitsRoom = true
-		o.mu.Unlock()
-	}
+	o.mu.Lock()
+	q.awaitsRoom = failure != nil && failure.Waits && !holdsMany
+	first.skipped = first.skipped && failure != nil // a call must not pass until the next message is first
+	o.mu.Unlock()
 	switch {
 	case o.Shard.IsGone(): // the next owner delivers the message
 	case failure != nil && failure.Unmarked:

@@ -39,9 +39,10 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 }
 
 // blocksCalls reports whether calls wait for the queue's messages. They do not wait for a message whose handler
-// has failed, nor for the messages behind it. o.mu is held.
+// has failed, nor for the messages behind it. They pass elements for a full queue only if no other message is behind them.
+// o.mu is held.
 func (q *queue) blocksCalls() bool {
-	return q.keepsPlace() && !q.waiting[0].skipped
+	return q.keepsPlace() && (!q.waiting[0].skipped || q.awaitsRoom && q.holdsOtherMethod())
 }
 
 // End ends the wait.

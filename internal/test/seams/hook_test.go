@@ -139,3 +139,34 @@ func TestOnlyWritersStoreActivation(t *testing.T) {
 		})
 	}
 }
+
+func TestHookDoesNotOutdateItsTransaction(t *testing.T) {
+	keys := []string{"a", "b", "c", "d", "e", "f"}
+	for name, transact := range map[string]func(*world){
+		"Atomically": func(w *world) {
+			w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) (err error) {
+				for _, key := range keys {
+					err = errors.Join(err, w.try(ctx, key, add(1)))
+				}
+				return err
+			}))
+		},
+		"handler": func(w *world) {
+			var calls []handler
+			for _, key := range keys {
+				calls = append(calls, read(key), call(key, add(1)))
+			}
+			w.do("root", calls...)
+		},
+	} {
+		run(t, name, 3, func(w *world) {
+			for _, key := range keys {
+				w.onActivate[key] = all(later(tell("ticks", add(1))), func(_ context.Context, c *cell) error { c.held = c.state.GetValue; return nil })
+			}
+			transact(w)
+			time.Sleep(1500 * time.Millisecond)
+			w.want("a", 1, "")
+			w.want("ticks", 6, "")
+		})
+	}
+}

@@ -141,3 +141,20 @@ func TestDrainWaitsForPausedCall(t *testing.T) {
 		w.want("log", 0, "left")
 	})
 }
+
+func TestCallFollowsMessageBehindFullQueue(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		element := func(ctx context.Context, c *cell) error { return c.cell("b").Single(ctx, w.script(nil)) }
+		queue := cajun.QueueOf(w.cell("b").Single)
+		w.check(queue.Pause(w.ctx))
+		w.do("a", element, element, element)
+		w.do("a", call("b", note("1 ")))
+		if status, err := queue.Status(w.ctx); err != nil || status.Length != 1 {
+			w.t.Errorf("the status is %+v (%v), want one element", status, err)
+		}
+		w.do("a", tell("b", note("2 ")))
+		time.Sleep(time.Minute)
+		w.do("a", call("b", note("3 ")))
+		w.want("b", 0, "1 2 3 ")
+	})
+}

@@ -214,6 +214,8 @@ type cell struct {
 	state *seamsv1.State
 	items seamsv1cajun.CellCollections
 	w     *world
+	// held makes each undo renew the instance, unless it is nil.
+	held func() int64
 }
 
 func (c *cell) cell(key string) seamsv1cajun.CellPid { return seamsv1cajun.NewCellPid(c.Self, key) }
@@ -237,6 +239,7 @@ func (c *cell) Do(ctx context.Context, s script) (*seamsv1.State, error) {
 }
 func (c *cell) Get(ctx context.Context, s script) (*seamsv1.State, error) { return c.Do(ctx, s) }
 func (c *cell) Try(ctx context.Context, s script) (*seamsv1.State, error) { return c.Do(ctx, s) }
+func (c *cell) Single(ctx context.Context, s script) error                { return c.Tell(ctx, s) }
 func (c *cell) Hint(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) Work(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) OnActivate(ctx context.Context) error                      { return c.run(ctx, c.w.onActivate[c.Key()]) }

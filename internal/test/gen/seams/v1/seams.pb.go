@@ -223,14 +223,15 @@ const file_seams_v1_seams_proto_rawDesc = "" +
 	"\xd2\xfd\x1b\x06\n" +
 	"\x04nameR\x05items\"\x1a\n" +
 	"\x04Item\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name2\x80\x04\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name2\xbe\x04\n" +
 	"\x04Cell\x12'\n" +
 	"\x02Do\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\x120\n" +
 	"\x03Try\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\"\x06\xb2\xfd\x1b\x02\b\x01\x12-\n" +
 	"\x03Get\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\"\x03\x90\x02\x01\x128\n" +
 	"\x04Tell\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12:\n" +
 	"\x04Hint\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x01\x18\x01\x128\n" +
-	"\x04Work\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02B\x00\x12=\n" +
+	"\x04Work\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02B\x00\x12<\n" +
+	"\x06Single\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04B\x02 \x01\x12=\n" +
 	"\x05Await\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\n" +
 	"\xb2\xfd\x1b\x068\x01B\x02\x10\b\x12C\n" +
 	"\x03Run\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x12\xb2\xfd\x1b\x0e8\x01B\n" +
@@ -267,20 +268,22 @@ var file_seams_v1_seams_proto_depIdxs = []int32{
 	0,  // 4: seams.v1.Cell.Tell:input_type -> seams.v1.Script
 	0,  // 5: seams.v1.Cell.Hint:input_type -> seams.v1.Script
 	0,  // 6: seams.v1.Cell.Work:input_type -> seams.v1.Script
-	0,  // 7: seams.v1.Cell.Await:input_type -> seams.v1.Script
-	0,  // 8: seams.v1.Cell.Run:input_type -> seams.v1.Script
-	0,  // 9: seams.v1.Desk.Do:input_type -> seams.v1.Script
-	1,  // 10: seams.v1.Cell.Do:output_type -> seams.v1.State
-	1,  // 11: seams.v1.Cell.Try:output_type -> seams.v1.State
-	1,  // 12: seams.v1.Cell.Get:output_type -> seams.v1.State
-	4,  // 13: seams.v1.Cell.Tell:output_type -> google.protobuf.Empty
-	4,  // 14: seams.v1.Cell.Hint:output_type -> google.protobuf.Empty
-	4,  // 15: seams.v1.Cell.Work:output_type -> google.protobuf.Empty
-	4,  // 16: seams.v1.Cell.Await:output_type -> google.protobuf.Empty
-	4,  // 17: seams.v1.Cell.Run:output_type -> google.protobuf.Empty
-	1,  // 18: seams.v1.Desk.Do:output_type -> seams.v1.State
-	10, // [10:19] is the sub-list for method output_type
-	1,  // [1:10] is the sub-list for method input_type
+	0,  // 7: seams.v1.Cell.Single:input_type -> seams.v1.Script
+	0,  // 8: seams.v1.Cell.Await:input_type -> seams.v1.Script
+	0,  // 9: seams.v1.Cell.Run:input_type -> seams.v1.Script
+	0,  // 10: seams.v1.Desk.Do:input_type -> seams.v1.Script
+	1,  // 11: seams.v1.Cell.Do:output_type -> seams.v1.State
+	1,  // 12: seams.v1.Cell.Try:output_type -> seams.v1.State
+	1,  // 13: seams.v1.Cell.Get:output_type -> seams.v1.State
+	4,  // 14: seams.v1.Cell.Tell:output_type -> google.protobuf.Empty
+	4,  // 15: seams.v1.Cell.Hint:output_type -> google.protobuf.Empty
+	4,  // 16: seams.v1.Cell.Work:output_type -> google.protobuf.Empty
+	4,  // 17: seams.v1.Cell.Single:output_type -> google.protobuf.Empty
+	4,  // 18: seams.v1.Cell.Await:output_type -> google.protobuf.Empty
+	4,  // 19: seams.v1.Cell.Run:output_type -> google.protobuf.Empty
+	1,  // 20: seams.v1.Desk.Do:output_type -> seams.v1.State
+	11, // [11:21] is the sub-list for method output_type
+	1,  // [1:11] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name

@@ -72,6 +72,12 @@ type Cell interface {
 	// the actor; see [cajun.QueueOf]. The handler may run several times.
 	Work(context.Context, *seamsv1.Script) error
 
+	// Single handles calls of the method seams.v1.Cell.Single.
+	//
+	// The call returns when its message is stored. The message waits in a queue of
+	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	Single(context.Context, *seamsv1.Script) error
+
 	// Await waits for the value 1, and then runs its function in a turn. Its condition panics at -1.
 	//
 	// The call returns when the start of a process is stored. The start waits in a
@@ -94,6 +100,7 @@ type CellHandlers interface {
 	Tell(context.Context, *seamsv1.Script) error
 	Hint(context.Context, *seamsv1.Script) error
 	Work(context.Context, *seamsv1.Script) error
+	Single(context.Context, *seamsv1.Script) error
 }
 
 // CellProcesses has the processes of Cell actors of the Go type A. They run
@@ -118,6 +125,7 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *seamsv1.State) (A, error)
 		cajun.HandleOneWay(cell_Tell, A.Tell),
 		cajun.HandleOneWay(cell_Hint, A.Hint),
 		cajun.HandleOneWay(cell_Work, A.Work),
+		cajun.HandleOneWay(cell_Single, A.Single),
 		cajun.HandleProcess(cell_Await, processes.Await),
 		cajun.HandleProcess(cell_Run, processes.Run),
 	)
@@ -174,6 +182,12 @@ func (p CellPid) Hint(ctx context.Context, req *seamsv1.Script) error {
 // handler.
 func (p CellPid) Work(ctx context.Context, req *seamsv1.Script) error {
 	return cell_Work.Send(ctx, p.Pid, req)
+}
+
+// Single calls [Cell.Single] with exactly-once delivery, without waiting for
+// the handler.
+func (p CellPid) Single(ctx context.Context, req *seamsv1.Script) error {
+	return cell_Single.Send(ctx, p.Pid, req)
 }
 
 // Await calls [Cell.Await] with exactly-once delivery, without waiting for the
@@ -254,6 +268,10 @@ func (UnimplementedCell) Work(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(CellKind, "Work")
 }
 
+func (UnimplementedCell) Single(context.Context, *seamsv1.Script) error {
+	return cajun.Unimplemented(CellKind, "Single")
+}
+
 func (UnimplementedCell) Await(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(CellKind, "Await")
 }
@@ -281,13 +299,14 @@ var (
 			"seams.v1.Cell.Run":   "Run runs its function in a turn, once in a minute.",
 		},
 	}
-	cell_Do    = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Do", cajun.MethodOptions{})
-	cell_Try   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Try", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
-	cell_Get   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Get", cajun.MethodOptions{NoSideEffects: true})
-	cell_Tell  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Tell", cajun.MethodOptions{})
-	cell_Hint  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Hint", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
-	cell_Work  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Work", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
-	cell_Await = cajun.NewOneWay[*seamsv1.Script](cellKind, "Await", cajun.MethodOptions{
+	cell_Do     = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Do", cajun.MethodOptions{})
+	cell_Try    = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Try", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
+	cell_Get    = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](cellKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+	cell_Tell   = cajun.NewOneWay[*seamsv1.Script](cellKind, "Tell", cajun.MethodOptions{})
+	cell_Hint   = cajun.NewOneWay[*seamsv1.Script](cellKind, "Hint", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
+	cell_Work   = cajun.NewOneWay[*seamsv1.Script](cellKind, "Work", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
+	cell_Single = cajun.NewOneWay[*seamsv1.Script](cellKind, "Single", cajun.MethodOptions{Queue: &cajun.QueueOptions{MaxLength: 1}})
+	cell_Await  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Await", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
 		Queue:    &cajun.QueueOptions{AtOnce: 8},
 	})
