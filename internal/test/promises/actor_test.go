@@ -133,10 +133,12 @@ func (r *run) mark(ctx context.Context) error {
 	if r.isMarked || r.isHook {
 		return nil
 	}
-	if r.w.locked(func() { r.isMarked = true }); !isCell(r.key) {
-		return r.prove(ctx)
+	if isCell(r.key) {
+		r.actor.state.Last = int64(r.id)
+	} else if err := r.prove(ctx); err != nil {
+		return err
 	}
-	r.actor.state.Last = int64(r.id)
+	r.w.locked(func() { r.isMarked = true })
 	return nil
 }
 

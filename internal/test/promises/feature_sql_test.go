@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
@@ -19,8 +20,8 @@ const (
 	refusalsAnswer  promise = "tables: the caller of a refused statement gets the refusal, and its handler does not run on and on"
 	refusalsAreSure promise = "tables: the outcome of a refused statement is NotCommitted"
 
-	// mostRefusals is far above the two runs that tell a refusal from that of another call in the same commit.
-	mostRefusals = 8
+	// mostRefusals is how often a call may be refused if it takes longer than refusalTime. Collisions repeat it, too, but not for long.
+	mostRefusals, refusalTime = 8, 10 * time.Second
 
 	constraint = "planned_constraint"
 	insertRun  = "insert into runs values ($1)"
@@ -109,7 +110,8 @@ func (t *table) check() {
 			if says(q.err, constraint) && !slices.Contains(t.w.desks, q.to) { // no undo restores the fields of a desk
 				t.w.expect(refusalsAreSure, cajun.OutcomeOf(q.err) == guarantee.NotCommitted, "%v", q)
 			}
-			t.w.expect(refusalsAnswer, n <= mostRefusals, "after %d refusals: %v", n, q)
+			took := t.w.timeOf(q.ended) - t.w.timeOf(q.began)
+			t.w.expect(refusalsAnswer, n <= mostRefusals || took < refusalTime, "after %d refusals: %v", n, q)
 		}
 	}
 }
