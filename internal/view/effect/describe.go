@@ -190,7 +190,7 @@ func omitRows(e *effectv1.Effect, ofStates []int) {
 func (d *description) effect(hides bool, secrets secrets) (e *effectv1.Effect, ofStates []int) {
 	e = new(effectv1.Effect)
 	for _, a := range d.actors {
-		numbers := d.numbers.of(&a)
+		numbers := d.numbers.of(&a, hides)
 		w := &difference.Writer{Types: a.kind.Types(), Clock: numbers, Hides: hides, IsIncomplete: !a.isComplete}
 		c := &difference.Comparison{Writer: w, IsDeleted: a.GetIsDeleted()}
 		if a.before != nil {

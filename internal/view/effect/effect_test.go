@@ -5,6 +5,7 @@ import (
 	"context"
 	cryptorand "crypto/rand"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -180,7 +181,7 @@ func TestEffects(t *testing.T) {
 			"  sets the timer b at now+48h: lab.v1.Account/alice Tell" + hello + "  sets the timer c at 2030-01-02T03:04:00Z: lab.v1.Account/alice Tell" + hello +
 			`  sets the timer "d e" on "0 2 * * * UTC": lab.v1.Account/bob Tell` + hello + "  removes the timer f of lab.v1.Account/alice\n",
 		run("delete"): alice + "  is deleted, with its timers and processes\n  cents: 500 → 0\n",
-		run("now"):    alice + "  log: + now\n  log: + now-30s\n  changed: + now\n  expires_unix: 0 → now+15m\n",
+		run("now"):    alice + "  log: + now\n  log: + now-30s\n  changed: + now\n  expires_unix: 0 → now+15m (unix)\n",
 		`Account/alice Put {"cents":500,"changed":"2000-01-01T00:00:01.234567Z"}`: alice + "  changed: + \"2000-01-01T00:00:01.234567Z\"\n",
 		`Account/alice Tell {"text":"hello"}`:                                     alice + "  log: + \"hello\"\n",
 		`Account/alice Ship {"text":"hello"}`:                                     alice + "  starts the process lab.v1.Account/alice Ship" + hello,
@@ -188,12 +189,15 @@ func TestEffects(t *testing.T) {
 	} {
 		t.Run(line, func(t *testing.T) {
 			inLab(t, scripts(), func(s *site) {
+				textOf := func(e *cajun.Effect) string {
+					return regexp.MustCompile(`\(9\d{8}\)`).ReplaceAllString(e.GetText(), "(unix)")
+				}
 				e := s.preview(line)
-				if e.GetText() != want || strings.Contains(e.String(), "471") && !strings.Contains(e.GetId(), "471") {
+				if textOf(e) != want || strings.Contains(e.String(), "471") && !strings.Contains(e.GetId(), "471") {
 					s.Errorf("got\n%swant\n%s", e.GetText(), want)
 				}
 				time.Sleep(3*time.Minute + 17*time.Second)
-				if result := s.approve(line, e.GetId()); !result.IsStored || result.Effect.GetText() != want {
+				if result := s.approve(line, e.GetId()); !result.IsStored || textOf(result.Effect) != want {
 					s.Errorf("after the approval: %+v", result)
 				}
 			})

@@ -40,7 +40,7 @@ func (r *Runner) loadSecret(ctx context.Context) (secret, error) {
 		stored, _, err = store.Get(ctx, key)
 	}
 	if err != nil || len(stored.Value) != len(fresh) {
-		return nil, rpc.Unavailable("the call was not made, because the secret for approvals cannot be read from the metadata store: %v", err).Err()
+		return nil, rpc.Unavailable("the call was not made, because the secret of the cluster cannot be read from the metadata store: %v", err).Err()
 	}
 	r.secret.Store(&stored.Value)
 	return stored.Value, nil

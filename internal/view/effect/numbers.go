@@ -27,6 +27,10 @@ type numbers struct {
 	actor string
 	// found is filled by this run. probed is that of the probe, or nil.
 	found, probed *integers
+	// earlier has the integers of a run that has ended a second ago or more. It may be nil.
+	earlier map[integer]bool
+	// isForPeople is false for the text that is signed.
+	isForPeople bool
 	// own is the key of the appended row that is being written. It is the log's number in any case.
 	own struct {
 		field  protoreflect.FullName
@@ -41,11 +45,14 @@ type appendedLog struct {
 	actor string
 }
 
-// integers has the integers in the changes of a run that has appended rows.
+// integers has the integers in the changes of a run.
 type integers struct {
-	// matches has those that may derive from an appended number, and others has the rest.
+	// matches has those that may derive from an appended number, and others has the rest. Both are empty without appended rows.
 	matches map[match]int64
 	others  map[integer]bool
+	// hasTimes is true if one of all looks like a time.
+	all      map[integer]bool
+	hasTimes bool
 }
 
 // integer is a value of a field in the changes of an actor.
@@ -63,7 +70,7 @@ type match struct {
 }
 
 func newNumbers(c *clock, actors []changedActor) *numbers {
-	n := &numbers{clock: c, found: &integers{make(map[match]int64), make(map[integer]bool)}}
+	n := &numbers{clock: c, found: &integers{matches: make(map[match]int64), others: make(map[integer]bool), all: make(map[integer]bool)}}
 	for _, a := range actors {
 		for _, c := range a.collections {
 			if len(c.appended) > 0 {
@@ -77,15 +84,15 @@ func newNumbers(c *clock, actors []changedActor) *numbers {
 func (a *changedActor) path() string { return nameOf(a.kind) + "/" + a.key }
 
 // of returns the numbers for the values of one actor.
-func (n numbers) of(a *changedActor) *numbers {
-	n.actor = a.path()
+func (n numbers) of(a *changedActor, isForPeople bool) *numbers {
+	n.actor, n.isForPeople = a.path(), isForPeople
 	return &n
 }
 
 // Number implements difference.Clock.
 func (n *numbers) Number(value int64, field protoreflect.FullName) string {
 	if len(n.logs) == 0 || n.isLearning {
-		return n.number(value)
+		return n.asTime(value, field)
 	}
 	if field == n.own.field && value == n.own.number {
 		return n.own.text
@@ -101,7 +108,20 @@ func (n *numbers) Number(value int64, field protoreflect.FullName) string {
 	if isOther {
 		n.found.others[integer{n.actor, field, value}] = true
 	}
-	return cmp.Or(text, n.number(value))
+	return cmp.Or(text, n.asTime(value, field))
+}
+
+// asTime returns a text such as "now+15m" for an integer that moves with the clock, and otherwise "". An amount may look like a time, but
+// the earlier run had the same one.
+func (n *numbers) asTime(value int64, field protoreflect.FullName) string {
+	i, text := integer{n.actor, field, value}, n.number(value)
+	if n.found.all[i] = true; text == "" || n.earlier[i] {
+		return ""
+	}
+	if n.found.hasTimes = true; n.isForPeople {
+		return fmt.Sprintf("%s (%d)", text, value)
+	}
+	return text
 }
 
 // follows notes a match, and reports whether the probe had it with another value. It had the same value if its node has not skipped

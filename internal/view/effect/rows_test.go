@@ -30,6 +30,8 @@ type rooms struct {
 	*testing.T
 	club.Club
 	host, other *cajun.Node
+	// timeout replaces that of the method, unless it is 0.
+	timeout time.Duration
 }
 
 // roomyStore has the limits of PostgreSQL for rows, and statements, which only previews have.
@@ -61,6 +63,9 @@ func (s *rooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
 		s.Fatal(err)
 	}
 	m, _ := kind.Method("Run")
+	if s.timeout > 0 {
+		m.Spec().Options.Timeout = s.timeout
+	}
 	c := effect.Proposal{Kind: kind, Method: m, Key: "go", Request: m.NewRequest(false), Approved: approved}
 	encoded, _ := proto.Marshal(r)
 	if err := proto.Unmarshal(encoded, c.Request); err != nil {
@@ -286,4 +291,35 @@ func TestPreviewOfManyRows(t *testing.T) {
 			s.Errorf("the effect has the ID %q and %d bytes:\n%.10000s", e.GetId(), proto.Size(e), e.GetText())
 		}
 	})
+}
+
+func TestEachRunHasTheTimeout(t *testing.T) {
+	inRooms(t, func(s *rooms) {
+		s.timeout = 3 * time.Second
+		e := s.try(s.Request(func(ctx context.Context, r *club.Room) error {
+			time.Sleep(2 * time.Second)
+			return post(ctx, r)
+		}), "").Effect
+		if !strings.Contains(e.GetText(), "pinned_message: 0 → next") {
+			s.Errorf("the probe has failed:\n%s", e.GetText())
+		}
+	})
+}
+
+func TestAmountThatLooksLikeATimeIsBound(t *testing.T) {
+	for _, rise := range []int64{0, 7, 8} {
+		inRooms(t, func(s *rooms) {
+			amount := time.Now().Unix() - 3600
+			r := s.Request(func(_ context.Context, r *club.Room) error { r.State.Cents = amount; return nil })
+			e := s.try(r, "").Effect
+			if lines(e) != fmt.Sprint("cents: 0 → ", amount) {
+				s.Errorf("the preview is %s", lines(e))
+			}
+			time.Sleep(7 * time.Second)
+			amount += rise
+			if stored := s.try(r, e.GetId()).IsStored; stored != (rise == 0) {
+				s.Errorf("an amount that has risen by %d is stored: %v", rise, stored)
+			}
+		})
+	}
 }

@@ -4,6 +4,7 @@
 //  2. describe compares their states and rows, and lists their messages, timers and statements. A time that derives from the present
 //     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each run.
 //     If other values look like appended numbers, a probe finds out whether they are, and the call runs again (series.show).
+//     If integers look like times, it runs again a second later, which tells them from amounts.
 //  3. The transaction is stored if the ID of an approval is a signature of this text (id.go). Otherwise it is undone.
 //  4. A second run tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
 package effect
@@ -26,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -57,6 +59,9 @@ type run struct {
 // errUnprobed ends a run that cannot be described without a probe.
 var errUnprobed = errors.New("effect: the run needs a probe")
 
+// errUntimed ends a run with integers that may be times or amounts.
+var errUntimed = errors.New("effect: the run has to be repeated later")
+
 // series is the runs of the same calls, which fn makes.
 type series struct {
 	*Runner
@@ -65,31 +70,54 @@ type series struct {
 	// request may be nil. probed is nil until a run needs a probe. See numbers.
 	request proto.Message
 	probed  *integers
+	// earlier is nil until a run has integers that look like times. See numbers.asTime.
+	earlier map[integer]bool
+	// timeout is that of each run, or 0.
+	timeout time.Duration
+}
+
+// once makes one run.
+func (r *series) once(ctx context.Context, showing transaction.Showing, fn func(context.Context) error) error {
+	if r.timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, r.timeout)
+		defer cancel()
+	}
+	return r.Calls.Actors.Show(ctx, r.name, showing, fn)
 }
 
 // show calls fn in a transaction that is shown, and stores it if decide returns nil.
 func (r *series) show(ctx context.Context, showing transaction.Showing, decide func(context.Context, *run) error) error {
-	err := r.Calls.Actors.Show(ctx, r.name, showing, func(ctx context.Context) error {
+	var untimed map[integer]bool
+	err := r.once(ctx, showing, func(ctx context.Context) error {
 		result, err := r.describeRun(ctx)
 		switch {
 		case err != nil:
 			return err
 		case r.probed == nil && len(result.integers.matches) > 0 && showing == transaction.Shown:
 			return errUnprobed
+		case r.earlier == nil && result.integers.hasTimes && showing == transaction.Shown:
+			untimed = result.integers.all
+			return errUntimed
 		}
 		return decide(ctx, result)
 	})
-	if !errors.Is(err, errUnprobed) {
+	switch {
+	case errors.Is(err, errUnprobed):
+		r.probed = r.probe(ctx)
+	case errors.Is(err, errUntimed):
+		r.earlier = untimed
+		sleep.For(ctx, time.Second) // the largest unit of a time
+	default:
 		return err
 	}
-	r.probed = r.probe(ctx)
 	return r.show(ctx, showing, decide)
 }
 
 // probe returns the integers of a run in which Append skips numbers. If that fails, there are none, so an approval binds all values.
 func (r *series) probe(ctx context.Context) *integers {
 	var result *run
-	err := r.Calls.Actors.Show(ctx, r.name, transaction.Shown, func(ctx context.Context) (err error) {
+	err := r.once(ctx, transaction.Shown, func(ctx context.Context) (err error) {
 		actor.SkipNumbers(ctx)
 		result, err = r.describeRun(ctx)
 		return cmp.Or(err, errUndo)
@@ -111,7 +139,7 @@ func (r *series) describeRun(ctx context.Context) (*run, error) {
 	if err != nil {
 		return nil, err
 	}
-	d.numbers.probed, result.integers = r.probed, d.numbers.found
+	d.numbers.probed, d.numbers.earlier, result.integers = r.probed, r.earlier, d.numbers.found
 	result.whole, result.shown = d.effects()
 	return result, nil
 }

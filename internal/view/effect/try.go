@@ -130,7 +130,7 @@ func (r *Runner) newTrial(ctx context.Context, c Proposal) (t *trial, err error)
 		name = "id " + string(t.approval.name[:])
 	}
 	t.identity, err = c.Identity(name)
-	t.runs = series{Runner: r, name: hex.EncodeToString(t.identity), fn: t.call, request: c.Request}
+	t.runs = series{Runner: r, name: hex.EncodeToString(t.identity), fn: t.call, request: c.Request, timeout: c.Method.Spec().Options.Timeout}
 	return t, err
 }
 
@@ -158,11 +158,6 @@ func (t *trial) call(ctx context.Context) error {
 
 // run makes the call, and stores it if accept returns true.
 func (t *trial) run(ctx context.Context, showing transaction.Showing, accept func(*run) bool) error {
-	if timeout := t.Method.Spec().Options.Timeout; timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, timeout)
-		defer cancel()
-	}
 	err := t.runs.show(ctx, showing, func(ctx context.Context, latest *run) error {
 		t.latest = latest
 		if t.note(); !t.result.IsReplayed && !accept(t.latest) {
