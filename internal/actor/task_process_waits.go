@@ -11,25 +11,43 @@ import (
 // This file ends the waits of processes. A turn that changes the state stores their results with it, as far as its commit has room. It only
 // wakes the other processes. The stored state then stands for their results, so no handler may change it until these are stored, too.
 
-// waitsInTransaction is the room for waits in the turn of a called actor, which shares the limits of the store with other actors.
-const waitsInTransaction = 2
+// otherRows is about the number of rows that a small transaction needs beside those of waits.
+const otherRows = 4
+
+// leftWaits has the waits that an earlier call of the running transaction has ended, and whose results had no room. See process.Ends.Left.
+type leftWaits = map[process.WaitID]uint32
 
 // checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which has changed it.
-func (d *durable) checkWaits(c *call, turn *journal.Delta) {
+func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	a := d.activation
 	d.participant.Lock()
 	numbers := slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool { // Unschedule may have removed it
 		return slices.ContainsFunc(turn.Changes, func(c journal.Change) bool { return c.EndsProcess() && c.IsAboutSame(journal.RemoveProcess(n)) })
 	})
 	d.participant.Unlock()
-	ends := process.Ends{Room: a.shard.node.State.Limits().Rows/2 - len(turn.Changes)}
-	if c.transaction != nil {
-		ends.Room = min(ends.Room, waitsInTransaction)
+	var before leftWaits
+	if a.lock != nil {
+		before = a.lock.leftWaits
+	}
+	rows := a.shard.node.State.Limits().Rows
+	ends := process.Ends{Room: rows/2 - len(turn.Changes)}
+	if len(before) > 0 { // the transaction has used its room
+		ends = process.Ends{Left: leftWaits{}}
+	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues.Load() && all+len(turn.Changes)+otherRows <= rows {
+		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
 	d.endWaits(turn.State, numbers, &ends)
+	for wait, result := range before {
+		if now, ok := ends.Left[wait]; !ok {
+			return rpc.FailedPrecondition("the change of %s was undone, because processes would miss an earlier one of the same transaction, "+
+				"which has ended more waits than a commit can store: make the changes in two transactions", a.self.Kind())
+		} else if now != result {
+			a.warnOfLoss("the wait of a process gets its result from a later change of the same transaction, because the commit has no room")
+		}
+	}
 	d.areWaitsSettled = d.areWaitsSettled && !ends.IsPartial
 	if len(ends.Changes) == 0 && !ends.Wakes {
-		return
+		return nil
 	}
 	d.participant.Lock()
 	turn.Changes, turn.UseReserve = d.tasks().Wake(append(turn.Changes, ends.Changes...), ends.Woken), true
@@ -37,10 +55,14 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) {
 	c.turn.mu.Lock()
 	defer c.turn.mu.Unlock()
 	c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
+	return nil
 }
 
 // endWaits checks the waits of some processes in the present state, which has this encoding.
 func (d *durable) endWaits(state []byte, numbers []uint64, ends *process.Ends) {
+	if len(numbers) == 0 {
+		return
+	}
 	a := d.activation
 	if a.shard.processes.EndWaits(a.self.key, &processActor{durable: d, before: state}, numbers, ends); ends.HasFailed {
 		a.warnOfLoss("the wait of a process may miss a change, because its condition has failed or was not reached, or its result " +
@@ -49,13 +71,22 @@ func (d *durable) endWaits(state []byte, numbers []uint64, ends *process.Ends) {
 }
 
 // settleWaits stores the results for which the latest change of the state had no room, before the handler of c may change it again.
+// It also ends the waits whose time is over, because nothing in the store would tell that the change has come too late for them.
 func (c *call) settleWaits() *rpc.Failure {
-	a := c.activation
-	switch d := a.durable; {
-	case d == nil || d.areWaitsSettled || d.state == nil:
-	case a.lock != nil: // the first call of this transaction has done it
+	a, d := c.activation, c.activation.durable
+	if d == nil || d.state == nil {
+		return nil
+	}
+	switch {
+	case a.lock != nil && !d.areWaitsSettled: // no turn can come between the calls of a transaction
+		if !c.method.spec.Options.NoSideEffects {
+			a.lock.leftWaits = leftWaits{}
+			d.endWaits(d.base, d.dueProcesses(), &process.Ends{IsLate: true, Left: a.lock.leftWaits})
+		}
 		return a.lock.stopSharing(c.transaction.Place)
+	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses.Load():
 	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.origin == originProcess && c.storedTask.Step == "":
+	case d.areWaitsSettled && !d.hasOverdueProcess():
 	default:
 		hasStaged, fail := d.stageLateWaits()
 		if d.areWaitsSettled = fail == nil; hasStaged && c.transaction != nil { // it has joined an earlier version of the actor
@@ -66,15 +97,38 @@ func (c *call) settleWaits() *rpc.Failure {
 	return nil
 }
 
-// stageLateWaits ends the waits of the processes that were woken, in as many turns as that takes.
-func (d *durable) stageLateWaits() (hasStaged bool, fail *rpc.Failure) {
-	if !d.hasProcesses.Load() {
-		return false, nil
-	}
-	a := d.activation
+// isOverdue reports whether a process still sleeps after its time. The caller holds d.participant.
+func (d *durable) isOverdue(number uint64, now int64) bool {
+	due := d.journal.Process(number).GetWaitsNanos()
+	return due != 0 && due <= now
+}
+
+func (d *durable) hasOverdueProcess() bool {
+	now := d.activation.shard.node.Clock.Now()
 	d.participant.Lock()
-	numbers := slices.DeleteFunc(d.journal.BegunProcesses(), d.journal.IsAsleep)
-	d.participant.Unlock()
+	defer d.participant.Unlock()
+	for number := range d.journal.NextProcesses {
+		if d.isOverdue(number, now) {
+			return true
+		}
+	}
+	return false
+}
+
+// dueProcesses returns the processes that are awake or overdue.
+func (d *durable) dueProcesses() []uint64 {
+	if !d.hasProcesses.Load() {
+		return nil
+	}
+	now := d.activation.shard.node.Clock.Now()
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool { return d.journal.IsAsleep(n) && !d.isOverdue(n, now) })
+}
+
+// stageLateWaits ends the waits of dueProcesses, in as many turns as that takes.
+func (d *durable) stageLateWaits() (hasStaged bool, fail *rpc.Failure) {
+	a, numbers := d.activation, d.dueProcesses()
 	for {
 		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true}
 		d.endWaits(d.base, numbers, &ends)

@@ -57,6 +57,8 @@ type actorLock struct {
 	decision  *transaction.Decision
 	contended bool
 	timer     *time.Timer
+	// leftWaits is set by settleWaits for the running handler.
+	leftWaits leftWaits
 }
 
 // preparedWrite is the change of one call.

@@ -173,7 +173,9 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (turn encodedTur
 			return turn, unstorable
 		}
 		if changes && d.hasProcesses.Load() {
-			d.checkWaits(c, &delta)
+			if unstorable = d.checkWaits(c, &delta); unstorable != nil {
+				return turn, unstorable
+			}
 		}
 	}
 	if turn.base = delta.State; d.activated != nil && (fail != nil || c.method.spec.Options.NoSideEffects) {

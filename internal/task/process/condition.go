@@ -3,6 +3,7 @@ package process
 import (
 	"context"
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"slices"
 	"time"
@@ -23,8 +24,8 @@ type condition struct {
 	check Check
 	run   *Run
 	// isLost is true if a search has not found it. isUnseen is true if a turn could not check it, so its process must look itself.
-	// Processes.mu guards both.
-	isLost, isUnseen bool
+	// isOver is true if a turn had no room to store that its time is over. Processes.mu guards all three.
+	isLost, isUnseen, isOver bool
 }
 
 // look returns the ended step if the actor now has what the wait is for, or if its time is over. Otherwise it returns nil.
@@ -111,14 +112,25 @@ type Ends struct {
 	HasFailed bool
 	// IsPartial is true if results had no room. The state must not change until a late turn has stored them.
 	IsPartial bool
-	bytes     int
+	// Left gets a checksum of each result without room, unless it is nil. It leaves out waits whose time is over.
+	Left  map[WaitID]uint32
+	bytes int
 }
+
+// WaitID identifies a wait in its actor.
+type WaitID struct {
+	process uint64
+	name    string
+}
+
+// isDone reports whether the other waits are left to the next late turn.
+func (e *Ends) isDone() bool { return e.IsLate && e.IsPartial && e.Left == nil }
 
 // EndWaits checks the waits of some processes of an actor. The turn must store e, and call Start afterwards.
 func (s *Processes) EndWaits(key string, a Actor, numbers []uint64, e *Ends) {
 	now := s.Clock.Now()
 	for _, number := range numbers {
-		if e.IsLate && e.IsPartial {
+		if e.isDone() {
 			return
 		}
 		row, isFull := a.Process(number), len(e.Changes) >= e.Room
@@ -157,7 +169,9 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 		case ended == nil:
 			e.HasFailed = true
 		case len(e.Changes) >= e.Room || e.bytes > 0 && size > MaxResult: // the turn of a caller must not fail because of waits
-			e.IsPartial = true
+			if e.IsPartial = true; e.Left != nil && !ended.GetElapsed() {
+				e.Left[WaitID{p.number, name}] = crc32.ChecksumIEEE(ended.GetValue())
+			}
 		case a.Room(size) == nil:
 			e.Changes = append(e.Changes, journal.PutStep(p.number, name, &statev1.StoredTask{Step: ended}))
 			e.bytes, hasEnded = size, true
@@ -165,7 +179,7 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 		default:
 			e.HasFailed = true
 		}
-		if wakes = p.markUnseen(name) || wakes; e.IsPartial && e.IsLate {
+		if wakes = p.markUnseen(name, ended.GetElapsed()) || wakes; e.isDone() {
 			break
 		}
 	}
@@ -174,14 +188,22 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 }
 
 // markUnseen notes that the process has to look at a wait itself. It returns false if the wait has ended meanwhile.
-func (p *process) markUnseen(name string) bool {
+func (p *process) markUnseen(name string, isOver bool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	c := p.conditions[name]
 	if c != nil {
-		c.isUnseen = true
+		c.isUnseen, c.isOver = true, c.isOver || isOver
 	}
 	return c != nil
+}
+
+// isOver reports whether the time of a wait was over before the latest change of the state.
+func (p *process) isOver(name string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	c := p.conditions[name]
+	return c != nil && c.isOver
 }
 
 // maxSearches bounds how often a turn searches for a condition that the end of a run outdates meanwhile.
@@ -195,14 +217,14 @@ func (p *process) check(name string, a Actor, now int64, isLate bool) (ended *st
 	for range maxSearches {
 		p.mu.Lock()
 		c := p.conditions[name]
-		isLost := c != nil && c.isLost
+		isLost, isOver := c != nil && c.isLost, c != nil && c.isOver
 		p.mu.Unlock()
 		switch {
 		case c == nil:
 			return nil, true
 		case isLost:
 			return nil, false
-		case !isLate && now >= c.row.GetDueNanos(): // the change comes too late, although the process has not noticed that yet
+		case isOver, !isLate && now >= c.row.GetDueNanos(): // the change comes too late, although the process has not noticed that yet
 			return c.ended(now, nil, true), true
 		}
 		if ended, ok, isOutdated := c.lookSafely(a, now); !isOutdated {
@@ -285,7 +307,7 @@ func (r *Run) reportCondition(c *condition) {
 	p := r.process
 	p.mu.Lock()
 	if old := p.conditions[c.name]; old != nil {
-		p.conditions[c.name], c.isUnseen = c, old.isUnseen
+		p.conditions[c.name], c.isUnseen, c.isOver = c, old.isUnseen, old.isOver
 	}
 	p.mu.Unlock()
 	r.mu.Lock()

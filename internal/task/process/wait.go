@@ -92,7 +92,9 @@ func (s *step) look(c *condition) (bool, error) {
 		if ended = a.Step(p.number, s.name); ended.GetEndedNanos() != 0 {
 			return nil, nil // a turn of the actor has stored the result
 		}
-		if ended, err = c.look(a, p.Clock.Now()); err != nil {
+		if p.isOver(s.name) {
+			ended = c.ended(p.Clock.Now(), nil, true)
+		} else if ended, err = c.look(a, p.Clock.Now()); err != nil {
 			return nil, err
 		}
 		r.mu.Lock()

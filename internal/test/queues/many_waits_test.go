@@ -99,3 +99,75 @@ func TestWaitBehindResentProcess(t *testing.T) {
 		w.wantDoneInAnyOrder(span(1, 5)...)
 	})
 }
+
+func TestWaitsSeeEachCallOfATransaction(t *testing.T) {
+	for name, c := range map[string]struct {
+		processes            int64
+		staysOpen, isRefused bool
+	}{"few": {3, false, false}, "many": {100, false, true}, "many that miss nothing": {100, true, false}} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.Change(func(c *queues.Code) { c.Process = awaitingOpen(1, 1) })
+				jobs := span(1, c.processes)
+				w.send(w.worker.Wide, jobs...)
+				w.Advance(time.Minute)
+				w.check(cajun.Atomically(w.t.Context(), w.client, func(ctx context.Context) error {
+					if err := w.setOpen(ctx, true); err != nil {
+						return err
+					}
+					w.Change(func(code *queues.Code) {
+						code.Handler = func(_ context.Context, a *queues.Worker) error {
+							a.State.IsOpen, a.State.Numbers = c.staysOpen, []int64{0}
+							return nil
+						}
+					})
+					if _, err := w.worker.Run(ctx, job(0)); (err != nil) != c.isRefused || err != nil && !strings.Contains(err.Error(), "two transactions") {
+						w.t.Errorf("the second call returns %v", err)
+					}
+					return nil
+				}))
+				if w.Advance(10 * time.Minute); !c.isRefused {
+					jobs = span(0, c.processes)
+				}
+				w.wantDoneInAnyOrder(jobs...)
+			}, cajun.WithProcessReplay(false))
+		})
+	}
+}
+
+func TestNoWaitSeesChangeAfterItsTime(t *testing.T) {
+	for _, way := range []string{"crash", "slow handler", "slow handler and call"} {
+		t.Run(way, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.Change(func(c *queues.Code) {
+					c.Process = func(p *cajun.Process[*queues.Worker], _ *queuesv1.Job) error {
+						if _, ok := cajun.Wait(p, "open", time.Minute, func(a *queues.Worker) (bool, bool) { return true, a.State.GetIsOpen() }); ok {
+							return cajun.Final(errAway)
+						}
+						return nil
+					}
+					c.Handler = func(_ context.Context, a *queues.Worker) error {
+						time.Sleep(8 * time.Second)
+						a.State.IsOpen = true
+						return nil
+					}
+				})
+				w.send(w.worker.Wide, span(1, 100)...)
+				time.Sleep(55 * time.Second)
+				if w.pause(w.worker.Wide); way == "crash" {
+					w.Advance(time.Minute)
+				}
+				_, err := w.worker.Run(w.t.Context(), job(0))
+				switch w.check(err); way {
+				case "crash":
+					w.crash()
+				case "slow handler and call":
+					w.check(w.setOpen(w.t.Context(), true))
+				}
+				w.resume(w.worker.Wide)
+				w.Advance(10 * time.Minute)
+				w.wantDoneInAnyOrder(span(1, 100)...)
+			}, cajun.WithProcessReplay(false))
+		})
+	}
+}
