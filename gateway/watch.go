@@ -3,6 +3,7 @@ package gateway
 import (
 	"cmp"
 	"context"
+	"crypto/cipher"
 	"strings"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // This file has one watch of a client. A stream serves several (watch_stream.go), and each passes the route of a call (watch_route.go).
@@ -51,6 +53,9 @@ type watch struct {
 	server             *kindServer
 	target             *schema.Method
 	principal, request string
+	// cipher and scope encrypt the lives in the tag of a log. They are equal for all readers of a feed.
+	cipher cipher.AEAD
+	scope  []byte
 }
 
 // newWatch returns a watch that has not begun. It keeps nothing of asked that has no bound.
@@ -119,7 +124,13 @@ func (w *watch) startReader(ctx context.Context, key string, req proto.Message, 
 		return publicError(err)
 	}
 	read.Stays = w.stream.isIntercepted() // each next request has to pass the interceptors, which may change or refuse it
-	read.Lives = w.tag.lives
+	if read.Next != 0 {
+		if w.cipher, err = engine.PartsOf(w.stream.node).Effects().Cipher(ctx); err != nil {
+			return publicError(err)
+		}
+		w.scope = []byte("lives " + w.procedure() + " " + key)
+		read.Lives = w.openLives()
+	}
 	if w.reader, err = dispatch.Watch(ctx, read, w.stream.bell); err != nil {
 		return publicError(err)
 	}

@@ -1,6 +1,8 @@
 package gateway_test
 
 import (
+	"bytes"
+	"crypto/sha256"
 	"encoding/base64"
 	"strings"
 	"testing"
@@ -26,6 +28,9 @@ func TestLogBeginsAnewWhileClientIsAway(t *testing.T) {
 			encoded, err := base64.RawURLEncoding.DecodeString(text)
 			if next := new(boardv1.NotesRequest); err != nil || proto.Unmarshal(encoded, next) != nil || next.GetAfter() != 2 {
 				t.Errorf("the tag %s has the request %v", tag, next)
+			}
+			if hash := sha256.Sum256([]byte("board.v1.Board/a")); bytes.Contains(encoded, hash[:8]) {
+				t.Errorf("the tag %s names an actor", tag)
 			}
 		}
 		o.post("a", "delete", "a", "b", "c")

@@ -28,7 +28,25 @@ type tag struct {
 	// next is the encoded request at which the client of a log is. isAdvanced is true if it replaces the client's first request.
 	next       string
 	isAdvanced bool
-	lives      dispatch.Lives
+	// lives is encrypted, because it describes actors that the client may not know.
+	lives string
+}
+
+// openLives returns the lives in the tag of the watch. Those that were changed, or are from another log or cluster, count as none.
+func (w *watch) openLives() dispatch.Lives {
+	plain, _ := w.cipher.Open(nil, nil, []byte(w.tag.lives), w.scope)
+	return dispatch.Lives(plain)
+}
+
+// sealLives returns lives in the form for a tag.
+func (w *watch) sealLives(lives dispatch.Lives) string {
+	if lives == "" {
+		return ""
+	}
+	if lives == w.openLives() {
+		return w.tag.lives
+	}
+	return string(w.cipher.Seal(nil, nil, []byte(lives), w.scope))
 }
 
 // livesField is the field of the request in a tag that has the lives, because gateways of v0.4.0 refuse a tag with a further part. Protobuf
@@ -36,7 +54,7 @@ type tag struct {
 const livesField = 19_999
 
 // cutLives divides the request in a tag.
-func cutLives(encoded []byte) (request []byte, lives dispatch.Lives) {
+func cutLives(encoded []byte) (request []byte, lives string) {
 	for {
 		number, kind, size := protowire.ConsumeField(encoded)
 		if size < 0 {
@@ -44,7 +62,7 @@ func cutLives(encoded []byte) (request []byte, lives dispatch.Lives) {
 		}
 		if number == livesField && kind == protowire.BytesType {
 			value, _ := protowire.ConsumeBytes(encoded[protowire.SizeTag(livesField):])
-			lives = dispatch.Lives(value)
+			lives = string(value)
 		} else {
 			request = append(request, encoded[:size]...)
 		}
@@ -63,7 +81,7 @@ func (t tag) String() string {
 	text := base64.RawURLEncoding.EncodeToString(t.hash[:])
 	next := []byte(t.next)
 	if t.lives != "" {
-		next = protowire.AppendString(protowire.AppendTag(next, livesField, protowire.BytesType), string(t.lives))
+		next = protowire.AppendString(protowire.AppendTag(next, livesField, protowire.BytesType), t.lives)
 	}
 	if t.isAdvanced || t.lives != "" {
 		text += "." + base64.RawURLEncoding.EncodeToString(next)
@@ -132,10 +150,10 @@ func (w *watch) replyUpdate(reply []byte, next string, isPage bool, lives dispat
 		m.Result, empty = &watchv1.Update_Json{Json: string(reply)}, "{}"
 	}
 	if isPage {
-		return w.stream.format.encode(m, tag{next: next, isAdvanced: true, lives: lives}.withHash([]byte(empty)))
+		return w.stream.format.encode(m, tag{next: next, isAdvanced: true, lives: w.sealLives(lives)}.withHash([]byte(empty)))
 	}
 	t := w.tag.withHash(reply)
-	t.lives = lives
+	t.lives = w.sealLives(lives)
 	return w.stream.format.encode(m, t)
 }
 
