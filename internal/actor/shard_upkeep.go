@@ -159,7 +159,7 @@ func (a *activation) isUsed() bool {
 // expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
 // kept it.
 func (a *activation) expire() {
-	turn, after := journal.Delta{Rows: a.durable.dropRows()}, a.whenStored(nil)
+	turn, after := journal.Delta{Rows: a.durable.dropRows(), Deletes: true}, a.whenStored(nil)
 	a.durable.recordExpiry(&turn)
 	if turn.Rows != nil {
 		after = a.whenStored(a.wakeBackground)

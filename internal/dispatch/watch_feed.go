@@ -47,8 +47,10 @@ type feed struct {
 	read  Read
 	pacer *pacer
 	stop  context.CancelFunc
-	// wanted rings when a reader comes.
+	// wanted rings when a reader comes, or needs a page that was dropped.
 	wanted sleep.Bell
+	// mayHaveRoom is false if the feed has no room in largePages. Only its goroutine uses it.
+	mayHaveRoom bool
 	// result is never nil. Readers load it without the mutex, which publish holds while it wakes them.
 	result atomic.Pointer[feedResult]
 
@@ -145,7 +147,7 @@ func (f *feed) publish(u *Update, isPersonal bool) {
 	before := f.result.Load()
 	now := &feedResult{ended: before.ended, latest: before.latest, isPersonal: isPersonal || u == nil && before.isPersonal}
 	if u != nil {
-		if now.ended = f.begun; now.latest == nil || now.latest.Hash != u.Hash || !now.latest.lives.equals(u.lives) {
+		if now.ended = f.begun; now.latest == nil || now.latest.isDropped || now.latest.Hash != u.Hash || !now.latest.lives.equals(u.lives) {
 			now.latest = u
 		}
 	}
@@ -162,12 +164,16 @@ func (f *feed) publish(u *Update, isPersonal bool) {
 func (f *feed) run(ctx context.Context) {
 	wait := f.awaitStamps(nil)
 	defer func() { wait.end() }()
+	defer f.releasePage()
 	for failedPolls, failedWaits := 0, 0; ; {
 		u, seen := f.nextResult(ctx, wait)
 		if ctx.Err() != nil {
 			return
 		}
-		f.publish(u, seen.IsPersonal)
+		if size := len(u.Payload); !f.publishIfRoom(u, seen.IsPersonal) {
+			f.awaitRoom(ctx, size)
+			continue
+		}
 		var poll <-chan time.Time
 		if failedPolls++; u.Err == nil || !seen.IsPolled {
 			failedPolls = 0
@@ -227,6 +233,7 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		if failing += time.Since(began); failing >= timeout {
 			late := rpc.Unavailable("%s has had no result for %v, and the watch goes on", f.read.Method.Path(), timeout)
 			u, failing = newUpdate(nil, late.WithCause(errors.New(r.Fail.Message)).Err(), 0), 0
+			f.releasePage()
 		}
 		f.publish(u, r.IsPersonal || f.id.headers != "") // a run that has failed may not have come to its question
 	}

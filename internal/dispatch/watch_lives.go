@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -42,7 +43,7 @@ func (l Lives) all(yield func(actor uint64, birth uint32) bool) {
 
 // seenLives is what a run has seen of the lives of its actors.
 type seenLives struct {
-	births map[uint64]uint32
+	byActor map[uint64]*linkv1.Life
 	// keepers are the actors with the highest source. The others may only have permissions or names, and their deletion changes no place.
 	keepers Lives
 	source  linkv1.Life_Source
@@ -55,13 +56,13 @@ func livesIn(seen transaction.Seen) (s seenLives) {
 	if seen.IsPolled || len(seen.Lives) < len(seen.Stamps) { // an index, a table or an older node has stored data
 		s.source = linkv1.Life_SOURCE_STATE
 	}
-	s.births = make(map[uint64]uint32, len(seen.Lives))
+	s.byActor = make(map[uint64]*linkv1.Life, len(seen.Lives))
 	for _, life := range seen.Lives {
-		s.births[life.GetActor()], s.source = life.GetBirth(), max(s.source, life.GetSource())
+		s.byActor[life.GetActor()], s.source = life, max(s.source, life.GetSource())
 	}
 	keepers := make(map[uint64]uint32)
 	for _, life := range seen.Lives {
-		if life.GetSource() == s.source && life.GetBirth() != journal.NoBirth {
+		if life.GetSource() == s.source && journal.HasData(life.GetBirth()) {
 			keepers[life.GetActor()] = life.GetBirth()
 		}
 	}
@@ -70,17 +71,40 @@ func livesIn(seen transaction.Seen) (s seenLives) {
 }
 
 func (s seenLives) equals(other seenLives) bool {
-	return s.keepers == other.keepers && maps.Equal(s.births, other.births)
+	return s.keepers == other.keepers && maps.EqualFunc(s.byActor, other.byActor, func(a, b *linkv1.Life) bool { return a.GetBirth() == b.GetBirth() })
 }
 
-// haveEnded reports whether a run has found one of the actors without data, or in a later life.
-func (l Lives) haveEnded(seen seenLives) bool {
-	for actor, birth := range l.all {
-		if now, ok := seen.births[actor]; ok && now != birth && now != journal.UnknownBirth {
-			return true
+// surviving returns the lives that go on in a run. isDeleted is true if a deletion has ended one. Otherwise an actor has only lost its Go
+// fields, or its state has become empty, and nobody knows whether the log was there.
+func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
+	if l == "" || l == seen.keepers {
+		return l, false
+	}
+	births := maps.Collect(l.all)
+	for actor, birth := range births {
+		if now := seen.byActor[actor]; now != nil && now.GetBirth() != birth && now.GetBirth() != journal.UnknownBirth {
+			delete(births, actor)
+			isDeleted = isDeleted || now.GetSource() != linkv1.Life_SOURCE_FIELDS && journal.IsDeletedBetween(birth, now.GetBirth())
 		}
 	}
-	return false
+	return livesOf(births), isDeleted
+}
+
+// noteLives takes over the lives of an update, and reports whether the log has begun anew. If that is only possible, it logs a warning. An
+// error would end many loops over logs that are intact.
+func (r *Reader) noteLives(u *Update) (isAnew bool) {
+	rest, isDeleted := r.read.Lives.surviving(u.lives)
+	if !isDeleted && rest != r.read.Lives {
+		warned, method, now := &r.feed.watches.warned, r.read.Method.Path(), time.Now()
+		if last, ok := warned.LoadOrStore(method, now); !ok || now.Sub(last.(time.Time)) >= time.Minute && warned.CompareAndSwap(method, last, now) {
+			r.feed.Logger.Warn("the reader of a log keeps its place, although an actor has lost its Go fields or emptied its state; "+
+				"if the log was there, the reader may miss entries: keep it in rows", "method", method)
+		}
+	}
+	if r.read.Lives = rest; u.Err == nil {
+		r.read.Lives = rest.after(u.lives, u.HasNext && u.Next != r.id.request)
+	}
+	return isDeleted
 }
 
 // after returns what a reader remembers after a reply. Only a page replaces that, because another reply may not have read the log.
@@ -102,7 +126,7 @@ func (r *Reader) Lives() Lives { return r.read.Lives }
 
 // restart takes the reader back to its first request, and returns the update that tells so.
 func (r *Reader) restart() *Update {
-	r.last = newUpdate(nil, rpc.Refuse(connect.CodeOutOfRange, "the log of %s has begun anew, because an actor has lost its data: drop the "+
+	r.last = newUpdate(nil, rpc.Refuse(connect.CodeOutOfRange, "the log of %s has begun anew, because an actor was deleted: drop the "+
 		"entries that you have, because the watch goes on with its first request", r.read.Method.Path()).WithCause(ErrLogRestarted).Err(), 0)
 	if r.last.IsRestart, r.read.Lives = true, ""; r.id.request == r.firstRequest {
 		r.bell.Ring()

@@ -33,9 +33,13 @@ type watches struct {
 	awaited   awaitedStamps
 	runSlots
 	counts watchCounts
+	pages  largePages
+	// warned has the time of the last warning of noteLives for each method.
+	warned sync.Map
 }
 
 func (w *watches) init() {
+	w.pages.init()
 	w.feeds, w.pacers, w.runSlots = make(map[feedID]*feed), make(map[pacerID]*pacer), newRunSlots()
 	w.checks.latest, w.awaited.byStamp = make(map[string]*stampCheck), make(map[transaction.Stamp]*awaitedStamp)
 }
@@ -175,6 +179,12 @@ func (r *Reader) Take() *Update {
 		return &Update{Err: rpc.Unavailable("node %s is closed and makes no more calls", d.Node).WithCause(rpc.ErrClosed).Err(), IsLast: true}
 	}
 	u, isPersonal := r.feed.resultSince(r.first)
+	if u != nil && u.isDropped {
+		if r.last == nil || r.last.Hash != u.Hash || !r.last.lives.equals(u.lives) {
+			r.feed.wanted.Ring()
+		}
+		u = nil
+	}
 	next := r.id
 	switch {
 	case r.id.only != nil || len(r.headers) == 0:
@@ -183,13 +193,8 @@ func (r *Reader) Take() *Update {
 	case !isPersonal && u != nil:
 		next.headers = ""
 	}
-	if u != nil && u != r.last {
-		if r.read.Lives.haveEnded(u.lives) {
-			return r.restart()
-		}
-		if u.Err == nil {
-			r.read.Lives = r.read.Lives.after(u.lives, u.HasNext && u.Next != r.id.request)
-		}
+	if u != nil && u != r.last && r.noteLives(u) {
+		return r.restart()
 	}
 	if u != nil && u.HasNext && !r.read.Stays {
 		next.request = u.Next
@@ -202,7 +207,10 @@ func (r *Reader) Take() *Update {
 		return nil
 	}
 	last := r.last
-	if r.last = u; last != nil && (last.Hash == u.Hash || last.HasNext && !r.read.Stays && u.isEmpty()) {
+	if r.last = u; r.feed.isLarge(u) {
+		r.last = u.dropped()
+	}
+	if last != nil && (last.Hash == u.Hash || last.HasNext && !r.read.Stays && u.isEmpty()) {
 		return nil
 	}
 	return u

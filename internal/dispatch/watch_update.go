@@ -53,6 +53,8 @@ type Update struct {
 	// IsRestart is true if Err tells that the log has begun anew.
 	IsRestart bool
 	lives     seenLives
+	// isDropped is true if the update only stands for a large page. No reader gets it.
+	isDropped bool
 	// Forms keeps what readers make of the result, such as its JSON, so that only one of them does that work.
 	Forms sync.Map
 }

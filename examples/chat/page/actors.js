@@ -14,8 +14,10 @@ export const live = connect(location.origin, {
 
 // watch calls show with the reply of a method, and again whenever it changes. It returns a function that ends the watch.
 // A user who leaves a channel gets permission_denied, which needs no report, because the page closes that channel.
-export const watch = (method, key, show) => live.watch(method, key, {}, (reply, error) => {
+// clear is called when a log has begun anew, for example after an operator has deleted its channel.
+export const watch = (method, key, show, clear) => live.watch(method, key, {}, (reply, error) => {
   if (reply) show(reply);
+  else if (error.restarted) clear();
   else if (error.code !== "permission_denied") report(`The page may be out of date: ${error.message}.`);
 });
 

@@ -9,14 +9,14 @@ export function openChannel(channel) {
   beginning.firstElementChild.textContent = `Welcome to #${channel}`;
   $("view").replaceChildren(log);
 
-  // The watch gives each message once and in order, whichever node dies. So the page only appends.
+  // The watch gives each message once and in order, whichever node dies. So the page only appends, until the log begins anew.
   const stopMessages = watch("chat.v1.Channel/Messages", channel, (reply) => {
     if (!list.firstChild) offer(reply.older);
     const items = (reply.messages ?? []).map(messageItem);
     list.append(...items);
     items.forEach(group);
     markRead();
-  });
+  }, () => list.replaceChildren());
 
   const stopTyping = watch("chat.v1.Typing/Who", channel, (reply) => {
     const others = (reply.users ?? []).filter((user) => user !== me);

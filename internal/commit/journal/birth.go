@@ -17,13 +17,22 @@ const (
 	birthField, birthBytes = 5, 5
 )
 
+// emptyings has the bits of a birth that count how often the actor has become empty without a deletion, or has got data.
+const emptyings = 0xff
+
+// HasData reports whether an actor with this birth has data.
+func HasData(birth uint32) bool { return birth&1 == 1 }
+
+// IsDeletedBetween reports whether an actor was deleted between two births. The store also deletes the record of an actor that stays empty.
+func IsDeletedBetween(before, now uint32) bool { return now == NoBirth || before^now > emptyings }
+
 // Birth returns a number that stays the same from the actor's first data until it has none any more. It counts the staged turns.
 func (a *Actor) Birth() uint32 {
 	if a.Waiting() > 0 {
 		return a.staged.birth
 	}
 	if len(a.state) == 0 {
-		return NoBirth
+		return a.birth
 	}
 	return max(a.birth, UnknownBirth)
 }
@@ -35,17 +44,19 @@ func (a *Actor) birthAfter(s *stage, t Delta) uint32 {
 		birth = a.Birth()
 	}
 	switch {
-	case len(t.State) == 0:
+	case t.Deletes && len(t.State) == 0:
 		return NoBirth
-	case birth != NoBirth:
+	case HasData(birth) == (len(t.State) > 0):
 		return birth
+	case birth != NoBirth:
+		return birth&^emptyings | max((birth+1)&emptyings, UnknownBirth+1)
 	}
 	hash := fnv.New32a()
 	var encoded [8]byte
 	for _, n := range [...]uint64{a.shard.Fence.Epoch, a.number, a.position, uint64(s.size.Turns)} {
 		hash.Write(binary.BigEndian.AppendUint64(encoded[:0], n))
 	}
-	return max(hash.Sum32(), UnknownBirth+1)
+	return max(hash.Sum32()&^emptyings, emptyings+1) | 1
 }
 
 // appendBirth adds a birth to an encoded record. It comes behind the check of the size, because it must not take room from the state.

@@ -31,17 +31,24 @@ func TestBirth(t *testing.T) {
 	f.must(a.Commit(t.Context(), data))
 	check("release v0.4.0", false, journal.UnknownBirth)
 
-	a.Stage(journal.Delta{})
+	a.Stage(journal.Delta{Deletes: true})
 	a.Stage(data)
 	f.must(a.Flush(t.Context()))
 	check("a deletion in the same commit", true, 0)
 
 	var prepared [3]journal.Prepared
-	for i, turn := range []journal.Delta{{}, data, {}} {
+	for i, turn := range []journal.Delta{{Deletes: true}, data, {}} {
 		prepared[i], err = a.Prepare(turn)
 		f.must(err)
 	}
 	f.must(f.store.Commit(t.Context(), []state.Commit{prepared[1].Commit}))
 	a.End(prepared[1].ID)
-	check("the commit of another node", true, 0)
+	before := check("the commit of another node", true, 0)
+
+	for i := range 300 {
+		f.must(a.Commit(t.Context(), journal.Delta{State: data.State[:i%2]}))
+		if now := f.load("a").Birth(); journal.IsDeletedBetween(before, now) || journal.HasData(now) != (i%2 == 1) {
+			t.Fatalf("without a deletion, the birth %x has become %x", before, now)
+		}
+	}
 }

@@ -40,6 +40,8 @@ type Delta struct {
 	Unused bool
 	// Clear removes the actor's timers and dead letters, before Changes are applied. Messages stay.
 	Clear bool
+	// Deletes is true if the turn deletes the actor. See Actor.Birth.
+	Deletes bool
 	// With contains commits and checks of other actors. The store applies them together with the turn, or refuses all
 	// of them. With replaces the With of earlier turns in the same commit, so it must repeat their commits if they are
 	// still needed.

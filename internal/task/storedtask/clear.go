@@ -51,7 +51,7 @@ func (r Rules) Clear(turn *journal.Delta, keep Keep) (Cleared, *rpc.Failure) {
 	if fail != nil {
 		return cleared, fail
 	}
-	turn.Clear = !r.Journal.IsClear()
+	turn.Clear, turn.Deletes = !r.Journal.IsClear(), true
 	turn.Changes = append(slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared), kept...)
 	if keep == KeepAccepted {
 		turn.Changes, fail = r.cancelTicks(turn.Changes, allTimers, nil)

@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/sleep"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
 )
@@ -139,5 +143,71 @@ func TestLogThatKeepsItsNumbersGoesOn(t *testing.T) {
 		}
 		w.run("log", w.appending("last"))
 		r.gets("last")
+	})
+}
+
+// doubts counts the warnings about logs.
+type doubts struct{ atomic.Int64 }
+
+func (d *doubts) Write(line []byte) (int, error) {
+	d.Add(int64(strings.Count(string(line), "may miss entries")))
+	return len(line), nil
+}
+
+func TestEmptyStateRestartsNoLog(t *testing.T) {
+	var warnings doubts
+	inWorld(t, func(t *testing.T, w *world) {
+		table := []*text{{Number: 1, Text: "1"}}
+		w.logs.Store("log", func(_ context.Context, _ *room, req *livev1.After) (*livev1.Page, error) {
+			return pageOf(table[req.GetAfter():]), nil
+		})
+		w.write("log", "a state")
+		r := w.watchLog(livev1cajun.NewRoomPid(w.Node(0), "log"), 0)
+		r.gets("1")
+		for _, state := range []string{"", "another"} {
+			w.write("log", state)
+			r.gets()
+		}
+		if warnings.Load() != 1 {
+			t.Errorf("%d warnings, want one", warnings.Load())
+		}
+		w.run("log", w.with(deleteRoom))
+		r.gets("anew", "1")
+	}, cajun.WithLogger(slog.New(slog.NewTextHandler(&warnings, nil))))
+}
+
+func TestSlowReadersHoldFewLargePages(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		large := "1" + strings.Repeat(" ", 44<<20) // two have room
+		w.logs.Store("log", func(_ context.Context, _ *room, req *livev1.After) (*livev1.Page, error) {
+			if req.GetAfter() > 0 {
+				return pageOf(nil), nil
+			}
+			return pageOf([]*text{{Number: 1, Text: large}}), nil
+		})
+		w.write("log", "a state")
+		local := livev1cajun.NewRoomPid(w.Node(w.Owner(w.room("log"))), "log")
+		var slow []*dispatch.Reader
+		for _, after := range []int64{-1, -2} {
+			read, _ := dispatch.CaptureRead(t.Context(), local.Messages, &livev1.After{After: after})
+			r, err := dispatch.Watch(t.Context(), read, sleep.NewBell())
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer r.Close()
+			slow = append(slow, r)
+		}
+		during(moment)
+		fast := w.watchLog(local, 0)
+		fast.gets()
+		during(5 * time.Second)
+		fast.has("1")
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		defer cancel()
+		for _, r := range slow {
+			if u := r.Next(ctx); len(u.Payload) < len(large) {
+				t.Errorf("a slow reader gets %d bytes, and %v", len(u.Payload), u.Err)
+			}
+		}
 	})
 }

@@ -1,0 +1,127 @@
+package dispatch
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file bounds the pages above MaxMessage that wait for the readers of a node. A feed without room forgets its page, waits in a line, and
+// runs again. The first in the line takes the room of pages that have waited for long, so slow readers stop no others.
+
+const (
+	maxHeldBytes = 2 * actor.MaxPage
+	// holdTime is how long a page keeps its room while other feeds wait.
+	holdTime = 2 * time.Second
+)
+
+// largePages has the room of a node's feeds. Its mutex comes before that of a feed.
+type largePages struct {
+	// first is full while a feed waits for freed.
+	first chan struct{}
+	freed sleep.Bell
+
+	mu   sync.Mutex
+	held map[*feed]heldPage
+	free int
+}
+
+type heldPage struct {
+	size int
+	// since is zero until the feed has published the page.
+	since time.Time
+}
+
+func (p *largePages) init() {
+	p.first, p.freed, p.held, p.free = make(chan struct{}, 1), sleep.NewBell(), make(map[*feed]heldPage), maxHeldBytes
+}
+
+func (f *feed) isLarge(u *Update) bool { return f.read.Next != 0 && len(u.Payload) > f.MaxMessage }
+
+// dropped returns the update without its page.
+func (u *Update) dropped() *Update {
+	return &Update{Hash: u.Hash, HasNext: u.HasNext, lives: u.lives, isDropped: true}
+}
+
+// publishIfRoom publishes a result, unless it is a large page without room.
+func (f *feed) publishIfRoom(u *Update, isPersonal bool) bool {
+	if !f.isLarge(u) {
+		f.publish(u, isPersonal)
+		f.releasePage()
+		return true
+	}
+	p := &f.watches.pages
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	page, hasRoom := p.held[f]
+	if page.size = len(u.Payload); page.since.IsZero() {
+		page.since = time.Now()
+	}
+	if !hasRoom && len(p.first) > 0 || !p.hold(f, page) {
+		p.drop(f)
+		return false
+	}
+	f.publish(u, isPersonal)
+	return true
+}
+
+// awaitRoom reserves room for the page of the feed's next run, unless ctx ends.
+func (f *feed) awaitRoom(ctx context.Context, size int) {
+	p := &f.watches.pages
+	select {
+	case p.first <- struct{}{}:
+	case <-ctx.Done():
+		return
+	}
+	for ctx.Err() == nil && !p.reserve(f, size) {
+		p.freed.Sleep(ctx, holdTime/4)
+	}
+	<-p.first
+}
+
+func (p *largePages) reserve(f *feed, size int) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for other, page := range p.held {
+		if size > p.free && !page.since.IsZero() && time.Since(page.since) >= holdTime {
+			p.drop(other)
+		}
+	}
+	return p.hold(f, heldPage{size: size})
+}
+
+// releasePage gives back the room of the feed.
+func (f *feed) releasePage() {
+	if p := &f.watches.pages; f.mayHaveRoom {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.drop(f)
+		f.mayHaveRoom = false
+	}
+}
+
+// hold replaces the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
+func (p *largePages) hold(f *feed, page heldPage) bool {
+	page.size = min(page.size, maxHeldBytes) // an interceptor can reply with any size
+	free := p.free + p.held[f].size - page.size
+	if free >= 0 {
+		p.held[f], p.free, f.mayHaveRoom = page, free, true
+	}
+	return free >= 0
+}
+
+// drop takes the room and the large page from a feed. A reader that still needs the page asks for a run. The caller holds p.mu.
+func (p *largePages) drop(f *feed) {
+	p.free += p.held[f].size
+	delete(p.held, f)
+	p.freed.Ring()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if result := *f.result.Load(); result.latest != nil && f.isLarge(result.latest) {
+		result.latest = result.latest.dropped()
+		f.result.Store(&result)
+	}
+}
