@@ -96,7 +96,7 @@ func TestLogBeginsAnew(t *testing.T) {
 			w.run("log", fill)
 		},
 		"ttl": func(w *world, fill *text) {
-			w.Advance(72 * time.Hour)
+			w.Advance(30 * time.Hour)
 			w.run("log", fill)
 		},
 		"one transaction": func(w *world, fill *text) {

@@ -155,7 +155,7 @@ func TestNoWaitSeesChangeAfterItsTime(t *testing.T) {
 				w.send(w.worker.Wide, span(1, 100)...)
 				time.Sleep(55 * time.Second)
 				if w.pause(w.worker.Wide); way == "crash" {
-					w.Advance(time.Minute)
+					time.Sleep(10 * time.Second)
 				}
 				_, err := w.worker.Run(w.t.Context(), job(0))
 				switch w.check(err); way {
