@@ -79,7 +79,7 @@ type Injector struct {
 	Cluster Cluster
 	// Nodes is the number of nodes that get faults.
 	Nodes int
-	// Stores is needed for the kind Store. While a node starts, only their commits fail, because cajuntest does not repeat a start.
+	// Stores is needed for the kind Store. While a node starts, at most one commit fails, because cajuntest does not repeat a start.
 	Stores *Stores
 	// Delay is the longest delay of a message while the link has no fault.
 	Delay time.Duration
@@ -175,6 +175,8 @@ func (in *Injector) restart(node int) {
 		before := in.Stores.Trouble()
 		defer in.Stores.SetTrouble(before)
 		in.Stores.SetTrouble(Trouble{Commits: before.Commits})
+		defer in.Stores.most.Store(0)
+		in.Stores.most.Store(in.Stores.failed.Load() + 1)
 	}
 	in.Cluster.Restart(node)
 }

@@ -48,6 +48,8 @@ type Stores struct {
 	trouble      atomic.Pointer[Trouble]
 	commit, load atomic.Int64
 	failed       atomic.Int64
+	// most is the limit of failed, or 0.
+	most atomic.Int64
 	// late waits for the writes that arrive after their error.
 	late sync.WaitGroup
 }
@@ -86,7 +88,10 @@ func (s *Stores) fails(share float64) bool {
 	if !s.happens(share) {
 		return false
 	}
-	s.failed.Add(1)
+	if n, most := s.failed.Add(1), s.most.Load(); most > 0 && n > most {
+		s.failed.Add(-1)
+		return false
+	}
 	return true
 }
 

@@ -46,22 +46,41 @@ func TestPromises(t *testing.T) {
 	count, began, sum := cmp.Or(*seeds, thorough.Rounds(8, 400)), time.Now(), newSummary()
 	first, wanted, unwanted := cmp.Or(seed.First(t), 1), featuresOf(t, *with), featuresOf(t, *without)
 	defer func() { t.Log(sum) }()
-	for i := 0; *duration == 0 && i < count || time.Since(began) < *duration; i++ {
-		w := playWatched(t, sum, func() *world {
-			return newWorld(first+uint64(i), func(name string, isDrawn bool) bool {
-				return (isDrawn || slices.Contains(wanted, name)) && !slices.Contains(unwanted, name)
-			})
-		})
-		sum.add(w)
-		for p, v := range w.broken {
-			if len(sum.seeds[p]) <= mostShown {
-				t.Errorf("BROKEN: %s\n%v\n%sThe whole timeline is in %s", p, w, w.describe(v), w.save(""))
+	choose := func(name string, isDrawn bool) bool {
+		return (isDrawn || slices.Contains(wanted, name)) && !slices.Contains(unwanted, name)
+	}
+	next := first
+	goesOn := func() bool { return *duration == 0 && next-first < uint64(count) || time.Since(began) < *duration }
+	// cajuntest ends its test if a node cannot start. The search then goes on in another subtest.
+	for isSelected := true; isSelected && goesOn(); {
+		isSelected = false
+		t.Run(fmt.Sprint("from ", next), func(t *testing.T) {
+			for isSelected = true; goesOn(); {
+				next++
+				playSeed(t, next-1, choose, sum)
 			}
-		}
+		})
 	}
 	for p, n := range sum.checked {
 		if n == 0 && sum.numbers["histories"] >= longSearch && len(unwanted) == 0 {
 			t.Errorf("no history has checked %q", p)
+		}
+	}
+}
+
+func playSeed(t *testing.T, number uint64, choose func(string, bool) bool, sum *summary) {
+	var w *world
+	defer func() {
+		if w == nil {
+			sum.numbers["histories that cajuntest has ended"]++
+			t.Logf("seed %d has ended early", number)
+		}
+	}()
+	w = playWatched(t, sum, func() *world { return newWorld(number, choose) })
+	sum.add(w)
+	for p, v := range w.broken {
+		if len(sum.seeds[p]) <= mostShown {
+			t.Errorf("BROKEN: %s\n%v\n%sThe whole timeline is in %s", p, w, w.describe(v), w.save(""))
 		}
 	}
 }
