@@ -35,14 +35,7 @@ type mailbox struct {
 	current  *call
 }
 
-// hasQueued reports whether the mailbox contains a call that matches.
-func (a *activation) hasQueued(fits func(*call) bool) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.hasQueuedLocked(fits)
-}
-
-// hasQueuedLocked is hasQueued for callers that hold a.mu.
+// hasQueuedLocked reports whether the mailbox contains a call that matches. The caller holds a.mu.
 func (a *activation) hasQueuedLocked(fits func(*call) bool) bool {
 	for c := a.head; c != nil; c = c.next {
 		if !c.isWithdrawn() && fits(c) {

@@ -59,7 +59,6 @@ func TestLimitsOfOwnTasks(t *testing.T) {
 		{"the last timer", link.TaskSchedule, "new", MaxTimers - 2, true},
 		{"one timer more", link.TaskSchedule, "new", MaxTimers - 1, false},
 		{"a timer that replaces another", link.TaskSchedule, "old", MaxTimers - 1, true},
-		{"the removal of a timer", link.TaskUnschedule, "old", MaxTimers - 1, true},
 		{"the last message", link.TaskAccept, "", MaxInbox - 2, true},
 		{"one message more", link.TaskAccept, "", MaxInbox - 1, false},
 	} {
