@@ -33,8 +33,6 @@ type durable struct {
 	reply *group.HeldReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool
-	// hasLostHook is true if the commit of a hook has failed. The instance in memory may then rely on timers that it does not have.
-	hasLostHook atomic.Bool
 	// mayFail is true if the handler of a stored task may have failed. participant guards it.
 	mayFail bool
 	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
@@ -63,6 +61,7 @@ type durable struct {
 type undoneTask struct {
 	callID string
 	age    transaction.Age
+	undos  int
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a

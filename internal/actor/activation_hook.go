@@ -3,7 +3,6 @@ package actor
 import (
 	"bytes"
 	"context"
-	"errors"
 	"runtime/debug"
 	"slices"
 	"time"
@@ -43,7 +42,7 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 	}()
 	err := hook(&c.turn)
 	e, retry := c.turn.end()
-	if retry != nil { // it could not read rows
+	if retry != nil { // for example, it could not read rows
 		return retryCause{retry}
 	}
 	if err != nil {
@@ -89,13 +88,13 @@ func (d *durable) stageHook(c *call, e *effects) error {
 	after := d.afterTurn(c, turn, e, true)
 	fail := d.stageDelta(turn, func(err error) {
 		if after(err); err != nil {
-			d.hasLostHook.Store(true)
+			d.activation.rareFields().hasLostHook.Store(true)
 			d.activation.warnOfLoss("the commit with the messages and timers of a hook has failed; OnActivate runs again, "+
 				"but those of OnPassivate may be lost", "error", err)
 		}
 	})
 	if fail != nil {
-		return errors.New(fail.Message)
+		return retryCause{fail}
 	}
 	return nil
 }

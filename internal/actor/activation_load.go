@@ -129,7 +129,9 @@ func (a *activation) dropFailed() {
 	if group.IsCut(err) {
 		a.pace.refused()
 	}
-	if (isOutdated(err) || isRefused(err)) && !d.deletes && !d.hasLostHook.Load() {
+	rare := a.rare.Load()
+	hasLostHook := rare != nil && rare.hasLostHook.Swap(false)
+	if (isOutdated(err) || isRefused(err)) && !d.deletes && !hasLostHook {
 		a.reload()
 	} else {
 		a.dropMemory()

@@ -118,6 +118,8 @@ type callExtras struct {
 	// awaited is true if a turn waits until this message is handled. A draining shard then admits the
 	// message like a nested call.
 	awaited bool
+	// isOwn is true if the actor has sent that message itself. See effects.sendsToItself.
+	isOwn bool
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
 	storedTask storedtask.Run
@@ -146,6 +148,8 @@ type callExtras struct {
 	isStoredAlone bool
 	// pause is the time before the next run of a call that keeps its place.
 	pause time.Duration
+	// undos is for Scope.nextAgeOfMessage.
+	undos int
 	// circles counts the earlier runs that were undone because they waited in a circle.
 	circles uint32
 
@@ -181,6 +185,7 @@ func (c *call) extras() *callExtras {
 func (c *call) setTask(task link.Task) {
 	x := c.extras()
 	x.task, x.skipsHandler, x.isMessage = task, !task.Kind.RunsMethod(), rpc.IsMessage(task.Kind, c.CallID)
+	x.awaited = task.Awaited
 }
 
 // start marks the call as running. It returns false if the caller has withdrawn the call.
@@ -377,7 +382,7 @@ func (c *call) actualOutcome(f *rpc.Failure) *rpc.Failure {
 // notStored adapts the failure of a turn that was not stored. If the store is full, new calls are
 // not retried.
 func (c *call) notStored(f *rpc.Failure) *rpc.Failure {
-	if errors.Is(f.Cause, state.ErrFull) && !c.nested && !c.durableOneWay() {
+	if errors.Is(f.Cause, state.ErrFull) && !c.nested && !c.isMessage && !c.durableOneWay() {
 		// An operator has to free space, which takes longer than callers wait. Only calls that are
 		// already stored, and nested ones, are retried.
 		f.Retryable = false

@@ -37,7 +37,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		began: o.Now(), callExtras: noExtras}
 	if o.Task.Kind != link.TaskCall {
 		c.setTask(o.Task)
-		c.awaited = o.Awaited
+		c.isOwn = o.IsOwn
 	}
 	c.turn.deadline = o.Deadline
 	if o.Transaction == nil && !o.IsOneWay() {

@@ -57,7 +57,7 @@ func earlierTurnConflicted() *rpc.Failure {
 // itself.
 func notActivated(kind string, err error) *rpc.Failure {
 	if retry, ok := errors.AsType[retryCause](err); ok {
-		return rpc.Unavailable("%s could not be activated, because its hook could not read rows: %s", kind, retry.why.Message)
+		return rpc.Unavailable("%s could not be activated, because its hook has to run again: %s", kind, retry.why.Message)
 	}
 	f := rpc.HandlerError(err)
 	f.Message = fmt.Sprintf("%s could not be activated: %s", kind, f.Message)
@@ -158,8 +158,12 @@ func isOutdated(err error) bool {
 	return errors.As(err, &refused) && refused.Outcome == guarantee.NotCommitted && refused.Outdated
 }
 
-// callNotMade returns the failure of a call that a handler makes after a turn that could not be stored.
-func callNotMade() *rpc.Failure {
+// callNotMade returns the failure of a call that a handler makes after a turn that could not be stored. That must not become the
+// answer of a hook or of a called actor, so these run again. durable.holdReply does the same for other turns.
+func (t *Turn) callNotMade() *rpc.Failure {
+	if t.call.transaction != nil || t.call.origin == originHook {
+		t.retry(retryTransaction("an earlier turn of %s could not be stored", t.call.activation.self.Kind()))
+	}
 	f := earlierTurnFailed()
 	f.Outcome, f.Retryable = guarantee.NotExecuted, false
 	f.Message = "the call was not made, because an earlier turn of the calling actor could not be stored"

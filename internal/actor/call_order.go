@@ -241,6 +241,24 @@ func (m *mailbox) insertInOrder(c *call) {
 	}
 }
 
+// followsOwnMessage reports whether a message of the actor to itself comes from the outbox, while an earlier one is retried in the
+// inbox. The actor then accepts it behind that one.
+func (c *call) followsOwnMessage() bool {
+	if !c.isOwn {
+		return false
+	}
+	d := c.activation.durable
+	own := d.tasks().OwnSender()
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	for _, row := range d.journal.Received {
+		if row.GetSender() == own {
+			return true
+		}
+	}
+	return false
+}
+
 // messageBefore returns the number of an accepted message that is handled before a call from the mailbox, or 0.
 func (a *activation) messageBefore(c *call) uint64 {
 	if a.lock != nil {

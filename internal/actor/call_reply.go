@@ -177,6 +177,9 @@ func (c *call) nextRun() *call {
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
 		next.age, next.refusesStorer = s.nextAge(), next.refusesStorer || s.refusesStorer()
+		if c.isMessage || c.isOneWay() {
+			next.age = s.nextAgeOfMessage(&next.undos)
+		}
 		if s.isInCircle.Load() {
 			next.circles++
 		}

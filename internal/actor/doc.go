@@ -27,6 +27,8 @@
 //
 // Scope.Begin decides which calls of a handler's goroutines overlap (transaction_parallel.go).
 //
+// Several turns of a root can share a transaction, as long as no handler would notice it (transaction_sharing.go).
+//
 // A call that takes long searches for a circle of waits with package circle (transaction_circle.go).
 //
 // A preview is a transaction that describes its changes before the decision (transaction_preview.go).
@@ -54,6 +56,8 @@
 //  2. Shard.Send delivers it after the commit, as a call (task_send.go). Package outbox decides when.
 //  3. A caller that is no actor has no commit, so durable.changeTasks stores its message with the receiver (task_change.go). The
 //     message then runs like a timer that is due.
+//
+// Later calls follow it: at its sender (turn_order.go), and at its receiver (call_order.go).
 //
 // # A broadcast
 //

@@ -101,6 +101,8 @@ type Network interface {
 
 // Attempts watches the attempts to deliver a message.
 type Attempts interface {
+	// IsAwaited reports whether a turn waits for the message now.
+	IsAwaited() bool
 	// Begin is called before the message goes to the node with this session. A failure takes the place of the attempt.
 	Begin(ctx context.Context, session string) *rpc.Failure
 	// Failed gets the failure of each attempt.

@@ -43,7 +43,7 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 		after, fail = d.changeDead(c, &turn)
 	case kind.IsAboutQueue():
 		after, fail = d.changeQueue(c, &turn)
-	case kind.RunsMethod() || kind == link.TaskAccept && d.isQueued(c.method):
+	case (kind.RunsMethod() || kind == link.TaskAccept) && d.isQueued(c.method):
 		fail = d.enqueueRequested(c, &turn)
 	default:
 		turn.Changes, after, fail = d.requestedChanges(c)
@@ -117,7 +117,7 @@ func (d *durable) addRequested(c *call) ([]journal.Change, *rpc.Failure) {
 	if fail != nil {
 		return nil, fail
 	}
-	if c.task.Kind != link.TaskAccept {
+	if c.task.Kind.SetsTimer() {
 		timer.Describe(m, c.task, d.activation.shard.node.Clock.Now())
 	}
 	change, fail := d.tasks().AddOwn(c.task.Kind, m, from)
@@ -141,6 +141,9 @@ func (d *durable) enqueueRequested(c *call, turn *journal.Delta) *rpc.Failure {
 func (c *call) ownMessage() (*statev1.Message, storedtask.Origin, *rpc.Failure) {
 	spec, e, id := c.method.spec, c.Envelope, c.idString()
 	from := storedtask.Origin{Sender: c.sender(), CallID: id}
+	if c.isOwn {
+		from.Sender = c.activation.durable.tasks().OwnSender()
+	}
 	e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
 	m, err := storedtask.NewMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: c.activation.self.key}, spec, link.TaskAccept, e, c.req)
 	if err != nil {

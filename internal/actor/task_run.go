@@ -95,7 +95,7 @@ func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTas
 		c.Hops = 0 // a timer ends a chain of messages, because time passes between its ticks
 	}
 	if d.undone != nil && d.undone.callID == task.CallID {
-		c.age = d.undone.age
+		c.age, c.undos = d.undone.age, d.undone.undos
 	}
 	c.turn.call = c
 	c.turn.deadline = time.Now().Add(storedtask.Timeout(m, a.shard.node.CallTimeout))
@@ -169,7 +169,11 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	}
 	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
 		if s := c.turn.scope(); s != nil && a.durable != nil {
-			a.durable.undone = &undoneTask{c.storedTask.CallID, s.nextAge()}
+			undone := &undoneTask{c.storedTask.CallID, s.nextAge(), c.undos}
+			if c.origin == originMessage && !c.isElement {
+				undone.age = s.nextAgeOfMessage(&undone.undos)
+			}
+			a.durable.undone = undone
 		}
 		return false
 	}

@@ -161,7 +161,7 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 			Kind: link.TaskKind(m.GetTask()), Name: m.GetTimer(), Every: time.Duration(m.GetEveryNanos()), Due: m.GetDueNanos(),
 			Calendar: m.GetCalendar(), Apart: d.Retry.GetCrashes() >= outbox.AloneCrashes, HoldsMany: d.HoldsMany,
 		},
-		Payload: m.GetPayload(), Repeat: d.Repeat, Awaited: d.Awaited,
+		Payload: m.GetPayload(), Repeat: d.Repeat, IsOwn: d.IsOwn,
 	}
 	o.CallID = d.ID
 	if o.Task.Kind != link.TaskDeliver {
@@ -224,6 +224,9 @@ func (w *attempts) Begin(ctx context.Context, session string) *rpc.Failure {
 	w.at = session
 	return nil
 }
+
+// IsAwaited implements Attempts.
+func (w *attempts) IsAwaited() bool { return w.delivery.IsAwaited() }
 
 // Failed implements Attempts.
 func (w *attempts) Failed(f *rpc.Failure) {

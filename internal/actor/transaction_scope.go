@@ -228,7 +228,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 		if d.root != nil && (t.call.attempt > 0 || d.root.isNeeded.Load()) {
 			d.participant.Unlock()
 			if d.participant.Settle() != nil {
-				return callNotMade()
+				return t.callNotMade()
 			}
 			d.participant.Lock()
 		}

@@ -46,7 +46,7 @@ func (c *call) runStages() rpc.Result {
 	}
 	// 4. A request about messages, timers or processes needs no handler, nor does a message for a queue. A preview runs none that it
 	// cannot undo.
-	if c.skipsHandler || c.transaction == nil && c.entersQueue() {
+	if c.skipsHandler || c.transaction == nil && c.entersQueue() || c.followsOwnMessage() {
 		return a.durable.changeTasks(c)
 	}
 	if c.transaction != nil && c.cannotUndo() {

@@ -67,7 +67,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		}
 	}
 	if t.call.isStorer && t.call.durable.participant.Settle() != nil { // the called actor is perhaps on another node
-		return nil, callNotMade()
+		return nil, t.callNotMade()
 	}
 	o.Hops, o.Nested = t.call.Hops, true
 	caller, called := a.path(), o.Path()
@@ -105,7 +105,7 @@ func (t *Turn) storeEarlierTurns() *rpc.Failure {
 		return turnHasEnded()
 	}
 	if d := t.call.durable; d != nil && d.participant.Settle() != nil {
-		return callNotMade()
+		return t.callNotMade()
 	}
 	if s := t.scope(); s != nil {
 		return s.storeSeen()

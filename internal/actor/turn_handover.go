@@ -145,7 +145,7 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 	return func(err error) {
 		if err != nil {
 			if e.lose(a, err); e != nil && e.hasActivated {
-				d.hasLostHook.Store(true)
+				a.rareFields().hasLostHook.Store(true)
 			}
 			if fail := notCommitted(err); c.isStoredTask() && !fail.Retryable {
 				a.mu.Lock()

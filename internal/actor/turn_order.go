@@ -67,7 +67,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 			return rpc.Interrupted(retryCause{undone}, guarantee.NotExecuted, when)
 		}
 		if a.storeUpdates(t); d != nil && d.err() != nil { // the outbox repeats its updates only after the next load
-			return callNotMade()
+			return t.callNotMade()
 		}
 		select {
 		case <-changed:
@@ -188,6 +188,21 @@ func (s *Scope) nextAge() transaction.Age {
 		return transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	}
 	return s.Age
+}
+
+// maxUndosOfMessage is the number of undone runs in a row after which a message goes before all calls.
+const maxUndosOfMessage = 8
+
+// nextAgeOfMessage is nextAge for the handler of a message, and counts its undone runs. The oldest transaction may wait for the message,
+// and hold up others that are older than its handler, too. These would undo the handler for ever, and no search sees an undo as a wait.
+func (s *Scope) nextAgeOfMessage(undos *int) transaction.Age {
+	age := s.nextAge()
+	if *undos++; s.hasGivenWay.Load() {
+		*undos = 0
+	} else if *undos == maxUndosOfMessage {
+		age.Began -= int64(guarantee.MaxCallTime)
+	}
+	return age
 }
 
 // describeRelay returns the waits that another one stands for. See circle.IsRelay.

@@ -99,6 +99,9 @@ type interception struct {
 // prepareAttempt sets the fields that change from one attempt to the next. It tells the actor which calls of the caller
 // will not be repeated, unless the actor stores no reply for the call. That is also true for a call in a transaction.
 func (o *outgoing) prepareAttempt() {
+	if o.watch != nil {
+		o.Task.Awaited = o.watch.IsAwaited()
+	}
 	o.Repeat = (o.tries > 0 || o.maybeSent) && o.Level > guarantee.AtMostOnce
 	if o.Transaction != nil && o.tries > 0 {
 		o.Transaction = o.joined.Again(&o.Call)

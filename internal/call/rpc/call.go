@@ -44,8 +44,8 @@ type Call struct {
 	// Nested is true if a turn or a function of Atomically waits for the call. A draining shard accepts such calls,
 	// because the drain waits for turns.
 	Nested bool
-	// Awaited is true if a turn waits until this stored message is handled. A draining shard accepts it, too.
-	Awaited bool
+	// IsOwn is true for a stored message of an actor to itself.
+	IsOwn bool
 	// Watermark and Open tell which calls of the caller to the actor will not be repeated: all below Watermark, except
 	// those in Open. So the actor can forget their replies. Watermark is 0 if the actor stores no replies for the call.
 	Watermark uint64

@@ -53,7 +53,7 @@ func (a *Actor) birthAfter(s *stage, t Delta) uint32 {
 	}
 	hash := fnv.New32a()
 	var encoded [8]byte
-	for _, n := range [...]uint64{a.shard.Fence.Epoch, a.number, a.position, uint64(s.size.Turns)} {
+	for _, n := range [...]uint64{a.shard.Fence.Epoch, a.number, a.Position(), uint64(s.size.Turns)} {
 		hash.Write(binary.BigEndian.AppendUint64(encoded[:0], n))
 	}
 	return max(hash.Sum32()&^emptyings, emptyings+1) | 1

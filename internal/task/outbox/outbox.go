@@ -53,8 +53,10 @@ type Delivery struct {
 	ID guarantee.CallID
 	// Repeat is true if the receiver may have handled the message in an earlier attempt.
 	Repeat bool
-	// Awaited is true if a running turn waits until the message is handled.
-	Awaited bool
+	// IsAwaited reports whether a running turn waits until the message is handled.
+	IsAwaited func() bool
+	// IsOwn is true if the sender is the receiver.
+	IsOwn bool
 	// HoldsMany is true if a broadcast waits for the message, or a call that holds up all callers of the sender.
 	HoldsMany bool
 	// Retry is the record of the earlier attempts, or nil.

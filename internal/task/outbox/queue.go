@@ -157,7 +157,12 @@ func (q *queue) deliver() {
 	q.full = 0
 	d := &Delivery{
 		Message: first.message, ID: o.messageID(first.sequence),
-		Repeat: first.repeat, Awaited: awaited, HoldsMany: holdsMany,
+		Repeat: first.repeat, HoldsMany: holdsMany, IsOwn: q.id == queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: o.ID.Kind, Key: q.id.sender}},
+		IsAwaited: func() bool {
+			o.mu.Lock()
+			defer o.mu.Unlock()
+			return q.isAwaited()
+		},
 		Retry: first.retry, NeedsMark: q.needsMark(first, hasCalls), Whereabouts: &first.whereabouts,
 		Failed: func(reason string, skip bool) { q.failed(first, reason, skip) },
 	}

@@ -23,6 +23,9 @@ type Origin struct {
 	HoldsMany bool
 }
 
+// OwnSender returns the sender of the messages that the actor has sent to itself.
+func (r Rules) OwnSender() string { return r.Outbox.Caller + "/" + r.Key }
+
 // AddOwn returns the change that stores a message for the actor itself, or that sets one of its timers. task
 // tells which of these it is.
 func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none journal.Change, _ *rpc.Failure) {
@@ -37,7 +40,7 @@ func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none
 	}
 	number, row := r.nextNumber(), &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
 	if from.CallID == "" {
-		row.Sender, row.CallId = r.Outbox.Caller+"/"+r.Key, guarantee.CallID{Session: r.Outbox.Caller, Sequence: number}.String()
+		row.Sender, row.CallId = r.OwnSender(), guarantee.CallID{Session: r.Outbox.Caller, Sequence: number}.String()
 	}
 	return journal.PutInbox(number, row), nil
 }

@@ -73,7 +73,7 @@ func (r Rules) Enqueue(t *Turn, rules *statev1.QueueRules, m *statev1.Message, f
 	}
 	row := &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
 	if from.CallID == "" {
-		row.Sender, row.CallId = r.Outbox.Caller+"/"+r.Key, guarantee.CallID{Session: r.Outbox.Caller, Sequence: r.nextNumber()}.String()
+		row.Sender, row.CallId = r.OwnSender(), guarantee.CallID{Session: r.Outbox.Caller, Sequence: r.nextNumber()}.String()
 	}
 	return r.push(t, rules, row)
 }

@@ -251,17 +251,14 @@ func TestManyFailingMessages(t *testing.T) {
 				o := w.outage()
 				bad := &probev1.AddRequest{Amount: 1, Script: "database"}
 				w.on("send", func(ctx context.Context, self *cajun.Self) error {
+					if way == "outside" { // the target stores such a message like one from outside, where a node is one sender
+						return cajun.SendAll(ctx, probev1cajun.CounterPid.Note, bad, cajun.Keys{key(target)})
+					}
 					return exactly(ctx, counterFrom(self, key(target)), bad)
 				})
 				senders := w.sameShard(many)
 				for i := range many { // each message has its own sender, so no message waits for another one
-					var err error
-					if way == "handler" {
-						_, err = counterFrom(w.Node(0), senders[i]).Add(testContext(t), &probev1.AddRequest{Script: "send"})
-					} else {
-						err = target.Note(cajun.WithIdempotencyKey(testContext(t), senders[i]), bad)
-					}
-					if err != nil {
+					if _, err := counterFrom(w.Node(0), senders[i]).Add(testContext(t), &probev1.AddRequest{Script: "send"}); err != nil {
 						t.Fatal(err)
 					}
 				}

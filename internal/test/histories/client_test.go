@@ -2,6 +2,7 @@ package histories
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"math/rand/v2"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	engineactor "github.com/cajun-go/cajun/internal/actor"
 	historiesv1 "github.com/cajun-go/cajun/internal/test/histories/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/histories/gen/v1/historiesv1cajun"
 )
@@ -91,6 +93,9 @@ func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request
 	var reply *historiesv1.Reply
 	var own error
 	run := func(ctx context.Context) error {
+		if _, s := engineactor.Inside(ctx); s.SkipsNumbers {
+			return errors.New("the models of the rows have no gaps, so the preview goes on without its probe")
+		}
 		reply, own = a.Run(ctx, r)
 		return own
 	}

@@ -23,6 +23,9 @@ const (
 	// mostRefusals is how often a call may be refused if it takes longer than refusalTime. Collisions repeat it, too, but not for long.
 	mostRefusals, refusalTime = 8, 10 * time.Second
 
+	// firstResend is the time after which a node sends a call again that has no answer yet.
+	firstResend = 500 * time.Millisecond
+
 	constraint = "planned_constraint"
 	insertRun  = "insert into runs values ($1)"
 	insertBad  = "insert into runs values (-$1)"
@@ -107,10 +110,11 @@ func (t *table) check() {
 	for q, n := range t.refused {
 		// Another run may take another way, so the call can also succeed, or fail for another reason.
 		if t.w.isCalm() && !q.isWork && !q.hasTimeout && q.err != nil {
-			if says(q.err, constraint) && !slices.Contains(t.w.desks, q.to) { // no undo restores the fields of a desk
+			took := t.w.timeOf(q.ended) - t.w.timeOf(q.began)
+			mayComeAgain := q.key != "" && took >= firstResend                                 // no reply is kept that would stop the earlier attempt
+			if says(q.err, constraint) && !mayComeAgain && !slices.Contains(t.w.desks, q.to) { // no undo restores the fields of a desk
 				t.w.expect(refusalsAreSure, cajun.OutcomeOf(q.err) == guarantee.NotCommitted, "%v", q)
 			}
-			took := t.w.timeOf(q.ended) - t.w.timeOf(q.began)
 			t.w.expect(refusalsAnswer, n <= mostRefusals || took < refusalTime, "after %d refusals: %v", n, q)
 		}
 	}

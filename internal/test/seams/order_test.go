@@ -3,6 +3,7 @@ package seams
 import (
 	"context"
 	"errors"
+	"sync"
 	"testing"
 	"time"
 
@@ -156,5 +157,60 @@ func TestCallFollowsMessageBehindFullQueue(t *testing.T) {
 		time.Sleep(time.Minute)
 		w.do("a", call("b", note("3 ")))
 		w.want("b", 0, "1 2 3 ")
+	})
+}
+
+func toAll(key string, steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error {
+		return cajun.SendAll(ctx, seamsv1cajun.CellPid.Tell, c.w.script(all(steps...)), cajun.Keys{key})
+	}
+}
+
+func TestOwnMessagesKeepOrderAroundSendAll(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.do("a", tell("a", failFor(100*time.Millisecond), note("1")), toAll("a"), tell("a", note("2")))
+		time.Sleep(time.Minute)
+		w.want("a", 0, "12")
+	})
+}
+
+// TestDrainTakesAwaitedMessage has a drain that waits for a handler, which waits for the sender of a message to the same shard.
+func TestDrainTakesAwaitedMessage(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		sender, slow := w.on(0), w.on(1)
+		receiver, began := slow+"/receiver", time.Now()
+		together(func() { w.do(slow, pause(100*time.Millisecond), read(sender)) }, func() {
+			time.Sleep(10 * time.Millisecond)
+			w.check(w.Node(1).Drain(w.ctx))
+		}, func() {
+			time.Sleep(50 * time.Millisecond)
+			w.do(sender, tell(receiver, note("1")))
+			if w.do(sender, call(receiver, note("2"))); time.Since(began) > 3*time.Second {
+				w.t.Errorf("the calls have taken %v", time.Since(began))
+			}
+		})
+		w.want(receiver, 0, "12")
+	})
+}
+
+func TestSendAllOutlastsFullStore(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		fillStore := sync.OnceFunc(func() { w.store.fullCommits.Store(1) })
+		w.do("a", toAll("b", func(context.Context, *cell) error { fillStore(); return nil }, failFor(100*time.Millisecond), add(1)))
+		time.Sleep(time.Minute)
+		w.want("b", 1, "")
+	})
+}
+
+// TestOlderTransactionsStarveNoMessage has a transaction that runs again and again until a message is handled.
+func TestOlderTransactionsStarveNoMessage(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.do("b", put("x"))
+		together(func() {
+			w.do("old", call("b", func(ctx context.Context, c *cell) error {
+				w.store.failedReads.Store(1 - c.state.Value)
+				return errOf(c.items.Items.Get(ctx, "x"))
+			}))
+		}, func() { w.do("a", tell("b", read("c"), pause(300*time.Millisecond), add(1))) })
 	})
 }

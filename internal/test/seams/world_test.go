@@ -60,6 +60,12 @@ func run(t *testing.T, name string, nodes int, f func(*world)) {
 		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{}),
 			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }),
 			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
+			for i := range 40 {
+				w.want(fmt.Sprint("first", i), 0, "")
+			}
+			time.Sleep(10 * time.Second)
+		}
 		f(w)
 	})
 }
@@ -265,8 +271,8 @@ func (ps processes) Await(p *cajun.Process[*cell], s script) error {
 // store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".
 type store struct {
 	state.Store
-	// failedReads is the number of the next reads of rows that fail.
-	failedReads atomic.Int64
+	// failedReads is the number of the next reads of rows that fail, and fullCommits that of the commits without room.
+	failedReads, fullCommits atomic.Int64
 }
 
 func (s *store) Limits() state.Limits {
@@ -284,6 +290,9 @@ func (s *store) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, erro
 
 func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	time.Sleep(2 * time.Millisecond)
+	if s.fullCommits.Add(-1) >= 0 {
+		return state.ErrFull
+	}
 	for _, c := range commits {
 		if bytes.Contains(c.Record, []byte("invalid")) {
 			return state.ErrInvalid

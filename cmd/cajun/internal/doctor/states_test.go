@@ -62,7 +62,7 @@ func TestStatesAgainstRevision(t *testing.T) {
 	replace(greeterProto, "uint64 at_least_once = 2;", "string at_least_once = 2;")(t, files)
 	save()
 	found := compare()
-	if len(found) != 1 || found[0].Where != greeterProto+":41:3" ||
+	if len(found) != 1 || found[0].Where != greeterProto+":42:3" ||
 		!strings.Contains(found[0].Wrong, `"string at_least_once = 2" was "uint64 at_least_once = 2" before`) {
 		t.Errorf("with another type: %v", found)
 	}
