@@ -43,6 +43,8 @@ type activation struct {
 // rareFields has the fields that few actors need.
 type rareFields struct {
 	ordering
+	// undone is the stored task whose transaction was undone last, or nil.
+	undone atomic.Pointer[undoneTask]
 	// hasLostHook is true if the commit of a hook has failed. The instance in memory may then rely on timers that it does not have.
 	hasLostHook atomic.Bool
 	// stamp is nil unless a watch has read the actor since its last turn that may have changed it.

@@ -11,7 +11,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
 // durable is the stored part of an actor in memory.
@@ -52,16 +51,6 @@ type durable struct {
 	reservations atomic.Int32
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
 	suspects *suspects
-	// undone is the stored task whose transaction was undone last, or nil. The next attempt has the same age, because
-	// transactions would pass it again and again otherwise.
-	undone *undoneTask
-}
-
-// undoneTask is a stored task whose transaction was undone.
-type undoneTask struct {
-	callID string
-	age    transaction.Age
-	undos  int
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -94,8 +95,8 @@ func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTas
 	if o == originTimer {
 		c.Hops = 0 // a timer ends a chain of messages, because time passes between its ticks
 	}
-	if d.undone != nil && d.undone.callID == task.CallID {
-		c.age, c.undos = d.undone.age, d.undone.undos
+	if u := a.undoneTask(); u != nil && u.callID == task.CallID {
+		c.age, c.undos, c.attempt = u.age, u.undos, max(c.attempt, 1)
 	}
 	c.turn.call = c
 	c.turn.deadline = time.Now().Add(storedtask.Timeout(m, a.shard.node.CallTimeout))
@@ -168,13 +169,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 		return c.unfinished.failed(c, fail)
 	}
 	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
-		if s := c.turn.scope(); s != nil && a.durable != nil {
-			undone := &undoneTask{c.storedTask.CallID, s.nextAge(), c.undos}
-			if c.origin == originMessage && !c.isElement {
-				undone.age = s.nextAgeOfMessage(&undone.undos)
-			}
-			a.durable.undone = undone
-		}
+		c.noteUndone()
 		return false
 	}
 	if a.loadAgain() != nil {
@@ -184,4 +179,33 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	attempt.IsFinal = c.isElement && process.IsFinal(fail.Cause)
 	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, attempt)})
 	return true
+}
+
+// undoneTask is a stored task whose transaction was undone. Its next run has the same age, and locks what it reads, because the same
+// could happen again and again otherwise.
+type undoneTask struct {
+	callID string
+	age    transaction.Age
+	undos  int
+}
+
+// undoneTask returns the latest one, or nil.
+func (a *activation) undoneTask() *undoneTask {
+	if rare := a.rare.Load(); rare != nil {
+		return rare.undone.Load()
+	}
+	return nil
+}
+
+// noteUndone keeps what the next run of a stored task needs to know about this one.
+func (c *call) noteUndone() {
+	s := c.turn.scope()
+	if s == nil || !c.isStoredTask() {
+		return
+	}
+	undone := &undoneTask{c.storedTask.CallID, s.nextAge(), c.undos}
+	if c.origin == originMessage && !c.isElement {
+		undone.age = s.nextAgeOfMessage(&undone.undos)
+	}
+	c.activation.rareFields().undone.Store(undone)
 }

@@ -103,9 +103,10 @@ func (c *call) prepare(r rpc.Result) rpc.Result {
 		}
 	}
 	parts := s.close(true)
-	if a.undoTurn(e); !fail.RetryTransaction {
+	if !fail.RetryTransaction { // first, because the undo of an activation drops an actor without a lock from memory
 		parts = append(parts, c.readParts()...)
 	}
+	a.undoTurn(e)
 	return rpc.Result{Fail: fail, Changes: c.changesWith(s, parts, nil)}
 }
 

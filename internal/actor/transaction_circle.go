@@ -72,6 +72,8 @@ type Wait struct {
 	isJoined, stores, onlyReads bool
 	// follower is set if the call is not made yet, and waits for the earlier messages of its caller.
 	follower *follower
+	// refused is set if the call is not made yet, and waits for its number. No mailbox can refuse it then.
+	refused chan<- *rpc.Failure
 
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
@@ -86,6 +88,13 @@ type Wait struct {
 func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wait {
 	return sys.beginWait(&Wait{turn: t, scope: s, to: o.StateActor(), call: o.CallID, session: session,
 		isJoined: o.Transaction != nil, stores: o.Task.Kind == link.TaskStore, onlyReads: o.Method.Options.NoSideEffects})
+}
+
+// BeginWaitForNumber registers that a call of the handler of t waits for the end of earlier calls to its actor. refused gets the
+// failure if only that breaks a circle. The caller must call Wait.End.
+func (sys *System) BeginWaitForNumber(t *Turn, o *rpc.Call, refused chan<- *rpc.Failure) *Wait {
+	record, _ := sys.Table.Lookup(o.Kind, o.Shard)
+	return sys.beginWait(&Wait{turn: t, to: o.StateActor(), session: record.Owner, refused: refused})
 }
 
 // beginWaitForMessages registers that a call of the handler waits for the earlier messages to its actor. The caller must call
@@ -173,7 +182,7 @@ func (w *Wait) search() {
 		ws.noteSharing(w, w.turn.scope())
 	}
 	if own := w.describe(); own != nil && ws.searches.Try() {
-		if w.breaker.Break(n.Context, n.askAboutWait, own) {
+		if w.breaker.Break(n.Context, w.ask, own) {
 			pause = circle.AlertPause
 		}
 		ws.searches.Release()
@@ -209,8 +218,16 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	return holders
 }
 
-// askAboutWait implements circle.Ask.
-func (n *node) askAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
+// ask implements circle.Ask.
+func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
+	if w.refused != nil && q.GetAction() == linkv1.WaitQuestion_ACTION_REFUSE && q.GetWait().GetId() == w.id {
+		select {
+		case w.refused <- waitsInCircle(q.GetCircle()):
+		default: // an earlier search has refused it
+		}
+		return new(linkv1.WaitAnswer)
+	}
+	n := w.node
 	if session == n.id {
 		return n.AnswerAboutWait(q)
 	}
@@ -399,7 +416,12 @@ func (a *activation) refuseQueued(w *linkv1.Wait, circle string) {
 		rejectAll(refused, retryTransaction("it waits in a circle"))
 		return
 	}
-	rejectAll(refused, rpc.FailedPrecondition("%s", rpc.CleanText("the call was not executed, because it waits in a circle: "+circle+
+	rejectAll(refused, waitsInCircle(circle))
+}
+
+// waitsInCircle returns the failure of a call that is refused to break this circle.
+func waitsInCircle(circle string) *rpc.Failure {
+	return rpc.FailedPrecondition("%s", rpc.CleanText("the call was not executed, because it waits in a circle: "+circle+
 		": calls at AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the level of "+
-		"the call, make it before the others, or pass the necessary data in the request")))
+		"the call, make it before the others, or pass the necessary data in the request"))
 }

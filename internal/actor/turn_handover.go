@@ -153,6 +153,7 @@ func (d *durable) afterChanges(c *call, e *effects) func(error) {
 				w.failed = append(w.failed, failedTask{c, fail})
 				a.mu.Unlock()
 			}
+			c.noteUndone()
 			a.retryBackground()
 			return
 		}

@@ -73,7 +73,8 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		case <-changed:
 		case <-look.C:
 		case <-ctx.Done():
-			if t.call.durableOneWay() { // this does not count as a failed run of the message's handler
+			// This is no failed run of a message's handler. But that has to see a timeout of its own, which could end each run before a search.
+			if t.call.durableOneWay() && t.interruption() != nil {
 				t.retry(retryTransaction("an earlier message to %s was not handled in time", o.Method.Kind.Name))
 			}
 			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, when+wait.Failure())
@@ -112,11 +113,11 @@ func (a *activation) hasUpdates() bool {
 	return a.background.pending != nil && len(a.background.pending.updates) > 0
 }
 
-// keepsOutside reports whether work of an outbox waits for the actor outside of its mailbox: updates that the present turn does not
-// store, or a message for which there is no room.
+// keepsOutside reports whether work waits for the actor outside of its mailbox: a call that gets its number only after the replies to
+// earlier ones, updates that the present turn does not store, or a message for which there is no room.
 func (a *activation) keepsOutside(w *linkv1.Wait) bool {
 	if !w.GetFollowsMessages() {
-		return false
+		return w.GetCallSequence() == 0 && w.GetCallKey() == ""
 	}
 	if w.GetStores() {
 		return a.hasUpdates() && !a.hasWait(func(own *Wait) bool { return own.follower != nil && own.turn.canStoreUpdates() })

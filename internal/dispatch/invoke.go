@@ -157,13 +157,26 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 			o.CallID, o.outstanding = guarantee.CallID{Session: d.session, Sequence: sequence}, true
 			return nil
 		}
-		o.HasWaited = true
-		select {
-		case <-room:
-		case <-o.withDeadline(ctx).Done():
-			return rpc.Interrupted(rpc.CauseOf(o.withDeadline(ctx)), guarantee.NotExecuted,
-				"while too many calls to this actor were outstanding")
+		if fail := d.awaitNumber(o.withDeadline(ctx), o, room); fail != nil {
+			return fail
 		}
+	}
+}
+
+// awaitNumber waits for the end of earlier calls to the actor. These may wait for the caller, so the wait can be part of a circle.
+func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan struct{}) *rpc.Failure {
+	var refused chan *rpc.Failure
+	if o.HasWaited = true; o.turn != nil {
+		refused = make(chan *rpc.Failure, 1)
+		defer d.Actors.BeginWaitForNumber(o.turn, &o.Call, refused).End()
+	}
+	select {
+	case fail := <-refused:
+		return fail
+	case <-room:
+		return nil
+	case <-ctx.Done():
+		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while too many calls to this actor were outstanding")
 	}
 }
 

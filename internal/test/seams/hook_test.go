@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
 )
@@ -169,4 +171,37 @@ func TestHookDoesNotOutdateItsTransaction(t *testing.T) {
 			w.want("ticks", 6, "")
 		})
 	}
+}
+
+func TestPreviewKeepsWhatFailedActivationRead(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onActivate["a"] = tell("log")
+		var seen [2]int64
+		together(func() {
+			w.check(errOf(cajun.Preview(w.ctx, w.Node(0), "what if", func(ctx context.Context) error {
+				for i := range seen {
+					_ = w.try(ctx, "a", func(_ context.Context, c *cell) error { seen[i] = c.state.Value; return errPlanned })
+					time.Sleep(100 * time.Millisecond)
+				}
+				return nil
+			})))
+		}, func() { time.Sleep(50 * time.Millisecond); w.do("a", add(1)) })
+		if seen[0] != seen[1] {
+			w.t.Errorf("one run has seen the values %v", seen)
+		}
+	})
+}
+
+// TestHookBehindOutstandingCalls has a hook that waits for the end of its node's calls to an actor, which waits for the hook.
+func TestHookBehindOutstandingCalls(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onActivate["cold"] = call("busy", add(1))
+		w.do("sender", tell("busy", pause(50*time.Millisecond), call("cold")))
+		time.Sleep(10 * time.Millisecond)
+		began := time.Now()
+		together(slices.Repeat([]func(){func() { w.do("busy") }}, guarantee.MaxOutstanding)...)
+		if took := time.Since(began); took > 3*time.Second {
+			w.t.Errorf("the calls have taken %v", took)
+		}
+	})
 }

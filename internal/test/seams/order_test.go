@@ -214,3 +214,17 @@ func TestOlderTransactionsStarveNoMessage(t *testing.T) {
 		}, func() { w.do("a", tell("b", read("c"), pause(300*time.Millisecond), add(1))) })
 	})
 }
+
+func TestShortTimeoutBehindOwnSendAll(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		hurried := func(ctx context.Context, c *cell) error {
+			ctx, cancel := context.WithTimeout(ctx, time.Millisecond)
+			defer cancel()
+			_ = read("b")(ctx, c) // the handler can do without it
+			return nil
+		}
+		w.do("a", toAll("a", hurried, add(1)), tell("b", add(1)))
+		time.Sleep(time.Second)
+		w.want("b", 1, "")
+	})
+}

@@ -42,3 +42,13 @@ func TestRefusalOutlastsMemory(t *testing.T) {
 		w.wantError(w.try(w.ctx, "a", leave, note("invalid"), call("b", add(1))), "internal: the state store has rejected")
 	})
 }
+
+// TestUndoneTimerOutlastsMemory has a first run that always fails, because the actor that it has read leaves memory.
+func TestUndoneTimerOutlastsMemory(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onPassivate["a"] = tell("log")
+		w.do("a", later(all(call("b", leave), pause(time.Millisecond), add(1), leave)))
+		time.Sleep(5 * time.Second)
+		w.want("a", 1, "")
+	})
+}

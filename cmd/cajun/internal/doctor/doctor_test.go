@@ -147,7 +147,7 @@ func fromRoot(t *testing.T, files map[string]string) {
 // apart sets each option of the actor by the name of its field.
 func apart(t *testing.T, files map[string]string) {
 	t.Helper()
-	actorOption(`option (.cajun.v1.actor).state = "greeter.v1.GreeterState"; option (cajun.v1.actor).delivery = DELIVERY_AT_MOST_ONCE;`)(t, files)
+	actorOption(`option (.cajun.v1.actor).state = "greeter.v1.GreeterState"; option (cajun.v1.actor).undo = UNDO_RENEW; option (cajun.v1.actor).delivery = DELIVERY_AT_MOST_ONCE;`)(t, files)
 }
 
 // actorOption replaces the option of the greeter's service.
