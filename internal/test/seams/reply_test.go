@@ -45,10 +45,12 @@ func TestRefusalOutlastsMemory(t *testing.T) {
 
 // TestUndoneTimerOutlastsMemory has a first run that always fails, because the actor that it has read leaves memory.
 func TestUndoneTimerOutlastsMemory(t *testing.T) {
-	run(t, "", 1, func(w *world) {
-		w.onPassivate["a"] = tell("log")
-		w.do("a", later(all(call("b", leave), pause(time.Millisecond), add(1), leave)))
-		time.Sleep(5 * time.Second)
-		w.want("a", 1, "")
-	})
+	for name, hook := range map[string]handler{"alone": nil, "with a commit of a hook": tell("log")} {
+		run(t, name, 1, func(w *world) {
+			w.onPassivate["a"] = hook
+			w.do("a", later(all(call("b", leave), pause(time.Millisecond), add(1), leave)))
+			time.Sleep(5 * time.Second)
+			w.want("a", 1, "")
+		})
+	}
 }
