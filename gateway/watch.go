@@ -125,7 +125,7 @@ func (w *watch) startReader(ctx context.Context, key string, req proto.Message, 
 	}
 	read.Stays = w.stream.isIntercepted() // each next request has to pass the interceptors, which may change or refuse it
 	if read.Next != 0 {
-		if w.cipher, err = engine.PartsOf(w.stream.node).Effects().Cipher(ctx); err != nil {
+		if w.cipher, err = engine.PartsOf(w.stream.node).Effects().CipherFor(ctx, "tags of watches"); err != nil {
 			return publicError(err)
 		}
 		w.scope = []byte("lives " + w.procedure() + " " + key)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
 
@@ -29,10 +30,10 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	if a.lock != nil {
 		before = a.lock.leftWaits
 	}
-	rows := a.shard.node.State.Limits().Rows
+	rows := c.rowsForWaits()
 	ends := process.Ends{Room: rows/2 - len(turn.Changes)}
 	if len(before) > 0 { // the transaction has used its room
-		ends = process.Ends{Left: leftWaits{}}
+		ends = process.Ends{Left: leftWaits{}, InTime: before}
 	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues.Load() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
@@ -56,6 +57,23 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	defer c.turn.mu.Unlock()
 	c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
 	return nil
+}
+
+// rowsForWaits returns the rows of a commit that the turn may count on. All actors of a transaction share them, so each further one that
+// changes gets a third of what the one before had.
+func (c *call) rowsForWaits() int {
+	a := c.activation
+	rows := a.shard.node.State.Limits().Rows
+	if s := c.turn.scope(); s != nil {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for _, v := range s.view.Versions().All() {
+			if v.Commit != (transaction.CommitID{}) && v.Actor != a.stateActor() {
+				rows /= 3
+			}
+		}
+	}
+	return max(rows, otherRows)
 }
 
 // endWaits checks the waits of some processes in the present state, which has this encoding.

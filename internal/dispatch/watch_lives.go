@@ -83,7 +83,9 @@ func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
 	births := maps.Collect(l.all)
 	for actor, birth := range births {
 		if now := seen.byActor[actor]; now != nil && now.GetBirth() != birth && now.GetBirth() != journal.UnknownBirth {
-			delete(births, actor)
+			if births[actor] = now.GetBirth(); now.GetSource() == linkv1.Life_SOURCE_FIELDS { // others may still be deleted
+				delete(births, actor)
+			}
 			isDeleted = isDeleted || now.GetSource() != linkv1.Life_SOURCE_FIELDS && journal.IsDeletedBetween(birth, now.GetBirth())
 		}
 	}

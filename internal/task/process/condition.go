@@ -102,6 +102,8 @@ type Ends struct {
 	Room int
 	// IsLate is true if an earlier turn has made the state. It may then have come in time for a wait whose time is over now.
 	IsLate bool
+	// InTime is Left of an earlier change. IsLate holds for these waits.
+	InTime map[WaitID]uint32
 
 	Changes []journal.Change
 	// Woken has the processes of queues that have to run, and whose rows had no room.
@@ -162,7 +164,8 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 	names := slices.Collect(maps.Keys(p.conditions))
 	p.mu.Unlock()
 	for _, name := range names {
-		ended, ok := p.check(name, a, now, e.IsLate)
+		_, isInTime := e.InTime[WaitID{p.number, name}]
+		ended, ok := p.check(name, a, now, e.IsLate || isInTime)
 		switch size := e.bytes + proto.Size(ended); {
 		case ended == nil && ok:
 			continue

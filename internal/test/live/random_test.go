@@ -198,7 +198,11 @@ func (b *bank) disturb() {
 		if f.Kind != faults.Pause { // several faults in a row must be shorter than the timeout of a watch
 			f.Lasts = faults.UpTo(b.random, 1500*time.Millisecond)
 		}
-		_ = in.Cause(f) // a drain stops its node in any case
+		f.Link.Loss, f.Link.Delay = 0.03, 3*time.Millisecond
+		if _ = in.Cause(f); f.Kind == faults.Pause { // a drain stops its node in any case
+			<-time.After(2 * time.Second) // the node notices a lost lease
+			in.Revive()
+		}
 		b.Faults(link.Faults{Seed: b.seed, Delay: in.Delay})
 	}
 }

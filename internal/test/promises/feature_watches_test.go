@@ -2,7 +2,9 @@ package promises
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -98,8 +100,9 @@ func (a *actor) Entries(ctx context.Context, from *promisesv1.Position) (*promis
 
 // A logReader follows the log of a cell. After an error, it reads it from the begin.
 type logReader struct {
-	key  string
-	last *promisesv1.Entry
+	key      string
+	last     *promisesv1.Entry
+	restarts int
 }
 
 func (l *logReader) read(ctx context.Context, c *client) {
@@ -109,6 +112,10 @@ func (l *logReader) read(ctx context.Context, c *client) {
 		for page, err := range cajun.Watch(ctx, promisesv1cajun.NewCellPid(c.node(), l.key).Entries, new(promisesv1.Position)) {
 			if err != nil {
 				w.locked(func() { l.last = nil; w.note("the reader of the log of "+l.key+" gets", err) })
+				if errors.Is(err, cajun.ErrLogRestarted) {
+					w.locked(func() { l.restarts++ })
+					continue
+				}
 				break
 			}
 			w.locked(func() {
@@ -124,6 +131,8 @@ func (l *logReader) read(ctx context.Context, c *client) {
 }
 
 func (l *logReader) check(w *world) {
+	isDeleted := w.ttl > 0 || slices.ContainsFunc(w.runs, func(r *run) bool { return r.key == l.key && r.deletes })
+	w.expect(logsAreWhole, l.restarts == 0 || isDeleted || w.mayBeStale, "the log of %s has begun anew without a deletion", l.key)
 	if want := w.store.states[l.key].GetLastEntry(); want != nil {
 		w.expect(logsAreWhole, proto.Equal(l.last, want), "the reader of %s stays at {%v}, and lacks {%v}", l.key, l.last, want)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -97,5 +98,20 @@ func TestFailedConditionIsLogged(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		w.do("a", add(-1))
 		w.wantWarning("may miss a change")
+	})
+}
+
+func TestWaitsOfSeveralActorsFitTransaction(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		keys := []string{"a", "b", "c"}
+		for _, key := range slices.Repeat(keys, 32) {
+			w.check(w.cell(key).Await(w.ctx, w.script(note("x"))))
+		}
+		time.Sleep(10 * time.Second)
+		w.do("root", call("a", add(1)), call("b", add(1)), call("c", add(1)))
+		time.Sleep(10 * time.Second)
+		for _, key := range keys {
+			w.want(key, 1, strings.Repeat("x", 32))
+		}
 	})
 }

@@ -101,11 +101,16 @@ func (i id) approves(key secret, call []byte, whole *effectv1.Effect) bool {
 
 // Cipher returns the cipher for requests that are stored until their approval, and for page tokens. Both may have hidden fields.
 func (r *Runner) Cipher(ctx context.Context) (cipher.AEAD, error) {
+	return r.CipherFor(ctx, "stored requests")
+}
+
+// CipherFor returns a cipher whose key derives from the cluster's secret and a purpose.
+func (r *Runner) CipherFor(ctx context.Context, purpose string) (cipher.AEAD, error) {
 	s, err := r.loadSecret(ctx)
 	if err != nil {
 		return nil, err
 	}
-	key, err := hkdf.Expand(sha256.New, s, "stored requests", 32)
+	key, err := hkdf.Expand(sha256.New, s, purpose, 32)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -27,7 +28,7 @@ type numbers struct {
 	actor string
 	// found is filled by this run. probed is that of the probe, or nil.
 	found, probed *integers
-	// earlier has the integers of a run that has ended a second ago or more. It may be nil.
+	// earlier has the integers of a run that has ended at least its timeUnit ago. It may be nil.
 	earlier map[integer]bool
 	// isForPeople is false for the text that is signed.
 	isForPeople bool
@@ -50,9 +51,9 @@ type integers struct {
 	// matches has those that may derive from an appended number, and others has the rest. Both are empty without appended rows.
 	matches map[match]int64
 	others  map[integer]bool
-	// hasTimes is true if one of all looks like a time.
+	// timeUnit is after how long each of all that looks like a time has another value, or 0 if none does.
 	all      map[integer]bool
-	hasTimes bool
+	timeUnit time.Duration
 }
 
 // integer is a value of a field in the changes of an actor.
@@ -111,6 +112,9 @@ func (n *numbers) Number(value int64, field protoreflect.FullName) string {
 	return cmp.Or(text, n.asTime(value, field))
 }
 
+// maxUnixSeconds is above each present time in seconds, and below each one in smaller units.
+const maxUnixSeconds = 1e11
+
 // asTime returns a text such as "now+15m" for an integer that moves with the clock, and otherwise "". An amount may look like a time, but
 // the earlier run had the same one.
 func (n *numbers) asTime(value int64, field protoreflect.FullName) string {
@@ -118,7 +122,10 @@ func (n *numbers) asTime(value int64, field protoreflect.FullName) string {
 	if n.found.all[i] = true; text == "" || n.earlier[i] {
 		return ""
 	}
-	if n.found.hasTimes = true; n.isForPeople {
+	if n.found.timeUnit = max(n.found.timeUnit, time.Millisecond); value < maxUnixSeconds {
+		n.found.timeUnit = time.Second
+	}
+	if n.isForPeople {
 		return fmt.Sprintf("%s (%d)", text, value)
 	}
 	return text

@@ -4,7 +4,7 @@
 //  2. describe compares their states and rows, and lists their messages, timers and statements. A time that derives from the present
 //     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each run.
 //     If other values look like appended numbers, a probe finds out whether they are, and the call runs again (series.show).
-//     If integers look like times, it runs again a second later, which tells them from amounts.
+//     If integers look like times, it runs again up to a second later, which tells them from amounts.
 //  3. The transaction is stored if the ID of an approval is a signature of this text (id.go). Otherwise it is undone.
 //  4. A second run tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
 package effect
@@ -88,7 +88,7 @@ func (r *series) once(ctx context.Context, showing transaction.Showing, fn func(
 
 // show calls fn in a transaction that is shown, and stores it if decide returns nil.
 func (r *series) show(ctx context.Context, showing transaction.Showing, decide func(context.Context, *run) error) error {
-	var untimed map[integer]bool
+	var untimed *integers
 	err := r.once(ctx, showing, func(ctx context.Context) error {
 		result, err := r.describeRun(ctx)
 		switch {
@@ -96,8 +96,8 @@ func (r *series) show(ctx context.Context, showing transaction.Showing, decide f
 			return err
 		case r.probed == nil && len(result.integers.matches) > 0 && showing == transaction.Shown:
 			return errUnprobed
-		case r.earlier == nil && result.integers.hasTimes && showing == transaction.Shown:
-			untimed = result.integers.all
+		case r.earlier == nil && result.integers.timeUnit > 0 && showing == transaction.Shown:
+			untimed = result.integers
 			return errUntimed
 		}
 		return decide(ctx, result)
@@ -106,8 +106,8 @@ func (r *series) show(ctx context.Context, showing transaction.Showing, decide f
 	case errors.Is(err, errUnprobed):
 		r.probed = r.probe(ctx)
 	case errors.Is(err, errUntimed):
-		r.earlier = untimed
-		sleep.For(ctx, time.Second) // the largest unit of a time
+		r.earlier = untimed.all
+		sleep.For(ctx, untimed.timeUnit)
 	default:
 		return err
 	}

@@ -308,7 +308,7 @@ var (
 	cell_Single = cajun.NewOneWay[*seamsv1.Script](cellKind, "Single", cajun.MethodOptions{Queue: &cajun.QueueOptions{MaxLength: 1}})
 	cell_Await  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Await", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
-		Queue:    &cajun.QueueOptions{AtOnce: 8},
+		Queue:    &cajun.QueueOptions{AtOnce: 64},
 	})
 	cell_Run = cajun.NewOneWay[*seamsv1.Script](cellKind, "Run", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
