@@ -219,6 +219,23 @@ func (a *activation) takeInOrder() (next *call) {
 	return next
 }
 
+// moveToEnd puts a call and the later ones of its sender behind the others. Otherwise the paused calls of several senders could take
+// turns for ever, while their messages wait for a call behind them. The caller holds m.mu.
+func (m *mailbox) moveToEnd(first *call) {
+	if first.keepsPlace() {
+		return
+	}
+	var others, moved []*call
+	for c := m.head; c != nil; c = c.next {
+		if c == first || moved != nil && c.sender() == first.sender() {
+			moved = append(moved, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	m.relink(append(others, moved...))
+}
+
 // relink makes these calls the contents of the mailbox. The caller holds m.mu.
 func (m *mailbox) relink(calls []*call) {
 	m.head, m.tail, m.queued = nil, nil, int32(len(calls))
@@ -333,6 +350,7 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	defer a.mu.Unlock()
 	if before.followsAccepted(first, row.GetSender()) {
 		before.pauses++
+		a.moveToEnd(before)
 		a.pause(before, turnBackoff.Pause(int(before.pauses))+min(time.Since(began), time.Second)) // others have waited that long
 	}
 }

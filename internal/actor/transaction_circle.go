@@ -31,6 +31,9 @@ const (
 	maxSearchPause = time.Second
 	// maxFollowerPause is that bound for a call that waits for earlier messages, because no other call breaks its circles.
 	maxFollowerPause = 100 * time.Millisecond
+	// maxAlertsForNumber bounds how long circles may come back for a call that waits for its number. No undo helps if the undone call is
+	// the one whose end it waits for.
+	maxAlertsForNumber = int(2 * time.Second / circle.AlertPause)
 	// questionTimeout bounds the wait for the answer of one node.
 	questionTimeout = 500 * time.Millisecond
 	// maxSearches bounds the searches that a node makes at the same time, and maxToldWaits the waits in one answer.
@@ -78,9 +81,9 @@ type Wait struct {
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
 	timer   *time.Timer
-	// searches counts the searches so far. Only they use these two fields.
-	searches int
-	breaker  circle.Breaker
+	// searches counts the searches so far, and alerts those soon after a circle. Only they use these fields.
+	searches, alerts int
+	breaker          circle.Breaker
 }
 
 // BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
@@ -184,6 +187,9 @@ func (w *Wait) search() {
 	if own := w.describe(); own != nil && ws.searches.Try() {
 		if w.breaker.Break(n.Context, w.ask, own) {
 			pause = circle.AlertPause
+			if w.alerts++; w.refused != nil && w.alerts > maxAlertsForNumber {
+				w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
+			}
 		}
 		ws.searches.Release()
 	}
@@ -218,13 +224,18 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	return holders
 }
 
+// refuse fails a call that waits for its number in this circle.
+func (w *Wait) refuse(circle string) {
+	select {
+	case w.refused <- waitsInCircle(circle):
+	default: // an earlier search has refused it
+	}
+}
+
 // ask implements circle.Ask.
 func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	if w.refused != nil && q.GetAction() == linkv1.WaitQuestion_ACTION_REFUSE && q.GetWait().GetId() == w.id {
-		select {
-		case w.refused <- waitsInCircle(q.GetCircle()):
-		default: // an earlier search has refused it
-		}
+		w.refuse(q.GetCircle())
 		return new(linkv1.WaitAnswer)
 	}
 	n := w.node

@@ -205,3 +205,16 @@ func TestHookBehindOutstandingCalls(t *testing.T) {
 		}
 	})
 }
+
+// TestHookBehindItsOwnCaller is the same, but the oldest of these calls needs the actor of the hook in each run.
+func TestHookBehindItsOwnCaller(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onPassivate["leaving"] = all(pause(50*time.Millisecond), call("busy"))
+		w.do("leaving", leave)
+		began := time.Now()
+		together(append([]func(){func() { w.do("busy", call("leaving")) }}, slices.Repeat([]func(){func() { w.do("busy") }}, guarantee.MaxOutstanding)...)...)
+		if took := time.Since(began); took > 5*time.Second {
+			w.t.Errorf("the calls have taken %v", took)
+		}
+	})
+}

@@ -228,3 +228,22 @@ func TestShortTimeoutBehindOwnSendAll(t *testing.T) {
 		w.want("b", 1, "")
 	})
 }
+
+func TestPausedCallsStarveNoOtherSender(t *testing.T) {
+	run(t, "", 3, func(w *world) {
+		w.do("cart", put("x"))
+		w.store.failedReads.Store(1000)
+		var calls []func()
+		for i := range 3 {
+			pid := seamsv1cajun.NewCellPid(w.Node(i), "cart")
+			w.check(pid.Tell(w.ctx, w.script(all(pause(400*time.Millisecond), priced("x")))))
+			calls = append(calls, func() { w.check(errOf(pid.Do(w.ctx, w.script(nil)))) })
+		}
+		together(append(calls, func() {
+			time.Sleep(time.Second)
+			w.do("other", outside("cart"))
+			w.store.failedReads.Store(0)
+		})...)
+		w.want("cart", 0, "xxx")
+	})
+}
