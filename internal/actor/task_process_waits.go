@@ -15,8 +15,13 @@ import (
 // otherRows is about the number of rows that a small transaction needs beside those of waits.
 const otherRows = 4
 
-// leftWaits has the waits that an earlier call of the running transaction has ended, and whose results had no room. See process.Ends.Left.
-type leftWaits = map[process.WaitID]uint32
+// leftWaits has the waits that an earlier call of the running transaction has ended, and whose results had no room.
+type leftWaits struct {
+	// sums is process.Ends.Left.
+	sums map[process.WaitID]uint32
+	// results stores all of them in the rows that the actor has left to the others. It is nil if they need more.
+	results []journal.Change
+}
 
 // checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which has changed it.
 func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
@@ -32,19 +37,14 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	}
 	rows := c.rowsForWaits()
 	ends := process.Ends{Room: rows/2 - len(turn.Changes)}
-	if len(before) > 0 { // the transaction has used its room
-		ends = process.Ends{Left: leftWaits{}, InTime: before}
+	if len(before.sums) > 0 { // the actor has used its share
+		ends = process.Ends{Left: map[process.WaitID]uint32{}, InTime: before.sums}
 	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues.Load() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
 	d.endWaits(turn.State, numbers, &ends)
-	for wait, result := range before {
-		if now, ok := ends.Left[wait]; !ok {
-			return rpc.FailedPrecondition("the change of %s was undone, because processes would miss an earlier one of the same transaction, "+
-				"which has ended more waits than a commit can store: make the changes in two transactions", a.self.Kind())
-		} else if now != result {
-			a.warnOfLoss("the wait of a process gets its result from a later change of the same transaction, because the commit has no room")
-		}
+	if fail := c.keepLeftWaits(before, &ends); fail != nil {
+		return fail
 	}
 	d.areWaitsSettled = d.areWaitsSettled && !ends.IsPartial
 	if len(ends.Changes) == 0 && !ends.Wakes {
@@ -59,18 +59,61 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	return nil
 }
 
+// keepLeftWaits adds the results of the left waits to ends if the present state does not stand for them any more. Only then do they take
+// more than the actor's share of the rows, because the other choice is a failure.
+func (c *call) keepLeftWaits(before leftWaits, ends *process.Ends) *rpc.Failure {
+	isMissed, isChanged := false, false
+	for wait, sum := range before.sums {
+		now, ok := ends.Left[wait]
+		isMissed, isChanged = isMissed || !ok, isChanged || now != sum
+	}
+	switch a := c.activation; {
+	case !isMissed && !isChanged:
+	case before.results != nil:
+		ends.Changes = append(slices.DeleteFunc(ends.Changes, func(c journal.Change) bool {
+			return slices.ContainsFunc(before.results, c.IsAboutSame)
+		}), before.results...)
+	case c.turn.scope().followsTurns(): // they have made the share smaller
+		return mustNotShare()
+	case isMissed:
+		return rpc.FailedPrecondition("the change of %s was undone, because processes would miss an earlier one of the same transaction, "+
+			"which has ended more waits than a commit can store: make the changes in two transactions", a.self.Kind())
+	default:
+		a.warnOfLoss("the wait of a process gets its result from a later change of the same transaction, because the commit has no room")
+	}
+	return nil
+}
+
+// findLeftWaits returns the left waits of a locked actor, before the handler of c changes its state again.
+func (c *call) findLeftWaits() leftWaits {
+	d := c.activation.durable
+	left, numbers := leftWaits{sums: map[process.WaitID]uint32{}}, d.dueProcesses()
+	d.endWaits(d.base, numbers, &process.Ends{IsLate: true, Left: left.sums})
+	if rest := c.activation.shard.node.State.Limits().Rows - c.rowsForWaits(); rest > 0 && len(left.sums) > 0 {
+		all := process.Ends{IsLate: true, Room: rest}
+		if d.endWaits(d.base, numbers, &all); !all.IsPartial && len(all.Woken) == 0 {
+			left.results = all.Changes
+		}
+	}
+	return left
+}
+
 // rowsForWaits returns the rows of a commit that the turn may count on. All actors of a transaction share them, so each further one that
 // changes gets a third of what the one before had.
 func (c *call) rowsForWaits() int {
 	a := c.activation
-	rows := a.shard.node.State.Limits().Rows
+	var versions *transaction.Versions
 	if s := c.turn.scope(); s != nil {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		for _, v := range s.view.Versions().All() {
-			if v.Commit != (transaction.CommitID{}) && v.Actor != a.stateActor() {
-				rows /= 3
-			}
+		versions = s.view.Versions()
+	} else if c.transaction != nil { // its handler has not begun
+		versions = c.transaction.Relies
+	}
+	rows := a.shard.node.State.Limits().Rows
+	for _, v := range versions.All() {
+		if v.Commit != (transaction.CommitID{}) && v.Actor != a.stateActor() {
+			rows /= 3
 		}
 	}
 	return max(rows, otherRows)
@@ -98,8 +141,7 @@ func (c *call) settleWaits() *rpc.Failure {
 	switch {
 	case a.lock != nil && !d.areWaitsSettled: // no turn can come between the calls of a transaction
 		if !c.method.spec.Options.NoSideEffects {
-			a.lock.leftWaits = leftWaits{}
-			d.endWaits(d.base, d.dueProcesses(), &process.Ends{IsLate: true, Left: a.lock.leftWaits})
+			a.lock.leftWaits = c.findLeftWaits()
 		}
 		return a.lock.stopSharing(c.transaction.Place)
 	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses.Load():

@@ -187,7 +187,7 @@ func (w *Wait) search() {
 	if own := w.describe(); own != nil && ws.searches.Try() {
 		if w.breaker.Break(n.Context, w.ask, own) {
 			pause = circle.AlertPause
-			if w.alerts++; w.refused != nil && w.alerts > maxAlertsForNumber {
+			if w.alerts++; w.refused != nil && w.alerts > maxAlertsForNumber && w.breaker.IsInCircle() {
 				w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
 			}
 		}

@@ -102,6 +102,9 @@ func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
 	if r.Fail == nil {
 		d.activation.undoReadsForHook()
 		d.base = nil
+		if d.queueing != nil {
+			clear(d.queueing.meters) // their runs are deleted
+		}
 		d.activation.retire(nil)
 	}
 	return r

@@ -76,6 +76,9 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 	return time.Since(b.found) < alertTime
 }
 
+// IsInCircle reports whether the last search has found a circle.
+func (b *Breaker) IsInCircle() bool { return b.last != nil }
+
 // breakCircle takes the mildest way that helps. isConfirmed is true if the search before has found the same circle.
 func (b *Breaker) breakCircle(ctx context.Context, ask Ask, c circle, isConfirmed bool) {
 	parties := c.parties()

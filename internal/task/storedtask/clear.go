@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
-// This file decides what the deletion of an actor does to its tasks. It ends timers and processes, and removes the dead letters that are
+// This file decides what the deletion of an actor does to its tasks. It ends timers and running processes, and removes the dead letters that are
 // given up. Messages outside of queues stay as long as they are no dead letters.
 
 // Keep says what else a deletion leaves.
@@ -22,7 +22,8 @@ const (
 	KeepNothing Keep = iota
 	// KeepSent leaves the messages to other actors that are still retried.
 	KeepSent
-	// KeepAccepted also leaves the actor's own messages that are retried, and the elements of its queues that have not begun.
+	// KeepAccepted also leaves the actor's own messages that are retried, the elements of its queues that have not begun, and the processes that
+	// wait for an earlier one.
 	KeepAccepted
 )
 
@@ -58,7 +59,7 @@ func (r Rules) Clear(turn *journal.Delta, keep Keep) (Cleared, *rpc.Failure) {
 		return cleared, fail
 	}
 	r.DropQueues(turn, func(_ string, row *statev1.Queue) bool {
-		row.Paused, row.HeldNanos = false, 0
+		row.Paused, row.HeldNanos, row.RatedNanos, row.Runs = false, 0, 0, nil
 		return true
 	})
 	return cleared, nil
@@ -82,9 +83,13 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 			}
 		}
 	}
+	isNext := make(map[uint64]bool) // without a queue, nothing holds the next process, so only timing tells whether it has begun
+	for number, row := range r.Journal.NextProcesses {
+		isNext[number] = r.Journal.Queue(row.GetMessage().GetMethod()) == nil
+	}
 	for number, row := range r.Journal.Processes {
-		waits := !r.hasBegun(number, row) && !isOfTimer(row, allTimers)
-		if waits && keep == KeepAccepted && r.Journal.Queue(row.GetMessage().GetMethod()) != nil {
+		waits := !isNext[number] && !r.hasBegun(number, row) && !isOfTimer(row, allTimers)
+		if waits && keep == KeepAccepted {
 			kept, bytes = append(kept, journal.PutProcess(number, row)), bytes+proto.Size(row)
 			continue
 		}
@@ -93,7 +98,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 		}
 	}
 	if len(kept) > maxKept || bytes > maxKeptBytes {
-		return nil, cleared, rpc.FailedPrecondition("%s is not deleted, because %d of its messages with %d bytes are retried or about "+
+		return nil, cleared, rpc.FailedPrecondition("%s is not deleted, because %d of its messages with %d bytes are retried or wait "+
 			"to run, and a deletion can keep only %d with %d bytes: delete it later, or discard its dead letters first",
 			r.Kind, len(kept), bytes, maxKept, maxKeptBytes)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"slices"
 
@@ -21,7 +20,7 @@ const (
 	wayTurn way = "second turn"
 
 	processesInOrder promise = "processes: those of one method run one at a time, in the order of their starts"
-	deletionEndsFew  promise = "processes: a deletion ends those that have started, and none that waits in a queue"
+	deletionEndsFew  promise = "processes: a deletion ends those that have started, and none that waits for its turn"
 )
 
 // Processes adds processes with two turns, with and without a queue.
@@ -97,12 +96,11 @@ func (s processes) Flow(p *cajun.Process[*actor], m *promisesv1.Request) error {
 	return p.Turn("second", func(ctx context.Context, a *actor) error { return a.work(ctx, next) })
 }
 
-// checkEndedProcesses counts, because nobody sees whether a process has started before its first turn. Without a queue, each stored
-// start counts as a process.
+// checkEndedProcesses counts, because nobody sees whether a process has started before its first turn.
 func (w *world) checkEndedProcesses() {
 	for _, key := range w.cells {
 		deletions := slices.DeleteFunc(slices.Clone(w.store.changes[key]), func(r *run) bool { return !r.deletes })
-		left := map[way]int{wayFlow: math.MaxInt, wayJob: 2 * len(deletions)}
+		left := map[way]int{wayFlow: len(deletions), wayJob: 2 * len(deletions)}
 		for _, q := range w.requests {
 			if _, isStart := left[q.way]; !isStart || q.to != key || !q.isAccepted() || len(deletions) == 0 {
 				continue

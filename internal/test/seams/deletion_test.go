@@ -58,6 +58,30 @@ func TestDeletionKeepsQueuedProcesses(t *testing.T) {
 	})
 }
 
+func TestDeletionKeepsProcessesBehindAnother(t *testing.T) {
+	start := func(w *world, n int) {
+		for range n {
+			w.check(w.cell("a").Flow(w.ctx, w.script(call("runs", add(1)))))
+		}
+	}
+	for name, rest := range map[string]time.Duration{"at once": 0, "later": time.Second} {
+		run(t, name, 1, func(w *world) {
+			start(w, 20)
+			time.Sleep(rest)
+			w.do("a", remove)
+			w.Kill(0)
+			w.Restart(0)
+			w.do("a", add(1))
+			time.Sleep(time.Minute)
+			w.want("runs", 19, "") // the first one has ended
+		})
+	}
+	run(t, "too many", 1, func(w *world) {
+		start(w, 40)
+		w.wantError(w.try(w.ctx, "a", remove), "39 of its messages")
+	})
+}
+
 func TestWritesAfterDelete(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		w.wantError(w.try(w.ctx, "a", remove, put("x")), "the row is not stored")
@@ -79,6 +103,26 @@ func TestNewTenantInheritsNoDelay(t *testing.T) {
 			}
 			w.check(w.Node(0).Home("tenant", "t").Delete(w.ctx))
 			w.check(pid.Work(w.ctx, w.script(add(1))))
+			time.Sleep(time.Second)
+			w.want("t/a", 1, "")
+		})
+	}
+}
+
+func TestNewTenantInheritsNoPauseAndNoRate(t *testing.T) {
+	for name, prepare := range map[string]func(*world, seamsv1cajun.CellPid){
+		"pause": func(w *world, pid seamsv1cajun.CellPid) { w.check(cajun.QueueOf(pid.Run).Pause(w.ctx)) },
+		"rate":  func(*world, seamsv1cajun.CellPid) {},
+	} {
+		run(t, name, 1, func(w *world) {
+			pid := w.cell("t/a")
+			prepare(w, pid)
+			for range 3 {
+				w.check(pid.Run(w.ctx, w.script(add(10))))
+			}
+			time.Sleep(time.Second)
+			w.check(w.Node(0).Home("tenant", "t").Delete(w.ctx))
+			w.check(pid.Run(w.ctx, w.script(add(1))))
 			time.Sleep(time.Second)
 			w.want("t/a", 1, "")
 		})

@@ -115,3 +115,35 @@ func TestWaitsOfSeveralActorsFitTransaction(t *testing.T) {
 		}
 	})
 }
+
+// TestWaitsBehindOtherChanges has changes of other actors before, which make the share of the waits in the commit very small.
+func TestWaitsBehindOtherChanges(t *testing.T) {
+	await := func(w *world, key string, processes int) {
+		for range processes {
+			w.check(w.cell(key).Await(w.ctx, w.script(note("x"))))
+		}
+		time.Sleep(time.Second)
+	}
+	others := func(w *world, node int) (steps []handler) {
+		for range 4 {
+			steps = append(steps, call(w.on(node), add(1)))
+		}
+		return steps
+	}
+	for node := range 2 {
+		run(t, fmt.Sprint("own changes on node ", node), 2, func(w *world) {
+			order := w.on(node)
+			await(w, order, 20)
+			w.do(w.on(0), append(others(w, node), call(order, add(1), tell("a"), tell("b")), call(order, add(1)))...)
+			time.Sleep(time.Minute)
+			w.want(order, 2, strings.Repeat("x", 20))
+		})
+	}
+	run(t, "changes of another turn", 2, func(w *world) {
+		order := w.on(1)
+		await(w, order, 20)
+		w.check(w.share(all(others(w, 1)...), all(call(order, add(1)), call(order, add(1)))))
+		time.Sleep(time.Minute)
+		w.want(order, 2, strings.Repeat("x", 20))
+	})
+}

@@ -268,6 +268,8 @@ func (ps processes) Await(p *cajun.Process[*cell], s script) error {
 	return ps.Run(p, s)
 }
 
+func (ps processes) Flow(p *cajun.Process[*cell], s script) error { return ps.Await(p, s) }
+
 // store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".
 type store struct {
 	state.Store

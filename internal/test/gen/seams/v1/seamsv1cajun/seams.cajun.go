@@ -84,6 +84,12 @@ type Cell interface {
 	// queue of the actor; see [cajun.QueueOf].
 	Await(context.Context, *seamsv1.Script) error
 
+	// Flow is Await without a queue.
+	//
+	// The method starts a process, which runs beside the actor. The call returns
+	// when the start is stored.
+	Flow(context.Context, *seamsv1.Script) error
+
 	// Run runs its function in a turn, once in a minute.
 	//
 	// The call returns when the start of a process is stored. The start waits in a
@@ -107,6 +113,7 @@ type CellHandlers interface {
 // beside the actor: see [cajun.Process].
 type CellProcesses[A any] interface {
 	Await(*cajun.Process[A], *seamsv1.Script) error
+	Flow(*cajun.Process[A], *seamsv1.Script) error
 	Run(*cajun.Process[A], *seamsv1.Script) error
 }
 
@@ -127,6 +134,7 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *seamsv1.State) (A, error)
 		cajun.HandleOneWay(cell_Work, A.Work),
 		cajun.HandleOneWay(cell_Single, A.Single),
 		cajun.HandleProcess(cell_Await, processes.Await),
+		cajun.HandleProcess(cell_Flow, processes.Flow),
 		cajun.HandleProcess(cell_Run, processes.Run),
 	)
 }
@@ -194,6 +202,12 @@ func (p CellPid) Single(ctx context.Context, req *seamsv1.Script) error {
 // handler.
 func (p CellPid) Await(ctx context.Context, req *seamsv1.Script) error {
 	return cell_Await.Send(ctx, p.Pid, req)
+}
+
+// Flow calls [Cell.Flow] with exactly-once delivery, without waiting for the
+// handler.
+func (p CellPid) Flow(ctx context.Context, req *seamsv1.Script) error {
+	return cell_Flow.Send(ctx, p.Pid, req)
 }
 
 // Run calls [Cell.Run] with exactly-once delivery, without waiting for the
@@ -276,6 +290,10 @@ func (UnimplementedCell) Await(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(CellKind, "Await")
 }
 
+func (UnimplementedCell) Flow(context.Context, *seamsv1.Script) error {
+	return cajun.Unimplemented(CellKind, "Flow")
+}
+
 func (UnimplementedCell) Run(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(CellKind, "Run")
 }
@@ -296,6 +314,7 @@ var (
 		Comments: map[string]string{
 			"seams.v1.Cell":       "Cell runs functions of a test as its handlers.",
 			"seams.v1.Cell.Await": "Await waits for the value 1, and then runs its function in a turn. Its condition panics at -1.",
+			"seams.v1.Cell.Flow":  "Flow is Await without a queue.",
 			"seams.v1.Cell.Run":   "Run runs its function in a turn, once in a minute.",
 		},
 	}
@@ -310,7 +329,8 @@ var (
 		Delivery: guarantee.ExactlyOnce,
 		Queue:    &cajun.QueueOptions{AtOnce: 64},
 	})
-	cell_Run = cajun.NewOneWay[*seamsv1.Script](cellKind, "Run", cajun.MethodOptions{
+	cell_Flow = cajun.NewOneWay[*seamsv1.Script](cellKind, "Flow", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	cell_Run  = cajun.NewOneWay[*seamsv1.Script](cellKind, "Run", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
 		Queue: &cajun.QueueOptions{
 			AtOnce: 4,
