@@ -30,7 +30,7 @@ jobs:
     name: ${{ matrix.part }}
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90 # each job begins with empty caches
     strategy:
       fail-fast: false
       matrix:

@@ -188,7 +188,7 @@ func TestCloseDoesNotWaitForClients(t *testing.T) {
 	if err := server.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if took := time.Since(began); thorough.On() && took > 3*time.Second {
+	if took := time.Since(began); took > time.Minute || thorough.On() && took > 3*time.Second {
 		t.Errorf("Close took %v", took)
 	}
 	if err := server.Close(); err != nil {

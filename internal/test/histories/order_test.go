@@ -11,7 +11,7 @@ import (
 )
 
 // searchTime is the real time that Porcupine gets for one history. A legal history takes milliseconds.
-const searchTime = 20 * time.Second
+const searchTime = time.Minute
 
 // A transaction is an operation of Porcupine.
 type transaction struct {

@@ -171,7 +171,7 @@ var processes = flag.Int("model.processes", 30, "number of processes at the same
 // the store loses and repeats commits. Each turn counts once, no key changes, no result changes that a later step has used, and all
 // processes end. For 10,000 processes:
 //
-//	go test ./internal/test/processes -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
+//	go test -tags slow ./internal/test/processes -run TestModel/seed_0 -v -timeout 1h -model.processes 10000
 func TestModel(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
