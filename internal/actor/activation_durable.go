@@ -32,6 +32,8 @@ type durable struct {
 	reply *group.HeldReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool
+	// isHookSplit is true if the messages or timers of OnActivate were stored without its change of the state.
+	isHookSplit bool
 	// mayFail is true if the handler of a stored task may have failed. participant guards it.
 	mayFail bool
 	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
@@ -54,7 +56,8 @@ type durable struct {
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a
-// value to another field. Only durable.encodeTurn and a refresh store the change. All other turns store durable.latestState.
+// value to another field. Only durable.encodeTurn, durable.stageHook and a refresh store the change. All other turns store
+// durable.latestState.
 type activatedState struct{ before, after []byte }
 
 // storedState returns the stored state as the present instance of the actor would have it after its activation.
@@ -64,6 +67,11 @@ func (d *durable) storedState() []byte {
 		return d.activated.after
 	}
 	return stored
+}
+
+// isActivationUnstored reports whether no turn has stored the change of the activation yet.
+func (d *durable) isActivationUnstored() bool {
+	return d.activated != nil && bytes.Equal(d.latestState(), d.activated.before)
 }
 
 // latestState returns the state after the latest turn that the journal knows.

@@ -79,9 +79,48 @@ func (c *call) takesHook(mode hookEffects) bool {
 	return c != nil && c.transaction != nil && (c.activation.lock != nil || mode == dropTimers || c.isShown())
 }
 
+// runActivator runs OnActivate with runHook.
+func (a *activation) runActivator(hook activator, mode hookEffects, needs *call) error {
+	before := a.durable.presentState()
+	return a.runHook(func(ctx context.Context) error {
+		err := hook.OnActivate(ctx)
+		if e, _ := TurnFrom(ctx).end(); err == nil && e != nil && len(e.changes) > 0 {
+			e.stateOfHook = a.durable.stateOfHook(before)
+		}
+		return err
+	}, mode, needs)
+}
+
+// stateOfHook returns the state if OnActivate has changed it, and that is stored with its messages and timers. A hook that notes what it
+// has sent would otherwise send it again after each read. before is the state that the hook has found. No hook creates an actor, and none
+// takes a unique value, because a refusal would then fail the reads, too.
+func (d *durable) stateOfHook(before []byte) []byte {
+	after := d.presentState()
+	if bytes.Equal(after, before) {
+		return nil
+	}
+	if len(after) == 0 || !d.hasStoredState() || d.activation.shard.kind.checkNesting(after) != nil || d.takesUnique(after) {
+		d.isHookSplit = true
+		return nil
+	}
+	return after
+}
+
+// warnOfSplitHook warns if the actor leaves memory, and no handler has stored the change that belongs to the messages of OnActivate.
+func (d *durable) warnOfSplitHook() {
+	if d.isHookSplit && d.isActivationUnstored() && !d.deletes {
+		d.activation.warnOfLoss("OnActivate has sent a message or set a timer, but no handler has stored its change of the state, so it " +
+			"may do that again: make the change and the message in a handler")
+	}
+}
+
 // stageHook hands over the effects of a hook as a turn of their own.
 func (d *durable) stageHook(c *call, e *effects) error {
 	turn := journal.Delta{State: d.latestState(), Changes: e.changes}
+	if e.stateOfHook != nil {
+		turn.State = e.stateOfHook
+		d.checkWaitsOfActivation(&turn) // its messages wake the background work
+	}
 	if unstorable := d.checkSize(turn); unstorable != nil {
 		return unstorable.Cause
 	}

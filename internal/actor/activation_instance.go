@@ -56,7 +56,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 	}
 	a.setInstance(actor)
 	if hook, ok := actor.(activator); ok {
-		if err := a.runHook(hook.OnActivate, mode, c); err != nil {
+		if err := a.runActivator(hook, mode, c); err != nil {
 			a.dropMemory()
 			if a.shard.ctx.Err() != nil {
 				return a.shard.notOwner() // the next owner activates the actor
@@ -92,6 +92,7 @@ func (a *activation) deactivate() {
 	defer a.dropMemory()
 	if a.durable != nil {
 		a.durable.noteLink()
+		a.durable.warnOfSplitHook()
 	}
 	a.undoReadsForHook()
 	a.runPassivator(storeEffects, nil)

@@ -194,14 +194,18 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		return
 	}
 	turn := journal.Delta{State: refreshed, Rows: plan, UseReserve: true, Unused: !p.renews}
+	wakes := d.checkWaitsOfActivation(&turn)
+	ended := func(err error) {
+		if end(err == nil, err); err == nil && wakes {
+			a.wakeBackground()
+		}
+	}
 	if a.shard.kind.unique > 0 {
-		err := d.claimAll(turn)
-		end(err == nil, err)
+		ended(d.claimAll(turn))
 		return
 	}
 	d.stageDelta(turn, func(err error) {
-		end(err == nil, err)
-		if err != nil {
+		if ended(err); err != nil {
 			a.retryBackground()
 		}
 	})

@@ -87,6 +87,7 @@ func (a *processActor) Instance() any { return a.activation.actor }
 func (a *processActor) Read(f func(any)) error {
 	f(a.activation.actor)
 	if a.state == nil {
+		a.activation.warnOfLoss("a process waits on an actor without a state, so no change ends its wait: keep the awaited value in a state")
 		return nil
 	}
 	after, err := encodeState(a.state)

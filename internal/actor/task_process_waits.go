@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -23,14 +24,10 @@ type leftWaits struct {
 	results []journal.Change
 }
 
-// checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which has changed it.
+// checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which stores a change of it.
 func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	a := d.activation
-	d.participant.Lock()
-	numbers := slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool { // Unschedule may have removed it
-		return slices.ContainsFunc(turn.Changes, func(c journal.Change) bool { return c.EndsProcess() && c.IsAboutSame(journal.RemoveProcess(n)) })
-	})
-	d.participant.Unlock()
+	numbers := d.begunProcesses(turn)
 	var before leftWaits
 	if a.lock != nil {
 		before = a.lock.leftWaits
@@ -46,17 +43,44 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	if fail := c.keepLeftWaits(before, &ends); fail != nil {
 		return fail
 	}
+	if d.addEnds(turn, ends) {
+		c.turn.mu.Lock()
+		defer c.turn.mu.Unlock()
+		c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
+	}
+	return nil
+}
+
+// checkWaitsOfActivation is checkWaits for a turn without a handler, which may store what the activation has changed. If it returns true,
+// the caller wakes the background work after the commit.
+func (d *durable) checkWaitsOfActivation(turn *journal.Delta) (wakes bool) {
+	if !d.hasProcesses.Load() || d.activation.actor == nil || bytes.Equal(turn.State, d.latestState()) {
+		return false
+	}
+	ends := process.Ends{Room: d.activation.shard.node.State.Limits().Rows/2 - len(turn.Changes)}
+	d.endWaits(turn.State, d.begunProcesses(turn), &ends)
+	return d.addEnds(turn, ends)
+}
+
+// begunProcesses returns the processes that may have waits after a turn. Unschedule may have removed one.
+func (d *durable) begunProcesses(turn *journal.Delta) []uint64 {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool {
+		return slices.ContainsFunc(turn.Changes, func(c journal.Change) bool { return c.EndsProcess() && c.IsAboutSame(journal.RemoveProcess(n)) })
+	})
+}
+
+// addEnds adds the ends of waits to a turn, and reports whether processes have to run after its commit.
+func (d *durable) addEnds(turn *journal.Delta, ends process.Ends) (wakes bool) {
 	d.areWaitsSettled = d.areWaitsSettled && !ends.IsPartial
 	if len(ends.Changes) == 0 && !ends.Wakes {
-		return nil
+		return false
 	}
 	d.participant.Lock()
+	defer d.participant.Unlock()
 	turn.Changes, turn.UseReserve = d.tasks().Wake(append(turn.Changes, ends.Changes...), ends.Woken), true
-	d.participant.Unlock()
-	c.turn.mu.Lock()
-	defer c.turn.mu.Unlock()
-	c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
-	return nil
+	return true
 }
 
 // keepLeftWaits adds the results of the left waits to ends if the present state does not stand for them any more. Only then do they take

@@ -172,6 +172,9 @@ func (c *call) adoptHook(hook *effects, replaces bool) {
 	e.durable, e.hasActivated, e.hasReplaced = hook.durable, !replaces, replaces
 	e.reserved, e.outbox = append(e.reserved, hook.reserved...), append(e.outbox, hook.outbox...)
 	e.endless = append(e.endless, hook.endless...)
+	if hook.stateOfHook != nil {
+		e.stateOfHook = hook.stateOfHook
+	}
 	if e.changes = append(e.changes, hook.changes...); !replaces {
 		e.shown = hook.shown
 	}

@@ -51,6 +51,8 @@ type effects struct {
 	hasActivated bool
 	// hasReplaced is true if they contain those of both hooks, because the instance was replaced under a lock.
 	hasReplaced bool
+	// stateOfHook is nil, or the state that is stored with those of OnActivate.
+	stateOfHook []byte
 }
 
 // effects returns the effects of the turn, or nil after its end.

@@ -188,20 +188,26 @@ func (d *durable) afterTurn(c *call, delta journal.Delta, e *effects, succeeded 
 // refuse new values of unique fields. It may also refuse a turn again after it has refused a shared commit. Statements count only
 // if the store cannot tell whose statement it has refused.
 func (d *durable) mayBeRefused(t journal.Delta, parts []transaction.Part) bool {
-	takes := func(of *durable, isTaken func(*journal.Actor) bool) bool {
-		if of.activation.shard.kind.unique == 0 {
-			return false
-		}
-		of.participant.Lock()
-		defer of.participant.Unlock()
-		return isTaken(of.journal)
-	}
 	return len(t.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements ||
-		d.activation.unsharedTurns.Load() > 0 || takes(d, func(j *journal.Actor) bool { return j.Takes(t.State) }) ||
+		d.activation.unsharedTurns.Load() > 0 || d.takesUnique(t.State) ||
 		slices.ContainsFunc(parts, func(p transaction.Part) bool {
 			if c, ok := p.Local.(*calledActor); ok {
-				return p.Writes() && takes(c.durable, (*journal.Actor).TakesPrepared)
+				return p.Writes() && c.durable.takes((*journal.Actor).TakesPrepared)
 			}
 			return slices.ContainsFunc(p.Commit.PutIndex, state.IndexEntry.IsUnique)
 		})
+}
+
+// takesUnique reports whether a state has new values of unique fields.
+func (d *durable) takesUnique(state []byte) bool {
+	return d.takes(func(j *journal.Actor) bool { return j.Takes(state) })
+}
+
+func (d *durable) takes(isTaken func(*journal.Actor) bool) bool {
+	if d.activation.shard.kind.unique == 0 {
+		return false
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return isTaken(d.journal)
 }

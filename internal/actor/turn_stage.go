@@ -149,10 +149,11 @@ type encodedTurn struct {
 // encodeTurn encodes a turn. The state and the effects of one that has failed are undone already.
 //
 // Only a handler that succeeds and may have effects stores what the activation has changed. Otherwise a read or a refused call would
-// create a deleted actor again, with the defaults of its constructor.
+// create a deleted actor again, with the defaults of its constructor. The exception is durable.stateOfHook.
 func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (turn encodedTurn, unstorable *rpc.Failure) {
 	fail := r.Fail
 	deletes, changes := fail == nil && e.deletes(), false
+	storesActivation := fail == nil && (!c.method.spec.Options.NoSideEffects || e != nil && e.stateOfHook != nil)
 	delta := journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.Step == ""}
 	switch {
 	case c.unfinished != nil:
@@ -172,13 +173,13 @@ func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (turn encodedTur
 		if delta.State, changes, unstorable = d.stateAfter(c); unstorable != nil {
 			return turn, unstorable
 		}
-		if changes && d.hasProcesses.Load() {
+		if d.hasProcesses.Load() && (changes || storesActivation && d.isActivationUnstored()) {
 			if unstorable = d.checkWaits(c, &delta); unstorable != nil {
 				return turn, unstorable
 			}
 		}
 	}
-	if turn.base = delta.State; d.activated != nil && (fail != nil || c.method.spec.Options.NoSideEffects) {
+	if turn.base = delta.State; d.activated != nil && !storesActivation {
 		delta.State = d.latestState()
 	}
 	if c.isRemembered() {

@@ -57,7 +57,7 @@ type Delivery struct {
 	IsAwaited func() bool
 	// IsOwn is true if the sender is the receiver.
 	IsOwn bool
-	// HoldsMany is true if a broadcast waits for the message, or a call that holds up all callers of the sender.
+	// HoldsMany is true if a broadcast or an Unschedule waits for the message, or a call that holds up all callers of the sender.
 	HoldsMany bool
 	// Retry is the record of the earlier attempts, or nil.
 	Retry *statev1.RetryState
@@ -255,7 +255,9 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		q.waiting = append(q.waiting, e)
 		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
-		q.schedule(0)
+		if q.schedule(0); e.removesTimer() {
+			q.hurry()
+		}
 	}
 	o.mu.Unlock()
 	for _, u := range again {

@@ -181,6 +181,21 @@ func TestRemovedTimerLeavesQueue(t *testing.T) {
 	}
 }
 
+func TestUnschedulePassesFullQueue(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.check(cajun.QueueOf(w.cell("a").Single).Pause(w.ctx))
+		w.check(cajun.Schedule(w.ctx, w.cell("a").Tell, w.script(note("expired")), cajun.Timer{Name: "t", After: time.Minute}))
+		element := func(ctx context.Context, c *cell) error { return c.cell("a").Single(ctx, w.script(add(1))) }
+		w.do("b", element, element, element)
+		time.Sleep(time.Minute - 100*time.Millisecond)
+		w.do("b", unschedule("a", "t"))
+		time.Sleep(time.Minute)
+		w.check(cajun.QueueOf(w.cell("a").Single).Resume(w.ctx))
+		time.Sleep(time.Minute)
+		w.want("a", 3, "")
+	})
+}
+
 func TestLimitOfRemovedTimers(t *testing.T) {
 	for timers, isRefused := range map[int]bool{1: false, 200: true} {
 		run(t, fmt.Sprint(timers), 1, func(w *world) {

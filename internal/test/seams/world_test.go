@@ -58,7 +58,7 @@ func run(t *testing.T, name string, nodes int, f func(*world)) {
 			return &cell{Self: self, state: s, w: w, items: seamsv1cajun.NewCellCollections(self)}, nil
 		}
 		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{}),
-			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }),
+			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{}),
 			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
 			for i := range 40 {

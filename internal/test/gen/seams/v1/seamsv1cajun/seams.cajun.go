@@ -345,9 +345,9 @@ const DeskKind = "seams.v1.Desk"
 
 // Desk is a Cell without a state.
 //
-// Implement this interface and register the type with [HostDesk]. Call actors
-// with [DeskPid]. The runtime runs one call of an actor at a time. An error
-// that a method returns goes to the caller.
+// Implement [DeskHandlers] and [DeskProcesses], and register both types with
+// [HostDesk]. Call actors with [DeskPid]. The runtime runs one call of an
+// actor at a time. An error that a method returns goes to the caller.
 type Desk interface {
 	// Do handles calls of the method seams.v1.Desk.Do.
 	//
@@ -355,6 +355,23 @@ type Desk interface {
 	// or the deadline passes. The handler may run several times. This actor has no
 	// stored state, so its fields may change several times.
 	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
+
+	// Flow handles calls of the method seams.v1.Desk.Flow.
+	//
+	// The method starts a process, which runs beside the actor. The call returns
+	// when the start is stored.
+	Flow(context.Context, *seamsv1.Script) error
+}
+
+// DeskHandlers has the methods of [Desk] that run in the actor.
+type DeskHandlers interface {
+	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
+}
+
+// DeskProcesses has the processes of Desk actors of the Go type A. They run
+// beside the actor: see [cajun.Process].
+type DeskProcesses[A any] interface {
+	Flow(*cajun.Process[A], *seamsv1.Script) error
 }
 
 // HostDesk returns the option for a node that hosts Desk actors. The runtime
@@ -362,10 +379,11 @@ type Desk interface {
 // that spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
-//	node, err := cajun.Start(ctx, seamsv1cajun.HostDesk(newDesk), ...)
-func HostDesk[A Desk](spawn func(*cajun.Self) (A, error)) cajun.Option {
+//	node, err := cajun.Start(ctx, seamsv1cajun.HostDesk(newDesk, processes), ...)
+func HostDesk[A DeskHandlers](spawn func(*cajun.Self) (A, error), processes DeskProcesses[A]) cajun.Option {
 	return cajun.Host(deskKind, spawn,
 		cajun.Handle(desk_Do, A.Do),
+		cajun.HandleProcess(desk_Flow, processes.Flow),
 	)
 }
 
@@ -394,6 +412,12 @@ func (p DeskPid) Do(ctx context.Context, req *seamsv1.Script) (*seamsv1.State, e
 	return desk_Do.Call(ctx, p.Pid, req)
 }
 
+// Flow calls [Desk.Flow] with exactly-once delivery, without waiting for the
+// handler.
+func (p DeskPid) Flow(ctx context.Context, req *seamsv1.Script) error {
+	return desk_Flow.Send(ctx, p.Pid, req)
+}
+
 // UnimplementedDesk returns an error with the code unimplemented from every
 // method. Embed it to satisfy [Desk] before all methods are written, and when
 // the service gets new methods.
@@ -401,6 +425,10 @@ type UnimplementedDesk struct{}
 
 func (UnimplementedDesk) Do(context.Context, *seamsv1.Script) (*seamsv1.State, error) {
 	return nil, cajun.Unimplemented(DeskKind, "Do")
+}
+
+func (UnimplementedDesk) Flow(context.Context, *seamsv1.Script) error {
+	return cajun.Unimplemented(DeskKind, "Flow")
 }
 
 // These variables describe the actor Desk and its methods to the runtime, as
@@ -413,5 +441,6 @@ var (
 		Shards:   8,
 		Comments: map[string]string{"seams.v1.Desk": "Desk is a Cell without a state."},
 	}
-	desk_Do = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](deskKind, "Do", cajun.MethodOptions{})
+	desk_Do   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](deskKind, "Do", cajun.MethodOptions{})
+	desk_Flow = cajun.NewOneWay[*seamsv1.Script](deskKind, "Flow", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
