@@ -72,6 +72,9 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	return nil
 }
 
+// isUpkeepOfProcess reports whether the turn only stores how far a process has come. No handler runs in it.
+func (c *call) isUpkeepOfProcess() bool { return c.origin == originProcess && c.storedTask.Step == "" }
+
 // processActor implements process.Actor.
 type processActor struct {
 	*durable

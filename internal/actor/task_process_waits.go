@@ -58,6 +58,10 @@ func (d *durable) checkWaitsOfActivation(turn *journal.Delta) (wakes bool) {
 		return false
 	}
 	ends := process.Ends{Room: d.activation.shard.node.State.Limits().Rows/2 - len(turn.Changes)}
+	if !d.areWaitsSettled { // the stored state may have ended some in time
+		ends.InTime = map[process.WaitID]uint32{}
+		d.endWaits(turn.State, d.dueProcesses(), &process.Ends{IsLate: true, Left: ends.InTime})
+	}
 	d.endWaits(turn.State, d.begunProcesses(turn), &ends)
 	return d.addEnds(turn, ends)
 }
@@ -84,7 +88,7 @@ func (d *durable) addEnds(turn *journal.Delta, ends process.Ends) (wakes bool) {
 }
 
 // keepLeftWaits adds the results of the left waits to ends if the present state does not stand for them any more. Only then do they take
-// more than the actor's share of the rows, because the other choice is a failure.
+// more than the actor's share of the rows, because the other choice is a failure or another result.
 func (c *call) keepLeftWaits(before leftWaits, ends *process.Ends) *rpc.Failure {
 	isMissed, isChanged := false, false
 	for wait, sum := range before.sums {
@@ -169,7 +173,7 @@ func (c *call) settleWaits() *rpc.Failure {
 		}
 		return a.lock.stopSharing(c.transaction.Place)
 	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses.Load():
-	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.origin == originProcess && c.storedTask.Step == "":
+	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.isUpkeepOfProcess():
 	case d.areWaitsSettled && !d.hasOverdueProcess():
 	default:
 		hasStaged, fail := d.stageLateWaits()

@@ -153,7 +153,7 @@ type encodedTurn struct {
 func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (turn encodedTurn, unstorable *rpc.Failure) {
 	fail := r.Fail
 	deletes, changes := fail == nil && e.deletes(), false
-	storesActivation := fail == nil && (!c.method.spec.Options.NoSideEffects || e != nil && e.stateOfHook != nil)
+	storesActivation := fail == nil && (!c.method.spec.Options.NoSideEffects && !c.isUpkeepOfProcess() || e != nil && e.stateOfHook != nil)
 	delta := journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.Step == ""}
 	switch {
 	case c.unfinished != nil:

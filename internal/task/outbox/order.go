@@ -6,7 +6,6 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/link"
 )
 
 // This file keeps the order between the broadcasts of a sender and its other messages, and tells what a queue waits for. All functions
@@ -48,11 +47,8 @@ func (q *queue) holdsOtherMethod() bool {
 
 // holdsMany returns Delivery.HoldsMany for the first message.
 func (q *queue) holdsMany() bool {
-	return q.holdsBroadcast() || q.waits > 0 && q.holdsOtherMethod() || slices.ContainsFunc(q.waiting, (*entry).removesTimer)
+	return q.holdsBroadcast() || q.waits > 0 && q.holdsOtherMethod() || q.hasBefore(q.unschedule)
 }
-
-// removesTimer reports whether the message is an Unschedule. The timer would go on while that waits behind a full queue.
-func (e *entry) removesTimer() bool { return link.TaskKind(e.message.GetTask()) == link.TaskUnschedule }
 
 // readsRows reports whether the receivers of a broadcast are rows.
 func (e *entry) readsRows() bool { return e.message.GetAudience().GetCollection() != 0 }

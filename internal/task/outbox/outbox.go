@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -255,7 +256,8 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		q.waiting = append(q.waiting, e)
 		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
-		if q.schedule(0); e.removesTimer() {
+		if q.schedule(0); link.TaskKind(e.message.GetTask()) == link.TaskUnschedule {
+			q.unschedule = m.Sequence
 			q.hurry()
 		}
 	}

@@ -62,6 +62,8 @@ type queue struct {
 	awaitsUpdate bool
 	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
 	awaitsRoom bool
+	// unschedule is the number of the latest Unschedule, or 0. Its timer would go on while that waits behind a full queue.
+	unschedule uint64
 	// circles counts the circles of the calls that wait for the first message. See Wait.CountCircle.
 	circles map[uint64]int
 }

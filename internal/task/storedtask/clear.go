@@ -88,8 +88,8 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 		isNext[number] = r.Journal.Queue(row.GetMessage().GetMethod()) == nil
 	}
 	for number, row := range r.Journal.Processes {
-		waits := !isNext[number] && !r.hasBegun(number, row) && !isOfTimer(row, allTimers)
-		if waits && keep == KeepAccepted {
+		waits := !r.hasBegun(number, row) && !isOfTimer(row, allTimers)
+		if waits && !isNext[number] && keep == KeepAccepted {
 			kept, bytes = append(kept, journal.PutProcess(number, row)), bytes+proto.Size(row)
 			continue
 		}
@@ -99,7 +99,8 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 	}
 	if len(kept) > maxKept || bytes > maxKeptBytes {
 		return nil, cleared, rpc.FailedPrecondition("%s is not deleted, because %d of its messages with %d bytes are retried or wait "+
-			"to run, and a deletion can keep only %d with %d bytes: delete it later, or discard its dead letters first",
+			"to run, and a deletion can keep only %d with %d bytes: delete it later, or first discard its dead letters, or "+
+			"end its waiting processes with \"cajun processes cancel\"",
 			r.Kind, len(kept), bytes, maxKept, maxKeptBytes)
 	}
 	return kept, cleared, nil

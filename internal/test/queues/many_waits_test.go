@@ -45,12 +45,18 @@ func awaitingOpen(waits, size int) func(*cajun.Process[*queues.Worker], *queuesv
 	}
 }
 
+// storesOtherChange is a hook that stores a change of the state which no wait reads.
+func storesOtherChange(ctx context.Context, a *queues.Worker) error {
+	a.State.ProtoReflect().SetUnknown([]byte{15 << 3, 1})
+	return cajun.Schedule(ctx, a.Pid.Plain, job(0), cajun.Timer{Name: "far", After: day})
+}
+
 // The queue is paused, so no process can look at the state itself.
 func TestAllWaitsSeeChangeThatIsTakenBack(t *testing.T) {
 	for name, load := range map[string]struct{ processes, waits, size int }{
 		"processes": {100, 1, 1}, "goroutines": {1, 150, 1}, "large results": {4, 1, 60_000},
 	} {
-		for _, way := range []string{"calls", "crash", "late", "transactions"} {
+		for _, way := range []string{"calls", "crash", "late", "late with a hook", "transactions"} {
 			t.Run(name+"/"+way, func(t *testing.T) {
 				inWorld(t, func(w world) {
 					w.Change(func(c *queues.Code) { c.Process = awaitingOpen(load.waits, load.size) })
@@ -66,7 +72,10 @@ func TestAllWaitsSeeChangeThatIsTakenBack(t *testing.T) {
 						if w.check(w.setOpen(w.t.Context(), isOpen)); way != "calls" && isOpen {
 							w.crash()
 						}
-						if way == "late" {
+						if way == "late with a hook" && isOpen {
+							w.Advance(2 * time.Hour)
+							w.Change(func(c *queues.Code) { c.Activate = storesOtherChange })
+						} else if way == "late" {
 							w.Advance(2 * time.Hour)
 						}
 					}

@@ -3,9 +3,11 @@ package seams
 import (
 	"context"
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
 )
@@ -83,5 +85,34 @@ func TestWaitWithoutStateIsLogged(t *testing.T) {
 		w.check(seamsv1cajun.NewDeskPid(w.Node(0), "d").Flow(w.ctx, w.script(nil)))
 		time.Sleep(time.Second)
 		w.wantWarning("waits on an actor without a state")
+	})
+}
+
+// TestWaitEndedByActivationHasOneResult lets a process find the change itself, at the end of its wait. A later run must get the same result.
+func TestWaitEndedByActivationHasOneResult(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		var results []bool
+		began := time.Now()
+		w.process = func(p *cajun.Process[*cell]) error {
+			_, ok := cajun.Wait(p, "one", time.Hour, func(c *cell) (bool, bool) { return true, c.state.Value == 1 })
+			if ok || time.Since(began) >= time.Hour {
+				w.mu.Lock()
+				results = append(results, ok)
+				w.mu.Unlock()
+			}
+			p.Sleep("rest", time.Hour)
+			return nil
+		}
+		w.do("a", note("exists"))
+		w.check(w.cell("a").Flow(w.ctx, w.script(nil)))
+		time.Sleep(time.Second)
+		w.glance("a", false)
+		w.onActivate["a"] = once()
+		time.Sleep(3 * time.Hour)
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if len(results) < 2 || len(slices.Compact(slices.Clone(results))) != 1 {
+			w.t.Errorf("the runs of the process have got %v", results)
+		}
 	})
 }

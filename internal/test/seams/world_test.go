@@ -37,6 +37,8 @@ type world struct {
 	store *store
 	// onActivate, onPassivate and onUndo have the hooks by the keys of their actors. Set them before the first call.
 	onActivate, onPassivate, onUndo map[string]handler
+	// process replaces the code of Flow, unless it is nil.
+	process func(*cajun.Process[*cell]) error
 
 	mu      sync.Mutex
 	scripts []handler
@@ -57,8 +59,8 @@ func run(t *testing.T, name string, nodes int, f func(*world)) {
 		newCell := func(self *cajun.Self, s *seamsv1.State) (*cell, error) {
 			return &cell{Self: self, state: s, w: w, items: seamsv1cajun.NewCellCollections(self)}, nil
 		}
-		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{}),
-			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{}),
+		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
+			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{w}),
 			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
 			for i := range 40 {
@@ -252,7 +254,7 @@ func (c *cell) OnActivate(ctx context.Context) error                      { retu
 func (c *cell) OnPassivate(ctx context.Context) error                     { return c.run(ctx, c.w.onPassivate[c.Key()]) }
 func (c *cell) OnUndo(ctx context.Context) error                          { return c.run(ctx, c.w.onUndo[c.Key()]) }
 
-type processes struct{}
+type processes struct{ w *world }
 
 func (processes) Run(p *cajun.Process[*cell], s script) error {
 	return p.Turn("run", func(ctx context.Context, c *cell) error { return c.Tell(ctx, s) })
@@ -268,7 +270,12 @@ func (ps processes) Await(p *cajun.Process[*cell], s script) error {
 	return ps.Run(p, s)
 }
 
-func (ps processes) Flow(p *cajun.Process[*cell], s script) error { return ps.Await(p, s) }
+func (ps processes) Flow(p *cajun.Process[*cell], s script) error {
+	if ps.w.process != nil {
+		return ps.w.process(p)
+	}
+	return ps.Await(p, s)
+}
 
 // store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".
 type store struct {
