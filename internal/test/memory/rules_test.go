@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -27,6 +28,7 @@ func TestLeastRecentlyUsedLeave(t *testing.T) {
 		kinds := []*kind{w.stored, w.other}
 		for i := range 1000 {
 			w.add(kinds[i%2], i, "", 1)
+			synctest.Wait() // the use ends after the reply, so the next one could overtake it
 			w.add(w.stored, fmt.Sprint("hot", i%5), "", int64(i/5+1))
 		}
 		gone := w.gone()
