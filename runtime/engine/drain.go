@@ -19,8 +19,14 @@ func (n *Parts) Drain(ctx context.Context) error {
 }
 
 func (n *Parts) drain(ctx context.Context) error {
-	n.drainMu.Lock()
-	defer n.drainMu.Unlock()
+	if !n.tryDrainTurn() { // a drain that need not wait also runs with a context that has ended
+		select {
+		case n.drainTurn <- struct{}{}:
+		case <-ctx.Done():
+			return fmt.Errorf("cajun: node %s still hands over its shards for an earlier Drain: %w", n.Name(), ctx.Err())
+		}
+	}
+	defer func() { <-n.drainTurn }()
 	if n.closed() {
 		n.stop(nil) // waits until the node has stopped
 		return n.err
@@ -42,6 +48,16 @@ func (n *Parts) drain(ctx context.Context) error {
 	}
 	n.undoDrain()
 	return fmt.Errorf("cajun: node %s could not hand over its shards: %w", n.Name(), err)
+}
+
+// tryDrainTurn takes drainTurn if it is free.
+func (n *Parts) tryDrainTurn() bool {
+	select {
+	case n.drainTurn <- struct{}{}:
+		return true
+	default:
+		return false
+	}
 }
 
 // operatorDrain bounds a drain that an operator has asked for. After that, the node continues to run.
@@ -79,9 +95,9 @@ func (n *Parts) undoDrain() {
 		for attempt := 1; err != nil && backoff.Wait(n.ctx, attempt); attempt++ {
 			// If a new Drain is running, it undoes itself after a failure. This goroutine must not wait for
 			// it, because after a success Drain waits for this goroutine.
-			if n.drainMu.TryLock() {
+			if n.tryDrainTurn() {
 				err = undo()
-				n.drainMu.Unlock()
+				<-n.drainTurn
 			}
 		}
 	})

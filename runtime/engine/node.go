@@ -5,7 +5,6 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -81,13 +80,13 @@ type lifecycle struct {
 	// closeStores close the stores that the node has opened.
 	closeStores []func() error
 
-	stopping sync.Once
-	drainMu  sync.Mutex
-	draining atomic.Bool // true while Drain runs
-	ready    atomic.Bool
-	opened   chan struct{} // closed when the node accepts frames
-	done     chan struct{}
-	err      error // set before done is closed
+	isStopping atomic.Bool
+	drainTurn  chan struct{} // has room for one Drain
+	draining   atomic.Bool   // true while Drain runs
+	ready      atomic.Bool
+	opened     chan struct{} // closed when the node accepts frames
+	done       chan struct{}
+	err        error // set before done is closed
 }
 
 // ErrStarting is the error of Ready while the node starts.
@@ -243,32 +242,34 @@ func (n *Parts) watchSession() {
 // stop stops the node. Err returns the err of the first call. Later calls wait until the node has
 // stopped.
 func (n *Parts) stop(err error) {
-	n.stopping.Do(func() {
-		n.err = err
-		for _, s := range slices.Backward(n.services) {
-			n.warnIf(s.Close(), "a service did not close cleanly")
-		}
-		n.cancel(rpc.ErrClosed)
-		waitForTurns := func() {}
-		if n.actors != nil {
-			waitForTurns = n.actors.Close()
-		}
-		n.stopCluster()
-		if n.peers != nil {
-			n.peers.Close()
-		}
-		waitForTurns()
-		n.tasks.Wait()
-		if n.endpoint != nil {
-			n.warnIf(n.endpoint.Close(), "the link did not close cleanly")
-		}
-		for _, closeStores := range n.closeStores {
-			n.warnIf(closeStores(), "the stores did not close cleanly")
-		}
-		n.warnIf(n.metrics.Close(), "the provider of OpenTelemetry has refused a metric")
-		n.logStop()
-		close(n.done)
-	})
+	if n.isStopping.Swap(true) {
+		<-n.done // the mutex of a sync.Once would keep the fake time of a test from passing
+		return
+	}
+	defer close(n.done)
+	n.err = err
+	for _, s := range slices.Backward(n.services) {
+		n.warnIf(s.Close(), "a service did not close cleanly")
+	}
+	n.cancel(rpc.ErrClosed)
+	waitForTurns := func() {}
+	if n.actors != nil {
+		waitForTurns = n.actors.Close()
+	}
+	n.stopCluster()
+	if n.peers != nil {
+		n.peers.Close()
+	}
+	waitForTurns()
+	n.tasks.Wait()
+	if n.endpoint != nil {
+		n.warnIf(n.endpoint.Close(), "the link did not close cleanly")
+	}
+	for _, closeStores := range n.closeStores {
+		n.warnIf(closeStores(), "the stores did not close cleanly")
+	}
+	n.warnIf(n.metrics.Close(), "the provider of OpenTelemetry has refused a metric")
+	n.logStop()
 }
 
 // warnIf logs the error of a part that stops, unless it is nil.

@@ -2,6 +2,7 @@ package seams
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"testing"
 	"time"
@@ -53,4 +54,37 @@ func TestUndoneTimerOutlastsMemory(t *testing.T) {
 			w.want("a", 1, "")
 		})
 	}
+}
+
+// TestCloseWaitsForAnotherClose would stop the fake time if the second call waited for a mutex.
+func TestCloseWaitsForAnotherClose(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		node := w.Node(0)
+		closeNode := func() {
+			w.check(node.Close())
+			select {
+			case <-node.Done():
+			default:
+				w.t.Error("Close has returned before the node has stopped")
+			}
+		}
+		together(func() { _ = w.try(w.ctx, "a", add(1)) }, func() { time.Sleep(time.Millisecond); together(closeNode, closeNode) })
+	})
+}
+
+func TestDrainBehindAnotherEndsWithItsContext(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		node, key := w.Node(1), w.on(1)
+		second := func() {
+			ctx, cancel := context.WithTimeout(w.ctx, time.Second)
+			defer cancel()
+			if err := node.Drain(ctx); !errors.Is(err, context.DeadlineExceeded) {
+				w.t.Errorf("the second drain returns %v", err)
+			}
+		}
+		together(func() { w.do(key, pause(3*time.Second)) }, func() {
+			time.Sleep(time.Second)
+			together(func() { w.check(node.Drain(w.ctx)) }, second)
+		})
+	})
 }
