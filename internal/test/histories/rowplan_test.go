@@ -74,6 +74,13 @@ func (g *generator) addRowSteps(call *step, n int) {
 		}
 		g.insert(call, s)
 	}
+	isDeleted := false
+	for _, s := range call.Steps {
+		if isDeleted && (s.Do == doChange || s.Do == doFill) { // Cajun refuses new rows after the deletion
+			s.Do = doCompare
+		}
+		isDeleted = isDeleted || s.Do == doDelete
+	}
 }
 
 // insert adds steps at a random position. A call for which the handler does not wait stays the last call.
