@@ -22,7 +22,7 @@ import (
 const (
 	// updatePause is how often such a call looks for updates of messages that it has to store.
 	updatePause = 20 * time.Millisecond
-	// maxGivenWay is how often the handler of a message gives way to one delivery. Two messages may each need the other one to be first. If
+	// maxGivenWay is how often turns are undone for a call that waits for one delivery. Two messages may each need the other one to be first. If
 	// both need the same actor, they never run at once, so no search sees that.
 	maxGivenWay = 32
 )
@@ -33,14 +33,23 @@ type follower struct {
 	turn *Turn
 }
 
-// MayGiveWay implements circle.Follower. Only the handler of a message counts, or one that it may have called, because no delivery needs
-// the end of another turn.
+// MayGiveWay implements circle.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
+// have called, and a hook, which never frees its actor. An accepted message counts, too, because later ones of its sender follow it.
 func (f *follower) MayGiveWay(delivery uint64) bool {
-	c := f.turn.call
-	if len(c.Chain) > 0 { // the ID of the call can differ in each run
-		return f.CountCircle(hashOf(delivery, c.Chain)) <= maxGivenWay
+	var turn any
+	switch c := f.turn.call; {
+	case len(c.Chain) > 0: // the ID of the call can differ in each run
+		turn = c.Chain
+	case c.isMessage:
+		turn = c.CallID
+	case c.origin == originMessage && !c.isElement:
+		turn = c.storedTask.CallID
+	case c.origin == originHook:
+		turn = c.turn.deadline.UnixNano()
+	default:
+		return true
 	}
-	return !c.isMessage || f.CountCircle(hashOf(delivery, c.CallID)) <= maxGivenWay
+	return f.CountCircle(hashOf(delivery, turn)) <= maxGivenWay
 }
 
 // followMessages blocks a call of a handler until the earlier messages from its actor to the called
@@ -238,17 +247,20 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 func (f *follower) describeObstacles() (waits []*linkv1.Wait) {
 	s, all := f.turn.call.activation.shard, f.Obstacles()
 	for _, o := range all[:min(len(all), maxToldWaits)] {
-		to := state.Actor{Shard: state.Shard{Kind: o.Actor.Kind}}
+		to, caller := state.Actor{Shard: state.Shard{Kind: o.Actor.Kind}}, s.outbox.Caller
+		if o.IsBroadcast {
+			caller = journal.BroadcastCaller(s.id)
+		}
 		if o.Actor.Key == outbox.Everybody {
 			for m := range s.node.View.Snapshot().All() {
 				if m.Hosts(o.Actor.Kind) {
-					waits = append(waits, describeDelivery(to, m.Session, journal.BroadcastCaller(s.id), o.Sequence))
+					waits = append(waits, describeDelivery(to, m.Session, caller, o.Sequence))
 				}
 			}
 		} else if kind, isKnown := s.node.Table.Kind(o.Actor.Kind); isKnown {
 			to.Shard.Number, to.Key = kind.ShardOf(o.Actor.Key), o.Actor.Key
 			record, _ := s.node.Table.Lookup(to.Shard.Kind, to.Shard.Number)
-			waits = append(waits, describeDelivery(to, record.Owner, s.outbox.Caller, o.Sequence))
+			waits = append(waits, describeDelivery(to, record.Owner, caller, o.Sequence))
 		}
 	}
 	return waits

@@ -41,7 +41,12 @@ type progress struct {
 	isInDoubt bool
 	// letters stores dead letters, or is nil. Outbox.mu guards it.
 	letters *Update
+	// missed has the first receivers that wait for the next attempt, for example because their mailboxes are full. Outbox.mu guards it.
+	missed []string
 }
+
+// maxMissed bounds progress.missed.
+const maxMissed = 8
 
 func (q *queue) isBroadcast() bool { return q.id.receiver.Key == Everybody }
 
@@ -107,7 +112,7 @@ func (q *queue) sendPage(e *entry) (reason string) {
 		CallSequence: e.sequence, Sender: sender[:8], Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
 		TimeoutNanos: int64(o.Shard.Timeout(p.of))}
 	o.mu.Lock()
-	r.Awaited = q.isAwaited()
+	r.Awaited, e.missed = q.isAwaited(), nil
 	o.mu.Unlock()
 	r.Watermark, _ = o.Sequencer.Watermark(q.id.receiver)
 	for i, at := range p.open {
@@ -127,6 +132,11 @@ func (q *queue) sendPage(e *entry) (reason string) {
 	}
 	if p.open = open; len(open) == 0 {
 		return ""
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, at := range open[:min(len(open), maxMissed)] {
+		e.missed = append(e.missed, p.keys[at])
 	}
 	return fmt.Sprintf("SendAll waits for %d of its receivers: %s", len(open), reason)
 }

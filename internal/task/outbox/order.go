@@ -140,6 +140,8 @@ type Obstacle struct {
 	Actor rpc.ActorID
 	// Sequence is the number of the message. It is 0 for a sender.
 	Sequence uint64
+	// IsBroadcast is true if the message is one.
+	IsBroadcast bool
 }
 
 // obstacles returns what the first message waits for in the end. seen has the queues that were asked before.
@@ -157,8 +159,16 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 		return all
 	case q.awaitsUpdate:
 		return q.senderAsObstacle()
-	case q.isBroadcast() || o.Sequencer.hasRoom(q.id.receiver, first.sequence):
-		return []Obstacle{{q.id.receiver, first.sequence}}
+	case q.isBroadcast():
+		all = append(all, Obstacle{q.id.receiver, first.sequence, true})
+		if first.progress != nil { // between two attempts, no other node knows these receivers
+			for _, key := range first.missed {
+				all = append(all, Obstacle{rpc.ActorID{Kind: q.id.receiver.Kind, Key: key}, first.sequence, true})
+			}
+		}
+		return all
+	case o.Sequencer.hasRoom(q.id.receiver, first.sequence):
+		return []Obstacle{{Actor: q.id.receiver, Sequence: first.sequence}}
 	}
 	oldest, _ := o.Sequencer.Watermark(q.id.receiver) // all senders of the shard share the room at a receiver
 	for _, other := range o.queues {

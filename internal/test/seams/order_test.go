@@ -3,12 +3,15 @@ package seams
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // priced takes 20 ms, and is undone if the price changes meanwhile, or if its read of a row fails.
@@ -246,4 +249,35 @@ func TestPausedCallsStarveNoOtherSender(t *testing.T) {
 		})...)
 		w.want("cart", 0, "xxx")
 	})
+}
+
+// TestSendAllToFullMailboxIsInTheCircle has a call that waits for a SendAll of its own actor, whose mailbox has refused that.
+func TestSendAllToFullMailboxIsInTheCircle(t *testing.T) {
+	const capacity = 2
+	run(t, "", 1, func(w *world) {
+		var done atomic.Int64
+		after := func(d time.Duration) func() {
+			return func() {
+				time.Sleep(d)
+				err := cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error { return w.try(ctx, "a", outside("b", add(1))) })
+				if !errors.Is(err, cajun.ErrMailboxFull) { // a call that has given way may find no room
+					w.check(err)
+					done.Add(1)
+				}
+			}
+		}
+		calls := slices.Repeat([]func(){after(time.Millisecond)}, 2*capacity)
+		began := time.Now()
+		together(append(calls, after(11*time.Millisecond), func() { w.do("a", pause(10*time.Millisecond), toAll("a"), tell("b", note("first"))) })...)
+		if took := time.Since(began); took > 5*time.Second || done.Load() == 0 {
+			w.t.Errorf("%d calls have taken %v", done.Load(), took)
+		}
+		w.want("b", done.Load(), "first")
+	}, cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		for i, h := range c.Hosts {
+			kind := *h.Kind
+			kind.MailboxCapacity, c.Hosts[i].Kind = capacity, &kind
+		}
+		return nil
+	}))
 }

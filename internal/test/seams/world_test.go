@@ -47,9 +47,9 @@ type world struct {
 }
 
 // run runs f with a new world. With a name, that is a subtest.
-func run(t *testing.T, name string, nodes int, f func(*world)) {
+func run(t *testing.T, name string, nodes int, f func(*world), opts ...cajun.Option) {
 	if name != "" {
-		t.Run(name, func(t *testing.T) { run(t, "", nodes, f) })
+		t.Run(name, func(t *testing.T) { run(t, "", nodes, f, opts...) })
 		return
 	}
 	bubble.Test(t, func(t *testing.T) {
@@ -61,7 +61,7 @@ func run(t *testing.T, name string, nodes int, f func(*world)) {
 		}
 		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
 			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{w}),
-			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))), cajun.Options(opts...))
 		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
 			for i := range 40 {
 				w.want(fmt.Sprint("first", i), 0, "")
