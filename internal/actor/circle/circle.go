@@ -84,13 +84,20 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 	return false
 }
 
-// isOnWay reports whether the search has come to w through this holder of its actor.
+// isOnWay reports whether the search has come to w through this holder of its actor. The actor alone does not tell that, because a call
+// that waits for its commit is held by a handler of another actor.
 func (s *search) isOnWay(w *linkv1.Wait, h *linkv1.Holder) bool {
 	return slices.ContainsFunc(s.way, func(x step) bool {
 		if h.GetIsLock() {
 			return x.holder.GetIsLock() && proto.Equal(x.holder.GetTransaction(), h.GetTransaction())
 		}
-		return !x.holder.GetIsLock() && pathOf(x.wait) == pathOf(w)
+		return !x.holder.GetIsLock() && pathOf(x.wait) == pathOf(w) && haveCommonWait(x.holder, h)
+	})
+}
+
+func haveCommonWait(a, b *linkv1.Holder) bool {
+	return slices.ContainsFunc(a.GetWaits(), func(w *linkv1.Wait) bool {
+		return slices.ContainsFunc(b.GetWaits(), func(other *linkv1.Wait) bool { return other.GetId() == w.GetId() })
 	})
 }
 

@@ -147,3 +147,21 @@ func TestWaitsBehindOtherChanges(t *testing.T) {
 		w.want(order, 2, strings.Repeat("x", 20))
 	})
 }
+
+// TestCommitOfSharedTurnIsInTheCircle has a hook whose call waits for a commit. A shared turn holds that, and needs the hook's actor through
+// the actor that the hook has called.
+func TestCommitOfSharedTurnIsInTheCircle(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		root, called, hooked, remote := w.on(0), w.on(0), w.on(0), w.on(1)
+		w.do(hooked, leave)
+		time.Sleep(time.Second)
+		w.onActivate[hooked] = call(called, add(1))
+		began := time.Now()
+		together(func() { w.do(called, add(1)) }, func() { w.do(hooked) },
+			func() { w.do(root, call(called, add(1)), call(remote, add(1)), pause(130*time.Microsecond)) },
+			func() { w.do(root, call(called, call(hooked))) })
+		if took := time.Since(began); took > 5*time.Second {
+			w.t.Errorf("the calls have taken %v", took)
+		}
+	})
+}
