@@ -70,8 +70,7 @@ func TestWaitSeesChangeOfActivation(t *testing.T) {
 		run(t, name, 1, func(w *world) {
 			w.do("a", note("exists"))
 			w.check(errors.Join(w.cell("a").Await(w.ctx, w.script(call("woken", add(1)))), w.cell("a").Flow(w.ctx, w.script(call("woken", add(1))))))
-			time.Sleep(time.Second)
-			w.glance("a", false)
+			time.Sleep(10 * time.Minute) // the processes sleep, and their actor leaves memory
 			w.onActivate["a"] = c.hook
 			c.store(w)
 			time.Sleep(time.Minute)
@@ -105,8 +104,7 @@ func TestWaitEndedByActivationHasOneResult(t *testing.T) {
 		}
 		w.do("a", note("exists"))
 		w.check(w.cell("a").Flow(w.ctx, w.script(nil)))
-		time.Sleep(time.Second)
-		w.glance("a", false)
+		time.Sleep(10 * time.Minute)
 		w.onActivate["a"] = once()
 		time.Sleep(3 * time.Hour)
 		w.mu.Lock()

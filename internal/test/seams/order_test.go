@@ -259,7 +259,7 @@ func TestSendAllToFullMailboxIsInTheCircle(t *testing.T) {
 		after := func(d time.Duration) func() {
 			return func() {
 				time.Sleep(d)
-				err := cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error { return w.try(ctx, "a", outside("b", add(1))) })
+				err := cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error { return w.try(ctx, "a", outside("b"), add(1)) })
 				if !errors.Is(err, cajun.ErrMailboxFull) { // a call that has given way may find no room
 					w.check(err)
 					done.Add(1)
@@ -272,7 +272,8 @@ func TestSendAllToFullMailboxIsInTheCircle(t *testing.T) {
 		if took := time.Since(began); took > 5*time.Second || done.Load() == 0 {
 			w.t.Errorf("%d calls have taken %v", done.Load(), took)
 		}
-		w.want("b", done.Load(), "first")
+		w.want("a", done.Load(), "")
+		w.want("b", 0, "first")
 	}, cajun.WithRuntimeConfig(func(c *engine.Config) error {
 		for i, h := range c.Hosts {
 			kind := *h.Kind
