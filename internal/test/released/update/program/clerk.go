@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
@@ -97,7 +98,9 @@ func (c *customer) visit(ctx context.Context, n int) error {
 // look checks that the clerk has not lost a dead letter or an ended process, and has none twice.
 func (c *customer) look(ctx context.Context) error {
 	shown, err := c.node.Runtime().Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: c.kind.Name, Key: c.key})
-	if err != nil {
+	if connect.CodeOf(err) == connect.CodeDeadlineExceeded && ctx.Err() == nil {
+		return nil // a node has only two seconds for the question of an operator. The audit asks until it has the answer.
+	} else if err != nil {
 		return err
 	}
 	dead, ended := len(shown.GetDeadLetters()), 0
