@@ -305,6 +305,8 @@ func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
 // AnswerAboutWait answers the question of a search for a circle, and does what it asks for. It does not block.
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
+	to := w.GetActor()
+	a := n.find(state.Actor{Shard: state.Shard{Kind: to.GetKind(), Number: to.GetShard()}, Key: to.GetKey()})
 	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO && q.GetTransaction() != nil {
 		if s := n.transactions.RootOf(id); s != nil {
 			if t, isHandler := s.owner.(*Turn); isHandler && w != nil {
@@ -314,6 +316,9 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 			s.hasGivenWay.CompareAndSwap(false, circle.IsRelay(w))
 			s.abort(retryTransaction("it waits in a circle"))
 		}
+		if a != nil {
+			a.undoHandlerOf(id)
+		}
 		return new(linkv1.WaitAnswer)
 	}
 	if w == nil {
@@ -322,8 +327,6 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	if circle.IsRelay(w) {
 		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{{Waits: n.describeRelay(w)}}}
 	}
-	to := w.GetActor()
-	a := n.find(state.Actor{Shard: state.Shard{Kind: to.GetKind(), Number: to.GetShard()}, Key: to.GetKey()})
 	switch {
 	case a == nil:
 	case q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO:

@@ -35,7 +35,7 @@ type follower struct {
 
 // MayGiveWay implements circle.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
 // have called, and a hook, which never frees its actor. An accepted message counts, too, because later ones of its sender follow it.
-func (f *follower) MayGiveWay(delivery uint64) bool {
+func (f *follower) MayGiveWay(own, delivery uint64) bool {
 	var turn any
 	switch c := f.turn.call; {
 	case len(c.Chain) > 0: // the ID of the call can differ in each run
@@ -45,7 +45,7 @@ func (f *follower) MayGiveWay(delivery uint64) bool {
 	case c.origin == originMessage && !c.isElement:
 		turn = c.storedTask.CallID
 	case c.origin == originHook:
-		turn = c.turn.deadline.UnixNano()
+		turn = own
 	default:
 		return true
 	}
@@ -142,7 +142,7 @@ func (a *activation) hasWait(matches func(*Wait) bool) bool {
 }
 
 // giveWay lets a call that waits in a circle run next. It returns false if a hook runs, which cannot be undone, or if the call would wait
-// for the next run, too. It undoes the running turn, unless the root of a transaction has yet to do that: see Scope.nextAge.
+// for the next run, too. It undoes a running turn that has no transaction. The root of one has to hear it first: see Scope.nextAge.
 func (a *activation) giveWay(w *linkv1.Wait) bool {
 	a.mu.Lock()
 	mustBeFirst := a.current.followerIn(w) != nil
@@ -158,11 +158,20 @@ func (a *activation) giveWay(w *linkv1.Wait) bool {
 	}
 	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
 		t := own.turn
-		if t.call.isPolite() || own.follower != nil && t.call.origin != originHook && (t.scope() == nil || t.interruption() != nil) {
+		if t.call.isPolite() || own.follower != nil && t.call.origin != originHook && t.scope() == nil {
 			t.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
 		}
 	}
 	return true
+}
+
+// undoHandlerOf undoes the running handler if it waits, and belongs to this transaction.
+func (a *activation) undoHandlerOf(id transaction.ID) {
+	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
+		if s := own.turn.scope(); s != nil && s.ID == id {
+			own.turn.retry(retryTransaction("it waits in a circle"))
+		}
+	}
 }
 
 // putFirst moves a call to the front of the mailbox, and reports whether it is there. Otherwise each call before it could close the same

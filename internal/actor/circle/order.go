@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 )
 
@@ -15,14 +17,14 @@ import (
 
 // Follower is a call that waits for earlier messages.
 type Follower interface {
-	// MayGiveWay reports whether one more turn may be undone for the delivery with this ID.
-	MayGiveWay(delivery uint64) bool
+	// MayGiveWay reports whether one more turn may be undone. It gets the IDs of the call's own wait and of the awaited delivery.
+	MayGiveWay(own, delivery uint64) bool
 	// Pass ends the wait, so that the call passes the messages.
 	Pass()
 }
 
-// passAfter is how long a circle may outlast the undo of its holder. That one may wait with a context that does not end with its own.
-// A node of v0.4.0 needs a second.
+// passAfter is how long a circle may outlast an undo that all nodes have answered. The holder may wait in a mailbox with a context that does
+// not end with its own. A node of v0.4.0 needs a second.
 const passAfter = 2 * time.Second
 
 // IsRelay reports whether a wait only stands for others.
@@ -40,13 +42,21 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 			return // one is enough
 		}
 	}
-	if b.gaveWay.IsZero() {
-		delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
-		if b.Follower.MayGiveWay(delivery.GetId()) && c.giveWay(ctx, ask) {
+	isFirst, isLost := b.gaveWay.IsZero(), false
+	tell := func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
+		answer := ask(ctx, session, q)
+		isLost = isLost || answer == nil
+		return answer
+	}
+	delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
+	mayHelp := time.Since(b.gaveWay) < passAfter
+	if isFirst {
+		mayHelp = b.Follower.MayGiveWay(c[0].wait.GetId(), delivery.GetId())
+	}
+	if mayHelp && c.giveWay(ctx, tell) {
+		if isFirst || isLost {
 			b.gaveWay = time.Now()
-			return
 		}
-	} else if time.Since(b.gaveWay) < passAfter && c.giveWay(ctx, ask) {
 		return
 	}
 	if c.equal(find(ctx, ask, c[0].wait)) { // so all its waits have existed at one moment
@@ -83,8 +93,22 @@ func (p party) giveWay(ctx context.Context, ask Ask) bool {
 		return false // a hook holds the actor
 	}
 	if id != nil {
-		forMessages := &linkv1.Wait{FollowsMessages: true} // see IsRelay
-		ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: forMessages})
+		p.undoForMessages(ctx, ask, id)
 	}
 	return true
+}
+
+// undoForMessages undoes the party's transaction. The root hears it first, because it has to give up its age. Its cancellation may not
+// reach the called handlers: a link can lose it, and a caller can use a context without an end. So each of them hears it, too.
+func (p party) undoForMessages(ctx context.Context, ask Ask, id *linkv1.Transaction) {
+	undo := func(session string, w *linkv1.Wait) {
+		ask(ctx, session, &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: w})
+	}
+	undo(id.GetSession(), &linkv1.Wait{FollowsMessages: true}) // see IsRelay
+	undo(p.held.wait.GetSession(), p.held.wait)
+	for _, w := range p.calls[:len(p.calls)-1] {
+		if w.GetIsJoined() && proto.Equal(w.GetTransaction(), id) {
+			undo(w.GetSession(), w)
+		}
+	}
 }
