@@ -142,7 +142,7 @@ func (a *activation) hasWait(matches func(*Wait) bool) bool {
 }
 
 // giveWay lets a call that waits in a circle run next. It returns false if a hook runs, which cannot be undone, or if the call would wait
-// for the next run, too. It undoes a running turn that has no transaction. The root of one has to hear it first: see Scope.nextAge.
+// for the next run, too. It undoes a running turn that has no transaction. The root of one is asked first: see Scope.nextAge.
 func (a *activation) giveWay(w *linkv1.Wait) bool {
 	a.mu.Lock()
 	mustBeFirst := a.current.followerIn(w) != nil

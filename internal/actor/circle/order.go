@@ -54,8 +54,8 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 		mayHelp = b.Follower.MayGiveWay(c[0].wait.GetId(), delivery.GetId())
 	}
 	if mayHelp && c.giveWay(ctx, tell) {
-		if isFirst || isLost {
-			b.gaveWay = time.Now()
+		if isFirst || !b.isHeard {
+			b.gaveWay, b.isHeard = time.Now(), !isLost
 		}
 		return
 	}
@@ -89,16 +89,17 @@ func (p party) giveWay(ctx context.Context, ask Ask) bool {
 	if id == nil && !p.calls[0].GetFollowsMessages() {
 		return false // its call is made, and belongs to no transaction
 	}
-	if ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Wait: w}).GetIsQueued() {
+	answer := ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Wait: w})
+	if answer.GetIsQueued() {
 		return false // a hook holds the actor
 	}
-	if id != nil {
+	if answer != nil && id != nil { // without an answer, the next search asks again
 		p.undoForMessages(ctx, ask, id)
 	}
 	return true
 }
 
-// undoForMessages undoes the party's transaction. The root hears it first, because it has to give up its age. Its cancellation may not
+// undoForMessages undoes the party's transaction. The root is asked first, because it should give up its age. Its cancellation may not
 // reach the called handlers: a link can lose it, and a caller can use a context without an end. So each of them hears it, too.
 func (p party) undoForMessages(ctx context.Context, ask Ask, id *linkv1.Transaction) {
 	undo := func(session string, w *linkv1.Wait) {
