@@ -284,22 +284,28 @@ func TestSendAllToFullMailboxIsInTheCircle(t *testing.T) {
 }
 
 // TestCalledHandlerGivesWayWithoutCancellation has called handlers that the end of their root's context does not reach, as when a link
-// loses it.
+// loses it. The awaited message is behind a SendAll whose receiver needs their actor.
 func TestCalledHandlerGivesWayWithoutCancellation(t *testing.T) {
 	detached := func(f handler) handler {
 		return func(ctx context.Context, c *cell) error { return f(context.WithoutCancel(ctx), c) }
 	}
+	second := func(ctx context.Context, c *cell) error {
+		if c.state.Notes != "1" { // also in a run that is undone
+			c.w.t.Error("the call has passed the message")
+		}
+		return note("2")(ctx, c)
+	}
 	for name, nodes := range map[string]int{"one node": 1, "two nodes": 2} {
 		run(t, name+", the holder follows", nodes, func(w *world) {
 			root, sender, receiver := w.on(0), w.on(nodes-1), w.on(0)
-			w.do(sender, tell(receiver, pause(50*time.Millisecond), outside(sender), note("1")))
-			w.do(root, detached(call(sender, call(receiver, note("2")))))
+			w.do(sender, toAll("other", pause(50*time.Millisecond), outside(sender)), tell(receiver, note("1")))
+			w.do(root, detached(call(sender, call(receiver, second))))
 			w.want(receiver, 0, "12")
 		})
 		run(t, name+", the holder calls the follower", nodes, func(w *world) {
 			root, holder, sender, receiver := w.on(0), w.on(nodes-1), w.on(0), w.on(0)
-			w.do(sender, tell(receiver, pause(50*time.Millisecond), outside(holder), note("1")))
-			w.do(root, detached(call(holder, detached(call(sender, call(receiver, note("2")))))))
+			w.do(sender, toAll("other", pause(50*time.Millisecond), outside(holder)), tell(receiver, note("1")))
+			w.do(root, detached(call(holder, detached(call(sender, call(receiver, second))))))
 			w.want(receiver, 0, "12")
 		})
 	}
