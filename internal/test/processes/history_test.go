@@ -151,10 +151,10 @@ func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
 	t.Helper()
 	for r := (&adminv1.GetActorRequest{Kind: orders.Name, Key: "17"}); ; {
 		page, err := c.Client().Runtime().Admin().GetActor(t.Context(), r)
-		if err != nil || len(page.GetProcesses()) > 101 {
-			t.Fatalf("%d processes, %v", len(page.GetProcesses()), err)
+		ended := len(slices.DeleteFunc(page.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() == nil }))
+		if n += ended; err != nil || ended > 100 {
+			t.Fatalf("%d ended processes, %v", ended, err)
 		}
-		n += len(slices.DeleteFunc(page.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() == nil }))
 		if r.EarlierProcesses = page.GetEarlierProcesses(); r.EarlierProcesses == "" {
 			return n
 		}
