@@ -23,6 +23,15 @@ func TestChanges(t *testing.T) {
 		"reused, other type":   {state(`int32 a = 1;`), state(``), state(`int32 c = 2;`), state(`string b = 1;`), `the old field was removed`},
 		"back with other type": {state(`int32 a = 1;`), state(``), state(`string a = 1;`), `read as unset`},
 
+		"field inserted": {state(`int64 debt = 1;`), state(`int64 bonus = 1; int64 debt = 2;`),
+			`"int64 debt = 2" was "int64 debt = 1" before: its stored values would stay under the old number`},
+		"other number":           {state(`int32 a = 1;`), state(`int32 a = 2;`), `under the old number`},
+		"other number and wider": {state(`int32 a = 1;`), state(`int64 a = 2;`), `under the old number`},
+		"other number inside":    {state(`M m = 1;`) + `message M { int32 a = 1; }`, state(`N m = 1;`) + `message N { int32 a = 2; }`, `N: "int32 a = 2"`},
+		"field replaced":         {state(`int64 a = 1;`), state(`int64 old = 1; string a = 2;`), ""},
+		"name freed, then used":  {state(`int32 a = 1;`), state(`int32 old = 1;`), state(`int32 old = 1; int32 a = 2;`), ""},
+		"rollback of a name":     {state(`int32 a = 1;`), state(`int32 old = 1;`), state(`int32 old = 1; int32 a = 2;`), state(`int32 a = 1;`), ""},
+
 		"int32 to int64":    {state(`int32 a = 1;`), state(`int64 a = 1;`), ""},
 		"uint32 to uint64":  {state(`uint32 a = 1;`), state(`uint64 a = 1;`), ""},
 		"uint32 to int64":   {state(`uint32 a = 1;`), state(`int64 a = 1;`), ""},
