@@ -30,8 +30,8 @@ type result[T any] struct {
 // has changed the type, the process ends.
 func (r *result[T]) read(b []byte) (err error) {
 	if r.value, err = stepresult.Decode[T](b); err != nil {
-		return process.Mistake("the stored result of the step %q cannot be read as %v: use a new name for a step with another "+
-			"type: %v", r.name, reflect.TypeFor[T](), err)
+		return process.Mistake("the stored result of the step %q cannot be read as %v: %v: restore a type that fits, and "+
+			"resend the process", r.name, reflect.TypeFor[T](), err)
 	}
 	return nil
 }

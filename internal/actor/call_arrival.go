@@ -82,8 +82,8 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 	switch {
 	case req == nil:
 		c.req = c.method.newRequest()
-		if err := proto.Unmarshal(o.Payload, c.req); err != nil {
-			return rpc.Refuse(connect.CodeInvalidArgument, "the stored request of %s cannot be read: %v", spec.Path(), err)
+		if fail := rpc.DecodeStoredRequest(spec, o.Payload, c.req); fail != nil {
+			return fail
 		}
 	case spec != o.Method && spec.Request() != o.Method.Request():
 		c.req = c.method.newRequest()
@@ -225,7 +225,11 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 		slices.Sort(*open)
 	}
 	c.req = m.newRequest()
-	if err := proto.Unmarshal(payload, c.req); err != nil {
+	if task.Kind != link.TaskCall && task.Kind.NamesMethod() {
+		if fail := rpc.DecodeStoredRequest(m.spec, payload, c.req); fail != nil {
+			return nil, fail
+		}
+	} else if err := proto.Unmarshal(payload, c.req); err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read: %v", m.spec.Path(), err)
 	}
 	rpc.FillKeyField(m.spec, r.Key, c.req)

@@ -67,7 +67,7 @@ func (d *durable) unfinishedCall() *call {
 	h := a.shard.kind
 	if c.method, c.loadFailure = h.method(h.spec.Name, row.GetMethod(), rpc.ShapeOneWay); c.loadFailure == nil {
 		c.req = c.method.newRequest()
-		if err := decodeStored(row.GetPayload(), c.req); err != nil {
+		if err := rpc.DecodeStored(row.GetPayload(), c.req); err != nil {
 			c.loadFailure = rpc.Unreadable(err)
 		}
 	}

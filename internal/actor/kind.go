@@ -27,7 +27,6 @@ import (
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // Hosted is a kind whose actors this node can host.
@@ -141,16 +140,7 @@ func (k *Hosted) Collections() []*rowspec.Spec {
 // decodeState decodes a stored state.
 func (k *Hosted) decodeState(encoded []byte) (proto.Message, error) {
 	m := k.newState()
-	return m, decodeStored(encoded, m)
-}
-
-// decodeStored decodes a stored message. It returns an error if another program has written a value that this program
-// would read wrongly.
-func decodeStored(encoded []byte, into proto.Message) error {
-	if err := proto.Unmarshal(encoded, into); err != nil {
-		return err
-	}
-	return stateschema.CheckValues(encoded, into.ProtoReflect().Descriptor())
+	return m, rpc.DecodeStored(encoded, m)
 }
 
 // MethodNames returns the sorted names of the methods that this node can run.

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
@@ -170,8 +169,8 @@ func (b *broadcast) call(i int, accepts bool, now time.Time) {
 func (b *broadcast) decode(key string, c *call) *rpc.Failure {
 	spec := b.method.spec
 	c.req = b.method.newRequest()
-	if err := proto.Unmarshal(b.Message.GetPayload(), c.req); err != nil {
-		return rpc.Refuse(connect.CodeInvalidArgument, "the stored request of %s cannot be read: %v", spec.Path(), err)
+	if fail := rpc.DecodeStoredRequest(spec, b.Message.GetPayload(), c.req); fail != nil {
+		return fail
 	}
 	fail := rpc.CheckKeyField(spec, key, c.req)
 	rpc.FillKeyField(spec, key, c.req)

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"connectrpc.com/connect/v2"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -103,9 +101,7 @@ func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTas
 	var fail *rpc.Failure
 	if c.method, fail = h.methodFor(h.spec.Name, m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver); fail == nil {
 		c.req = c.method.newRequest()
-		if err := decodeStored(m.GetPayload(), c.req); err != nil {
-			fail = rpc.Refuse(connect.CodeInvalidArgument, "the stored request of %s cannot be read: %v", m.GetMethod(), err)
-		} else {
+		if fail = rpc.DecodeStoredRequest(c.method.spec, m.GetPayload(), c.req); fail == nil {
 			rpc.FillKeyField(c.method.spec, a.self.key, c.req)
 		}
 	}

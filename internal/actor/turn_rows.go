@@ -301,7 +301,7 @@ func (c Collection) DeleteAll(ctx context.Context, span state.Span) error {
 
 // DecodeRow decodes a stored row.
 func (c Collection) DecodeRow(value []byte, into proto.Message) error {
-	if err := decodeStored(value, into); err != nil {
+	if err := rpc.DecodeStored(value, into); err != nil {
 		return rpc.Refuse(connect.CodeDataLoss, "a stored row of the collection %s cannot be read as a %s: %v", c.spec.Name,
 			c.spec.Row.FullName(), err).Err()
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // Result is the result of a call.
@@ -35,11 +36,32 @@ func (r *Result) Decode(m *Method) {
 		return
 	}
 	reply := m.Reply().New().Interface()
-	if err := proto.Unmarshal(r.Payload, reply); err != nil {
+	decode := proto.Unmarshal
+	if r.Replayed {
+		decode = DecodeStored
+	}
+	if err := decode(r.Payload, reply); err != nil {
 		r.Fail = UnreadableReply(err)
 		return
 	}
 	r.Message, r.Payload = reply, nil
+}
+
+// DecodeStored decodes a stored message of the program. It returns an error if another program has written a value that this one
+// would read wrongly.
+func DecodeStored(encoded []byte, into proto.Message) error {
+	if err := proto.Unmarshal(encoded, into); err != nil {
+		return err
+	}
+	return stateschema.CheckValues(encoded, into.ProtoReflect().Descriptor())
+}
+
+// DecodeStoredRequest is DecodeStored for the request of a message, a timer, an element of a queue or a process.
+func DecodeStoredRequest(m *Method, encoded []byte, into proto.Message) *Failure {
+	if err := DecodeStored(encoded, into); err != nil {
+		return Refuse(connect.CodeInvalidArgument, "the stored request of %s cannot be read: %v", m.Path(), err)
+	}
+	return nil
 }
 
 // NoTimeout is a timeout of Waiter.Wait that never ends.

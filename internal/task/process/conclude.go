@@ -86,6 +86,7 @@ func (r *Run) conclude(end error) error {
 	var steps map[string]*statev1.Step
 	if end == errDone {
 		steps = r.allSteps()
+		r.warnOfPassedAttempts(steps)
 		r.forgetUnsaved(steps)
 	}
 	for attempt := 1; ; attempt++ {
@@ -116,6 +117,19 @@ func (r *Run) conclude(end error) error {
 			"method", r.method.Spec.Name, "error", err)
 		if !backoff.Wait(r.ctx, attempt) {
 			return errStopped
+		}
+	}
+}
+
+// warnOfPassedAttempts tells the operators if a process ends without a step that has failed, because that may have had its effect.
+func (r *Run) warnOfPassedAttempts(steps map[string]*statev1.Step) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for name, s := range steps {
+		if s.GetFailures() > 0 && s.GetEndedNanos() == 0 && s.GetFirst() == "" && !r.used[name] {
+			r.process.Logger.Warn(`a process has ended without a step that it had attempted, so that step may have had its effect; `+
+				`"cajun processes" shows it`, "kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
+			return
 		}
 	}
 }

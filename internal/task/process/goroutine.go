@@ -3,7 +3,9 @@ package process
 import (
 	"bytes"
 	"context"
-	"reflect"
+	"fmt"
+	"hash/fnv"
+	"path"
 	"runtime"
 	"runtime/metrics"
 	"strconv"
@@ -39,7 +41,8 @@ type caller struct {
 	role role
 	// id is the number of the goroutine. It is 0 for that of the process's method.
 	id uint64
-	// site is a hash of the calls that lead to the step, and entry the function that the program has started the goroutine with.
+	// site is a hash of the addresses that lead to the step, so it is never stored. entry is the function that the program has started
+	// the goroutine with.
 	site  uint32
 	entry uintptr
 	// panics is true in a deferred function that runs because of a panic.
@@ -49,11 +52,10 @@ type caller struct {
 // identify returns the goroutine that calls it.
 func identify() (c caller) {
 	var callers [32]uintptr
-	origin := reflect.ValueOf(identify).Pointer() // the executable can be at another address after each start
 	for skip, n := 2, len(callers); n == len(callers); skip += n {
 		n = runtime.Callers(skip, callers[:])
 		for _, pc := range callers[:n] {
-			c.site = (c.site ^ uint32(pc-origin)) * 16777619
+			c.site = (c.site ^ uint32(pc)) * 16777619
 			switch f := runtime.FuncForPC(pc - 1); {
 			case f.Name() == "runtime.gopanic":
 				c.panics = true
@@ -69,6 +71,29 @@ func identify() (c caller) {
 		c.id = goroutineID(top[:runtime.Stack(top[:], false)])
 	}
 	return c
+}
+
+// findSource returns a hash of the program's calls that lead to a step. It takes the names of their functions, and their lines within
+// these. So it is the same in each build in which these functions have not changed, also with another version of Cajun.
+func findSource() uint32 {
+	var callers [32]uintptr
+	_, file, _, _ := runtime.Caller(0)
+	engine, hash := path.Dir(file), fnv.New32a()
+	module := strings.TrimSuffix(engine, "/internal/task/process")
+	for skip, n := 2, len(callers); n == len(callers); skip += n {
+		n = runtime.Callers(skip, callers[:])
+		for _, pc := range callers[:n] {
+			f := runtime.FuncForPC(pc - 1)
+			if f.Name() == "runtime.goexit" || roleOf(f.Name()) != inPlain {
+				return hash.Sum32()
+			}
+			if file, line := f.FileLine(pc - 1); path.Dir(file) != engine && path.Dir(file) != module {
+				_, first := f.FileLine(f.Entry())
+				fmt.Fprintln(hash, f.Name(), line-first)
+			}
+		}
+	}
+	return hash.Sum32()
 }
 
 // roleOf returns the role of a goroutine that runs the function with this name.

@@ -92,7 +92,7 @@ func (r *Run) reach(s *step) {
 func (r *Run) isAhead(name string) bool {
 	s := r.steps[name]
 	switch strand := s.GetStrand(); {
-	case r.used[name], strand == stepStrand, s.GetKind() == statev1.Step_KIND_MARK:
+	case r.used[name], strand == stepStrand, s.GetKind() == statev1.Step_KIND_MARK && !isNewSide(s):
 		return false
 	case s.GetFirst() != "" && r.steps[s.GetFirst()].GetEndedNanos() != 0:
 		return false // only one branch runs again, and nothing beside it

@@ -181,8 +181,8 @@ func (b *Branch) runCode() {
 	r.enterCode()
 	r.created = goroutinesCreated()
 	req := r.method.Spec.Request().New().Interface()
-	if err := proto.Unmarshal(r.row.GetMessage().GetPayload(), req); err != nil {
-		result = err
+	if fail := rpc.DecodeStoredRequest(r.method.Spec, r.row.GetMessage().GetPayload(), req); fail != nil {
+		result = errors.New(fail.Message) // it is retried, so a rollback lets it go on
 		return
 	}
 	result = r.method.Run(b, req)

@@ -34,6 +34,8 @@ type step struct {
 	read Read
 	// row is the step as it is stored, or as it has begun. It is nil before an unknown step begins, and it is never changed.
 	row *statev1.Step
+	// source is the result of findSource for an unknown step.
+	source uint32
 	// began is the begin of this attempt.
 	began int64
 	// The step is in the queue until all stored steps that began before until are reached. Then ready is closed.
@@ -101,7 +103,9 @@ func (s *step) enter() error {
 		r.deferred = s
 		return errDeferred
 	}
-	r.noteCaller(s.caller)
+	if r.noteCaller(s.caller); s.row == nil {
+		s.source = findSource()
+	}
 	if r.over == nil {
 		if err := s.check(); err != nil {
 			r.finishLocked(err)
@@ -182,8 +186,8 @@ func (s *step) start() bool {
 	}
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
-		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.site, First: s.first, Branch: s.index}
-		if s.kind != statev1.Step_KIND_MARK { // it does not tell which stored steps are those of its goroutine
+		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index}
+		if s.kind != statev1.Step_KIND_MARK { // see IsNew
 			s.row.Strand = r.strandOf(s.caller, s.began)
 		}
 	}

@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -58,6 +59,9 @@ type unknownStep struct {
 	// latest is the last of them. all has the names of all unknown steps that waited.
 	latest string
 	all    []string
+	// mark is the name of a blocker that is an answer of IsNew, or empty. hasAsked is true if the rest of the code has reached it.
+	mark     string
+	hasAsked bool
 	// isAlone is true if the method's goroutine has reached the step while no other step was active.
 	isAlone bool
 	// beyond has the goroutines that have gone on behind an unknown step.
@@ -67,6 +71,11 @@ type unknownStep struct {
 }
 
 func (u *unknownStep) Error() string {
+	if u.mark != "" && !u.hasAsked {
+		return fmt.Sprintf(`%s %q, because it has taken the new side of IsNew(%q), and this code has not asked for that. Deploy the newer `+
+			`code again. If the step belongs to the new side, let it run with "cajun processes allow"`, stopped, u.name,
+			strings.TrimPrefix(u.mark, markPrefix))
+	}
 	return fmt.Sprintf(`%s %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, or let it `+
 		`run with "cajun processes allow". Otherwise this run has taken another way: sort maps before loops, and use cajun.First `+
 		`in place of select`, stopped, u.name, u.latest)
@@ -159,7 +168,9 @@ func (r *Run) stopAt(s *step, blockers []string) {
 	u := &unknownStep{step: s, blockers: make(map[string]bool), latest: blockers[len(blockers)-1], beyond: make(map[uint64]bool),
 		isAlone: s.role == inCode && len(r.active) == 1, isUnclear: s.isBehindChoice()}
 	for _, name := range blockers {
-		u.blockers[name] = false
+		if u.blockers[name] = false; isNewSide(r.steps[name]) {
+			u.mark = cmp.Or(u.mark, name)
+		}
 	}
 	for _, other := range append(r.queue, s) {
 		u.all = append(u.all, other.name)
@@ -179,6 +190,7 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 		u.reached++
 	}
 	if s.row != nil {
+		u.hasAsked = u.hasAsked || s.name == u.mark
 		return false
 	}
 	u.beyond[s.id] = true
@@ -194,9 +206,9 @@ func (r *Run) endAtUnknown(u *unknownStep) error {
 	wasHeld, isRenamed, isSameLoop := !u.isUnclear && u.reached == len(u.blockers), false, false
 	for name := range u.blockers {
 		isRenamed = isRenamed || r.steps[name].GetKind() == u.kind
-		isSameLoop = isSameLoop || r.steps[name].GetSite() == u.site
+		isSameLoop = isSameLoop || r.steps[name].GetSite() == u.source
 	}
-	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && r.result == errDone
+	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && u.mark == "" && r.result == errDone
 	next := r.lessons
 	switch {
 	case isRemoved && r.doubts < maxDoubts:
@@ -247,6 +259,12 @@ func (s *step) resume() {
 // markPrefix begins the names of the steps of IsNew, so that the new step behind it can have the same name.
 const markPrefix = "is new: "
 
+// isNewSide reports whether a step is the answer true of IsNew. Code that has not asked for it is older than the process, and would
+// run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one.
+func isNewSide(s *statev1.Step) bool {
+	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true"
+}
+
 // IsNew reports whether the process had not passed this place when it first reached it with code that asks.
 func (b *Branch) IsNew(name string) (isNew bool) {
 	_, _ = b.do(markPrefix+name, statev1.Step_KIND_MARK, func(result []byte) error {
@@ -257,8 +275,14 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		r.mu.Lock()
 		// After a crash, nobody knows whether the next step of the old code has begun.
 		mayHavePassed := len(r.blockers(s)) > 0 || r.row.GetRetry().GetCrashes() > 0 && !r.hasProgressed
+		var strand int64
+		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
+			strand = r.strandOf(s.caller, s.began)
+		}
 		r.mu.Unlock()
-		s.save(s.ended(fmt.Append(nil, !mayHavePassed), nil))
+		answer := s.ended(fmt.Append(nil, !mayHavePassed), nil)
+		answer.Strand = strand
+		s.save(answer)
 		return mayHavePassed || r.search != nil || s.succeeded(r.commit("", r.awakeChanges)) // so the answer stays after such a crash
 	})
 	return isNew

@@ -2,22 +2,27 @@ package stepresult
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
-	"fmt"
+	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
-	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // A stored result does not name its type, and the decoders skip what they do not know. The checks in this file find changes of
-// the type that added and removed fields do not explain. One renamed field among others looks like both, so it passes.
+// the type that added and removed fields do not explain. A renamed field looks like both at once, so a struct that has lost a
+// value must not have a new field.
 
-func noCommonField(stored string) *refusal {
-	return refuse("has none of the stored fields, such as %.100q", stored)
+func perhapsRenamed(stored, field string) *refusal {
+	return refuse(`lacks the stored field %.100q, and has the new field %.100q: if it was renamed, give it the tag json:%.100q, and `+
+		`otherwise keep the old field beside it`, stored, field, stored)
 }
 
 // checkJSON returns an error if v, which was read from b, has lost a whole value of b.
@@ -33,13 +38,89 @@ func checkJSON(b []byte, v reflect.Value) error {
 	if stored == nil && read != nil && !readsItself(v.Type()) {
 		return misfit(v)
 	}
-	if refused := findLost(stored, read); refused != nil {
+	if refused := cmp.Or(new(structs).findRenamed(stored, v.Type()), findLost(stored, read)); refused != nil {
 		return refused
 	}
 	return nil
 }
 
-// findLost compares two values of JSON.
+// findRenamed compares a value of JSON with the type that has read it.
+func (s *structs) findRenamed(stored any, t reflect.Type) *refusal {
+	for t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	list, _ := stored.([]any)
+	object, _ := stored.(map[string]any)
+	switch k := t.Kind(); {
+	case readsItself(t), implements[json.Marshaler](t): // its fields do not tell the keys
+	case k == reflect.Slice, k == reflect.Array:
+		for i, element := range list {
+			if refused := s.findRenamed(element, t.Elem()); refused != nil {
+				return refused.in("[%d]", i)
+			}
+		}
+	case k == reflect.Map:
+		for key, element := range object {
+			if refused := s.findRenamed(element, t.Elem()); refused != nil {
+				return refused.in("[%.40q]", key)
+			}
+		}
+	case k == reflect.Struct:
+		return s.findRenamedField(object, t)
+	}
+	return nil
+}
+
+func (s *structs) findRenamedField(stored map[string]any, t reflect.Type) *refusal {
+	fields := make(map[string]jsonField)
+	s.addJSONFields(fields, t, map[reflect.Type]bool{})
+	missing, lost := maps.Clone(fields), ""
+	for key, value := range stored {
+		f, isKnown := fields[strings.ToLower(key)]
+		if delete(missing, strings.ToLower(key)); isKnown {
+			if refused := s.findRenamed(value, f.of); refused != nil {
+				return refused.in(".%.40s", key)
+			}
+		} else if value != nil && !reflect.ValueOf(value).IsZero() {
+			lost = max(lost, key)
+		}
+	}
+	if lost == "" || len(missing) == 0 {
+		return nil
+	}
+	return perhapsRenamed(lost, missing[slices.Min(slices.Collect(maps.Keys(missing)))].name)
+}
+
+// jsonField is a field that package json sets.
+type jsonField struct {
+	name string
+	of   reflect.Type
+}
+
+// addJSONFields adds the fields of a struct and of the structs that it embeds, by their keys in lower case.
+func (s *structs) addJSONFields(to map[string]jsonField, t reflect.Type, seen map[reflect.Type]bool) {
+	seen[t] = true
+	for _, f := range s.fields(t) {
+		declared := t.Field(f.index)
+		inner := declared.Type
+		if inner.Kind() == reflect.Pointer {
+			inner = inner.Elem()
+		}
+		tagged, _, _ := strings.Cut(declared.Tag.Get("json"), ",")
+		switch {
+		case f.hidden, f.dropped:
+		case !declared.Anonymous || tagged != "" || inner.Kind() != reflect.Struct:
+			to[strings.ToLower(cmp.Or(tagged, f.name))] = jsonField{f.name, declared.Type}
+		case !seen[inner]:
+			below := make(map[string]jsonField)
+			s.addJSONFields(below, inner, seen)
+			maps.Copy(below, to) // an outer field hides an inner one
+			maps.Copy(to, below)
+		}
+	}
+}
+
+// findLost compares two values of JSON. It also works for types with their own methods.
 func findLost(stored, read any) *refusal {
 	switch stored := stored.(type) {
 	case []any:
@@ -65,7 +146,7 @@ func findLost(stored, read any) *refusal {
 			}
 		}
 		if !common && lost != "" && len(read) > 0 {
-			return noCommonField(lost)
+			return refuse("has none of the stored fields, such as %.100q", lost)
 		}
 	}
 	return nil
@@ -77,39 +158,5 @@ func checkMessage(b []byte, m protoreflect.Message) error {
 	if len(m.GetUnknown()) > 0 && len(m.GetUnknown()) == proto.Size(m.Interface()) && json.Valid(b) {
 		return errors.New("the stored result is no message")
 	}
-	return checkFields(m)
-}
-
-// checkFields returns an error if a field of m has the number of an unknown field. Then the stored field had another type.
-func checkFields(m protoreflect.Message) (err error) {
-	for b := m.GetUnknown(); len(b) > 0; {
-		number, _, size := protowire.ConsumeField(b)
-		if size < 0 {
-			return errDamaged
-		}
-		if f := m.Descriptor().Fields().ByNumber(number); f != nil {
-			return fmt.Errorf("the field %s was stored with another type", f.FullName())
-		}
-		b = b[size:]
-	}
-	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		switch {
-		case f.IsMap():
-			if f.MapValue().Message() != nil {
-				v.Map().Range(func(_ protoreflect.MapKey, v protoreflect.Value) bool {
-					err = checkFields(v.Message())
-					return err == nil
-				})
-			}
-		case f.Message() == nil:
-		case f.IsList():
-			for i := 0; i < v.List().Len() && err == nil; i++ {
-				err = checkFields(v.List().Get(i).Message())
-			}
-		default:
-			err = checkFields(v.Message())
-		}
-		return err == nil
-	})
-	return err
+	return stateschema.CheckValues(b, m.Descriptor())
 }

@@ -27,7 +27,7 @@ const (
 	kindComplex kind = 'c'
 	kindString  kind = 's' // also bytes
 	kindMessage kind = 'm'
-	kindMisfit  kind = 'u' // a message that checkFields refuses as it was returned, so that the check says nothing
+	kindMisfit  kind = 'u' // a message that CheckValues refuses as it was returned, so that the check says nothing
 	kindJSON    kind = 'j' // what the type's own methods write
 	kindDynamic kind = 'D' // the name and the bytes of a dynamicpb.Message
 	kindTime    kind = 'T' // seconds, nanoseconds, the name of the zone, and the offset if the zone has no rules

@@ -9,6 +9,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/dynamicpb"
+
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // A reader converts the exact form to a value.
@@ -148,20 +150,21 @@ func (r *reader) readStruct(n node, v reflect.Value) *refusal {
 		}
 		delete(stored, f.key)
 	}
-	lost, common := "", len(missing) < len(fields)
+	missing = slices.DeleteFunc(missing, func(f field) bool { return f.dropped })
+	lost := ""
 	for key, part := range stored {
 		// As in JSON, the case of a name may change.
-		if i := slices.IndexFunc(missing, func(f field) bool { return !f.dropped && strings.EqualFold(f.key, key) }); i >= 0 {
+		if i := slices.IndexFunc(missing, func(f field) bool { return strings.EqualFold(f.key, key) }); i >= 0 {
 			if refused := r.read(part, missing[i].of(v)); refused != nil {
 				return refused.in(".%s", missing[i].name)
 			}
-			common = true
+			missing = slices.Delete(missing, i, i+1)
 		} else if !part.isZero() {
 			lost = max(lost, key)
 		}
 	}
-	if !common && lost != "" && slices.ContainsFunc(missing, func(f field) bool { return !f.optional && !f.dropped }) {
-		return noCommonField(lost)
+	if lost != "" && len(missing) > 0 {
+		return perhapsRenamed(lost, missing[0].name)
 	}
 	return nil
 }
@@ -180,7 +183,7 @@ func readMessage(n node, v reflect.Value) *refusal {
 	m := messageOf(v)
 	err := proto.UnmarshalOptions{AllowPartial: true}.Unmarshal([]byte(n.text), m)
 	if err == nil && n.kind == kindMessage {
-		err = checkFields(m.ProtoReflect())
+		err = stateschema.CheckValues([]byte(n.text), m.ProtoReflect().Descriptor())
 	}
 	if err != nil {
 		return refuse("cannot be read: %v", err)

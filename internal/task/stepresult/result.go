@@ -25,7 +25,7 @@ const exactPrefix = "\x00\x01"
 func Encode[T any](value T) ([]byte, error) { return encode(reflect.ValueOf(&value).Elem()) }
 
 // Decode returns the value that Encode has encoded. It returns an error if the bytes show that they are from another type.
-// Added and removed fields are no error.
+// Added fields or removed ones are no error. Both in one struct are, because that is how a renamed field looks.
 func Decode[T any](b []byte) (value T, err error) {
 	err = decode(b, reflect.ValueOf(&value).Elem())
 	return value, err

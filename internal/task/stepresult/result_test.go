@@ -291,9 +291,24 @@ func TestChangedTypes(t *testing.T) {
 		changed[struct{}](t, one{id}, "")
 		changed[struct {
 			Note string `json:",omitempty"`
-		}](t, one{id}, "")
-		changed[renamed](t, one{id}, `result has none of the stored fields, such as "ID"`)
-		changed[[]renamed](t, []one{{id}}, "result[0] has none")
+		}](t, one{id}, `has the new field "Note"`)
+		changed[renamed](t, one{id}, `result lacks the stored field "ID", and has the new field "Number"`)
+		changed[[]renamed](t, []one{{id}}, "result[0] lacks")
+		changed[map[string]*struct{ Id, Text string }](t, map[string]two{"a": {id, "b"}}, `result["a"] lacks the stored field "Note"`)
+		changed[struct{ Id, Text string }](t, two{Id: id}, "") // no value is lost
+		changed[struct {
+			one
+			Text string
+		}](t, struct {
+			one
+			Note string
+		}{one{id}, "a"}, `has the new field "Text"`)
+		if changed[struct {
+			Id   string
+			Text string `json:"Note"`
+		}](t, two{id, "a"}, "").Text != "a" {
+			t.Error("the tag does not find the old field")
+		}
 		changed[one](t, id, "type")
 	}
 	changed[one](t, int64(7), "type")
@@ -301,8 +316,9 @@ func TestChangedTypes(t *testing.T) {
 	changed[struct{ a int8 }](t, struct{ a int }{300}, "result.a was stored from another type")
 	changed[point](t, (*point)(nil), "another type")
 	changed[*wrapperspb.StringValue](t, 80, "no message")
-	changed[*wrapperspb.StringValue](t, wrapperspb.Int64(1), "StringValue.value was stored with another type")
-	changed[*structpb.ListValue](t, wrapperspb.Bytes([]byte{1 << 3, 1, 2 << 3, 1}), "Value.number_value was stored with another type")
+	changed[*wrapperspb.StringValue](t, wrapperspb.Int64(1), "StringValue, field value = 1: the stored value has another type")
+	changed[*wrapperspb.Int32Value](t, wrapperspb.Int64(1<<40), "does not fit")
+	changed[*structpb.ListValue](t, wrapperspb.Bytes([]byte{1 << 3, 1, 2 << 3, 1}), "field number_value = 2: the stored value has another type")
 	changed[*wrapperspb.Int64Value](t, &durationpb.Duration{Nanos: 1}, "") // the field 2 is removed
 	if _, err := Decode[int](nil); err == nil {
 		t.Error("a step without a result has a number")

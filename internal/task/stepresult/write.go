@@ -10,6 +10,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/dynamicpb"
+
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // maxValues bounds the work for a result whose pointers lead to the same values again and again. No step has room for so many.
@@ -229,7 +231,7 @@ func writeMessage(m proto.Message) (node, *refusal) {
 		return node{}, refuse("is no valid %s (%v): correct the message", d.FullName(), err)
 	}
 	n := leaf(kindMessage, string(b))
-	if checkFields(m.ProtoReflect()) != nil {
+	if stateschema.CheckValues(b, d) != nil {
 		n.kind = kindMisfit
 	}
 	if dynamic {

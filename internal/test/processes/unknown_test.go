@@ -25,8 +25,8 @@ import (
 )
 
 // play runs the code that a text describes. Its words are steps. A first letter gives the sort: ~ is a sleep of a day, ? a step with
-// a result on which the process returns, ! a step that fails, = a turn, and + a step behind IsNew. a.b|c has two goroutines,
-// and a.b/c two branches of First.
+// a result on which the process returns, ! a step that fails, = a turn, + a step behind IsNew, and - only IsNew.
+// a.b|c has two goroutines, and a.b/c two branches of First.
 func play(p *process, s *services, code string) error {
 	for word := range strings.FieldsSeq(code) {
 		var err error
@@ -53,6 +53,8 @@ func play(p *process, s *services, code string) error {
 			err = p.Step(name, func(context.Context, string) error { return errors.New("away") })
 		case word[0] == '=':
 			err = p.Turn(name, func(context.Context, *order) error { s.call(name, ""); return nil })
+		case word[0] == '-':
+			p.IsNew(name)
 		case word[0] == '+' && p.IsNew(name):
 			err = s.note(p, name)
 		case word[0] != '+':
@@ -412,4 +414,43 @@ func TestResendAfterLaterSteps(t *testing.T) {
 		}
 		await(t, pid, "end")
 	})
+}
+
+// TestOlderCodeStopsAtNewSide rolls the code back while a process is in the first step behind IsNew, or has passed it.
+func TestOlderCodeStopsAtNewSide(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ newer, older, ran, stops string }{
+		"failing step":     {newer: "a -x !new", older: "a old", stops: `IsNew("x")`},
+		"other sort":       {newer: "a -x ~w", older: "a =old", stops: `IsNew("x")`},
+		"in a goroutine":   {newer: "a.-x.!new|b", older: "a.=old|b", stops: `IsNew("x")`},
+		"IsNew is removed": {newer: "a +x ~w z", older: "a x ~w z", ran: "z"},
+		"passed":           {newer: "a +x ~w z", older: "a ~w z", ran: "z"},
+		"passed goroutine": {newer: "+x.~w.z|b", older: "x.~w.z|b", ran: "z"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				var isBack atomic.Bool
+				s := newServices()
+				cluster, pid := startOne(t, func(p *process) error {
+					if isBack.Load() {
+						return play(p, s, c.older)
+					}
+					return play(p, newServices(), c.newer)
+				}, mode)
+				time.Sleep(5 * time.Second)
+				cluster.Kill(0)
+				isBack.Store(true)
+				cluster.Restart(0)
+				if strings.Contains(c.newer, "~") {
+					cluster.Advance(day + time.Minute)
+				} else {
+					until(t, "the stop or the step", func() bool { return strings.Contains(failure(t, cluster, pid), "stopped") || s.count("old") > 0 })
+				}
+				ran, reason := strings.Join(slices.Sorted(maps.Keys(s.calls)), " "), failure(t, cluster, pid)
+				if ran != c.ran || !strings.Contains(reason, c.stops) || (reason == "") != (c.stops == "") {
+					t.Errorf("the steps %q have run, and the reason is %q", ran, reason)
+				}
+			})
+		})
+	}
 }
