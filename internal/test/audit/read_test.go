@@ -51,7 +51,6 @@ func TestReadHistory(t *testing.T) {
 			{Key: "a", Field: "address.city"}:            `5:address.city 3:address 2`,
 			{Key: "a", Field: "address", PageToken: "5"}: `4:address.street 3:address 2`,
 			{Key: "a", Field: "budgets", PageSize: 1}:    `5:budgets["a"] | 2`,
-			{Key: "a", Field: "cent"}:                    `2`,
 			{Key: "a", PageToken: "1"}:                   ``,
 			{Key: "never"}:                               ``,
 		} {
@@ -65,6 +64,7 @@ func TestReadHistory(t *testing.T) {
 		for r, want := range map[*adminv1.ReadHistoryRequest]connect.Code{
 			{Kind: auditv1cajun.PlainKind, Key: "a"}:  connect.CodeFailedPrecondition,
 			{Kind: account, Key: "a", PageToken: "x"}: connect.CodeInvalidArgument,
+			{Kind: account, Key: "a", Field: "cent"}:  connect.CodeInvalidArgument,
 		} {
 			if err := errorOf(b.client.Runtime().Collections().ReadHistory(b.Context(), r)); connect.CodeOf(err) != want {
 				b.Errorf("%v: %v", r, err)

@@ -5,17 +5,21 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 const (
@@ -53,7 +57,12 @@ func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) 
 	if !l.hasHistory(id) {
 		return nil, rpc.FailedPrecondition("%s has no history: set the option history: true in its proto file", r.GetKind())
 	}
-	p := &historyPage{field: r.GetField(), size: int(pageSize(r.GetPageSize())), before: math.MaxInt64}
+	p := &historyPage{size: int(pageSize(r.GetPageSize())), before: math.MaxInt64}
+	if r.GetField() != "" {
+		if p.names, fail = l.namesOfField(ctx, id.Shard.Kind, r.GetField()); fail != nil {
+			return nil, fail
+		}
+	}
 	if token := r.GetPageToken(); token != "" {
 		var err error
 		if p.before, err = strconv.ParseInt(token, 10, 64); err != nil {
@@ -78,9 +87,74 @@ func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) 
 	return &adminv1.ReadHistoryResponse{Entries: p.entries}, nil
 }
 
+// namesOfField returns the names that a field such as address.city has had in the programs of a kind, because an entry keeps the name
+// of its time.
+func (l *Local) namesOfField(ctx context.Context, kind, field string) (names []string, fail *rpc.Failure) {
+	known, err := stateschema.Load(ctx, l.State, []string{kind, stateschema.RowsOf(kind)})
+	if err != nil {
+		return nil, rpc.Unavailable("the history cannot be read now: %v", err)
+	}
+	path, element := field, ""
+	if i := strings.IndexByte(field, '['); i >= 0 {
+		path, element = field[:i], field[i:]
+	}
+	isDeclared := false
+	for _, h := range known {
+		isDeclared = isDeclared || len(h.Schemas) > 0
+		for _, name := range namesOfPath(h.Schemas, strings.Split(path, ".")) {
+			names = append(names, name+element)
+		}
+	}
+	switch {
+	case !isDeclared: // an operator has reset the schemas
+		return []string{field}, nil
+	case names == nil:
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the kind has never had a field with this name: write it as in the proto file")
+	}
+	return names, nil
+}
+
+// namesOfPath returns the names of a field in each schema that has it. The latest schema with this path tells its numbers.
+func namesOfPath(schemas []*statev1.StateSchema, path []string) (names []string) {
+	var wanted []*statev1.SchemaField
+	for _, s := range schemas {
+		if found := followPath(s, len(path), func(i int, f *statev1.SchemaField) bool { return f.GetName() == strings.TrimSpace(path[i]) }); found != nil {
+			wanted = found
+		}
+	}
+	for _, s := range schemas {
+		var parts []string
+		for _, f := range followPath(s, len(wanted), func(i int, f *statev1.SchemaField) bool { return f.GetNumber() == wanted[i].GetNumber() }) {
+			parts = append(parts, f.GetName())
+		}
+		if parts != nil {
+			names = append(names, strings.Join(parts, "."))
+		}
+	}
+	return names
+}
+
+// followPath returns the fields that lead from the first message of a schema to one at this depth, or nil.
+func followPath(s *statev1.StateSchema, depth int, isNext func(level int, f *statev1.SchemaField) bool) (path []*statev1.SchemaField) {
+	m := s.GetMessages()[0]
+	for level := range depth {
+		i := slices.IndexFunc(m.GetFields(), func(f *statev1.SchemaField) bool { return isNext(level, f) })
+		if i < 0 {
+			return nil
+		}
+		f := m.GetFields()[i]
+		path, m = append(path, f), nil
+		if k := protoreflect.Kind(f.GetType()); k == protoreflect.MessageKind || k == protoreflect.GroupKind {
+			m = s.GetMessages()[f.GetIndex()]
+		}
+	}
+	return path
+}
+
 // historyPage collects the entries of a reply.
 type historyPage struct {
-	field string
+	// names are those of the wanted field. Without any, all changes are wanted.
+	names []string
 	size  int
 	// before is the number of the latest entry that was read.
 	before                 int64
@@ -95,7 +169,7 @@ func (p *historyPage) isFull() bool {
 // query returns the query for the next entries. One more than the page needs shows whether there is another page.
 func (p *historyPage) query(id state.Actor) state.RowQuery {
 	q := state.RowQuery{Actor: id, Spans: []state.Span{{To: rowspec.Encode(p.before)}}, Descending: true, Limit: p.size - len(p.entries) + 1}
-	if p.field != "" {
+	if p.names != nil {
 		q.Limit = entriesPerSearch
 	}
 	return q
@@ -108,10 +182,12 @@ func (p *historyPage) add(encoded []byte) error {
 		return err
 	}
 	p.before, p.read, p.readBytes = e.GetNumber(), p.read+1, p.readBytes+len(encoded)
-	if p.field != "" {
-		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool { return !historyentry.Concerns(c.GetField(), p.field) })
+	if p.names != nil {
+		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool {
+			return !slices.ContainsFunc(p.names, func(name string) bool { return historyentry.Concerns(c.GetField(), name) })
+		})
 	}
-	if p.field == "" || len(e.GetChanges()) > 0 || e.GetIsDeletion() {
+	if p.names == nil || len(e.GetChanges()) > 0 || e.GetIsDeletion() {
 		p.entries, p.bytes = append(p.entries, e), p.bytes+proto.Size(e)
 	}
 	return nil

@@ -40,10 +40,10 @@ func TestHistory(t *testing.T) {
 	)
 	varying := regexp.MustCompile(` \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC  |, call \S+`)
 	for line, want := range map[string]string{
-		"Account/7":                   third + second + first,
-		"Account/7 --before 3 -L 1":   second + "There are older entries. Show more with --limit, or with --before 2.\n",
-		"Account/7 --field limit":     "#3 Change\n    limit: 5 → 7\n#1 Change by ann\n    limit: 0 → 5\n",
-		"Account/7 --field something": "The history has no such entries.\n",
+		"Account/7":                          third + second + first,
+		"Account/7 --before 3 -L 1":          second + "There are older entries. Show more with --limit, or with --before 2.\n",
+		"Account/7 --field limit":            "#3 Change\n    limit: 5 → 7\n#1 Change by ann\n    limit: 0 → 5\n",
+		"Account/7 --field owner --before 2": "The history has no such entries.\n",
 	} {
 		code, stdout, stderr := cajun(t, "history "+line)
 		if got := varying.ReplaceAllString(stdout, "") + stderr; code != 0 || got != want {
