@@ -61,14 +61,14 @@ func (h Home) WithProgress(report func(HomeProgress)) Home {
 func (h Home) Show(ctx context.Context) (*adminv1.GetHomeResponse, error) { return h.home.Show(ctx) }
 
 // Export writes a line of JSON for each actor, and for each of its rows, entries of the history, timers, messages, processes and dead
-// letters. It leaves out the fields and collections with debug_redact, and activates no actor. See also [ErrUnreadable].
+// letters. It names the fields and collections with debug_redact, but leaves out their values. It activates no actor. See also [ErrUnreadable].
 func (h Home) Export(ctx context.Context, w io.Writer) error {
 	_, err := h.home.Export(ctx, w)
 	return err
 }
 
 // ExportFile is [Home.Export] into a new file that only its owner can read. It writes to the name with ".part" at its end, and renames
-// that when the export is complete. After an interruption, also of the process, the next call continues with the last actor in the part.
+// that when the export is complete. So after an error, also after [ErrUnreadable], the file does not exist, and the next call begins again.
 //
 // If the file exists, the error matches [io/fs.ErrExist]. So a job that runs again during a deletion does not replace its whole export.
 func (h Home) ExportFile(ctx context.Context, name string) error {

@@ -6,9 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
 )
 
@@ -101,57 +99,4 @@ func Wrapped(f protoreflect.FieldDescriptor) protoreflect.FieldDescriptor {
 func IsJSON(f protoreflect.FieldDescriptor) bool {
 	name := MessageName(f)
 	return f.Cardinality() == protoreflect.Repeated || name != "" && name != Timestamp && name != Duration && Wrapped(f) == nil
-}
-
-// Hide clears the hidden fields of a message and of all messages in it, and their unknown fields, which may be hidden in
-// another version. types finds what an Any contains. An Any with another type loses its value.
-func Hide(m protoreflect.Message, types protoregistry.MessageTypeResolver) { hide(m, types, maxAnys) }
-
-// maxAnys bounds the Anys in each other that Hide keeps. Each one is decoded anew, so protobuf's limit of the depth does not hold.
-const maxAnys = 20
-
-func hide(m protoreflect.Message, types protoregistry.MessageTypeResolver, anys int) {
-	m.SetUnknown(nil)
-	if m.Descriptor().FullName() == Any {
-		hideInAny(m, types, anys)
-		return
-	}
-	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		switch {
-		case IsHidden(f):
-			m.Clear(f)
-		case f.IsMap() && f.MapValue().Message() != nil:
-			v.Map().Range(func(_ protoreflect.MapKey, v protoreflect.Value) bool {
-				hide(v.Message(), types, anys)
-				return true
-			})
-		case f.IsMap() || f.Message() == nil:
-		case f.IsList():
-			for i := range v.List().Len() {
-				hide(v.List().Get(i).Message(), types, anys)
-			}
-		default:
-			hide(v.Message(), types, anys)
-		}
-		return true
-	})
-}
-
-func hideInAny(m protoreflect.Message, types protoregistry.MessageTypeResolver, anys int) {
-	url, value := m.Descriptor().Fields().ByNumber(1), m.Descriptor().Fields().ByNumber(2)
-	encoded := m.Get(value).Bytes()
-	m.Clear(value)
-	t, err := types.FindMessageByURL(m.Get(url).String())
-	if err != nil || anys == 0 {
-		m.Clear(url) // protobuf writes no JSON of an unknown type
-		return
-	}
-	inner := t.New()
-	if proto.Unmarshal(encoded, inner.Interface()) != nil {
-		return
-	}
-	hide(inner, types, anys-1)
-	if encoded, err = (proto.MarshalOptions{AllowPartial: true, Deterministic: true}).Marshal(inner.Interface()); err == nil {
-		m.Set(value, protoreflect.ValueOfBytes(encoded))
-	}
 }

@@ -21,6 +21,7 @@ type Line struct {
 	Name           string          `json:"name,omitempty"`
 	Value          json.RawMessage `json:"value,omitempty"`
 	Request        json.RawMessage `json:"request,omitempty"`
+	Hidden         []string        `json:"hidden,omitempty"`
 	IsOnlyInMemory bool            `json:"isOnlyInMemory,omitempty"`
 	Error          string          `json:"error,omitempty"`
 }
@@ -31,29 +32,28 @@ const ActorLine = "actor"
 // PartSuffix ends the name of a file until its export is complete.
 const PartSuffix = ".part"
 
-// ExportFile writes the lines of the home to a new file. Until the end they are in the file with PartSuffix. If that exists, the export
-// continues with the last actor in it.
+// ExportFile writes the lines of the home to a new file. They are in the file with PartSuffix until the export is complete, and stay
+// there if it is not. The next export begins that file again, because nothing tells which of its lines are outdated.
 func (h Home) ExportFile(ctx context.Context, name string) (Progress, error) {
 	file, err := openPart(name)
 	if err != nil {
 		return Progress{}, fmt.Errorf("nothing was exported: %w", err)
 	}
 	defer file.Close()
-	before, err := h.resume(ctx, file)
-	if err != nil {
-		return Progress{}, fmt.Errorf("the export cannot continue %s: %w", file.Name(), err)
+	if err := h.emptyPart(file); err != nil {
+		return Progress{}, fmt.Errorf("nothing was exported: %s: %w", file.Name(), err)
 	}
-	done, err := h.export(ctx, file, before)
-	if err == nil || errors.Is(err, ErrUnreadable) {
-		if failure := file.Sync(); failure != nil {
-			return done, failure
+	done, err := h.Export(ctx, file)
+	switch {
+	case err == nil:
+		if err := file.Sync(); err != nil {
+			return done, err
 		}
-		return done, cmp.Or(closeWith(file, func() error { return os.Rename(file.Name(), name) }), err)
+		return done, closeWith(file, func() error { return os.Rename(file.Name(), name) })
+	case done.Bytes == 0:
+		return done, errors.Join(err, closeWith(file, func() error { return os.Remove(file.Name()) }))
 	}
-	if done.Bytes == 0 {
-		err = errors.Join(err, closeWith(file, func() error { return os.Remove(file.Name()) }))
-	}
-	return done, err
+	return done, fmt.Errorf("%w; the lines are in %s", err, file.Name())
 }
 
 // errInUse is returned if another export has the lock of a part.
@@ -97,71 +97,18 @@ func checkName(file *os.File) error {
 	return nil
 }
 
-// resume cuts off the last actor of an interrupted export, because lines of it may be missing. It returns what is left. That is nothing
-// if the first or the last actor has changed: the home may have been deleted and made again.
-func (h Home) resume(ctx context.Context, file *os.File) (exported, error) {
-	kept, err := h.readPart(file)
-	if err != nil {
-		return kept, err
+// emptyPart removes the lines of an earlier export of the home. It refuses another file.
+func (h Home) emptyPart(file *os.File) error {
+	text, err := bufio.NewReader(file).ReadBytes('\n')
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
 	}
-	for _, from := range []exported{{}, kept} {
-		if kept.Bytes == 0 {
-			break
-		}
-		isSame, err := h.stillHas(ctx, file, from)
-		if err != nil {
-			return kept, err
-		}
-		if !isSame {
-			kept = exported{}
-		}
-	}
-	if kept.Bytes == 0 {
-		kept = exported{} // the home may have got an earlier actor
-	}
-	return kept, file.Truncate(kept.Bytes)
-}
-
-// stillHas reports whether the file has the page that the home has now at an actor, as far as both go.
-func (h Home) stillHas(ctx context.Context, file *os.File, from exported) (bool, error) {
-	var now string
-	err := eachPage(ctx, func(token string) (string, error) {
-		page, err := h.page(ctx, token, from)
-		if now = page.GetLines(); now != "" {
-			return "", nil
-		}
-		return page.GetNextPageToken(), err
-	})
-	if err != nil {
-		return false, err
-	}
-	then, err := io.ReadAll(io.NewSectionReader(file, from.Bytes, int64(len(now))))
-	return now != "" && strings.HasPrefix(now, string(then)), err
-}
-
-// readPart returns what an interrupted export has written before its last actor.
-func (h Home) readPart(file *os.File) (kept exported, err error) {
-	var read exported
-	for lines := bufio.NewReader(file); ; {
-		text, err := lines.ReadBytes('\n')
-		if errors.Is(err, io.EOF) { // the rest is no whole line
-			return kept, nil
-		}
-		if err != nil {
-			return kept, err
-		}
+	if err == nil { // otherwise it has no whole line
 		var line Line
 		err = json.Unmarshal(text, &line)
 		if home, _, _ := strings.Cut(line.Key, "/"); err != nil || home != h.Name {
-			return kept, errors.New("it has a line that is not from an export of this home: remove the file, or choose another name")
-		}
-		if line.Type == ActorLine {
-			kept = read
-			kept.kind, kept.key = line.Kind, line.Key
-			read.Actors++
-		}
-		if read.Bytes += int64(len(text)); line.Error != "" {
-			read.unreadable++
+			return errors.New("it is not from an export of this home: remove the file, or choose another name")
 		}
 	}
+	return file.Truncate(0)
 }

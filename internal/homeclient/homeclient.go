@@ -30,6 +30,8 @@ type Home struct {
 	Option, Name string
 	// Report is called after each page. It may be nil.
 	Report func(Progress)
+	// IfEmpty is the error of an export without actors. It may be nil.
+	IfEmpty error
 }
 
 // ErrUnreadable is returned at the end of an export that has lines with errors.
@@ -133,27 +135,10 @@ func (h Home) Delete(ctx context.Context) (done Progress, err error) {
 }
 
 // Export writes the lines of the home. It returns what it has done, also after an error.
-func (h Home) Export(ctx context.Context, w io.Writer) (Progress, error) {
-	return h.export(ctx, w, exported{})
-}
-
-// exported is what an export has written before an actor.
-type exported struct {
-	Progress
-	unreadable uint64
-	// kind and key name that actor. They are empty at the beginning.
-	kind, key string
-}
-
-// page returns a page of an export that has continued behind from.
-func (h Home) page(ctx context.Context, token string, from exported) (*adminv1.ExportHomeResponse, error) {
-	return h.Service.ExportHome(ctx, &adminv1.ExportHomeRequest{Option: h.Option, Name: h.Name, PageToken: token, FromKind: from.kind, FromKey: from.key})
-}
-
-// export continues an export.
-func (h Home) export(ctx context.Context, w io.Writer, done exported) (Progress, error) {
-	err := eachPage(ctx, func(token string) (string, error) {
-		page, err := h.page(ctx, token, done)
+func (h Home) Export(ctx context.Context, w io.Writer) (done Progress, err error) {
+	var unreadable uint64
+	err = eachPage(ctx, func(token string) (string, error) {
+		page, err := h.Service.ExportHome(ctx, &adminv1.ExportHomeRequest{Option: h.Option, Name: h.Name, PageToken: token})
 		if err != nil {
 			return "", err
 		}
@@ -161,12 +146,17 @@ func (h Home) export(ctx context.Context, w io.Writer, done exported) (Progress,
 			return "", writeError{err}
 		}
 		done.Actors, done.Bytes = done.Actors+int64(page.GetActors()), done.Bytes+int64(len(page.GetLines()))
-		done.unreadable += page.GetUnreadable()
-		h.report(done.Progress)
+		unreadable += page.GetUnreadable()
+		h.report(done)
 		return page.GetNextPageToken(), nil
 	})
-	if err == nil && done.unreadable > 0 {
-		err = fmt.Errorf("%w: it has everything else, and %d lines with the field error", ErrUnreadable, done.unreadable)
+	switch {
+	case err != nil:
+		return done, err
+	case unreadable > 0:
+		return done, fmt.Errorf("%w: it has everything else, and %d lines with the field error", ErrUnreadable, unreadable)
+	case done.Actors == 0:
+		return done, h.IfEmpty
 	}
-	return done.Progress, err
+	return done, nil
 }

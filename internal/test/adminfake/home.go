@@ -17,7 +17,7 @@ func (s *Service) GetHome(context.Context, *adminv1.GetHomeRequest) (*adminv1.Ge
 
 // ExportHome implements the API.
 func (s *Service) ExportHome(context.Context, *adminv1.ExportHomeRequest) (*adminv1.ExportHomeResponse, error) {
-	return new(adminv1.ExportHomeResponse), nil
+	return &adminv1.ExportHomeResponse{Actors: 1, Lines: `{"kind":"bank.v1.Account","key":"acme","type":"actor"}` + "\n"}, nil
 }
 
 // DeleteHome implements the API.

@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
-// TestLargeExport exports actors that span several pages, while their nodes fail, and continues after interruptions.
+// TestLargeExport exports actors that span several pages, while their nodes fail, and begins again after interruptions.
 func TestLargeExport(t *testing.T) {
 	thorough.Slow(t, "it stores many rows")
 	const lines, dead = 1200, 300
@@ -68,22 +68,15 @@ func TestLargeExport(t *testing.T) {
 		if _, missing := os.Stat(name); err == nil || pages != 3 || missing == nil {
 			t.Fatalf("the export has ended after %d pages with the error %v", pages, err)
 		}
-		finish := func(what string) (first cajun.HomeProgress) {
+		finish := func(what string) {
 			defer os.Remove(name)
 			var last cajun.HomeProgress
-			err := w.home("acme").WithProgress(func(p cajun.HomeProgress) {
-				if last = p; first.Bytes == 0 {
-					first = p
-				}
-			}).ExportFile(t.Context(), name)
+			err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { last = p }).ExportFile(t.Context(), name)
 			if text, _ := os.ReadFile(name); err != nil || string(text) != whole || last != (cajun.HomeProgress{Actors: 3, Bytes: int64(len(whole))}) {
 				t.Errorf("%s, the file has %d of %d bytes, progress %v, error %v", what, len(text), len(whole), last, err)
 			}
-			return first
 		}
-		if first := finish("after the cancellation"); first.Actors < 2 {
-			t.Errorf("the export has begun again: %v", first)
-		}
+		finish("after the cancellation")
 		for _, size := range []int{10, strings.Index(whole, "\n") + 1, len(whole) - 10} {
 			if err := os.WriteFile(name+".part", []byte(whole[:size]), 0o600); err != nil {
 				t.Fatal(err)
@@ -93,7 +86,7 @@ func TestLargeExport(t *testing.T) {
 	})
 }
 
-// TestExportKeepsOtherFiles checks that a part of another home is not continued, and that a failed export leaves nothing.
+// TestExportKeepsOtherFiles checks that a part of another home is not replaced, and that a failed export leaves nothing.
 func TestExportKeepsOtherFiles(t *testing.T) {
 	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
 	if err := w.Client().Home("team", "acme").ExportFile(t.Context(), name); err == nil {
@@ -132,10 +125,10 @@ func TestExportReplacesNothing(t *testing.T) {
 	}
 }
 
-// TestExportOfChangedHome checks that the part of an export is not continued if its home was deleted meanwhile, whole or in part.
+// TestExportOfChangedHome checks that no line of an interrupted export stays if its home has changed meanwhile.
 func TestExportOfChangedHome(t *testing.T) {
 	remove := func(ctx context.Context, i *tenants.Invoice) error { return i.Self.Delete(ctx) }
-	for _, deleted := range [][]string{{"acme/1"}, {"acme/3"}, {"acme/1", "acme/2", "acme/3"}} {
+	for _, deleted := range [][]string{{"acme/1"}, {"acme/2"}, {"acme/3"}, {"acme/1", "acme/2", "acme/3"}} {
 		w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
 		for _, key := range []string{"acme/1", "acme/2", "acme/3"} {
 			w.run(key, func(_ context.Context, i *tenants.Invoice) error {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -215,14 +216,15 @@ func (w world) fillAcme() {
 
 func (w world) checkExport() {
 	export := w.export("acme")
-	want := []string{"acme: history", "acme/: history", "acme/1: dead_letter process step step timer row row history", "acme/history: history history",
+	want := []string{"acme: history", "acme/: history", "acme/1: dead_letter process step step timer row row hidden_rows history", "acme/history: history history",
 		"acme/rows: row history", "acme/timer: timer", "acme/ann:"}
 	if got := outline(w, export); !slices.Equal(got, want) || strings.Contains(export, tenants.Secret) {
 		w.Errorf("the export has %q:\n%s", got, export)
 	}
 	for _, part := range []string{
-		`{"kind":"tenants.v1.Invoice","key":"acme/1","type":"actor","value":{"cents":"100","number":"acme/1"}}`,
-		`"type":"row","name":"lines","value":{"number":"1","text":"tea"}}`, `"text":"hello"}}`, `"key":"acme/ann","type":"actor","isOnlyInMemory":true}`,
+		`{"kind":"tenants.v1.Invoice","key":"acme/1","type":"actor","value":{"cents":"100","number":"acme/1"},"hidden":["tenants.v1.InvoiceState.iban"]}`,
+		`"type":"row","name":"lines","value":{"number":"1","text":"tea"},"hidden":["tenants.v1.Line.discount"]}`,
+		`"text":"hello"},"hidden":["tenants.v1.Request.password"]}`, `"type":"hidden_rows","name":"notes"}`, `"key":"acme/ann","type":"actor","isOnlyInMemory":true}`,
 	} {
 		if !strings.Contains(export, part+"\n") {
 			w.Errorf("the export lacks %s:\n%s", part, export)
@@ -326,6 +328,13 @@ func TestKindWithoutHost(t *testing.T) {
 		var export strings.Builder
 		if err := w.home("acme").Export(t.Context(), &export); !errors.Is(err, cajun.ErrUnreadable) || len(outline(t, export.String())) != 2 {
 			t.Errorf("the export has the error %v:\n%s", err, &export)
+		}
+		name := filepath.Join(t.TempDir(), "export")
+		for range 2 { // a job takes ErrExist for a complete export
+			err := w.home("acme").ExportFile(t.Context(), name)
+			if text, _ := os.ReadFile(name + ".part"); !errors.Is(err, cajun.ErrUnreadable) || string(text) != export.String() {
+				t.Errorf("the export to a file has the error %v:\n%s", err, text)
+			}
 		}
 		err := w.home("acme").Delete(t.Context())
 		if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "no node hosts") || sum(t, w.home("acme")).GetActors() != 1 {

@@ -104,7 +104,7 @@ func (p *homePage) actorLine(a *homeActor) homeclient.Line {
 		line.Error = "the record of the actor is damaged"
 	case line.IsOnlyInMemory:
 	case kind != nil && kind.State() != nil:
-		line.Value, line.Error = toJSON(dynamicpb.NewMessage(kind.State()), a.State, protoregistry.GlobalTypes)
+		line.Value = toJSON(&line, dynamicpb.NewMessage(kind.State()), a.State, protoregistry.GlobalTypes)
 	case len(a.State) > 0:
 		line.Error = "no node hosts the kind with a state, so the type of the stored state is unknown"
 	}
@@ -121,7 +121,11 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 		}
 	}
 	part, isHistory := tasksPart+uint64(h.Number()), h.Number() == rowspec.HistoryNumber
-	for more := spec == nil || !table.IsHidden(spec); more; {
+	if spec != nil && table.IsHidden(spec) {
+		p.add(a, part, "", homeclient.Line{Type: "hidden_rows", Name: spec.Name})
+		return nil
+	}
+	for more := true; more; {
 		page, err := collection.Read(ctx, p.State, h, state.RowQuery{Actor: a.id, Spans: []state.Span{{From: from, To: state.EndOfKeys}}, Limit: exportedRows})
 		if err != nil {
 			return err
@@ -131,7 +135,7 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 			switch {
 			case isHistory:
 				line.Type = "history"
-				line.Value, line.Error = toJSON(new(historyv1.Entry), row.Value, protoregistry.GlobalTypes)
+				line.Value = toJSON(&line, new(historyv1.Entry), row.Value, protoregistry.GlobalTypes)
 			case h.IsBacklog():
 				element := journal.Task{Sort: journal.Queued, StoredTask: new(statev1.StoredTask)}
 				element.Damage = proto.Unmarshal(row.Value, element.StoredTask)
@@ -140,7 +144,7 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 				line.Error = fmt.Sprintf("the actor has rows in the collection with the number %d, which its node does not know", h.Number())
 			default:
 				line.Name = spec.Name
-				line.Value, line.Error = toJSON(dynamicpb.NewMessage(spec.Row), row.Value, protoregistry.GlobalTypes)
+				line.Value = toJSON(&line, dynamicpb.NewMessage(spec.Row), row.Value, protoregistry.GlobalTypes)
 			}
 			if !p.add(a, part, row.Name, line) || spec == nil && !isHistory && !h.IsBacklog() {
 				return nil
@@ -181,13 +185,13 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 		return homeclient.Line{Type: line.Type, Error: "its row is damaged"}
 	}
 	if m := t.GetMessage(); len(m.GetPayload()) > 0 {
-		line.Request, line.Error = p.requestJSON(ctx, of, m)
+		p.addRequest(ctx, &line, of, m)
 	}
 	return line
 }
 
-// requestJSON returns the request of a stored message, or why it cannot be read.
-func (p *homePage) requestJSON(ctx context.Context, of state.Actor, m *statev1.Message) (text []byte, problem string) {
+// addRequest adds the request of a stored message to a line, or why it cannot be read.
+func (p *homePage) addRequest(ctx context.Context, line *homeclient.Line, of state.Actor, m *statev1.Message) {
 	identity := of.Shard.Kind
 	if m.GetKind() != "" {
 		info, _ := p.Table.Kind(m.GetKind())
@@ -203,25 +207,31 @@ func (p *homePage) requestJSON(ctx context.Context, of state.Actor, m *statev1.M
 		}
 	}
 	if request == nil {
-		return nil, "no node that can be asked now has the method, so the type of the request is unknown"
+		line.Error = "no node that can be asked now has the method, so the type of the request is unknown"
+		return
 	}
-	return toJSON(dynamicpb.NewMessage(request), m.GetPayload(), types)
+	line.Request = toJSON(line, dynamicpb.NewMessage(request), m.GetPayload(), types)
 }
 
 var errNoJSON = errors.New("it has a value that JSON cannot show")
 
-// toJSON decodes into a message, and returns it without its hidden fields, or why that is impossible. The reason has no value.
-func toJSON(m proto.Message, encoded []byte, types column.Types) (text []byte, problem string) {
+// toJSON decodes into a message, and returns it without its hidden fields. It tells the line what is missing. An error has no value.
+func toJSON(line *homeclient.Line, m proto.Message, encoded []byte, types column.Types) []byte {
 	descriptor := m.ProtoReflect().Descriptor()
 	if (proto.UnmarshalOptions{AllowPartial: true, Resolver: types}).Unmarshal(encoded, m) != nil || stateschema.CheckValues(encoded, descriptor) != nil {
-		return nil, fmt.Sprintf("the stored value is no %s", descriptor.FullName())
+		line.Error = fmt.Sprintf("the stored value is no %s", descriptor.FullName())
+		return nil
 	}
-	column.Hide(m.ProtoReflect(), types)
+	var hasLost bool
+	if line.Hidden, hasLost = column.HideAndTell(m.ProtoReflect(), types); hasLost {
+		line.Error = "it lacks the content of an Any, because the program cannot read its type"
+	}
 	text, err := protojson.MarshalOptions{AllowPartial: true, Resolver: types}.Marshal(m)
 	if err != nil {
-		return nil, errNoJSON.Error()
+		line.Error = errNoJSON.Error()
+		return nil
 	}
-	return text, ""
+	return text
 }
 
 // deflate compresses lines for another node.

@@ -22,11 +22,13 @@ the next call loads it again.`,
 			if err != nil {
 				return err
 			}
-			result := "was not in memory"
 			if reply.GetWasInMemory() {
-				result = "leaves memory after the calls that wait for it"
+				return s.print(reply, "%s leaves memory after the calls that wait for it.\n", actorName(kind, key))
 			}
-			return s.print(reply, "%s %s.\n", actorName(kind, key), result)
+			if err := s.checkActor(kind, key); err != nil {
+				return s.printMiss(reply, err)
+			}
+			return s.print(reply, "%s was not in memory.\n", actorName(kind, key))
 		}),
 	})
 }

@@ -170,5 +170,5 @@ func TestEmptyArguments(t *testing.T) {
 	if code, output := run("dead", "resend", "Account/acc-0", "--id", "0"); code != 2 || api.changes.Load() > 0 {
 		t.Errorf("exit code %d, %d changes\n%s", code, api.changes.Load(), output)
 	}
-	exits(0, "timers pause Account/acc-1 $X", "")
+	exits(1, "timers pause Account/acc-1 $X", "") // a timer can have this name, but the actor has none
 }

@@ -63,8 +63,8 @@ and let the queue go on, use cajun queues skip.`,
 func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*adminv1.ListDeadLettersResponse, error) {
 	if which.GetKey() != "" {
 		actor, err := s.actor(which.GetKind(), which.GetKey())
-		if err != nil {
-			return nil, err
+		if actor == nil {
+			return nil, cmp.Or(err, unknownActor(which.GetKind(), which.GetKey()))
 		}
 		if deadCount(actor) == uint64(len(actor.GetDeadLetters())) {
 			first, next, err := firstOf(most, slices.DeleteFunc(actor.GetDeadLetters(), func(l *adminv1.DeadLetter) bool {
@@ -143,15 +143,19 @@ func (sel *selection) run(g *globals, do func(*session, *adminv1.DeadLetterSelec
 }
 
 // printChanged prints how many dead letters a command has changed. The command succeeds if there are none, because it may be a
-// repetition, unless their method does not exist.
+// repetition, unless their method, their actor or their ID does not exist.
 func printChanged(s *session, reply proto.Message, which *adminv1.DeadLetterSelection, n uint32, verb string) error {
 	if n == 0 {
-		if err := checkMethod(s, which.GetMethod()); err != nil {
-			return err
+		miss := checkMethod(s, which.GetMethod())
+		if miss == nil && which.GetId() != 0 {
+			miss = fmt.Errorf("nothing was changed, because %s has no dead letter %d: cajun dead lists them",
+				actorName(which.GetKind(), which.GetKey()), which.GetId())
+		} else if miss == nil && which.GetKey() != "" {
+			miss = s.checkActor(which.GetKind(), which.GetKey())
 		}
-	}
-	if n == 0 && which.GetId() != 0 {
-		return s.print(reply, "%s has no dead letter %d: cajun dead lists them.\n", actorName(which.GetKind(), which.GetKey()), which.GetId())
+		if miss != nil {
+			return s.printMiss(reply, miss)
+		}
 	}
 	return s.print(reply, "%s %s.\n", verb, plural(n, "dead letter", "dead letters"))
 }

@@ -20,17 +20,21 @@ call that runs. This cannot be undone. Messages that the actor has sent are stil
 next call finds an actor with an empty state. The store keeps the key for about a day, because
 calls may be repeated. docs/data.md describes what else may contain the key.
 
-The command also succeeds if there is nothing to delete, and says so. With -o json, the
-field found is false then.`,
+The command fails if the actor has never stored anything. A repeated command succeeds while the
+store keeps the key. With -o json, the field found is false in both cases.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
 			question := func() (string, error) { return whatToDelete(s, kind, key) }
+			miss := s.checkActor(kind, key) // first, because the deletion leaves a trace
 			reply, err := change(s, question, s.DeleteActor, &adminv1.DeleteActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err
 			}
 			defer warnLookalikes(s, kind, key)
+			if miss != nil && !reply.GetFound() {
+				return s.printMiss(reply, miss)
+			}
 			return s.print(reply, "%s %s.\n", actorName(kind, key), deletion(reply))
 		}),
 	}

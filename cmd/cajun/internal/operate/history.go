@@ -40,6 +40,11 @@ by which call, with the old and the new value. The kind needs the option history
 		if err != nil {
 			return err
 		}
+		if len(list.GetEntries()) == 0 {
+			if err := s.checkActor(kind, key); err != nil {
+				return s.printMiss(list, err)
+			}
+		}
 		return printHistory(s, list)
 	})
 	most.add(cmd)

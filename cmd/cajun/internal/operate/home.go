@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"time"
 
@@ -76,6 +75,11 @@ func (s homeSession) reporting(done string) homeclient.Home {
 	return s.home
 }
 
+// noActors returns the error of a command whose home is probably mistyped.
+func (s homeSession) noActors(verb string) error {
+	return fmt.Errorf("nothing was %s, because %s has no actors: check its name, also the upper and lower case", verb, s.title)
+}
+
 func describeProgress(p homeclient.Progress) string {
 	text := plural(int(p.Actors), "actor", "actors")
 	if p.Bytes > 0 {
@@ -120,10 +124,13 @@ func printHome(s homeSession) error {
 	if err != nil {
 		return err
 	}
+	sum, database := sumOf(home), ""
+	if sum.GetActors()+sum.GetTraces() == 0 {
+		return s.printMiss(home, s.noActors("found"))
+	}
 	if s.output == asJSON {
 		return printJSON(s.out, home)
 	}
-	sum, database := sumOf(home), ""
 	if home.GetDatabases() > 1 {
 		database = fmt.Sprintf(", database %d of %d", home.GetDatabase(), home.GetDatabases())
 	}
@@ -159,31 +166,28 @@ func newHomeExport(g *globals) *cobra.Command {
 		Short: "Write all data of a home as lines of JSON",
 		Long: `Write a line of JSON for each actor of a home, and for each of its rows, entries of the history,
 timers, messages, elements of queues, processes and dead letters. Fields and collections with
-debug_redact are left out. The export is not as of one moment, so stop the requests for the home
+debug_redact are only named. The export is not as of one moment, so stop the requests for the home
 first, and pause its queues.
 
-With --file, the lines go to FILE.part, which becomes FILE at the end. After an interruption,
-the same command continues that part. It never replaces a FILE.
+With --file, the lines go to FILE.part, which becomes FILE if the export is complete. The command
+never replaces a FILE.
 
-Data that cannot be read gets a line with the field error. The command then fails at its end.`,
+Data that cannot be read gets a line with the field error. The command then fails at its end. It
+also fails if the home has no actors.`,
 		Example:           "  cajun home export tenant/acme --file acme.jsonl",
 		Args:              oneHome,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              g.runOnHome(func(s homeSession) error { return exportHome(s, file) }),
 	}
-	cmd.Flags().StringVar(&file, "file", "", "write to this new `file`, and continue an interrupted export")
+	cmd.Flags().StringVar(&file, "file", "", "write to this new `file`, which exists only after a complete export")
 	return cmd
 }
 
 func exportHome(s homeSession, file string) (err error) {
 	var done homeclient.Progress
-	advice := "the export is incomplete: with --file, it can continue after an interruption"
+	s.home.IfEmpty = s.noActors("exported")
 	if home := s.reporting("Exported"); s.cmd.Flags().Changed("file") {
-		if part, err := os.Stat(file + homeclient.PartSuffix); err == nil {
-			s.warn("Continuing the export of %s in %s, unless the home has changed.", part.ModTime().Format(time.DateTime), human.Clean(file+homeclient.PartSuffix))
-		}
 		done, err = home.ExportFile(s.ctx, file)
-		advice = "the same command continues the export"
 	} else {
 		done, err = home.Export(s.ctx, s.out)
 	}
@@ -191,7 +195,7 @@ func exportHome(s homeSession, file string) (err error) {
 	case err == nil:
 		s.warn("Exported %s of %s.", describeProgress(done), s.title)
 	case done.Bytes > 0 && !errors.Is(err, homeclient.ErrUnreadable):
-		s.warn("Stopped after %s; %s.", describeProgress(done), advice)
+		s.warn("Stopped after %s; the export is incomplete.", describeProgress(done))
 	}
 	return err
 }
@@ -233,7 +237,10 @@ func deleteHome(s homeSession) error {
 		return err
 	case err != nil:
 		return err
-	case done.Actors == 0:
+	case done.Actors == 0: // the traces of the actors tell a repeated command from a wrong name
+		if home, err := s.home.Show(s.ctx); err != nil || sumOf(home).GetTraces() == 0 {
+			return cmp.Or(err, s.noActors("deleted"))
+		}
 		return s.print(reply, "%s has no actors, so there was nothing to delete.\n", s.title)
 	}
 	return s.print(reply, "Deleted %s. %s has none left.\n", describeProgress(done), s.title)

@@ -3,6 +3,7 @@ package operate
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -104,6 +105,9 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 			return err
 		}
 	}
+	if !reply.GetChanged() && s.cmd.Flags().Changed("element") && !c.wasDone(s, r) {
+		return s.printMiss(reply, fmt.Errorf("nothing was changed, because %s is not the first one that fails: cajun queues shows that", what))
+	}
 	result := c.unchanged
 	if reply.GetChanged() {
 		result = c.done
@@ -113,6 +117,15 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 	}
 	_, err = fmt.Fprintln(s.out, human.Clean(withError(fmt.Sprintf("Now: %s; %s", elements(reply.GetQueue()), queueState(reply.GetQueue())), reply.GetQueue())))
 	return err
+}
+
+// wasDone reports whether an earlier command has skipped the element of a request.
+func (c queueChange) wasDone(s *session, r *adminv1.ChangeQueueRequest) bool {
+	if c.change != adminv1.QueueChange_QUEUE_CHANGE_SKIP {
+		return false
+	}
+	list, _ := listDead(s, &adminv1.DeadLetterSelection{Kind: r.GetKind(), Key: r.GetKey(), Method: r.GetMethod()}, 10*maxPage)
+	return slices.ContainsFunc(list.GetDeadLetters(), func(l *adminv1.DeadLetter) bool { return l.GetId() == r.GetElement() && !l.GetBlocksQueue() })
 }
 
 // find returns the queue of a request. It returns nil for an actor that has never stored anything, if the request allows that.

@@ -129,6 +129,8 @@ func TestBlockedQueue(t *testing.T) {
 	c.want(0, "queues skip Worker/w StrictProcess --yes", "Skipped element "+first)
 	c.Advance(time.Second)
 	c.want(0, "queues skip Worker/w StrictProcess --yes --element "+first, "Nothing was changed", "Now: 2 elements; "+blocked)
+	c.want(1, "queues skip Worker/w StrictProcess --yes --element 9000000", "is not the first one that fails")
+	c.want(1, "queues retry Worker/w StrictProcess --yes --element "+first, "is not the first one that fails")
 	isMended.Store(true)
 	c.want(0, "queues retry Worker/w StrictProcess --yes", "Retried element")
 	c.wantDone("w", 2, 3, 4)

@@ -2,6 +2,7 @@ package operate
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -154,6 +155,26 @@ func (s *session) print(reply proto.Message, text string, args ...any) error {
 	}
 	_, err := fmt.Fprintf(s.out, text, args...)
 	return err
+}
+
+// printMiss ends a command whose name matches nothing. Scripts still get the reply as JSON.
+func (s *session) printMiss(reply proto.Message, miss error) error {
+	if s.output == asJSON {
+		return cmp.Or(printJSON(s.out, reply), miss)
+	}
+	return miss
+}
+
+// checkActor returns an error if the cluster knows nothing of an actor, because its key is probably mistyped.
+func (s *session) checkActor(kind, key string) error {
+	if actor, err := s.actor(kind, key); actor != nil || err != nil {
+		return err
+	}
+	return unknownActor(kind, key)
+}
+
+func unknownActor(kind, key string) error {
+	return fmt.Errorf("%s is not in memory, and has never stored anything: check its key with cajun actors", actorName(kind, key))
 }
 
 // printTable prints a reply as JSON, or a table for people. The note none replaces a table without rows.

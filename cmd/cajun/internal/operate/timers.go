@@ -2,6 +2,7 @@ package operate
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -71,8 +72,8 @@ func listTimers(s *session, name string, most limit) (*adminv1.ListTimersRespons
 	}
 	if key != "" {
 		actor, err := s.actor(kind, key)
-		if err != nil {
-			return nil, err
+		if actor == nil {
+			return nil, cmp.Or(err, unknownActor(kind, key))
 		}
 		first, next, err := firstOf(most, actor.GetTimers())
 		return &adminv1.ListTimersResponse{Timers: first, NextPageToken: next}, err
@@ -127,7 +128,8 @@ func (t timerChange) command(g *globals) *cobra.Command {
 				return err
 			}
 			if !reply.GetFound() {
-				return s.print(reply, "%s has no timer %s: cajun timers lists them.\n", actorName(kind, key), human.Clean(args[1]))
+				return s.printMiss(reply, fmt.Errorf("nothing was changed, because %s has no timer %s: cajun timers lists them",
+					actorName(kind, key), human.Clean(args[1])))
 			}
 			return s.print(reply, "The timer %s of %s %s.\n", human.Clean(args[1]), actorName(kind, key), t.done)
 		}),
