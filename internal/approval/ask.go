@@ -166,7 +166,7 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 		return c, err
 	}
 	plain, err := aead.Open(nil, nil, q.GetCall(), []byte(id))
-	if err = cmp.Or(err, proto.Unmarshal(plain, stored), proto.Unmarshal(stored.GetRequest(), c.Request)); err != nil {
+	if err = cmp.Or(err, proto.Unmarshal(plain, stored), rpc.DecodeStored(stored.GetRequest(), c.Request)); err != nil {
 		return c, connect.Errorf(connect.CodeFailedPrecondition, "the call was not made, because it cannot be read any more, for example "+
 			"after a restore: refuse it: %v", err)
 	}

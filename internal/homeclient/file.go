@@ -40,11 +40,15 @@ func (h Home) ExportFile(ctx context.Context, name string) (Progress, error) {
 		return Progress{}, fmt.Errorf("nothing was exported: %w", err)
 	}
 	defer file.Close()
-	if err := h.emptyPart(file); err != nil {
+	part := &partWriter{file: file}
+	if part.isOld, err = h.checkPart(file); err != nil {
 		return Progress{}, fmt.Errorf("nothing was exported: %s: %w", file.Name(), err)
 	}
-	done, err := h.Export(ctx, file)
+	done, err := h.Export(ctx, part)
 	switch {
+	case part.isOld: // it may be the only copy of a home that was deleted since
+		return done, cmp.Or(err, fmt.Errorf("nothing was exported, because the home has no actors, and %s has an incomplete export of it: "+
+			"keep that file, or remove it", file.Name()))
 	case err == nil:
 		if err := file.Sync(); err != nil {
 			return done, err
@@ -97,18 +101,34 @@ func checkName(file *os.File) error {
 	return nil
 }
 
-// emptyPart removes the lines of an earlier export of the home. It refuses another file.
-func (h Home) emptyPart(file *os.File) error {
+// checkPart reports whether a part has bytes of an earlier export of the home. It refuses another file.
+func (h Home) checkPart(file *os.File) (isOld bool, err error) {
 	text, err := bufio.NewReader(file).ReadBytes('\n')
-	if err != nil && !errors.Is(err, io.EOF) {
-		return err
+	if errors.Is(err, io.EOF) { // it has no whole line
+		return len(text) > 0, nil
+	} else if err != nil {
+		return false, err
 	}
-	if err == nil { // otherwise it has no whole line
-		var line Line
-		err = json.Unmarshal(text, &line)
-		if home, _, _ := strings.Cut(line.Key, "/"); err != nil || home != h.Name {
-			return errors.New("it is not from an export of this home: remove the file, or choose another name")
+	var line Line
+	err = json.Unmarshal(text, &line)
+	if home, _, _ := strings.Cut(line.Key, "/"); err != nil || home != h.Name {
+		return false, errors.New("it is not from an export of this home: remove the file, or choose another name")
+	}
+	return true, nil
+}
+
+// partWriter keeps the lines of an earlier export until there are new ones.
+type partWriter struct {
+	file  *os.File
+	isOld bool
+}
+
+func (w *partWriter) Write(lines []byte) (int, error) {
+	if w.isOld && len(lines) > 0 {
+		if err := w.file.Truncate(0); err != nil {
+			return 0, err
 		}
+		w.isOld = false
 	}
-	return file.Truncate(0)
+	return w.file.Write(lines)
 }

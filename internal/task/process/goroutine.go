@@ -74,7 +74,8 @@ func identify() (c caller) {
 }
 
 // findSource returns a hash of the program's calls that lead to a step. It takes the names of their functions, and their lines within
-// these. So it is the same in each build in which these functions have not changed, also with another version of Cajun.
+// these. So it is the same in each build in which these functions have not changed, also with another version of Cajun. An inlined
+// function has no line, so other flags of the compiler can change the hash. A process then stops, and never runs a step too many.
 func findSource() uint32 {
 	var callers [32]uintptr
 	_, file, _, _ := runtime.Caller(0)

@@ -97,7 +97,7 @@ func (r *Run) isAhead(name string) bool {
 	case s.GetFirst() != "" && r.steps[s.GetFirst()].GetEndedNanos() != 0:
 		return false // only one branch runs again, and nothing beside it
 	case strand > stepStrand:
-		return placeOf(s) >= r.floors[strand] && (s.GetEndedNanos() == 0 || s.GetEndedNanos() >= r.floor)
+		return placeOf(s) >= r.floors[strand] && (s.GetEndedNanos() == 0 || s.GetEndedNanos() >= r.floor || isNewSide(s))
 	}
 	return placeOf(s) >= r.floor
 }

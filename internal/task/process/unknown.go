@@ -260,9 +260,10 @@ func (s *step) resume() {
 const markPrefix = "is new: "
 
 // isNewSide reports whether a step is the answer true of IsNew. Code that has not asked for it is older than the process, and would
-// run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one.
+// run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one of its goroutine.
+// An answer of release v0.4.0 has no strand, so nothing would tell when it is passed.
 func isNewSide(s *statev1.Step) bool {
-	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true"
+	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true" && s.GetStrand() != 0
 }
 
 // IsNew reports whether the process had not passed this place when it first reached it with code that asks.

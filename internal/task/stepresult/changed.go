@@ -18,7 +18,7 @@ import (
 
 // A stored result does not name its type, and the decoders skip what they do not know. The checks in this file find changes of
 // the type that added and removed fields do not explain. A renamed field looks like both at once, so a struct that has lost a
-// value must not have a new field.
+// value must not have a new field. One with omitempty does not count, because it is also missing if it was empty.
 
 func perhapsRenamed(stored, field string) *refusal {
 	return refuse(`lacks the stored field %.100q, and has the new field %.100q: if it was renamed, give it the tag json:%.100q, and `+
@@ -75,6 +75,7 @@ func (s *structs) findRenamedField(stored map[string]any, t reflect.Type) *refus
 	fields := make(map[string]jsonField)
 	s.addJSONFields(fields, t, map[reflect.Type]bool{})
 	missing, lost := maps.Clone(fields), ""
+	maps.DeleteFunc(missing, func(_ string, f jsonField) bool { return f.isOptional })
 	for key, value := range stored {
 		f, isKnown := fields[strings.ToLower(key)]
 		if delete(missing, strings.ToLower(key)); isKnown {
@@ -93,8 +94,9 @@ func (s *structs) findRenamedField(stored map[string]any, t reflect.Type) *refus
 
 // jsonField is a field that package json sets.
 type jsonField struct {
-	name string
-	of   reflect.Type
+	name       string
+	of         reflect.Type
+	isOptional bool
 }
 
 // addJSONFields adds the fields of a struct and of the structs that it embeds, by their keys in lower case.
@@ -110,7 +112,7 @@ func (s *structs) addJSONFields(to map[string]jsonField, t reflect.Type, seen ma
 		switch {
 		case f.hidden, f.dropped:
 		case !declared.Anonymous || tagged != "" || inner.Kind() != reflect.Struct:
-			to[strings.ToLower(cmp.Or(tagged, f.name))] = jsonField{f.name, declared.Type}
+			to[strings.ToLower(cmp.Or(tagged, f.name))] = jsonField{f.name, declared.Type, f.optional}
 		case !seen[inner]:
 			below := make(map[string]jsonField)
 			s.addJSONFields(below, inner, seen)

@@ -163,8 +163,8 @@ func (r *reader) readStruct(n node, v reflect.Value) *refusal {
 			lost = max(lost, key)
 		}
 	}
-	if lost != "" && len(missing) > 0 {
-		return perhapsRenamed(lost, missing[0].name)
+	if i := slices.IndexFunc(missing, func(f field) bool { return !f.optional }); lost != "" && i >= 0 {
+		return perhapsRenamed(lost, missing[i].name)
 	}
 	return nil
 }

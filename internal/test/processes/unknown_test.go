@@ -26,11 +26,15 @@ import (
 
 // play runs the code that a text describes. Its words are steps. A first letter gives the sort: ~ is a sleep of a day, ? a step with
 // a result on which the process returns, ! a step that fails, = a turn, + a step behind IsNew, and - only IsNew.
-// a.b|c has two goroutines, and a.b/c two branches of First.
+// &a.b is a goroutine beside a slow step of the method, a.b|c has two goroutines, and a.b/c two branches of First.
 func play(p *process, s *services, code string) error {
 	for word := range strings.FieldsSeq(code) {
 		var err error
 		switch name := word[1:]; {
+		case word[0] == '&':
+			result := make(chan error, 1)
+			go func() { result <- play(p, s, strings.ReplaceAll(name, ".", " ")) }()
+			err = errors.Join(p.Step("beside", func(context.Context, string) error { time.Sleep(time.Second); return nil }), <-result)
 		case strings.Contains(word, "|"):
 			branches := strings.Split(word, "|")
 			results := make(chan error, len(branches))
@@ -420,12 +424,13 @@ func TestResendAfterLaterSteps(t *testing.T) {
 func TestOlderCodeStopsAtNewSide(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ newer, older, ran, stops string }{
-		"failing step":     {newer: "a -x !new", older: "a old", stops: `IsNew("x")`},
-		"other sort":       {newer: "a -x ~w", older: "a =old", stops: `IsNew("x")`},
-		"in a goroutine":   {newer: "a.-x.!new|b", older: "a.=old|b", stops: `IsNew("x")`},
-		"IsNew is removed": {newer: "a +x ~w z", older: "a x ~w z", ran: "z"},
-		"passed":           {newer: "a +x ~w z", older: "a ~w z", ran: "z"},
-		"passed goroutine": {newer: "+x.~w.z|b", older: "x.~w.z|b", ran: "z"},
+		"failing step":      {newer: "a -x !new", older: "a old", stops: `IsNew("x")`},
+		"other sort":        {newer: "a -x ~w", older: "a =old", stops: `IsNew("x")`},
+		"in a goroutine":    {newer: "a.-x.!new|b", older: "a.=old|b", stops: `IsNew("x")`},
+		"beside the method": {newer: "&-x.!new", older: "&=old", stops: `IsNew("x")`},
+		"IsNew is removed":  {newer: "a +x ~w z", older: "a x ~w z", ran: "z"},
+		"passed":            {newer: "a +x ~w z", older: "a ~w z", ran: "z"},
+		"passed goroutine":  {newer: "+x.~w.z|b", older: "x.~w.z|b", ran: "z"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {

@@ -149,3 +149,17 @@ func TestExportOfChangedHome(t *testing.T) {
 		}
 	}
 }
+
+// TestExportOfDeletedHome checks that the incomplete export of a home stays when a job runs again after the deletion.
+func TestExportOfDeletedHome(t *testing.T) {
+	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+	w.run("acme/1", tenants.Add(1))
+	lines := w.export("acme")
+	if err := errors.Join(os.WriteFile(name+".part", []byte(lines), 0o600), w.home("acme").Delete(t.Context())); err != nil {
+		t.Fatal(err)
+	}
+	err := w.home("acme").ExportFile(t.Context(), name)
+	if text, _ := os.ReadFile(name + ".part"); err == nil || string(text) != lines {
+		t.Errorf("the part has %q, error %v", text, err)
+	}
+}

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // firstPage is the number of entries that a scan reads first. The next pages are larger, because many loops over a scan
@@ -65,7 +66,8 @@ func (q Query) read(ctx context.Context, part state.Range, t protoreflect.Messag
 	yield func(Stored) bool) (damage error) {
 	err := q.readEntries(ctx, part, func(f entry) bool {
 		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
-		if err := (proto.UnmarshalOptions{AllowPartial: true}).Unmarshal(f.State, a.State); err != nil {
+		err := proto.UnmarshalOptions{AllowPartial: true}.Unmarshal(f.State, a.State)
+		if err = cmp.Or(err, stateschema.CheckValues(f.State, t.Descriptor())); err != nil {
 			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", q.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()
 		}
 		return damage == nil && yield(a)

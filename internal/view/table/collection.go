@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // This file shows a page of a collection.
@@ -193,7 +194,7 @@ func (p *page) add(stored state.Row) error {
 	p.rows = append(p.rows, out)
 	err := proto.UnmarshalOptions{AllowPartial: true, Resolver: p.Types}.Unmarshal(stored.Value, m)
 	switch {
-	case err != nil:
+	case err != nil, stateschema.CheckValues(stored.Value, p.Row) != nil:
 		out.Cells, out.Error = p.keyCells(stored.Name), fmt.Sprintf("the stored row is no %s", p.Row.FullName())
 		if p.isCSV() {
 			return rpc.Refuse(connect.CodeDataLoss, "%s[%s] cannot be read: %s", p.Name, strings.Join(out.Cells, ", "), out.Error).Err()

@@ -74,6 +74,7 @@ func TestHome(t *testing.T) {
 		{"processes Invoice/Acme", 1, "has never stored anything"},
 		{"history Invoice/Acme", 1, "has never stored anything"},
 		{"history Invoice/acme --field cent", 1, "has never had a field"},
+		{"show Invoice/Acme lines", 1, "has never stored anything"},
 		{"dead Invoice/Acme", 1, "has never stored anything"},
 		{"dead discard Invoice/Acme --yes", 1, "has never stored anything"},
 		{"home export tenant/acme --file=", 1, "nothing was exported"},

@@ -67,6 +67,11 @@ func (f *rowFlags) print(s *session, kind, key, collection string) error {
 			all.Rows, all.NextPageToken = append(all.Rows, page.GetRows()...), page.GetNextPageToken()
 		}
 	}
+	if len(all.GetRows()) == 0 {
+		if err := s.checkActor(kind, key); err != nil {
+			return s.printMiss(all, err)
+		}
+	}
 	if all.GetNextPageToken() != "" && s.output != asJSON {
 		defer s.warn("There are more rows. To see them, repeat the command with --page=%s", all.GetNextPageToken())
 	}

@@ -45,7 +45,7 @@ page, so it is not as of one moment.`,
 			}
 			actor, err := s.actor(kind, key)
 			if actor == nil {
-				return cmp.Or(err, fmt.Errorf("%s is not in memory, and has never stored anything", actorName(kind, key)))
+				return cmp.Or(err, unknownActor(kind, key))
 			}
 			if s.output == asJSON {
 				return printJSON(s.out, actor)
