@@ -19,13 +19,8 @@ import (
 
 // This file lets a call of a handler wait for the earlier messages of its actor, and describes that wait to the search for circles.
 
-const (
-	// updatePause is how often such a call looks for updates of messages that it has to store.
-	updatePause = 20 * time.Millisecond
-	// maxGivenWay is how often turns are undone for a call that waits for one delivery. Two messages may each need the other one to be first. If
-	// both need the same actor, they never run at once, so no search sees that.
-	maxGivenWay = 32
-)
+// updatePause is how often such a call looks for updates of messages that it has to store.
+const updatePause = 20 * time.Millisecond
 
 // follower is a call that waits for earlier messages. It implements circle.Follower.
 type follower struct {
@@ -33,9 +28,9 @@ type follower struct {
 	turn *Turn
 }
 
-// MayGiveWay implements circle.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
+// CountCircle implements circle.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
 // have called, and a hook, which never frees its actor. An accepted message counts, too, because later ones of its sender follow it.
-func (f *follower) MayGiveWay(own, delivery uint64) bool {
+func (f *follower) CountCircle(own, delivery uint64) int {
 	var turn any
 	switch c := f.turn.call; {
 	case len(c.Chain) > 0: // the ID of the call can differ in each run
@@ -47,9 +42,9 @@ func (f *follower) MayGiveWay(own, delivery uint64) bool {
 	case c.origin == originHook:
 		turn = own
 	default:
-		return true
+		return 0
 	}
-	return f.CountCircle(hashOf(delivery, turn)) <= maxGivenWay
+	return f.Wait.CountCircle(hashOf(delivery, turn))
 }
 
 // followMessages blocks a call of a handler until the earlier messages from its actor to the called

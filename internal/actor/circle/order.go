@@ -17,8 +17,9 @@ import (
 
 // Follower is a call that waits for earlier messages.
 type Follower interface {
-	// MayGiveWay reports whether one more turn may be undone. It gets the IDs of the call's own wait and of the awaited delivery.
-	MayGiveWay(own, delivery uint64) bool
+	// CountCircle returns how often a circle has come back for this call and an awaited delivery, or 0 if it may do so for ever. It gets
+	// the IDs of their waits.
+	CountCircle(own, delivery uint64) int
 	// Pass ends the wait, so that the call passes the messages.
 	Pass()
 }
@@ -26,6 +27,14 @@ type Follower interface {
 // passAfter is how long a circle may outlast an undo that all nodes have answered. The holder may wait in a mailbox with a context that does
 // not end with its own. A node of v0.4.0 needs a second.
 const passAfter = 2 * time.Second
+
+const (
+	// maxGivenWay is how often turns are undone for a call that waits for one delivery. Two messages may each need the other one to be first. If
+	// both need the same actor, they never run at once, so no search sees that.
+	maxGivenWay = 32
+	// triesOfParty is how often the same party gives way before the next one does. Its own end may be what the messages need.
+	triesOfParty = 4
+)
 
 // IsRelay reports whether a wait only stands for others.
 func IsRelay(w *linkv1.Wait) bool { return w.GetFollowsMessages() && w.GetActor().GetKey() == "" }
@@ -51,9 +60,10 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 	delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
 	mayHelp := time.Since(b.gaveWay) < passAfter
 	if isFirst {
-		mayHelp = b.Follower.MayGiveWay(c[0].wait.GetId(), delivery.GetId())
+		b.circles = b.Follower.CountCircle(c[0].wait.GetId(), delivery.GetId())
+		mayHelp = b.circles <= maxGivenWay
 	}
-	if mayHelp && c.giveWay(ctx, tell) {
+	if mayHelp && c.giveWay(ctx, tell, b.circles/triesOfParty) {
 		if isFirst || !b.isHeard {
 			b.gaveWay, b.isHeard = time.Now(), !isLost
 		}
@@ -65,15 +75,20 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 }
 
 // giveWay frees an actor of the circle for the call that waits there, and reports whether it could. It prefers a holder that waits for
-// messages, because that one cannot end before them anyway.
-func (c circle) giveWay(ctx context.Context, ask Ask) bool {
+// messages, because that one cannot end before them anyway. It begins behind so many parties that have given way in vain.
+func (c circle) giveWay(ctx context.Context, ask Ask, inVain int) bool {
 	parties := c.parties()
-	slices.SortFunc(parties, undoFirst)
-	for _, follows := range []bool{true, false} {
-		for _, p := range parties {
-			if p.followsMessages() == follows && p.giveWay(ctx, ask) {
-				return true
-			}
+	slices.SortFunc(parties, func(p, q party) int {
+		if p.followsMessages() == q.followsMessages() {
+			return undoFirst(p, q)
+		} else if p.followsMessages() {
+			return -1
+		}
+		return 1
+	})
+	for i := range parties {
+		if parties[(inVain+i)%len(parties)].giveWay(ctx, ask) {
+			return true
 		}
 	}
 	return false

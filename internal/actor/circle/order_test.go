@@ -9,10 +9,37 @@ import (
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
-type patientFollower struct{ hasPassed bool }
+type follower struct {
+	circles   int
+	hasPassed bool
+}
 
-func (*patientFollower) MayGiveWay(_, _ uint64) bool { return true }
-func (f *patientFollower) Pass()                     { f.hasPassed = true }
+func (f *follower) CountCircle(_, _ uint64) int { f.circles++; return f.circles }
+func (f *follower) Pass()                       { f.hasPassed = true }
+
+// TestEachPartyGivesWay has a circle of two calls that wait for messages. It comes back after each undo.
+func TestEachPartyGivesWay(t *testing.T) {
+	own, other := &linkv1.Wait{Id: 1, FollowsMessages: true}, &linkv1.Wait{Id: 3, FollowsMessages: true}
+	toOld := &linkv1.Wait{Id: 2, FollowsMessages: true, Actor: &linkv1.ActorVersion{Key: "old"}}
+	toYoung := &linkv1.Wait{Id: 4, FollowsMessages: true, Actor: &linkv1.ActorVersion{Key: "young"}}
+	next := map[*linkv1.Wait]*linkv1.Wait{own: toOld, toOld: other, other: toYoung, toYoung: own}
+	undone := make(map[string]int)
+	ask := func(_ context.Context, _ string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
+		w := q.GetWait()
+		if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO {
+			undone[w.GetActor().GetKey()]++
+			return new(linkv1.WaitAnswer)
+		}
+		return &linkv1.WaitAnswer{IsQueued: !IsRelay(w), Holders: []*linkv1.Holder{{BeganNanos: int64(w.GetId()), Waits: []*linkv1.Wait{next[w]}}}}
+	}
+	f := new(follower)
+	for range maxGivenWay + 1 {
+		(&Breaker{Follower: f}).Break(t.Context(), ask, own) // each run has another call
+	}
+	if !f.hasPassed || undone["old"] == 0 || undone["old"]+undone["young"] != maxGivenWay {
+		t.Errorf("has passed: %t, after these undos: %v", f.hasPassed, undone)
+	}
+}
 
 // TestLostUndoLetsNoCallPass has a circle that lasts, first because a link loses each undo, and then although most arrive.
 func TestLostUndoLetsNoCallPass(t *testing.T) {
@@ -32,7 +59,7 @@ func TestLostUndoLetsNoCallPass(t *testing.T) {
 			}
 			return &linkv1.WaitAnswer{IsQueued: true, Holders: []*linkv1.Holder{{Waits: []*linkv1.Wait{own}}}}
 		}
-		f := new(patientFollower)
+		f := new(follower)
 		b := Breaker{Follower: f}
 		passes := func() bool {
 			for range 2 * passAfter / AlertPause {
