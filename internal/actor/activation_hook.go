@@ -160,10 +160,23 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 	if d != nil && d.isUndone {
 		a.tryOnUndo() // the hook must not report derived values that were undone
 	}
-	before := d.presentState()
-	if err := a.runHook(hook.OnPassivate, mode, needs); err != nil {
+	before, hasChanges := d.presentState(), false
+	err := a.runHook(func(ctx context.Context) error {
+		err := hook.OnPassivate(ctx)
+		e, _ := TurnFrom(ctx).end()
+		hasChanges = e != nil && len(e.changes) > 0
+		return err
+	}, mode, needs)
+	if err != nil {
 		a.shard.node.Logger.Warn("OnPassivate failed", a.logFields("error", err)...)
-	} else if mode != dropTimers && !bytes.Equal(before, d.presentState()) {
+		return
+	}
+	if mode != dropTimers && !bytes.Equal(before, d.presentState()) {
 		a.warnOfLoss("OnPassivate has changed the state; the change is dropped: make it in a handler, or send the actor a message")
+	}
+	if hasChanges && !needs.takesHook(mode) && a.durable != nil {
+		// The hook cannot run again, so no later turn may share its commit, and make it collide. The next call finds a failure.
+		a.shard.node.workers.Yield(a)
+		_ = a.durable.participant.Settle()
 	}
 }

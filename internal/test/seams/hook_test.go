@@ -218,3 +218,20 @@ func TestHookBehindItsOwnCaller(t *testing.T) {
 		}
 	})
 }
+
+// TestLaterTurnLosesNoGoodbye has a transaction right behind a deletion, whose commit collides with another one.
+func TestLaterTurnLosesNoGoodbye(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		cart, price := w.on(0), w.on(1)
+		w.do(cart, add(1))
+		w.do(price, add(1))
+		w.onPassivate[cart] = all(pause(20*time.Millisecond), tell("log", add(1)))
+		together(func() { w.do(cart, remove) }, func() {
+			w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
+				return errors.Join(errOf(w.cell(price).Get(ctx, w.script(nil))), w.try(ctx, cart, add(1)))
+			}))
+		}, func() { time.Sleep(5 * time.Millisecond); w.do(price, add(1)) })
+		time.Sleep(2 * time.Second)
+		w.want("log", 1, "")
+	})
+}
