@@ -18,7 +18,8 @@ func TestDoctorComparesStates(t *testing.T) {
 	t.Setenv("CAJUN_ADDR", console.Listener.Addr().String())
 	t.Chdir("../../../..")
 	code, stdout, stderr := run(t, "doctor", "--cluster")
-	if code != 1 || !strings.Contains(stdout, `"bool open = 1" was "int64 cents = 1" before`) || stderr != "cajun: problems found: 1\n" {
+	if code != 1 || !strings.Contains(stdout, `"bool open = 1" was "int64 cents = 1" before`) ||
+		!strings.Contains(stdout, "under the old number") || stderr != "cajun: problems found: 2\n" {
 		t.Errorf("exit code %d, %q, %q", code, stdout, stderr)
 	}
 	if code, stdout, stderr := run(t, "doctor", "--cluster", "--addr", "127.0.0.1:1"); code != 1 || !strings.Contains(stderr, "nothing listens") {
