@@ -33,7 +33,9 @@ const (
 	// both need the same actor, they never run at once, so no search sees that.
 	maxGivenWay = 32
 	// triesOfParty is how often the same party gives way before the next one does. Its own end may be what the messages need.
+	// timeOfParty is how long its undo may take before that.
 	triesOfParty = 4
+	timeOfParty  = passAfter / 4
 )
 
 // IsRelay reports whether a wait only stands for others.
@@ -58,12 +60,13 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 		return answer
 	}
 	delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
-	mayHelp := time.Since(b.gaveWay) < passAfter
+	var lasts time.Duration
 	if isFirst {
 		b.circles = b.Follower.CountCircle(c[0].wait.GetId(), delivery.GetId())
-		mayHelp = b.circles <= maxGivenWay
+	} else {
+		lasts = time.Since(b.gaveWay)
 	}
-	if mayHelp && c.giveWay(ctx, tell, b.circles/triesOfParty) {
+	if b.circles <= maxGivenWay && lasts < passAfter && c.giveWay(ctx, tell, b.circles/triesOfParty+int(lasts/timeOfParty)) {
 		if isFirst || !b.isHeard {
 			b.gaveWay, b.isHeard = time.Now(), !isLost
 		}

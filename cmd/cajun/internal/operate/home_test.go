@@ -75,6 +75,7 @@ func TestHome(t *testing.T) {
 		{"history Invoice/Acme", 1, "has never stored anything"},
 		{"history Invoice/acme --field cent", 1, "has never had a field"},
 		{"show Invoice/Acme lines", 1, "has never stored anything"},
+		{"show Invoice/Acme lines -o csv", 1, "has never stored anything"},
 		{"dead Invoice/Acme", 1, "has never stored anything"},
 		{"dead discard Invoice/Acme --yes", 1, "has never stored anything"},
 		{"home export tenant/acme --file=", 1, "nothing was exported"},

@@ -101,6 +101,11 @@ func (f *rowFlags) printCSV(s *session, r *adminv1.ReadRowsRequest) error {
 		if written += countRecords(text); r.GetPageToken() == "" {
 			written-- // the headers
 		}
+		if written == 0 {
+			if err := s.checkActor(r.GetKind(), r.GetKey()); err != nil {
+				return err
+			}
+		}
 		if human.IsTerminal(s.out) {
 			text = cleanLines(text)
 		}
