@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -41,6 +42,10 @@ func flooded(t *testing.T, timeout time.Duration) (api *replies, metrics string)
 		must(nil, err)
 		api.actors, err = admin.ListActors(t.Context(), &adminv1.ListActorsRequest{Busy: true, PageSize: 1000})
 		must(nil, err)
+		// The command has the real clock, by which a handler that has just begun in fake time has run for years.
+		api.actors.Actors = slices.DeleteFunc(api.actors.Actors, func(a *adminv1.Actor) bool {
+			return a.GetRunningSince() != nil && time.Since(a.GetRunningSince().AsTime()) < 100*time.Millisecond
+		})
 		must(admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "lab.v1.Account", Key: "flood-0"}))
 		must(admin.DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: "lab.v1.Account", Key: "flood-0"}))
 		must(admin.CallActor(t.Context(), &adminv1.CallActorRequest{Kind: "lab.v1.Account", Key: "operator", Method: "Run", RequestJson: "{}",
