@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/types/known/durationpb"
+	"google.golang.org/protobuf/types/known/timestamppb"
 
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
@@ -42,9 +43,12 @@ func flooded(t *testing.T, timeout time.Duration) (api *replies, metrics string)
 		must(nil, err)
 		api.actors, err = admin.ListActors(t.Context(), &adminv1.ListActorsRequest{Busy: true, PageSize: 1000})
 		must(nil, err)
-		// The command has the real clock, by which a handler that has just begun in fake time has run for years.
+		// The command has the real clock, by which a wait that has just begun in fake time has lasted for years.
+		isNew := func(since *timestamppb.Timestamp) bool {
+			return since != nil && time.Since(since.AsTime()) < time.Second
+		}
 		api.actors.Actors = slices.DeleteFunc(api.actors.Actors, func(a *adminv1.Actor) bool {
-			return a.GetRunningSince() != nil && time.Since(a.GetRunningSince().AsTime()) < 100*time.Millisecond
+			return isNew(a.GetRunningSince()) || isNew(a.GetWaitingSince())
 		})
 		must(admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "lab.v1.Account", Key: "flood-0"}))
 		must(admin.DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: "lab.v1.Account", Key: "flood-0"}))
