@@ -10,6 +10,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/circle"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -22,6 +23,15 @@ import (
 // updatePause is how often such a call looks for updates of messages that it has to store.
 const updatePause = 20 * time.Millisecond
 
+const (
+	// maxGivenWay is how often turns are undone for a call that waits for one delivery. Two messages may each need the other one to be
+	// first. If both need the same actor, they never run at once, so no search sees that.
+	maxGivenWay = 32
+	// maxGivenWayAccepted is that limit for an accepted message. It is far higher, because such a message usually only waits beside
+	// messages that need each other, and can keep its order after one of their calls has passed.
+	maxGivenWayAccepted = 8 * maxGivenWay
+)
+
 // follower is a call that waits for earlier messages. It implements circle.Follower.
 type follower struct {
 	*outbox.Wait
@@ -30,21 +40,22 @@ type follower struct {
 
 // CountCircle implements circle.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
 // have called, and a hook, which never frees its actor. An accepted message counts, too, because later ones of its sender follow it.
-func (f *follower) CountCircle(own, delivery uint64) int {
+func (f *follower) CountCircle(own, delivery uint64) circle.Count {
 	var turn any
+	limit := maxGivenWay
 	switch c := f.turn.call; {
 	case len(c.Chain) > 0: // the ID of the call can differ in each run
 		turn = c.Chain
 	case c.isMessage:
 		turn = c.CallID
 	case c.origin == originMessage && !c.isElement:
-		turn = c.storedTask.CallID
+		turn, limit = c.storedTask.CallID, maxGivenWayAccepted
 	case c.origin == originHook:
 		turn = own
 	default:
-		return 0
+		return circle.Count{}
 	}
-	return f.Wait.CountCircle(hashOf(delivery, turn))
+	return circle.Count{Circles: f.Wait.CountCircle(hashOf(delivery, turn)), Limit: limit}
 }
 
 // followMessages blocks a call of a handler until the earlier messages from its actor to the called

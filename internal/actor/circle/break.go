@@ -50,11 +50,11 @@ const (
 // Breaker breaks the circles of one call. The zero value is ready for use.
 type Breaker struct {
 	// Follower is set if the call waits for earlier messages. gaveWay is when a holder of its last circle was undone, or zero.
-	// isHeard is true if all nodes have answered that undo, and circles is the latest result of Follower.CountCircle.
+	// isHeard is true if all nodes have answered that undo, and count is the latest result of Follower.CountCircle.
 	Follower Follower
 	gaveWay  time.Time
 	isHeard  bool
-	circles  int
+	count    Count
 	// last is the circle of the last search, or nil. found is when a search has last found one.
 	last  circle
 	found time.Time

@@ -17,21 +17,21 @@ import (
 
 // Follower is a call that waits for earlier messages.
 type Follower interface {
-	// CountCircle returns how often a circle has come back for this call and an awaited delivery, or 0 if it may do so for ever. It gets
-	// the IDs of their waits.
-	CountCircle(own, delivery uint64) int
+	// CountCircle returns how often a circle has come back for this call and an awaited delivery. It gets the IDs of their waits.
+	CountCircle(own, delivery uint64) Count
 	// Pass ends the wait, so that the call passes the messages.
 	Pass()
 }
+
+// Count says how often a circle has come back, and how often turns are undone for it before the call passes. A circle with the zero
+// value may come back for ever.
+type Count struct{ Circles, Limit int }
 
 // passAfter is how long a circle may outlast an undo that all nodes have answered. The holder may wait in a mailbox with a context that does
 // not end with its own. A node of v0.4.0 needs a second.
 const passAfter = 2 * time.Second
 
 const (
-	// maxGivenWay is how often turns are undone for a call that waits for one delivery. Two messages may each need the other one to be first. If
-	// both need the same actor, they never run at once, so no search sees that.
-	maxGivenWay = 32
 	// triesOfParty is how often the same party gives way before the next one does. Its own end may be what the messages need.
 	// timeOfParty is how long its undo may take before that.
 	triesOfParty = 4
@@ -53,28 +53,39 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 			return // one is enough
 		}
 	}
-	isFirst, isLost := b.gaveWay.IsZero(), false
-	tell := func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
-		answer := ask(ctx, session, q)
-		isLost = isLost || answer == nil
-		return answer
-	}
-	delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
-	var lasts time.Duration
-	if isFirst {
-		b.circles = b.Follower.CountCircle(c[0].wait.GetId(), delivery.GetId())
-	} else {
-		lasts = time.Since(b.gaveWay)
-	}
-	if b.circles <= maxGivenWay && lasts < passAfter && c.giveWay(ctx, tell, b.circles/triesOfParty+int(lasts/timeOfParty)) {
-		if isFirst || !b.isHeard {
-			b.gaveWay, b.isHeard = time.Now(), !isLost
-		}
+	if b.tryGiveWay(ctx, ask, c) {
 		return
 	}
 	if c.equal(find(ctx, ask, c[0].wait)) { // so all its waits have existed at one moment
 		b.Follower.Pass()
 	}
+}
+
+// tryGiveWay lets a holder of the circle give way. It returns false if none can, or if that has not helped for too long.
+func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c circle) bool {
+	isFirst, isLost := b.gaveWay.IsZero(), false
+	var lasts time.Duration
+	if isFirst {
+		delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
+		b.count = b.Follower.CountCircle(c[0].wait.GetId(), delivery.GetId())
+	} else {
+		lasts = time.Since(b.gaveWay)
+	}
+	if b.count.Circles > b.count.Limit || lasts >= passAfter {
+		return false
+	}
+	tell := func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
+		answer := ask(ctx, session, q)
+		isLost = isLost || answer == nil
+		return answer
+	}
+	if !c.giveWay(ctx, tell, b.count.Circles/triesOfParty+int(lasts/timeOfParty)) {
+		return false
+	}
+	if isFirst || !b.isHeard {
+		b.gaveWay, b.isHeard = time.Now(), !isLost
+	}
+	return true
 }
 
 // giveWay frees an actor of the circle for the call that waits there, and reports whether it could. It prefers a holder that waits for

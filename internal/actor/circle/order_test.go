@@ -14,8 +14,14 @@ type follower struct {
 	hasPassed bool
 }
 
-func (f *follower) CountCircle(_, _ uint64) int { f.circles++; return f.circles }
-func (f *follower) Pass()                       { f.hasPassed = true }
+const maxGivenWay = 20
+
+func (f *follower) CountCircle(_, _ uint64) Count {
+	f.circles++
+	return Count{Circles: f.circles, Limit: maxGivenWay}
+}
+
+func (f *follower) Pass() { f.hasPassed = true }
 
 // TestEachPartyGivesWay has a circle of two calls that wait for messages. It comes back after each undo.
 func TestEachPartyGivesWay(t *testing.T) {

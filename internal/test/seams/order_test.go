@@ -310,3 +310,20 @@ func TestCalledHandlerGivesWayWithoutCancellation(t *testing.T) {
 		})
 	}
 }
+
+// TestAcceptedMessageOutlastsManyCircles has a client's message that gives way again and again, although the awaited message does not
+// need its end. That one is behind a SendAll whose receiver calls the sender often.
+func TestAcceptedMessageOutlastsManyCircles(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		var runs atomic.Int64
+		count := func(context.Context, *cell) error { runs.Add(1); return nil }
+		calls := slices.Repeat([]handler{pause(20 * time.Millisecond), outside("sender")}, 300)
+		w.do("sender", toAll("other", calls...), tell("receiver", note("1")))
+		w.check(w.cell("sender").Tell(w.ctx, w.script(all(count, call("receiver", note("2"))))))
+		w.do("sender") // it follows the message, which then runs again without long pauses
+		w.want("receiver", 0, "12")
+		if runs.Load() <= 40 {
+			w.t.Errorf("the message has run only %d times", runs.Load())
+		}
+	})
+}
