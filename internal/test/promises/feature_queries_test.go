@@ -4,7 +4,11 @@ import (
 	"context"
 	"math/rand/v2"
 	"slices"
+	"time"
 
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 )
 
@@ -27,7 +31,7 @@ func (catalog) Queries() feature {
 			if !d.changes() {
 				return nil
 			}
-			return &step{text: "query", rank: -d.IntN(2), do: func(ctx context.Context, r *run) error {
+			read := func(ctx context.Context, r *run) error {
 				q := &query{found: map[string]moment{}}
 				w.locked(func() { q.began = w.note("query of run", r.id) })
 				for cell, err := range promisesv1cajun.CellsByLast(r.caller).States(ctx) {
@@ -38,6 +42,14 @@ func (catalog) Queries() feature {
 				}
 				w.locked(func() { q.ended, queries[r] = w.note("the query finds", q.found), q })
 				return nil
+			}
+			return &step{text: "query", rank: -d.IntN(2), do: func(ctx context.Context, r *run) error {
+				err := read(ctx, r)
+				// A key keeps the error of its handler. Stored work that repeats a call with that key would then fail for good.
+				for d.isKeyed && connect.CodeOf(err) == connect.CodeUnavailable && sleep.For(ctx, 10*time.Millisecond) {
+					err = read(ctx, r)
+				}
+				return err
 			}}
 		})
 		w.checks = append(w.checks, func() {
