@@ -85,6 +85,13 @@ groups:
         annotations:
           summary: "{{ $value }} queues of {{ $labels.rpc_method }} are blocked, and wait for an operator."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunqueueblocked
+      - alert: CajunUnserved
+        expr: max by (job, cajun_kind) (max_over_time(cajun_unserved[5m])) > 0 # a new leader has to count first
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "No running node can serve stored work or data of {{ $labels.cajun_kind }}."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajununserved
       - alert: CajunTimersLate
         expr: cajun_agenda_delay_seconds > 60
         for: 5m

@@ -19,10 +19,13 @@ var (
 	queueRuns = telemetry.Metric{Name: "cajun.queue.runs", Unit: "{run}", Type: telemetry.Counter,
 		Help: "Runs of elements of queues that have begun, with retries."}
 	queuesBlocked = telemetry.Metric{Name: "cajun.queue.blocked", Unit: "{queue}", Type: telemetry.Sum,
-		Help: "Queues that go on only after an operator has acted."}
+		Help: "Queues that go on only after an operator has acted, or whose strict order holds them behind 10 failed runs."}
 	queuesPaused = telemetry.Metric{Name: "cajun.queue.paused", Unit: "{queue}", Type: telemetry.Sum,
 		Help: "Queues that are paused."}
 )
+
+// blockingAttempts is the number of failed runs from which a queue with strict order counts as blocked, although it tries again.
+const blockingAttempts = 10
 
 // queueLoad is what the queues of one method have.
 type queueLoad struct {
@@ -60,10 +63,10 @@ func (h *Hosted) countQueues() map[string]queueLoad {
 		}
 	}
 	for s := range h.served {
-		for _, q := range s.queues.All(s.node.Clock.Now()) {
+		for _, q := range s.postedQueues() {
 			l := loads[q.Latest.GetMethod()]
 			l.length, l.oldest = l.length+q.Latest.GetLength(), max(l.oldest, q.Age())
-			if q.Latest.GetBlocked() {
+			if q.Latest.GetBlocked() || q.Latest.GetRules().GetStrictOrder() && q.Latest.GetAttempts() >= blockingAttempts {
 				l.blocked++
 			}
 			if q.Latest.GetPaused() {

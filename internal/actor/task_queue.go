@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -175,10 +176,24 @@ func (d *durable) changeQueue(c *call, turn *journal.Delta) (after func(error), 
 // the identity of the actor's kind.
 func (in Inspector) Queues(yield func(kind string, queue storedtask.Posted) bool) {
 	for s := range in.shards {
-		for _, q := range s.queues.All(in.Clock.Now()) {
+		for _, q := range s.postedQueues() {
 			if !yield(s.id.Kind, q) {
 				return
 			}
 		}
 	}
+}
+
+// postedQueues returns the queues on the board of the shard. One whose method no node has counts as blocked.
+func (s *Shard) postedQueues() []storedtask.Posted {
+	all := s.queues.All(s.node.Clock.Now())
+	for i, q := range all {
+		if method := q.Latest.GetMethod(); s.kind.methods[method] == nil && q.Latest.GetLength() > 0 && !s.node.hasMethod(s.id.Kind, method) {
+			status := proto.CloneOf(q.Latest)
+			status.Blocked, status.Failing, status.NextNanos = true, 0, 0
+			status.Reason = "no node has this method: start a program that has it, or clear the queue"
+			all[i].Latest = status
+		}
+	}
+	return all
 }

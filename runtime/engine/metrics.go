@@ -9,6 +9,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 	"github.com/cajun-go/cajun/internal/view/inspect"
 	"github.com/cajun-go/cajun/state"
 )
@@ -44,6 +45,8 @@ var (
 		Help: "Transactions since the start of the oldest open one in the state store's database. Long ones slow down actors."}
 	linksBroken = telemetry.Metric{Name: "cajun.link.breaks", Unit: "{connection}", Type: telemetry.Counter,
 		Help: "Connections to other nodes that broke."}
+	unserved = telemetry.Metric{Name: "cajun.unserved", Unit: "{item}", Type: telemetry.Gauge,
+		Help: "Stored actors, messages, timers, elements, processes and dead letters that no running node can serve. Only the leader counts."}
 )
 
 // observeMetrics registers the values that are read from the parts of a node.
@@ -53,7 +56,7 @@ func (n *Parts) observeMetrics() {
 	}
 	n.metrics.Observe([]*telemetry.Metric{&nodeInfo, &membersSeen, &isLeader, &isReady, &leaseLeft, &suspensions,
 		&shardsMoved, &shardsSaved, &callsWithoutOwner, &streamsRead, &unreachable, &linkBytes, &linksOpened,
-		&linksBroken, &oldestTransaction}, func(yield func(telemetry.Sample)) {
+		&linksBroken, &oldestTransaction, &unserved}, func(yield func(telemetry.Sample)) {
 		value(yield, &nodeInfo, 1, attribute.String("cajun.cluster", n.config.Cluster),
 			attribute.String("cajun.node", n.Name()), attribute.String("cajun.version", Version))
 		for name, count := range statesOf(n.view.Snapshot()) {
@@ -72,6 +75,9 @@ func (n *Parts) observeMetrics() {
 		reading, _ := n.peers.Streams()
 		value(yield, &streamsRead, float64(reading))
 		value(yield, &unreachable, float64(n.endpoint.Unreachable()))
+		for kind, count := range n.countUnserved() {
+			value(yield, &unserved, float64(count), telemetry.KindKey.String(kind))
+		}
 		age := int64(0)
 		if store, ok := n.config.State.(state.Aging); ok {
 			age = store.OpenFor()
@@ -84,6 +90,18 @@ func (n *Parts) observeMetrics() {
 			value(yield, &linksBroken, float64(t.Broken))
 		}
 	})
+}
+
+// countUnserved returns how much no node can serve, by the identities of the kinds. It has all kinds, so that no time series ends.
+func (n *Parts) countUnserved() map[string]uint64 {
+	counts := make(map[string]uint64)
+	for _, kind := range n.table.Kinds() {
+		counts[kind.Identity] = 0
+	}
+	for _, w := range n.unserved.Found() {
+		counts[w.GetKind()] += storedwork.Total(w)
+	}
+	return counts
 }
 
 // statesOf returns the number of members by state. It has all states, so that no time series ends.

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/cluster/detector"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/internal/protocol"
@@ -55,6 +56,7 @@ type Parts struct {
 	events     *inspect.Events
 	refresher  *refresh.Refresher
 	effects    *effect.Runner
+	unserved   *storedwork.Unserved
 }
 
 // coordination is the node's part in the decisions of its cluster.

@@ -73,6 +73,7 @@ type History struct {
 // The keys of the map are the identities of the kinds. If one kind is refused, Remember stores nothing.
 //
 // The message with the collections of a kind has the key RowsOf(identity). It is an empty message if the kind has none.
+// The request of a one-way method has the key RequestOf(identity, method).
 //
 // With the code of a RefusedError, Remember forgets the earlier schemas of the refused kinds, except for the keys of
 // collections. The code has no effect for other schemas, and none later.
@@ -160,15 +161,23 @@ func load(ctx context.Context, store state.Store, kind string) (h History, err e
 }
 
 // Forget removes the stored schemas of a kind. It reports whether there were any. Nodes that start later can declare
-// the state and the rows in any way. Only the keys of the collections must stay.
+// the state, the rows and the requests in any way. Only the keys of the collections must stay.
 func Forget(ctx context.Context, store state.Store, kind string) (bool, error) {
+	methods, err := Methods(ctx, store)
+	if err != nil {
+		return false, err
+	}
+	names := []string{RowsOf(kind), kind}
+	for _, method := range methods[kind] {
+		names = append(names, RequestOf(kind, method))
+	}
 	for {
-		known, err := Load(ctx, store, []string{kind, RowsOf(kind)})
+		known, err := Load(ctx, store, names)
 		if err != nil {
 			return false, err
 		}
 		var commits []state.Commit
-		for _, name := range []string{RowsOf(kind), kind} {
+		for _, name := range names {
 			commit, err := known[name].reset(name)
 			if err != nil {
 				return false, err

@@ -17,6 +17,8 @@ tests:
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '1x27 0x13'}
       - {series: 'cajun_queue_blocked{job="c",instance="b",rpc_method="k/M"}', values: '0x27 1x13'} # the actor moves
+      - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '3x24 0x15'}
+      - {series: 'cajun_unserved{job="c",instance="b",cajun_kind="k"}', values: '0x26 3x13'} # the next leader
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '120x40'}
       - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_memory_losses_total{job="c",instance="a",cajun_kind="l"}', values: '0+1x40'}
@@ -50,6 +52,7 @@ tests:
           - {labels: '{alertname="CajunHandlerPanics"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
           - {labels: '{alertname="CajunQueueBlocked"}', value: 1}
+          - {labels: '{alertname="CajunUnserved"}', value: 1}
           - {labels: '{alertname="CajunTimersLate"}', value: 1}
           - {labels: '{alertname="CajunMemoryFull"}', value: 2}
           - {labels: '{alertname="CajunCommitsFail"}', value: 1}
@@ -69,6 +72,7 @@ tests:
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '0x40'}
+      - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '0x22 3x5 0x12'} # a long restart
       - {series: 'cajun_queue_paused{job="c",instance="a",rpc_method="k/M"}', values: '1x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}

@@ -59,6 +59,17 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 	return c, nil
 }
 
+// Backlogs returns how many elements the queues of a stored actor have behind their fronts, by method. It leaves out damaged rows.
+func Backlogs(stored state.Snapshot) map[string]uint64 {
+	all := make(map[string]uint64)
+	for _, row := range rowsWith(stored.Rows, queueRow) {
+		if task, err := decodeTask(row); err == nil && task.GetQueue().GetAdded() > task.GetQueue().GetTaken() {
+			all[row.Name[len(queueRow):]] = task.GetQueue().GetAdded() - task.GetQueue().GetTaken()
+		}
+	}
+	return all
+}
+
 // CountDeadLetters returns the number of the dead letters of a stored actor.
 func CountDeadLetters(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot) (n int, err error) {
 	if n = len(rowsWith(stored.Rows, deadRow)); n < FirstRows {

@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // versions starts nodes of several versions of one program. Their actors have a state with one field, whose type
@@ -241,7 +242,7 @@ func TestOperatorsResetSchemas(t *testing.T) {
 }
 
 // TestChangedRequestIsNotReadWrongly stores a message whose handler fails. The next program has declared the request
-// differently, so its handler must not run with an empty request.
+// differently, and starts with a reset. Its handler must not run with an empty request.
 func TestChangedRequestIsNotReadWrongly(t *testing.T) {
 	v := newVersions(t)
 	options := cajun.MethodOptions{Delivery: guarantee.AtLeastOnce}
@@ -264,11 +265,17 @@ func TestChangedRequestIsNotReadWrongly(t *testing.T) {
 	receive(t, "the first run of the handler", failed)
 	old.Close()
 
-	node, err := v.start(cajun.HostWithState(cellKind, spawn, cajun.HandleOneWay(after,
+	program := cajun.HostWithState(cellKind, spawn, cajun.HandleOneWay(after,
 		func(_ *cell, _ context.Context, r *wrapperspb.StringValue) error {
 			t.Errorf("the handler has run with the request %q", r.GetValue())
 			return nil
-		})))
+		}))
+	_, err = v.start(program)
+	refused := new(stateschema.RefusedError)
+	if !errors.As(err, &refused) {
+		t.Fatalf("without a reset, the error is %v", err)
+	}
+	node, err := v.start(program, cajun.WithSchemaReset(refused.Code))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,15 +18,24 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
-// TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero.
+// TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero. No start refuses it,
+// because the store does not know the earlier declarations, as after an update from v0.4.0.
 func TestStoredValuesOfAnotherType(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 		fulfil2 := cajun.NewOneWay[*wrapperspb.DoubleValue](kind, "Fulfil", cajun.MethodOptions{})
 		approve2 := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.DoubleValue](kind, "Approve", cajun.MethodOptions{})
-		c, s := cajuntest.Start(t, 0), newServices()
+		store := memstate.New()
+		c, s := cajuntest.Start(t, 0, cajun.WithState(store)), newServices()
+		stop := func(node int) {
+			c.Kill(node)
+			if _, err := stateschema.Forget(t.Context(), store, kind.Name); err != nil {
+				t.Fatal(err)
+			}
+		}
 		first := host(func(p *process, r *wrapperspb.Int64Value) error {
 			p.Sleep("night", day)
 			return s.note(p, fmt.Sprint(r.GetValue()))
@@ -37,7 +46,7 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 			t.Fatal(err)
 		}
 		sleeps(t, c, pid)
-		c.Kill(node)
+		stop(node)
 		node = c.Add(cajun.HostWithState(kind, newOrder,
 			cajun.HandleProcess(fulfil2, func(p *process, r *wrapperspb.DoubleValue) error {
 				p.Sleep("night", day)
@@ -56,7 +65,7 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 		if c.Advance(day + time.Second); !strings.Contains(failure(t, c, pid), misfit) {
 			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
-		c.Kill(node)
+		stop(node)
 		c.Add(first)
 		until(t, "the step after the rollback", func() bool { return s.count("1200") == 1 })
 		if s.count("0") > 0 {

@@ -15,7 +15,7 @@ const slowStep = time.Minute
 
 // failing returns the messages that this node tries again.
 func (l *Local) failing() *adminv1.ListFailingMessagesResponse {
-	reply := new(adminv1.ListFailingMessagesResponse)
+	reply := &adminv1.ListFailingMessagesResponse{Unserved: l.Unserved()}
 	for f := range l.Actors.Failing {
 		reply.Messages = append(reply.Messages, &adminv1.FailingMessages{Kind: f.Kind, Key: f.Key, Method: f.Method,
 			Count: uint32(f.Count), Attempts: uint32(f.Attempts), Error: f.Reason, Since: timestampOf(f.Since),

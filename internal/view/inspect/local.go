@@ -64,6 +64,8 @@ type Config struct {
 	Cipher func(context.Context) (cipher.AEAD, error)
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
+	// Unserved returns what this node has found stored without a host.
+	Unserved func() []*adminv1.StoredWork
 	// Drain hands over all actors of the node and stops it.
 	Drain func()
 }

@@ -190,6 +190,9 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 	for _, a := range answers {
 		reply.Messages, reply.More = append(reply.Messages, a.GetMessages()...), reply.More || a.GetMore()
 		reply.SlowSteps = append(reply.SlowSteps, a.GetSlowSteps()...)
+		if len(a.GetUnserved()) > len(reply.Unserved) { // a former leader may still have its result
+			reply.Unserved = a.GetUnserved()
+		}
 	}
 	shortenFailing(reply)
 	return reply, nil

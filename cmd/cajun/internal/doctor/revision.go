@@ -13,12 +13,14 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	"github.com/cajun-go/cajun/cmd/cajun/internal/generate"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
 
-// AtRevision returns the state messages that the project in a folder has at a git revision, such as the tag of the last
+// AtRevision returns the stored messages that the project in a folder has at a git revision, such as the tag of the last
 // release.
 func AtRevision(ctx context.Context, dir, revision string) (Earlier, error) {
 	hash, err := git(ctx, dir, "rev-parse", "--verify", "--end-of-options", revision+"^{commit}")
@@ -37,18 +39,33 @@ func AtRevision(ctx context.Context, dir, revision string) (Earlier, error) {
 	if err := unpack(archive, copied); err != nil {
 		return nil, fmt.Errorf("the files of %s cannot be copied: %w", revision, err)
 	}
-	states, _, err := declaredStates(ctx, copied)
+	kinds, _, err := declaredKinds(ctx, copied)
 	if err != nil {
 		return nil, fmt.Errorf("the state messages of %s cannot be compared: %w", revision, err)
 	}
-	return func(_ context.Context, names []string, ofRows bool) (known []*statev1.StateSchema, _ error) {
-		for _, s := range states {
-			if s.isRows == ofRows && slices.ContainsFunc(s.names, func(name string) bool { return slices.Contains(names, name) }) {
-				known = append(known, stateschema.Describe(s.message))
+	return func(_ context.Context, names []string) (known *Declared, _ error) {
+		for _, k := range kinds {
+			if !slices.ContainsFunc(k.names, func(name string) bool { return slices.Contains(names, name) }) {
+				continue
+			}
+			if known == nil {
+				known = &Declared{Requests: make(map[string][]*statev1.StateSchema)}
+			}
+			known.State, known.Rows = withSchema(known.State, k.state), withSchema(known.Rows, k.rows)
+			for method, request := range k.requests {
+				known.Requests[method] = withSchema(known.Requests[method], request)
 			}
 		}
 		return known, nil
 	}, nil
+}
+
+// withSchema appends the schema of a message, unless that is nil.
+func withSchema(list []*statev1.StateSchema, m protoreflect.MessageDescriptor) []*statev1.StateSchema {
+	if m == nil {
+		return list
+	}
+	return append(list, stateschema.Describe(m))
 }
 
 // git returns the output of a git command in a folder.

@@ -4,10 +4,15 @@ package doctor
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
@@ -39,11 +44,11 @@ func TestStatesAgainstRevision(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		found, compared, err := CheckStates(t.Context(), dir, earlier, earlier) // must not repeat anything
-		if err != nil || compared != 1 {
-			t.Fatalf("%d kinds were compared: %v", compared, err)
+		c, err := CheckStates(t.Context(), dir, earlier, earlier) // must not repeat anything
+		if err != nil || c.Kinds != 1 {
+			t.Fatalf("%d kinds were compared: %v", c.Kinds, err)
 		}
-		return found
+		return c.Findings
 	}
 	if found := compare(); len(found) > 0 {
 		t.Errorf("without a change: %v", found)
@@ -78,13 +83,43 @@ func TestStatesOfRenamedKind(t *testing.T) {
 	for name, content := range files {
 		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
 	}
-	_, compared, err := CheckStates(t.Context(), dir, func(_ context.Context, names []string, _ bool) ([]*statev1.StateSchema, error) {
+	c, err := CheckStates(t.Context(), dir, func(_ context.Context, names []string) (*Declared, error) {
 		if strings.Join(names, " ") != "greeter.v1.Greeter old.Greeter" {
 			t.Errorf("the names are %v", names)
 		}
-		return []*statev1.StateSchema{stateschema.Describe((&statev1.Kind{}).ProtoReflect().Descriptor())}, nil
+		return new(Declared), nil
 	})
-	if err != nil || compared != 1 {
-		t.Errorf("%d kinds were compared: %v", compared, err)
+	if err != nil || c.Kinds != 1 {
+		t.Errorf("%d kinds were compared: %v", c.Kinds, err)
+	}
+}
+
+// TestChangedRequests compares a changed method and a removed one with a revision, and with clusters with and without stored work.
+func TestChangedRequests(t *testing.T) {
+	dir, files := t.TempDir(), healthy(t)
+	replace(greeterProto, "message WaveRequest {}", "message WaveRequest { double value = 1; }")(t, files)
+	for name, content := range files {
+		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
+	}
+	number := []*statev1.StateSchema{stateschema.Describe(new(wrapperspb.Int64Value).ProtoReflect().Descriptor())}
+	for name, c := range map[string]struct {
+		stored          []*adminv1.StoredWork
+		findings, hints string
+	}{
+		"revision": {nil, `^\[\S+:69:23: changes the request of greeter.v1.Greeter/Wave, .* while work for it is stored`, "no one-way method .*/Gone"},
+		"empty":    {[]*adminv1.StoredWork{}, `^\[\]$`, `^\[\S+ warning: changes the request .* nothing is stored now.*\n.*\]$`},
+		"busy": {[]*adminv1.StoredWork{{Method: "Gone", Timers: 1}, {Method: "Wave", Queued: 200}},
+			`(?s)/Gone, so this stored work will not run: 1 timer.*/Wave, which is stored in 200 elements of queues`, `^\[\]$`},
+	} {
+		got, err := CheckStates(t.Context(), dir, func(context.Context, []string) (*Declared, error) {
+			before := &Declared{Requests: map[string][]*statev1.StateSchema{"Wave": number, "Gone": number}}
+			if c.stored != nil {
+				before.Count = func(context.Context, []string) ([]*adminv1.StoredWork, error) { return c.stored, nil }
+			}
+			return before, nil
+		})
+		if err != nil || !regexp.MustCompile(c.findings).MatchString(fmt.Sprint(got.Findings)) || !regexp.MustCompile(c.hints).MatchString(fmt.Sprint(got.Hints)) {
+			t.Errorf("%s: %v, %v", name, got, err)
+		}
 	}
 }

@@ -9,12 +9,13 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 )
 
 // finding is one thing that stops or delays calls.
 type finding struct {
-	// Type is overload, pause, node, link, shards, actor, slow_step, queue, queues, failing_messages, dead_letters or paused_timers. The
-	// summary also has effects.
+	// Type is overload, pause, node, link, shards, unserved, actor, slow_step, queue, queues, failing_messages, dead_letters or
+	// paused_timers. The summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
 	// name is What for people, or empty if it is the same. Keys in it have escapes, see actorName.
@@ -117,6 +118,20 @@ func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
 		}
 	}
 	return append(all, moving(c)...)
+}
+
+// unserved returns the stored work and data that no running node can serve.
+func unserved(list []*adminv1.StoredWork) (all []finding) {
+	for _, w := range list {
+		f := finding{Type: "unserved", What: w.GetKind() + " " + w.GetMethod(), Waiting: int(storedwork.Total(w)),
+			Why: storedwork.Text(w) + ", but no node has the method: start a program that has it"}
+		if w.GetMethod() == "" {
+			f.What, f.Waiting = w.GetKind(), 0
+			f.Why = storedwork.Text(w) + ", but no node hosts the kind: after a rename, add this name as an alias"
+		}
+		all = append(all, f)
+	}
+	return all
 }
 
 // suspended reports whether a node could not renew its lease in time.

@@ -93,6 +93,7 @@ func queueFinding(q *adminv1.Queue) finding {
 	f.Node, f.Since, f.Waiting, f.RunsPerSecond = q.GetNode(), agedSince(q.GetAge()), int(q.GetLength()), q.GetRunsPerSecond()
 	f.Status, f.Why = queueWord(q.GetStatus()), "queue "+queueState(q)
 	switch status := q.GetStatus(); {
+	case status == queueBlocked && q.GetFailingElement() == 0 && !q.GetRules().GetIsProcess(): // its method is gone
 	case status == queueBlocked && q.GetFailingElement() == 0:
 		f.Command = "cajun dead " + actorName(q.GetKind(), q.GetKey())
 	case status == queueBlocked || status == queueFailing:

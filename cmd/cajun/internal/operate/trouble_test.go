@@ -236,3 +236,16 @@ func TestEventsTimeout(t *testing.T) {
 		t.Errorf("exit code %d\n%s\n%s", code, stdout, stderr)
 	}
 }
+
+func TestWaitingShowsUnservedWork(t *testing.T) {
+	start(t, &replies{cluster: new(adminv1.GetClusterResponse), actors: new(adminv1.ListActorsResponse),
+		failing: &adminv1.ListFailingMessagesResponse{Unserved: []*adminv1.StoredWork{
+			{Kind: "a.Bill", Actors: 3}, {Kind: "a.Cart", Method: "Close", Timers: 1, Processes: 2},
+		}}})
+	_, stdout, _ := cajun(t, "waiting")
+	for _, want := range []string{"3 actors, but no node hosts the kind", "a.Cart Close", "1 timer, 2 processes, but no node has the method"} {
+		if !strings.Contains(stdout, want) {
+			t.Errorf("%q is missing in\n%s", want, stdout)
+		}
+	}
+}

@@ -29,7 +29,8 @@ func newWaiting(g *globals) *cobra.Command {
 		Long: `Show everything that stops or delays calls, with its reason. The causes are first:
 
   1. overloaded nodes with their bottleneck, paused timers and stored messages, nodes that do
-     not answer, nodes that cannot reach each other, and shards that move
+     not answer, nodes that cannot reach each other, shards that move, and stored work or data
+     that no running node can serve
   2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
      others waiting is first, and one line below it stands for all of them
   3. steps of processes that have run for more than a minute
@@ -82,7 +83,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	cluster.Missing = append(cluster.Missing, busy.GetMissing()...)
 	slices.Sort(cluster.Missing)
 	cluster.Missing = slices.Compact(cluster.Missing)
-	slow, causes := stuck(busy.GetActors(), cluster, atLeast), inCluster(cluster, atLeast)
+	slow, causes := stuck(busy.GetActors(), cluster, atLeast), append(inCluster(cluster, atLeast), unserved(failing.GetUnserved())...)
 	if unreadable != nil {
 		f := finding{Type: "dead_letters", What: "dead letters", Why: "they cannot be read: " + unreadable.Error()}
 		if len(cluster.GetMissing()) > 0 { // their owner may be the missing node

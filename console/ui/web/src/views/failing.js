@@ -40,10 +40,37 @@ const columns = [
   { title: "Error", style: "breaks", cell: ([first]) => first.error },
 ]
 
-// Failing shows the messages and processes whose handlers have failed, with one row for each reason. It leaves out
-// the methods whose failures the list of queues shows.
+const count = (title, field) => ({ title, num: true, cell: work => number(Number(work[field] ?? 0)) })
+
+const unservedColumns = [
+  { title: "Kind", style: "breaks", cell: work => work.kind },
+  { title: "Method", cell: work => work.method ?? "" },
+  count("Actors", "actors"),
+  count("Messages", "messages"),
+  count("Timers", "timers"),
+  count("Queued", "queued"),
+  count("Processes", "processes"),
+  count("Dead letters", "deadLetters"),
+]
+
+// Unserved shows the stored work and data that no running node can serve.
+function Unserved({ rows }) {
+  if (!rows.length) return null
+  const note = "Start a program that has the kind and the method. Give a renamed kind its old name as an alias."
+  return html`<${Section} id="unserved" title="No node can serve this" note=${note}>
+    <${Table} label="Stored work and data without a node" columns=${unservedColumns} rows=${rows} />
+  <//>`
+}
+
+// Failing shows what no node can serve, and what fails.
 export function Failing({ queues }) {
-  const messages = useCall("ListFailingMessages", {}, 15_000).data?.messages ?? []
+  const reply = useCall("ListFailingMessages", {}, 15_000).data
+  return html`<${Unserved} rows=${reply?.unserved ?? []} /><${Failed} messages=${reply?.messages ?? []} queues=${queues} />`
+}
+
+// Failed shows the messages and processes whose handlers have failed, with one row for each reason. It leaves out
+// the methods whose failures the list of queues shows.
+function Failed({ messages, queues }) {
   const failed = messages.filter(m => m.attempts > 0 && !hasFailing(queues, m))
   if (!failed.length) return null
   const rows = groupBy(failed, m => `${m.kind} ${m.method}`).flatMap(method => byReason(method))
