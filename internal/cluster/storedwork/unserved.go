@@ -81,6 +81,7 @@ func (t *term) run(ctx context.Context) {
 		began, recent := time.Now(), hosts.Take()
 		err := t.look(ctx, recent)
 		if rest = restFactor * time.Since(began); err != nil && ctx.Err() == nil {
+			t.empty = nil // the next look does not know these hosts
 			t.Logger.Info("the search for work that no node can serve has failed, and is repeated", "error", err)
 		}
 		hasLeft := slices.ContainsFunc(recent, func(m *member.Member) bool { return t.View.Find(m.Session) == nil })

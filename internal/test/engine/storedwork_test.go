@@ -111,7 +111,7 @@ func TestChangedRequestOfStoredWorkIsRefused(t *testing.T) {
 		}
 		// The other methods have changed, too, but have no work.
 		if text := fmt.Sprint(err); !errors.Is(err, cajun.ErrSchemaRefused) || !strings.Contains(text, "Stored for test.Bill/"+work+".") ||
-			strings.Count(text, "/request") != 1 {
+			strings.Count(text, "/request") != 1 || !strings.Contains(text, "That reset also accepts the changed requests of test.Bill/") {
 			t.Errorf("the error is %v", err)
 		}
 		v.mustStart(old.host())
@@ -206,6 +206,25 @@ func TestOtherNodeStartsDuringCount(t *testing.T) {
 		})
 		if !errors.Is(err, cajun.ErrSchemaRefused) {
 			t.Errorf("after a node of the earlier program, the error is %v", err)
+		}
+	})
+}
+
+// silentAgendas never answers a search for work.
+type silentAgendas struct{ heldStore }
+
+func (silentAgendas) AgendaShards(ctx context.Context, _ string, _ uint32, _ int) ([]uint32, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+func TestFailedCountNamesChangedRequests(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		v := newVersions(t)
+		v.mustStart(newBills[number]("test.Bill").host()).Close()
+		_, err := v.start(newBills[unsigned]("test.Bill").host(), cajun.WithState(silentAgendas{heldStore{Store: v.state}}))
+		if !errors.Is(err, cajun.ErrSchemaRefused) || !strings.Contains(err.Error(), "the state store does not answer") {
+			t.Errorf("the error is %v", err)
 		}
 	})
 }
