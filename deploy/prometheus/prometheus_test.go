@@ -123,7 +123,7 @@ func TestDashboard(t *testing.T) {
 	}
 	for _, a := range alerts(t) {
 		for _, metric := range regexp.MustCompile(`cajun_\w+`).FindAllString(a.Expr, -1) {
-			if metric != "cajun_member_state" && metric != "cajun_outcome" { // labels
+			if metric != "cajun_member_state" && metric != "cajun_outcome" && metric != "cajun_kind" { // labels
 				p.await(ctx, t, a.Alert, metric)
 			}
 		}

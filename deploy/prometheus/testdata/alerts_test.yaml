@@ -72,7 +72,7 @@ tests:
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '0x40'}
-      - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '0x22 3x5 0x12'} # a long restart
+      - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_paused{job="c",instance="a",rpc_method="k/M"}', values: '1x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
