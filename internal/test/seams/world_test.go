@@ -64,7 +64,7 @@ func run(t *testing.T, name string, nodes int, f func(*world), opts ...cajun.Opt
 			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))), cajun.Options(opts...))
 		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
 			for i := range 40 {
-				w.want(fmt.Sprint("first", i), 0, "")
+				w.want(fmt.Sprint(settler, i), 0, "")
 			}
 			time.Sleep(10 * time.Second)
 		}
@@ -250,9 +250,20 @@ func (c *cell) Try(ctx context.Context, s script) (*seamsv1.State, error) { retu
 func (c *cell) Single(ctx context.Context, s script) error                { return c.Tell(ctx, s) }
 func (c *cell) Hint(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) Work(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
-func (c *cell) OnActivate(ctx context.Context) error                      { return c.run(ctx, c.w.onActivate[c.Key()]) }
-func (c *cell) OnPassivate(ctx context.Context) error                     { return c.run(ctx, c.w.onPassivate[c.Key()]) }
-func (c *cell) OnUndo(ctx context.Context) error                          { return c.run(ctx, c.w.onUndo[c.Key()]) }
+func (c *cell) OnActivate(ctx context.Context) error                      { return c.hook(ctx, c.w.onActivate) }
+func (c *cell) OnPassivate(ctx context.Context) error                     { return c.hook(ctx, c.w.onPassivate) }
+func (c *cell) OnUndo(ctx context.Context) error                          { return c.hook(ctx, c.w.onUndo) }
+
+// settler begins the keys of the actors that give the shards their owners.
+const settler = "first"
+
+// hook runs the hook of the actor. A settler has none, because a move can run its hooks while the test sets those of others.
+func (c *cell) hook(ctx context.Context, hooks map[string]handler) error {
+	if strings.HasPrefix(c.Key(), settler) {
+		return nil
+	}
+	return c.run(ctx, hooks[c.Key()])
+}
 
 type processes struct{ w *world }
 
