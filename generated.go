@@ -26,6 +26,7 @@ const GeneratedV1 = true
 //
 //	Name            string                       // the full name of the service
 //	Aliases         []string                     // other full names of the same actors
+//	MethodAliases   map[string][]string          // the earlier names of methods, by their present names
 //	Delivery        guarantee.Level              // the level of methods that declare none
 //	IdleTimeout     time.Duration                // how long an unused actor stays in memory
 //	TTL             time.Duration                // the time without a call after which an actor is deleted; 0 is never

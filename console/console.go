@@ -103,6 +103,7 @@ func (s *server) handler() http.Handler {
 	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
 	adminv1connect.RegisterQueueServiceHandler(api, s.node.Runtime().Queues())
 	adminv1connect.RegisterLiveServiceHandler(api, s.node.Runtime().Live())
+	adminv1connect.RegisterDropServiceHandler(api, s.node.Runtime().Drops())
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

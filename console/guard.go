@@ -35,7 +35,7 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	if changes && !a.operator.Changes {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+a.operator.Name+" may not change the cluster")
 	}
-	g := &guarded{ServerStream: stream, operator: a.operator}
+	g := &guarded{ServerStream: stream, operator: a.operator, renamed: s.node.Runtime().Renamed}
 	if !changes {
 		return next(ctx, spec, g)
 	}
@@ -91,6 +91,9 @@ type guarded struct {
 	begin func(request, public proto.Message)
 	// again decides anew about a call that can last long. It is nil for other calls.
 	again func() admission
+	// renamed gives a reply to the request the names of the running program.
+	renamed func(request, reply proto.Message) proto.Message
+	request proto.Message
 }
 
 // Receive receives a request. It refuses data that the operator may not see.
@@ -105,6 +108,7 @@ func (g *guarded) Receive(msg any) error {
 	if f := m.ProtoReflect().Descriptor().Fields().ByName("in_pages"); f != nil && !g.operator.Data {
 		m.ProtoReflect().Clear(f) // the token of the next page would contain a key
 	}
+	g.request = m
 	public := proto.Clone(m)
 	if redact(public.ProtoReflect()) && !g.operator.Data {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" may not see the data of "+
@@ -125,9 +129,11 @@ func (g *guarded) Send(msg any) error {
 			return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" has lost the right to watch")
 		}
 	}
-	if m, ok := msg.(proto.Message); ok && !g.operator.Data {
-		m = proto.Clone(m) // others can use the message at the same time
-		redact(m.ProtoReflect())
+	if m, ok := msg.(proto.Message); ok {
+		if m = g.renamed(g.request, m); !g.operator.Data {
+			m = proto.Clone(m) // others can use the message at the same time
+			redact(m.ProtoReflect())
+		}
 		msg = m
 	}
 	return g.ServerStream.Send(msg)

@@ -56,6 +56,20 @@ func TestErrorsOfWithAuthorize(t *testing.T) {
 	}
 }
 
+// TestAliasOfMethodPassesNoRule calls a method by its earlier name.
+func TestAliasOfMethodPassesNoRule(t *testing.T) {
+	o := open(t, gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
+		if r.Method == "Add" && r.Key == "closed" {
+			return "", connect.NewError(connect.CodePermissionDenied, "no adding")
+		}
+		return "", nil
+	}))
+	o.curl(o.here, "/actors/closed/desk.v0.Desk/Increase", `{}`).want(t, 403, "permission_denied", "no adding")
+	if o.curl(o.here, "/actors/open/desk.v1.Desk/Increase", `{}`); o.runsOf("open") != 1 || o.runsOf("closed") != 0 {
+		t.Errorf("the actors have %d and %d runs", o.runsOf("open"), o.runsOf("closed"))
+	}
+}
+
 // looker is a stream that reports its messages to a function.
 type looker struct {
 	connect.ServerStream

@@ -45,6 +45,14 @@ type kindServer struct {
 	files func() *protoregistry.Files
 }
 
+// methodName returns the name in the proto file of the method with a name or an alias.
+func (s *kindServer) methodName(name string) string {
+	if m, ok := s.kind.Method(name); ok {
+		return string(m.Descriptor().Name())
+	}
+	return name
+}
+
 // kindServers creates and keeps the servers of the kinds that clients call.
 type kindServers struct {
 	caller caller

@@ -101,9 +101,11 @@ func (w *watch) begin(ctx context.Context) *update {
 	if err != nil {
 		return w.fail(err)
 	}
+	asked := w.address
+	w.method = server.methodName(w.method)
 	target, ok := server.kind.Method(w.method)
 	if !ok || server.routes[w.procedure()] == nil {
-		return w.fail(noMethod(w.address))
+		return w.fail(noMethod(asked))
 	}
 	w.server, w.target = server, target
 	if w.tag.isAdvanced && !w.keyed { // the next request of a log need not repeat the key

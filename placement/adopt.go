@@ -29,7 +29,7 @@ func IsKindsActor(a state.Actor) bool { return a == kindsActor }
 // the state store. Adopt writes nothing. It refuses what Register would refuse afterwards.
 func Adopt(ctx context.Context, store metadata.Store, space metadata.Space, records state.Store, homes map[string]string,
 	fences []state.Seal) (map[string]Adopted, error) {
-	known, _, err := listKinds(ctx, store, space)
+	known, _, _, err := listKinds(ctx, store, space)
 	if err != nil {
 		return nil, err
 	}

@@ -43,7 +43,7 @@ func (f kindFollower) Apply(b metadata.Batch) {
 func (t *Table) putKindLocked(kinds map[string]*kindTable, e metadata.Entry) {
 	identity, ok := t.space.ParseKind(e.Key)
 	if !ok {
-		return // this is the key that guards Register
+		return // this is the key that guards Register, or a mark
 	}
 	stored, err := decodeKind(e)
 	if err != nil {
@@ -66,7 +66,7 @@ func kindInfo(identity string, stored *statev1.Kind) KindInfo {
 }
 
 func (t *Table) publishKindsLocked(kinds map[string]*kindTable) {
-	index := &kindIndex{byIdentity: kinds, byName: make(map[string]*kindTable)}
+	index := &kindIndex{byIdentity: kinds, byName: make(map[string]*kindTable), generation: t.KindsGeneration() + 1}
 	for _, k := range kinds {
 		for _, name := range k.info.Names {
 			index.byName[name] = k

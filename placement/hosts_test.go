@@ -19,7 +19,7 @@ func TestOlderHostsAreExcluded(t *testing.T) {
 			start := func(store metadata.Store, records state.Store, specs ...KindSpec) {
 				t.Helper()
 				registerAs(t, store, space, records, specs...)
-				known, _, err := listKinds(ctx, store, space)
+				known, _, _, err := listKinds(ctx, store, space)
 				copied, _, err2 := loadKinds(ctx, records)
 				if err != nil || err2 != nil || known["Account"].GetHash() != hostsSinceV4 || copied["Account"].GetHash() != hostsSinceV4 {
 					t.Fatalf("the stores have %v, %v and %v, %v", known, err, copied, err2)

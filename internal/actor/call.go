@@ -256,7 +256,7 @@ func (c *call) idString() string {
 		return c.transaction.CallID
 	}
 	if c.CallID.Key != "" || c.broadcast != nil {
-		return c.activation.path() + "/" + c.method.spec.Name + "/" + c.CallID.String()
+		return c.activation.path() + "/" + c.method.identity() + "/" + c.CallID.String()
 	}
 	return c.CallID.String()
 }

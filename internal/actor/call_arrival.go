@@ -23,10 +23,10 @@ import (
 // immutable, so that local and remote actors behave alike. The parameter events
 // reads the stream that the call opens, or is nil.
 func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rpc.Result {
-	m := s.kind.methods[o.Method.Name]
+	m := s.kind.methods[o.MethodName()]
 	if m == nil || m.spec != o.Method || o.Task.Kind != link.TaskCall { // the caller may have another version of the service
 		var fail *rpc.Failure
-		if m, fail = s.kind.methodFor(o.Method.Kind.Name, o.Method.Name, accepted(o.Method.Shape(), o.Transaction), o.Task.Kind); fail != nil {
+		if m, fail = s.kind.methodFor(o.Method.Kind.Name, o.MethodName(), accepted(o.Method.Shape(), o.Transaction), o.Task.Kind); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}

@@ -68,7 +68,7 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		}
 	} else if c.Level == guarantee.ExactlyOnce {
 		var err error
-		if c.extras().hash, err = journal.RequestHash(c.hashedName(), c.req); err != nil {
+		if c.extras().hash, err = journal.RequestHash(c.hashedName(c.method.identity()), c.req); err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
 		}
 	}
@@ -377,11 +377,11 @@ func (c *call) isRepeatOf(other *call) bool {
 }
 
 // hashedName returns the text that the call's hash covers besides the request.
-func (c *call) hashedName() string {
+func (c *call) hashedName(method string) string {
 	if e := c.task; c.skipsHandler {
-		return fmt.Sprintf("%s\x00%d %q %d", c.method.spec.Name, e.Kind, e.Name, e.Sequence)
+		return fmt.Sprintf("%s\x00%d %q %d", method, e.Kind, e.Name, e.Sequence)
 	}
-	return c.method.spec.Name
+	return method
 }
 
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The

@@ -2,6 +2,7 @@ package actor
 
 import (
 	"bytes"
+	"slices"
 
 	"connectrpc.com/connect/v2"
 
@@ -30,7 +31,7 @@ func (c *call) recall() (r rpc.Result, done bool) {
 		return d.recallBroadcast(c)
 	}
 	d.participant.Lock()
-	reply, verdict := d.journal.Look(c.CallID, c.method.spec.Name, c.watermark, c.open...)
+	reply, verdict := c.look()
 	d.participant.Unlock()
 	if verdict == journal.Unread {
 		var fail *rpc.Failure
@@ -64,16 +65,40 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	return rpc.Result{}, false
 }
 
+// look asks the journal about the call. An idempotency key counts under each name of the method. The caller holds the participant.
+func (c *call) look() (*statev1.Reply, guarantee.Verdict) {
+	j := c.activation.durable.journal
+	reply, verdict := j.Look(c.CallID, c.method.identity(), c.watermark, c.open...)
+	for _, name := range c.method.otherNames() {
+		if c.CallID.Key == "" || verdict == guarantee.Known {
+			break
+		}
+		if earlier, found := j.Look(c.CallID, name, 0); found == guarantee.Known || found == journal.Unread {
+			reply, verdict = earlier, found
+		}
+	}
+	return reply, verdict
+}
+
+// appendKeys appends the idempotency key of the call under each name of its method.
+func (c *call) appendKeys(calls []journal.KeyedCall) []journal.KeyedCall {
+	calls = append(calls, journal.KeyedCall{Method: c.method.identity(), Key: c.CallID.Key})
+	for _, name := range c.method.otherNames() {
+		calls = append(calls, journal.KeyedCall{Method: name, Key: c.CallID.Key})
+	}
+	return calls
+}
+
 // readKey asks the store about the idempotency key of the call. The same read serves the calls in the mailbox.
 func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail *rpc.Failure) {
 	a := c.activation
-	d, own := a.durable, journal.KeyedCall{Method: c.method.spec.Name, Key: c.CallID.Key}
+	d, own := a.durable, c.appendKeys(nil)
 	a.shard.node.workers.Yield(a)
 	var corrupt error
 	// The large replies to other calls may fill the first page.
 	for _, following := range [][]journal.KeyedCall{a.queuedKeys(), nil} {
 		d.participant.Lock()
-		q := d.journal.KeyQuery(own, following)
+		q := d.journal.KeyQuery(own[0], append(following, own[1:]...))
 		d.participant.Unlock()
 		page, err := d.journal.ReadRows(a.shard.ctx, q)
 		if err != nil {
@@ -84,7 +109,7 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 		}
 		d.participant.Lock()
 		corrupt = d.journal.LearnKeys(q, page)
-		reply, verdict = d.journal.Look(c.CallID, own.Method, 0)
+		reply, verdict = c.look()
 		d.participant.Unlock()
 		if verdict != journal.Unread {
 			return reply, verdict, nil
@@ -99,7 +124,7 @@ func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
 	defer a.mu.Unlock()
 	for n, c := 0, a.head; c != nil && n < maxGuessCalls && len(calls) < journal.MaxKeysAhead; n, c = n+1, c.next {
 		if c.CallID.Key != "" {
-			calls = append(calls, journal.KeyedCall{Method: c.method.spec.Name, Key: c.CallID.Key})
+			calls = c.appendKeys(calls)
 		}
 	}
 	return calls
@@ -107,7 +132,11 @@ func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
 
 // replay returns the stored reply to a repeated call.
 func (c *call) replay(stored *statev1.Reply) rpc.Result {
-	if !bytes.Equal(c.hash, stored.GetRequestHash()) {
+	wasCalled := func(name string) bool {
+		hash, err := journal.RequestHash(c.hashedName(name), c.req)
+		return err == nil && bytes.Equal(hash, stored.GetRequestHash())
+	}
+	if !bytes.Equal(c.hash, stored.GetRequestHash()) && !slices.ContainsFunc(c.method.otherNames(), wasCalled) {
 		return rpc.Result{Fail: rpc.Refuse(connect.CodeInvalidArgument,
 			"call %s was made before with another request: use a new key for a new call", c.CallID)}
 	}
@@ -165,7 +194,7 @@ func (c *call) isRemembered() bool {
 
 // addReply adds the result of a call to a turn that must be deduplicated. The reply is encoded.
 func (c *call) addReply(turn *journal.Delta, r rpc.Result) {
-	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.spec.Name, c.watermark, c.open
+	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.identity(), c.watermark, c.open
 	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, Payload: r.Payload}
 	if fail := r.Fail; fail != nil {
 		stored := &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,

@@ -163,10 +163,10 @@ func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, kn
 	if u == nil || o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
 		return r, false
 	}
-	id := methodOf{o.ActorID, o.Method.Name}
+	id := methodOf{o.ActorID, o.Method.FirstName()}
 	u.calls[id]++
-	earlier := journal.NewTurnCall(a.shard.id, u.IntentRow, o.Method.Name, u.calls[id])
-	stored, err := a.shard.node.journal.ReplyToTurn(ctx, o.StateActor(), o.Method.Name, earlier)
+	earlier := journal.NewTurnCall(a.shard.id, u.IntentRow, o.Method.FirstName(), u.calls[id])
+	stored, err := a.shard.node.journal.ReplyToTurn(ctx, o.StateActor(), o.Method.FirstName(), earlier)
 	switch {
 	case errors.Is(err, journal.ErrUnfinished):
 		return rpc.Failed(retryTransaction("%s must first end the same call", o.Path())), true
@@ -175,7 +175,7 @@ func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, kn
 	case stored == nil:
 		return r, false
 	}
-	hash, err := journal.RequestHash(o.Method.Name, o.Request)
+	hash, err := journal.RequestHash(o.Method.FirstName(), o.Request)
 	if err != nil || !bytes.Equal(hash, stored.GetRequestHash()) {
 		return rpc.Failed(rpc.FailedPrecondition("the handler has called %s with another request before its node was killed",
 			o.Method.Path())), true

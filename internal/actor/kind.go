@@ -33,11 +33,14 @@ import (
 type Hosted struct {
 	spec     *rpc.Kind
 	identity string
-	methods  map[string]*hostedMethod
-	queued   []*hostedMethod // the methods with a queue
-	spawn    func(self *Self, state proto.Message) (any, error)
-	newState func() proto.Message // nil for kinds without state
-	index    journal.Index        // nil for kinds without state
+	// methods has each method under all its names. declared has each once, sorted by name. See storedtask.Rules for identities.
+	methods    map[string]*hostedMethod
+	declared   []*hostedMethod
+	identities map[string]string
+	queued     []*hostedMethod // the methods with a queue
+	spawn      func(self *Self, state proto.Message) (any, error)
+	newState   func() proto.Message // nil for kinds without state
+	index      journal.Index        // nil for kinds without state
 	// collections is empty for kinds without collections.
 	collections collection.Specs
 	// history is among them, or nil. stateType is nil for kinds without state.
@@ -113,9 +116,8 @@ func fieldEntries(indexes []rpc.Index) (journal.Index, error) {
 // measure makes a recorder count the calls of the kind. It must run before the first call.
 func (k *Hosted) measure(r *telemetry.Recorder) {
 	k.metrics = r.Kind(k.spec.Name)
-	for _, name := range k.MethodNames() {
-		m := k.methods[name]
-		if m.metrics = k.metrics.Method(name); m.process != nil {
+	for _, m := range k.declared {
+		if m.metrics = k.metrics.Method(m.spec.Name); m.process != nil {
 			m.process.Metrics = m.metrics.Process(k.metrics)
 		}
 	}
@@ -143,7 +145,7 @@ func (k *Hosted) decodeState(encoded []byte) (proto.Message, error) {
 	return m, rpc.DecodeStored(encoded, m)
 }
 
-// MethodNames returns the sorted names of the methods that this node can run.
+// MethodNames returns all names of the methods that this node can run, sorted.
 func (k *Hosted) MethodNames() []string { return slices.Sorted(maps.Keys(k.methods)) }
 
 // Method returns the description of a method that this node can run, or nil.

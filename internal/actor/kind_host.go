@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -95,7 +96,7 @@ func (h *Host) Check(hasState bool) error {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
 		}
 	}
-	if err := h.checkQueues(hasState); err != nil || hasState {
+	if err := cmp.Or(checkAliases(h), h.checkQueues(hasState)); err != nil || hasState {
 		return err
 	}
 	if h.State != nil {
@@ -152,8 +153,8 @@ type passivator interface {
 }
 
 // NewHosted returns what one node has of a kind. Several nodes can share a Host. identity is the name under which the
-// cluster stores the kind.
-func NewHosted(host Host, identity string) *Hosted {
+// cluster stores the kind, and service has the names of its methods.
+func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Hosted {
 	k := &Hosted{spec: host.Kind, identity: identity, spawn: host.Spawn, rehearsal: host.Rehearsal,
 		methods:    make(map[string]*hostedMethod, len(host.Handlers)),
 		taskMethod: &hostedMethod{Handler: Handler{spec: rpc.TaskMethod(host.Kind)}}, capacity: host.Kind.Mailbox(),
@@ -188,6 +189,7 @@ func NewHosted(host Host, identity string) *Hosted {
 			k.queued = append(k.queued, m)
 		}
 	}
+	k.name(service)
 	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
 		k.numberReads()
 	}
@@ -235,6 +237,8 @@ func NewStreamHandler(
 // hostedMethod is a method that this node can run.
 type hostedMethod struct {
 	Handler
+	// names has all names, the identity first. It is nil for tasks that name no method.
+	names []string
 	// process is nil unless the method starts a process.
 	process *process.Method
 	inline  inlinePolicy

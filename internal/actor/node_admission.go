@@ -30,9 +30,8 @@ func (n *node) openGate() {
 	n.functions = n.gate.NewLane("", atomicallyMethod)
 	n.queries = n.gate.NewQueryLane("", queryMethod)
 	for _, k := range n.Kinds {
-		for _, name := range k.MethodNames() {
-			m := k.methods[name]
-			if m.lane = n.gate.NewLane(k.spec.Name, name); m.process != nil {
+		for _, m := range k.declared {
+			if m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name); m.process != nil {
 				m.process.Admit = func(ctx context.Context) func() { return admitStep(ctx, m.lane) }
 			}
 		}

@@ -230,14 +230,15 @@ func (s *Shard) queuesOf(key string, stored *journal.Actor) (all []*statev1.Queu
 		status, m := storedtask.StatusOf(stored, q, now), s.kind.methods[q.Method]
 		if m != nil && m.hasQueue() {
 			status.Rules = m.queueRules
-		} else if q.IsAtRest() { // an earlier program has left it
+		}
+		if q.IsAtRest() && (m == nil || !m.hasQueue() || nameInUse(stored, m) != q.Method) { // an earlier program has left it
 			continue
 		}
 		status.RunsPerSecond = s.queues.RunsPerSecond(key, q.Method, now)
 		all = append(all, status)
 	}
-	for name, m := range s.kind.methods {
-		if m.hasQueue() && stored.Queue(name) == nil {
+	for _, m := range s.kind.declared {
+		if name := nameInUse(stored, m); m.hasQueue() && stored.Queue(name) == nil {
 			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.queueRules, NowNanos: now})
 		}
 	}

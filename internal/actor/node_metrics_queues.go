@@ -57,14 +57,16 @@ func (n *node) observeQueues() {
 // countQueues returns the load of each method that declares a queue, or for which an earlier program has left one.
 func (h *Hosted) countQueues() map[string]queueLoad {
 	loads := make(map[string]queueLoad)
-	for name, m := range h.methods {
-		if m.hasQueue() {
-			loads[name] = queueLoad{}
-		}
+	for _, m := range h.queued {
+		loads[m.spec.Name] = queueLoad{}
 	}
 	for s := range h.served {
 		for _, q := range s.postedQueues() {
-			l := loads[q.Latest.GetMethod()]
+			name := q.Latest.GetMethod()
+			if m := h.methods[name]; m != nil {
+				name = m.spec.Name
+			}
+			l := loads[name]
 			l.length, l.oldest = l.length+q.Latest.GetLength(), max(l.oldest, q.Age())
 			if q.Latest.GetBlocked() || q.Latest.GetRules().GetStrictOrder() && q.Latest.GetAttempts() >= blockingAttempts {
 				l.blocked++
@@ -72,7 +74,7 @@ func (h *Hosted) countQueues() map[string]queueLoad {
 			if q.Latest.GetPaused() {
 				l.paused++
 			}
-			loads[q.Latest.GetMethod()] = l
+			loads[name] = l
 		}
 	}
 	return loads

@@ -36,13 +36,13 @@ type Refreshed struct {
 	Err    error
 }
 
-// Refresh makes sure that all actors of the shard have the features, and are stored as this program would store them.
-// Actors with nothing to change are not written. With activates, it also activates every actor with a state. It returns
+// Refresh makes sure that all actors of the shard have the features of the record's pass, and are stored as this program would store them.
+// Actors with nothing to change are not written. If the pass says so, it also activates every actor with a state. It returns
 // an error if it has not reached the last actor, for example because the shard has moved to another node. Failures of
 // single actors do not stop it.
-func (s *Shard) Refresh(featuresOfPass []string, activates bool) (Refreshed, error) {
-	p := &shardPass{shard: s, slots: make(slots.Slots, maxRefreshes),
-		activates: activates, renews: slices.Contains(featuresOfPass, features.IndexFeature(expiry))}
+func (s *Shard) Refresh(record features.Record) (Refreshed, error) {
+	p := &shardPass{shard: s, slots: make(slots.Slots, maxRefreshes), drops: record.GetDrops(),
+		activates: record.GetPass().GetActivates(), renews: slices.Contains(record.GetPass().GetFeatures(), features.IndexFeature(expiry))}
 	for after := ""; ; {
 		began := time.Now()
 		page, err := p.read(after)
@@ -72,6 +72,8 @@ type shardPass struct {
 	activates bool
 	// renews is true if the ttl of the actors begins with the pass.
 	renews bool
+	// drops has the numbers of the collections that an operator has dropped.
+	drops []uint32
 	// slots has a token for each actor that is being refreshed.
 	slots  slots.Slots
 	mu     sync.Mutex
@@ -119,14 +121,14 @@ func (p *shardPass) check(stored state.Stored) bool {
 	return true
 }
 
-// isPlanned reports whether the searches for old rows of a stored actor follow the declared ttls.
+// isPlanned reports whether the searches for old rows of a stored actor follow the declared ttls, and it has nothing to drop.
 func (p *shardPass) isPlanned(stored state.Stored) (bool, error) {
 	specs := p.shard.kind.collections
-	if len(specs) == 0 {
+	if len(specs)+len(p.drops) == 0 {
 		return true, nil
 	}
 	headers, err := journal.HeadersIn(stored.Snapshot)
-	return specs.Plan(headers, time.Time{}) == nil, err
+	return specs.PlanWithout(p.drops, headers, time.Time{}) == nil, err
 }
 
 // wait waits until no actor is being refreshed. It returns false if the shard is gone.
@@ -189,14 +191,14 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		refreshed = nil
 	}
 	current := bytes.Equal(refreshed, d.journal.State()) && d.journal.IsIndexed()
-	plan := a.shard.kind.collections.Plan(d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
+	plan := a.shard.kind.collections.PlanWithout(p.drops, d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
 	if current && plan == nil && !(p.renews && d.hasState()) {
 		end(false, nil)
 		return
 	}
 	turn := journal.Delta{State: refreshed, Rows: plan, UseReserve: true, Unused: !p.renews}
-	wakes := d.checkWaitsOfActivation(&turn)
+	wakes := d.checkWaitsOfActivation(&turn) || plan != nil
 	ended := func(err error) {
 		if end(err == nil, err); err == nil && wakes {
 			a.wakeBackground()

@@ -39,7 +39,7 @@ func (t *Turn) Network() Network { return t.call.activation.shard.node.Network }
 func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 	a, envelope := t.call.activation, o.Envelope
 	envelope.Level, envelope.Hops = guarantee.ExactlyOnce, t.call.Hops+1
-	m, err := storedtask.NewMessage(o.ActorID, o.Method, link.TaskDeliver, envelope, o.Request)
+	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.MethodName(), link.TaskDeliver, envelope, o.Request)
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}

@@ -145,7 +145,7 @@ func (c *call) ownMessage() (*statev1.Message, storedtask.Origin, *rpc.Failure) 
 		from.Sender = c.activation.durable.tasks().OwnSender()
 	}
 	e.Level = max(spec.Declared(guarantee.Unspecified), guarantee.AtLeastOnce) // the call's own is that of its storing
-	m, err := storedtask.NewMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: c.activation.self.key}, spec, link.TaskAccept, e, c.req)
+	m, err := storedtask.NewMessage(rpc.ActorID{Kind: spec.Kind.Name, Key: c.activation.self.key}, spec, c.method.identity(), link.TaskAccept, e, c.req)
 	if err != nil {
 		return nil, from, rpc.Unreadable(err)
 	}

@@ -45,7 +45,7 @@ func NewProcess(m *rpc.Method, f processCode) Handler {
 // startProcess adds a process to the effects of its call.
 func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	a := c.activation
-	m, err := storedtask.NewMessage(a.id(), c.method.spec, link.TaskDeliver, c.Envelope, req)
+	m, err := storedtask.NewMessage(a.id(), c.method.spec, c.storedTask.Method, link.TaskDeliver, c.Envelope, req)
 	if err != nil {
 		return rpc.Unreadable(err)
 	}
@@ -55,6 +55,9 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	}
 	e.durable.participant.Lock()
 	defer e.durable.participant.Unlock()
+	if !c.isElement { // an element starts in the line of its own queue
+		m.Method = nameInUse(e.durable.journal, c.method)
+	}
 	have, stopped := e.durable.journal.Counts(), e.durable.journal.StoppedProcesses()
 	switch {
 	case c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()):

@@ -2,6 +2,7 @@ package actor
 
 import (
 	"fmt"
+	"slices"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -29,15 +30,18 @@ func (h *Host) checkQueues(hasState bool) error {
 		if err := m.Options.Queue.Check(handler.code != nil); err != nil {
 			return fmt.Errorf("cajun: the queue of %s is invalid: %w", m.Path(), err)
 		}
-		switch other := backlogs[collection.BacklogOf(m.Name)]; {
+		switch {
 		case !m.OneWay:
 			return fmt.Errorf("cajun: %s has a queue, and must be one-way", m.Path())
 		case !hasState:
 			return fmt.Errorf("cajun: %s has a queue, and the node has no state store: add cajunpg.With, cajunetcd.With or WithState", m.Path())
-		case other != "":
-			return fmt.Errorf("cajun: the names of the queues %s and %s have the same hash: rename the new one", m.Path(), other)
 		}
-		backlogs[collection.BacklogOf(m.Name)] = m.Name
+		for _, name := range append([]string{m.Name}, m.Aliases...) {
+			if other := backlogs[collection.BacklogOf(name)]; other != "" {
+				return fmt.Errorf("cajun: the names %s and %s of queues of %s have the same hash: rename the new one", name, other, m.Kind.Name)
+			}
+			backlogs[collection.BacklogOf(name)] = name
+		}
 	}
 	return nil
 }
@@ -56,7 +60,7 @@ func (d *durable) isQueued(m *hostedMethod) bool {
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	q := d.journal.Queue(m.spec.Name)
+	q := d.journal.Queue(nameInUse(d.journal, m))
 	return q != nil && !q.IsAtRest()
 }
 
@@ -71,6 +75,7 @@ func (d *durable) enqueue(t *storedtask.Turn, method *hostedMethod, m *statev1.M
 	defer d.participant.Unlock()
 	tasks := d.tasks()
 	if !tasks.HasAccepted(t.Changes, m.GetMethod()) {
+		m.Method = nameInUse(d.journal, method)
 		return tasks.Enqueue(t, method.queueRules, m, from)
 	}
 	from.Pending = len(t.Changes)
@@ -122,7 +127,7 @@ func (d *durable) moveToQueue(c *call) taskResult {
 	var delta journal.Delta
 	d.participant.Lock()
 	fail := d.withRows(&delta, func(t *storedtask.Turn) *rpc.Failure {
-		return d.tasks().MoveToQueue(t, c.method.queueRules, c.storedTask)
+		return d.tasks().MoveToQueue(t, c.method.queueRules, nameInUse(d.journal, c.method), c.storedTask)
 	})
 	d.participant.Unlock()
 	if fail != nil {
@@ -132,23 +137,27 @@ func (d *durable) moveToQueue(c *call) taskResult {
 	return taskChanged
 }
 
-// rulesOfQueue returns the rules of the queue that a request names.
-func (d *durable) rulesOfQueue(method string) (*statev1.QueueRules, *rpc.Failure) {
+// queueNamed returns the stored name and the rules of the queue that a request names.
+func (d *durable) queueNamed(method string) (string, *statev1.QueueRules, *rpc.Failure) {
 	a := d.activation
-	if m := a.shard.kind.methods[method]; m != nil && m.hasQueue() {
-		return m.queueRules, nil
-	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if q := d.journal.Queue(method); q != nil && !q.IsAtRest() {
-		return q.GetRules(), nil
+	m, name := a.shard.kind.methods[method], method
+	if m != nil {
+		name = nameInUse(d.journal, m)
 	}
-	return nil, rpc.Refuse(connect.CodeNotFound, "nothing was done, because %s has no method %.100q with the option queue", a.self.Kind(), method)
+	if m != nil && m.hasQueue() {
+		return name, m.queueRules, nil
+	}
+	if q := d.journal.Queue(name); q != nil && !q.IsAtRest() {
+		return name, q.GetRules(), nil
+	}
+	return "", nil, rpc.Refuse(connect.CodeNotFound, "nothing was done, because %s has no method %.100q with the option queue", a.self.Kind(), method)
 }
 
 // readQueue answers a request for the status of a queue.
 func (d *durable) readQueue(method string) rpc.Result {
-	rules, fail := d.rulesOfQueue(method)
+	method, rules, fail := d.queueNamed(method)
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -163,13 +172,25 @@ func (d *durable) readQueue(method string) rpc.Result {
 
 // changeQueue adds what an operator asks for to a turn. after is nil, or gets the result of the commit.
 func (d *durable) changeQueue(c *call, turn *journal.Delta) (after func(error), fail *rpc.Failure) {
-	rules, fail := d.rulesOfQueue(c.task.Name)
+	task := c.task
+	name, rules, fail := d.queueNamed(task.Name)
 	if fail != nil {
 		return nil, fail
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.tasks().ChangeQueue(turn, rules, c.task)
+	// After a late alias, a method can have a queue under each name. A pause holds all of them, and other changes find the one that needs them.
+	names := []string{name}
+	if m := d.activation.shard.kind.methods[name]; m != nil && task.Kind != link.TaskClearQueue {
+		names = append(names, slices.DeleteFunc(slices.Clone(m.names), func(other string) bool { return other == name || !isInUse(d.journal, other) })...)
+	}
+	for _, task.Name = range names {
+		after, fail = d.tasks().ChangeQueue(turn, rules, task)
+		if isForAll := task.Kind == link.TaskPauseQueue || task.Kind == link.TaskResumeQueue; fail != nil || !isForAll && len(turn.Changes) > 0 {
+			break
+		}
+	}
+	return after, fail
 }
 
 // Queues calls yield for each queue of the node's actors that has elements, or is paused or blocked, in no particular order. kind is

@@ -97,8 +97,10 @@ func (d *durable) adoptProcesses() {
 	var changes []journal.Change
 	d.participant.Lock()
 	for _, m := range a.shard.kind.queued {
-		if name := m.spec.Name; len(d.journal.Line(name)) > 0 && d.journal.Queue(name) == nil {
-			changes = append(changes, journal.PutQueue(name, &statev1.Queue{Rules: m.queueRules}))
+		for _, name := range m.names {
+			if len(d.journal.Line(name)) > 0 && d.journal.Queue(name) == nil {
+				changes = append(changes, journal.PutQueue(name, &statev1.Queue{Rules: m.queueRules}))
+			}
 		}
 	}
 	d.participant.Unlock()
@@ -216,7 +218,7 @@ func (d *durable) grant(method string, meter *rate.Meter, due ...uint64) taskRes
 // runElement runs the turn of an element of a queue, unless the rate holds it back.
 func (d *durable) runElement(c *call) taskResult {
 	a, qs := d.activation, d.queues()
-	method, number, clock := c.method.spec.Name, c.storedTask.Inbox, a.shard.node.Clock
+	method, number, clock := c.storedTask.Method, c.storedTask.Inbox, a.shard.node.Clock
 	qs.latest = method
 	if c.loadFailure == nil && c.method.process == nil {
 		d.participant.Lock()
@@ -229,7 +231,7 @@ func (d *durable) runElement(c *call) taskResult {
 			}
 			c.turn.deadline = time.Now().Add(timeout)
 		}
-		if d.countRun(c.method); meter != nil {
+		if d.countRun(method); meter != nil {
 			defer func() { meter.End(number, clock.Now()) }()
 		}
 	}
@@ -280,13 +282,13 @@ func (d *durable) admitProcess(method string, number uint64) bool {
 	if meter := d.meter(method); meter != nil && (d.participant.IsUnstored() || !meter.Begin(number, a.shard.node.Clock.Now())) {
 		return false
 	}
-	d.countRun(a.shard.kind.methods[method])
+	d.countRun(method)
 	return true
 }
 
-func (d *durable) countRun(m *hostedMethod) {
-	m.queueRuns.Add(1)
-	d.queues().runs[m.spec.Name]++
+func (d *durable) countRun(method string) {
+	d.activation.shard.kind.methods[method].queueRuns.Add(1)
+	d.queues().runs[method]++
 }
 
 // postQueues posts the status of the actor's queues. While the actor is busy, it does that only now and then. The caller holds

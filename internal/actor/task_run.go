@@ -22,7 +22,7 @@ import (
 func (d *durable) tasks() storedtask.Rules {
 	a, s := d.activation, d.activation.shard
 	return storedtask.Rules{Kind: a.self.Kind(), Key: a.self.key, Node: s.node.Node, Journal: d.journal, Outbox: s.outbox,
-		Processes: s.processes, CallTimeout: s.node.CallTimeout}
+		Identities: s.kind.identities, Processes: s.processes, CallTimeout: s.node.CallTimeout}
 }
 
 // nextTask returns the call of the next stored task that is due. If no task is due, it returns nil and the time of the

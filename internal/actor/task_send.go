@@ -27,7 +27,7 @@ import (
 func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 	envelope := o.Envelope
 	envelope.Hops = t.call.Hops + 1
-	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.Task.Kind, envelope, o.Request)
+	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.MethodName(), o.Task.Kind, envelope, o.Request)
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
@@ -65,8 +65,12 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	tasks, out := d.tasks(), a.shard.outbox
 	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
 	if o.ActorID == a.id() && !isEndless && !(o.Task.Kind == link.TaskAccept && e.sendsToItself()) {
+		method := a.shard.kind.methods[m.GetMethod()]
+		if method != nil {
+			m.Method = method.identity()
+		}
 		// A hook cannot change rows, so its messages take the way through the inbox.
-		if method := a.shard.kind.methods[m.GetMethod()]; method != nil && o.Task.Kind == link.TaskAccept && c.origin != originHook && d.isQueued(method) {
+		if method != nil && o.Task.Kind == link.TaskAccept && c.origin != originHook && d.isQueued(method) {
 			return e.enqueue(method, m, storedtask.Origin{})
 		}
 		d.participant.Lock()

@@ -115,13 +115,13 @@ func (s *Scope) Again(o *rpc.Call) *transaction.CallData {
 // nextCallID returns the ID of a call with this request. It is the same in all attempts and in all releases. The caller holds
 // s.mu.
 func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
-	key := methodOf{o.ActorID, o.Method.Name}
+	key := methodOf{o.ActorID, o.Method.FirstName()}
 	if s.counts == nil {
 		s.counts = make(map[methodOf]uint32)
 	}
 	s.counts[key]++
 	text := make([]byte, 0, 256)
-	for _, word := range [...]string{s.owner.callID(), o.Path(), o.Method.Name} {
+	for _, word := range [...]string{s.owner.callID(), o.Path(), o.Method.FirstName()} {
 		text = append(strconv.AppendQuote(text, word), ' ')
 	}
 	text = append(strconv.AppendUint(text, uint64(s.counts[key]), 10), '\n')

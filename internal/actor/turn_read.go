@@ -1,8 +1,6 @@
 package actor
 
 import (
-	"maps"
-	"slices"
 	"strings"
 )
 
@@ -24,8 +22,8 @@ type methodSet uint32
 // numberReads gives a bit to each method whose turns may skip the comparison.
 func (k *Hosted) numberReads() {
 	n := 0
-	for _, name := range slices.Sorted(maps.Keys(k.methods)) {
-		if m := k.methods[name]; m.spec.Options.NoSideEffects {
+	for _, m := range k.declared {
+		if m.spec.Options.NoSideEffects {
 			m.read = 1 << (n % 32)
 			n++
 		}
@@ -35,12 +33,11 @@ func (k *Hosted) numberReads() {
 // namesOf returns the names of the methods in a set.
 func (k *Hosted) namesOf(set methodSet) string {
 	var names []string
-	for name, m := range k.methods {
+	for _, m := range k.declared {
 		if m.read&set != 0 {
-			names = append(names, name)
+			names = append(names, m.spec.Name)
 		}
 	}
-	slices.Sort(names)
 	return strings.Join(names, " or ")
 }
 

@@ -41,7 +41,7 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 		var failed error
 		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor, _ uint32) bool {
 			for row, err := range journal.ReadDeadLetters(ctx, d.State, a, 0) {
-				if failed = cmp.Or(err, ctx.Err()); failed != nil || !yield(decodeDeadLetter(kind, a.Key, row), nil) {
+				if failed = cmp.Or(err, ctx.Err()); failed != nil || !yield(d.decodeDeadLetter(kind, a.Key, row), nil) {
 					return false
 				}
 			}
@@ -94,10 +94,10 @@ func UnreadDeadLetters(kind string, err error) *rpc.Failure {
 	return rpc.Unavailable("the dead letters of %s cannot be read now: %v", kind, err).WithCause(err)
 }
 
-func decodeDeadLetter(kind, key string, row *statev1.StoredTask) DeadLetter {
+func (d *Dispatcher) decodeDeadLetter(kind, key string, row *statev1.StoredTask) DeadLetter {
 	m, t := row.GetMessage(), row.GetRetry()
 	l := DeadLetter{
-		Kind: kind, Key: key, ID: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
+		Kind: kind, Key: key, ID: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: d.methodName(m.GetKind(), m.GetMethod()),
 		Request: m.GetPayload(),
 		Reason:  t.GetReason(), Attempts: int(t.GetAttempts()), MaybeExecuted: t.GetMaybe(),
 		Since: time.UnixMilli(row.GetSince()),

@@ -175,5 +175,5 @@ func (o *outgoing) canRunOn(m *member.Member) bool {
 	if !o.Task.Kind.NamesMethod() {
 		return true // the task needs no method
 	}
-	return m.Knows(o.Kind, o.Method.Name)
+	return m.Knows(o.Kind, o.MethodName())
 }

@@ -14,12 +14,12 @@ import (
 // Queue names the queue of one method of an actor.
 type Queue struct {
 	pid    Pid
-	method string
+	method *rpc.Method
 }
 
 // QueueNamed returns the queue of a method by names.
 func QueueNamed(from Caller, kind, key, method string) Queue {
-	return Queue{NewPid(from, &rpc.Kind{Name: kind}, key), method}
+	return Queue{NewPid(from, &rpc.Kind{Name: kind}, key), &rpc.Method{Name: method}}
 }
 
 // QueueOf returns the queue of a method of a generated Pid. For other functions, it returns a queue that refuses all requests.
@@ -32,7 +32,7 @@ func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
 	if c.end() != 1 || !c.isDirect {
 		return Queue{}
 	}
-	return Queue{c.pid, c.spec.Name}
+	return Queue{c.pid, c.spec}
 }
 
 // Status describes the queue.
@@ -53,8 +53,18 @@ func (q Queue) request(ctx context.Context, task link.Task) (*statev1.DeadList, 
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "QueueOf got no method of a Pid, and would leave out the code of another "+
 			"function: pass the method itself, such as pid.Deliver").Err()
 	}
-	task.Name = q.method
+	task.Name = queueName(q)
 	reply, err := q.pid.invokeTask(ctx, rpc.TaskMethod(q.pid.kind), new(statev1.Message), task)
 	list, _ := reply.(*statev1.DeadList)
 	return list, err
+}
+
+// queueName returns the name by which the hosts know the method of a queue.
+func queueName(q Queue) string {
+	d := deref(q.pid.from)
+	if d == nil || len(q.method.Aliases) == 0 {
+		return q.method.Name
+	}
+	kind, _ := d.kindInfo(q.pid.kind)
+	return nameOnHosts(d.View.Snapshot(), kind.Identity, q.method)
 }

@@ -40,6 +40,7 @@ type route struct {
 
 // route returns the destination of the next attempt.
 func (rt *router) route(o *outgoing) (route, *rpc.Failure) {
+	rt.chooseName(o)
 	if s := rt.localShard(o); s != nil {
 		return route{local: s}, nil
 	}
@@ -168,11 +169,14 @@ type routeCache struct {
 
 // target is what all calls of a method have in common.
 type target struct {
-	kind      placement.KindInfo
-	level     guarantee.Level // as declared
-	local     *actor.Hosted   // nil unless this node hosts the kind
-	metrics   *telemetry.Caller
-	throttles throttles
+	kind placement.KindInfo
+	// generation is that of the kinds for which kind was confirmed. name is used for a method with aliases.
+	generation atomic.Uint64
+	name       atomic.Pointer[chosenName]
+	level      guarantee.Level // as declared
+	local      *actor.Hosted   // nil unless this node hosts the kind
+	metrics    *telemetry.Caller
+	throttles  throttles
 	// habit tells whether calls of the method from the goroutines of one handler overlap.
 	habit actor.Habit
 	// routes holds the latest route to each shard that calls of the method have used.
@@ -195,7 +199,9 @@ func (rt *router) resolve(o *outgoing) *rpc.Failure {
 		}
 	} else if t := rt.target(o.Method); t != nil {
 		o.target = t
-		return o.address(&t.kind, t.level)
+		fail := o.address(&t.kind, t.level)
+		rt.chooseName(o)
+		return fail
 	}
 	return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s: start one with its Host option",
 		rt.Cluster, o.Method.Kind.Name)
@@ -212,25 +218,32 @@ func (o *outgoing) address(kind *placement.KindInfo, level guarantee.Level) *rpc
 
 // target returns the target of a method, or nil if the cluster does not know the kind.
 func (rt *router) target(spec *rpc.Method) *target {
-	cache := &rt.routes
+	cache, generation := &rt.routes, rt.Table.KindsGeneration()
+	var cached *target
 	if known := cache.targets.Load(); known != nil {
-		if t := (*known)[spec]; t != nil {
-			return t
+		if cached = (*known)[spec]; cached != nil && cached.generation.Load() == generation {
+			return cached
 		}
 	}
 	kind, ok := rt.kindInfo(spec.Kind)
 	if !ok {
 		return nil
 	}
+	if cached != nil && cached.kind.Identity == kind.Identity && cached.kind.Shards == kind.Shards && cached.kind.Home == kind.Home {
+		cached.generation.Store(generation)
+		return cached
+	}
 	t := &target{kind: kind, local: rt.Actors.Hosted(kind.Identity),
 		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
 		routes: make([]atomic.Pointer[cachedRoute], kind.Shards)}
+	t.generation.Store(generation)
 	cache.mu.Lock()
 	defer cache.mu.Unlock()
-	changed := map[*rpc.Method]*target{spec: t}
+	changed := make(map[*rpc.Method]*target)
 	if known := cache.targets.Load(); known != nil && len(*known) < maxTargets {
 		maps.Copy(changed, *known)
 	}
+	changed[spec] = t
 	cache.targets.Store(&changed)
 	return t
 }

@@ -51,3 +51,6 @@ func Of(q *cajunv1.Queue) *Options {
 	return &Options{StrictOrder: q.GetStrictOrder(), AtOnce: int(int32(q.GetAtOnce())), Rate: int(int32(q.GetRate().GetCount())),
 		Per: q.GetRate().GetPer().AsDuration(), MaxLength: int(int32(q.GetMaxLength()))}
 }
+
+// IsOneWay reports whether a method with these options is one-way. A process and a queue include that option.
+func IsOneWay(m *cajunv1.Method) bool { return m.GetOneWay() || m.GetProcess() || m.GetQueue() != nil }

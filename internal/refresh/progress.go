@@ -1,12 +1,14 @@
 package refresh
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -109,6 +111,38 @@ func (r *Refresher) Request(ctx context.Context, identity string, again bool) (s
 		r.wake.Ring()
 	}
 	return started && err == nil, err
+}
+
+// Drop deletes collections of a kind, unless the owner of an actor declares them. It calls progress with the number of actors that it has
+// changed, after a new look at the members, and returns when all are done. The nodes go on after the end of ctx.
+func (r *Refresher) Drop(ctx context.Context, identity string, collections []uint32, progress func(actors uint64) error) error {
+	check := func() error {
+		if indexes, _ := r.common(identity); !r.agree(identity, indexes) {
+			return errors.New("the kind has no host, or hosts with different indexes: finish the update")
+		}
+		return nil
+	}
+	if err := check(); err != nil {
+		return err
+	}
+	record, err := features.Update(ctx, r.State, identity, func(record features.Record) bool {
+		record.Drop(collections)
+		return true
+	})
+	r.wake.Ring()
+	for err == nil && len(record.GetDrops()) > 0 {
+		if !sleep.For(ctx, reportInterval) {
+			return ctx.Err()
+		}
+		if record, err = features.Load(ctx, r.State, identity); err != nil {
+			return err
+		}
+		if record.IsRunning() && len(record.GetPass().GetFailed()) > 0 {
+			return errors.New("some actors cannot be stored: cajun indexes shows them")
+		}
+		err = cmp.Or(r.View.Refresh(ctx), check(), progress(record.GetPass().GetStored()))
+	}
+	return err
 }
 
 // Status tells how far the indexes and the latest pass of a kind are.

@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/features"
@@ -124,12 +123,14 @@ func (r *Refresher) round(ctx context.Context) (busy bool, err error) {
 // advance begins the pass that a kind needs, or works on the running one.
 func (r *Refresher) advance(ctx context.Context, record features.Record) (busy bool, err error) {
 	indexes, schema := r.common(record.Identity)
-	if record.Plan(indexes, schema) {
+	agree := r.agree(record.Identity, indexes)
+	plan := func(record features.Record) bool {
+		return record.PlanAll(indexes, schema, features.IndexFeature(journal.Directory), agree)
+	}
+	if plan(record) {
 		ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 		defer cancel()
-		_, err := features.Update(ctx, r.State, record.Identity, func(latest features.Record) bool {
-			return latest.Plan(indexes, schema)
-		})
+		_, err := features.Update(ctx, r.State, record.Identity, plan)
 		return err == nil, err
 	}
 	if !record.IsRunning() || len(record.Pass.GetFeatures()) == 0 {
@@ -159,7 +160,7 @@ func (r *Refresher) work(ctx context.Context, record features.Record) (busy bool
 		if record.IsDone(n) {
 			continue
 		}
-		r.pass(ctx, hosted, state.Shard{Kind: record.Identity, Number: n}, record.Pass, &report)
+		r.pass(ctx, hosted, state.Shard{Kind: record.Identity, Number: n}, record, &report)
 		if ctx.Err() != nil {
 			return false, ctx.Err()
 		}
@@ -201,7 +202,7 @@ func (r *Refresher) report(ctx context.Context, record features.Record, report f
 }
 
 // pass passes a shard if this node owns it, and adds the result to the report.
-func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.Shard, pass *statev1.RefreshPass,
+func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.Shard, record features.Record,
 	report *features.Report) {
 	served := hosted.Shard(shard.Number)
 	if served == nil {
@@ -214,7 +215,7 @@ func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.
 		return
 	}
 	delete(r.retries, shard)
-	result, err := served.Refresh(pass.GetFeatures(), pass.GetActivates())
+	result, err := served.Refresh(record)
 	if err != nil {
 		r.Logger.Debug("a pass over the actors of a shard was interrupted", "shard", shard.String(), "error", err)
 		return
@@ -276,6 +277,16 @@ func (r *Refresher) common(identity string) (indexes []string, schema string) {
 		}
 	}
 	return indexes, schema
+}
+
+// agree reports whether the hosts of a kind have only the common indexes, and can remove leftovers.
+func (r *Refresher) agree(identity string, common []string) bool {
+	for m, have := range r.hosts(identity) {
+		if m.Services[identity] == nil || len(have) != len(common)+1 { // one feature is the schema
+			return false
+		}
+	}
+	return len(common) > 0
 }
 
 // lacking returns the names of the hosts of a kind that do not have all needed features.

@@ -1,6 +1,8 @@
 package rowspec
 
 import (
+	"time"
+
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
@@ -13,8 +15,13 @@ func History(options *cajunv1.Actor) *Spec {
 	if !options.GetHistory() {
 		return nil
 	}
+	return HistoryWith(options.GetHistoryTtl().AsDuration())
+}
+
+// HistoryWith returns the log with a history whose entries have this ttl, or 0.
+func HistoryWith(ttl time.Duration) *Spec {
 	row := (*historyv1.Entry)(nil).ProtoReflect().Descriptor()
-	s := &Spec{Number: HistoryNumber, Name: HistoryName, Row: row, TTL: options.GetHistoryTtl().AsDuration(), Time: row.Fields().ByName("at")}
+	s := &Spec{Number: HistoryNumber, Name: HistoryName, Row: row, TTL: ttl, Time: row.Fields().ByName("at")}
 	s.Key = append(s.Key, row.Fields().ByName("number"))
 	return s
 }

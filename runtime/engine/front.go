@@ -5,6 +5,8 @@ import (
 	"log/slog"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/dispatch"
@@ -42,6 +44,8 @@ type Front interface {
 	Homes() adminv1connect.HomeServiceHandler
 	Queues() adminv1connect.QueueServiceHandler
 	Live() adminv1connect.LiveServiceHandler
+	Drops() adminv1connect.DropServiceHandler
+	Renamed(request, reply proto.Message) proto.Message
 	Announce(e *adminv1.Event)
 }
 

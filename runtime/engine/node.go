@@ -8,13 +8,17 @@ import (
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/detector"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
@@ -42,10 +46,13 @@ type Parts struct {
 	coordination
 
 	// hosted are the kinds that this node hosts, by identity.
-	hosted  map[string]*actor.Hosted
-	schemas schema.Publisher
-	metrics *telemetry.Recorder // nil without metrics
-	tracer  *telemetry.Tracer   // nil without traces
+	hosted map[string]*actor.Hosted
+	// declared has their schemas, and newKinds the identities of those of which no earlier program is known.
+	declared map[string]map[declared.Part]*statev1.StateSchema
+	newKinds []string
+	schemas  schema.Publisher
+	metrics  *telemetry.Recorder // nil without metrics
+	tracer   *telemetry.Tracer   // nil without traces
 	// The parts below are nil until the node has joined the cluster.
 	endpoint   *peer.Endpoint
 	peers      *peer.Peers
@@ -125,6 +132,16 @@ func (n *Parts) Queues() adminv1connect.QueueServiceHandler {
 
 // Live returns the part of the API for operators that follows the changes of an actor. It does not check the caller.
 func (n *Parts) Live() adminv1connect.LiveServiceHandler { return inspect.Live{Local: n.inspector} }
+
+// Drops returns the part of the API for operators that deletes kinds and undeclared collections. It does not check the caller.
+func (n *Parts) Drops() adminv1connect.DropServiceHandler {
+	return inspect.Drops{Local: n.inspector, Kind: n.dropping, Refresher: n.refresher}
+}
+
+// Renamed returns a reply of the API for operators with the names that the running program gives to kinds and methods.
+func (n *Parts) Renamed(request, reply proto.Message) proto.Message {
+	return n.inspector.Renamed(request, reply)
+}
 
 // ClusterTime returns the cluster's time. It returns false for a node that cannot host actors, because that has no such clock.
 func (n *Parts) ClusterTime() (now time.Time, isKnown bool) {

@@ -96,3 +96,15 @@ func (s *Store) View(ctx context.Context, tables []state.Table, log *slog.Logger
 	}
 	all.Wait()
 }
+
+// DropViews implements state.ViewDropper.
+func (s *Store) DropViews(ctx context.Context, kind string) error {
+	for _, one := range s.stores {
+		if v, ok := one.(state.ViewDropper); ok {
+			if err := v.DropViews(ctx, kind); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -73,7 +73,6 @@ type History struct {
 // The keys of the map are the identities of the kinds. If one kind is refused, Remember stores nothing.
 //
 // The message with the collections of a kind has the key RowsOf(identity). It is an empty message if the kind has none.
-// The request of a one-way method has the key RequestOf(identity, method).
 //
 // With the code of a RefusedError, Remember forgets the earlier schemas of the refused kinds, except for the keys of
 // collections. The code has no effect for other schemas, and none later.
@@ -82,15 +81,20 @@ type History struct {
 // may have been stored, and a retry is safe.
 func Remember(ctx context.Context, store state.Store, kinds map[string]protoreflect.MessageDescriptor,
 	code string) error {
-	if len(kinds) == 0 {
-		return nil
-	}
 	now := make(map[string]*statev1.StateSchema, len(kinds))
 	for kind, m := range kinds {
 		now[kind] = Describe(m)
 	}
+	return RememberSchemas(ctx, store, now, code)
+}
+
+// RememberSchemas is Remember for schemas. Each key is the identity of a kind, or begins with it and a slash.
+func RememberSchemas(ctx context.Context, store state.Store, now map[string]*statev1.StateSchema, code string) error {
+	if len(now) == 0 {
+		return nil
+	}
 	for {
-		known, err := Load(ctx, store, slices.Sorted(maps.Keys(kinds)))
+		known, err := Load(ctx, store, slices.Sorted(maps.Keys(now)))
 		if err != nil {
 			return err
 		}
@@ -109,8 +113,7 @@ func Remember(ctx context.Context, store state.Store, kinds map[string]protorefl
 				commits = append(commits, commit)
 			}
 		}
-		err = write(ctx, store, commits)
-		if conflict := new(state.ConflictError); !errors.As(err, &conflict) {
+		if err = write(ctx, store, commits); !isConflict(err) {
 			return err
 		}
 		// Another node has stored a schema at the same time.
@@ -160,39 +163,6 @@ func load(ctx context.Context, store state.Store, kind string) (h History, err e
 	return h, nil
 }
 
-// Forget removes the stored schemas of a kind. It reports whether there were any. Nodes that start later can declare
-// the state, the rows and the requests in any way. Only the keys of the collections must stay.
-func Forget(ctx context.Context, store state.Store, kind string) (bool, error) {
-	methods, err := Methods(ctx, store)
-	if err != nil {
-		return false, err
-	}
-	names := []string{RowsOf(kind), kind}
-	for _, method := range methods[kind] {
-		names = append(names, RequestOf(kind, method))
-	}
-	for {
-		known, err := Load(ctx, store, names)
-		if err != nil {
-			return false, err
-		}
-		var commits []state.Commit
-		for _, name := range names {
-			commit, err := known[name].reset(name)
-			if err != nil {
-				return false, err
-			}
-			if len(known[name].Schemas) > 0 {
-				commits = append(commits, commit)
-			}
-		}
-		err = write(ctx, store, commits)
-		if conflict := new(state.ConflictError); !errors.As(err, &conflict) {
-			return err == nil && len(commits) > 0, err
-		}
-	}
-}
-
 var errDamaged = errors.New("a schema is damaged")
 
 // Decode decodes a schema. It refuses invalid ones.
@@ -223,7 +193,7 @@ func valid(s *statev1.StateSchema) bool {
 			}
 		}
 	}
-	return len(s.Messages) > 0
+	return len(s.Messages) > 0 != (s.Service != nil)
 }
 
 // check returns the refused kinds, or nil.

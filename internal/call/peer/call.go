@@ -77,7 +77,7 @@ func Call(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader) rpc.
 func (r *request) encode(now time.Time) *rpc.Failure {
 	c, frame := r.call, &r.frame
 	*frame = link.Request{
-		Kind: c.Kind, Key: c.Key, Method: c.Method.Name, Shard: c.Shard, Epoch: c.Epoch, Envelope: c.Envelope,
+		Kind: c.Kind, Key: c.Key, Method: c.MethodName(), Shard: c.Shard, Epoch: c.Epoch, Envelope: c.Envelope,
 		OneWay: c.IsOneWay(), Repeat: c.Repeat, Stream: c.Method.Streams, Watermark: c.Watermark, Timeout: c.Deadline.Sub(now),
 	}
 	if c.CallID.Session == r.peer.self {

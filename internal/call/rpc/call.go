@@ -28,6 +28,8 @@ type Call struct {
 	link.Envelope
 	// Method describes the method as the caller knows it.
 	Method *Method
+	// Alias is empty, or the one of the method's names that the hosts know.
+	Alias string
 	ActorID
 	// Shard is the number of the actor's shard.
 	Shard uint32
@@ -52,6 +54,14 @@ type Call struct {
 	Open      []uint64
 	// Transaction describes the transaction that the call belongs to, or is nil.
 	Transaction *transaction.CallData
+}
+
+// MethodName returns the name by which the call asks for its method.
+func (c *Call) MethodName() string {
+	if c.Alias != "" {
+		return c.Alias
+	}
+	return c.Method.Name
 }
 
 // NodeCall returns a call that another node answers itself, with a reply of this type. It ends with the deadline of ctx.

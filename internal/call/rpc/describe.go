@@ -28,8 +28,8 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 	native, _ := method.Options().(*descriptorpb.MethodOptions)
 	options, _ := proto.GetExtension(native, cajunv1.E_Method).(*cajunv1.Method)
 	retry := options.GetRetry()
-	spec := Method{Kind: kind, Name: string(method.Name())}
-	spec.OneWay, spec.Streams = options.GetOneWay() || options.GetProcess() || options.GetQueue() != nil, method.IsStreamingServer()
+	spec := Method{Kind: kind, Name: string(method.Name()), Aliases: options.GetAliases()}
+	spec.OneWay, spec.Streams = queuespec.IsOneWay(options), method.IsStreamingServer()
 	spec.Options = MethodOptions{
 		Delivery: levelOf(options.GetDelivery()),
 		Timeout:  options.GetTimeout().AsDuration(),
@@ -178,7 +178,9 @@ func (k *Kind) Internal() (names []string) {
 		}
 		for i := range service.Methods().Len() {
 			if m := service.Methods().Get(i); DeclaresInternal(m) {
-				names = append(names, name+"."+string(m.Name()))
+				for _, method := range append([]string{string(m.Name())}, k.MethodAliases[string(m.Name())]...) {
+					names = append(names, name+"."+method)
+				}
 			}
 		}
 	}

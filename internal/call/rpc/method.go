@@ -29,6 +29,8 @@ type Kind struct {
 	Name string
 	// Aliases are other full names of the same actors.
 	Aliases []string
+	// MethodAliases has the earlier names of methods, by their present names.
+	MethodAliases map[string][]string
 	// Delivery is the level of methods that declare none.
 	Delivery guarantee.Level
 	// IdleTimeout is how long an unused actor stays in memory.
@@ -106,9 +108,11 @@ type MethodOptions struct {
 
 // Method describes a method to its callers and to its host.
 type Method struct {
-	Kind   *Kind
-	Name   string
-	OneWay bool
+	Kind *Kind
+	Name string
+	// Aliases are the earlier names, the oldest one first.
+	Aliases []string
+	OneWay  bool
 	// Streams is true if the method replies with a stream of events.
 	Streams bool
 	Options MethodOptions
@@ -143,22 +147,37 @@ func (s *Method) Declared(node guarantee.Level) guarantee.Level {
 	return level
 }
 
+// FirstName returns the oldest name of the method. IDs that must survive a rename contain it.
+func (s *Method) FirstName() string {
+	if len(s.Aliases) > 0 {
+		return s.Aliases[0]
+	}
+	return s.Name
+}
+
+func (k *Kind) aliasesOf(method string) []string {
+	if k == nil {
+		return nil
+	}
+	return k.MethodAliases[method]
+}
+
 // Path returns the full name of the method for error messages.
 func (s *Method) Path() string { return s.Kind.Name + "/" + s.Name }
 
 // NewMethod describes a method with one reply. request and reply return the types of the messages.
 func NewMethod(kind *Kind, name string, opts MethodOptions, request, reply func() protoreflect.MessageType) *Method {
-	return &Method{Kind: kind, Name: name, Options: opts, Request: request, Reply: reply}
+	return &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, Request: request, Reply: reply}
 }
 
 // NewOneWay describes a method without a reply.
 func NewOneWay(kind *Kind, name string, opts MethodOptions, request func() protoreflect.MessageType) *Method {
-	return &Method{Kind: kind, Name: name, Options: opts, OneWay: true, Request: request}
+	return &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, OneWay: true, Request: request}
 }
 
 // NewStream describes a method that replies with a stream of events.
 func NewStream(kind *Kind, name string, opts MethodOptions, request, event func() protoreflect.MessageType) *Method {
-	return &Method{Kind: kind, Name: name, Options: opts, Streams: true, Request: request, Reply: event}
+	return &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, Streams: true, Request: request, Reply: event}
 }
 
 // TaskMethod describes the requests about the stored tasks of an actor, which call none of the kind's methods. Its name

@@ -18,7 +18,7 @@ import (
 // With Decode alone, the view of 200 members with 20 kinds takes 2.4 MB instead of 60 KB in each node, and 200 nodes
 // with two kinds in one process (BenchmarkStartNodes in bench) take about twice the processor time to start and stop.
 type decoder struct {
-	// hosted contains Kinds, Schemas, Features, Internal and Version. The key is their encoded fields.
+	// hosted contains Kinds, Schemas, Features, Services, Internal and Version. The key is their encoded fields.
 	hosted map[string]*Member
 	// common collects the encoded fields that are the key in hosted. The slice text collects the bytes of all other
 	// texts, so that they need only one allocation.
@@ -53,12 +53,12 @@ const (
 	fieldDatabases
 )
 
-// decode is like Decode, but the members share Kinds, Schemas, Features and Internal.
+// decode is like Decode, but the members share Kinds, Schemas, Features, Services and Internal.
 func (d *decoder) decode(session string, e metadata.Entry) (*Member, error) {
 	m := &Member{Session: session, Created: e.Created, Modified: e.Modified, Lease: e.Lease}
 	usual := d.scan(m, e.Value)
 	if same := d.hosted[string(d.common)]; usual && same != nil && !(m.ClientOnly && len(same.Kinds) > 0) {
-		m.Kinds, m.Schemas, m.Features = same.Kinds, same.Schemas, same.Features
+		m.Kinds, m.Schemas, m.Features, m.Services = same.Kinds, same.Schemas, same.Features, same.Services
 		m.Internal, m.Version = same.Internal, same.Version
 		text := string(d.text)
 		for _, p := range d.parts {
@@ -77,7 +77,7 @@ func (d *decoder) decode(session string, e metadata.Entry) (*Member, error) {
 		d.hosted = make(map[string]*Member)
 	}
 	d.hosted[string(d.common)] = &Member{Kinds: decoded.Kinds, Schemas: decoded.Schemas, Features: decoded.Features,
-		Internal: decoded.Internal, Version: decoded.Version}
+		Services: decoded.Services, Internal: decoded.Internal, Version: decoded.Version}
 	return &decoded, nil
 }
 

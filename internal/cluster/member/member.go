@@ -36,6 +36,9 @@ type Member struct {
 	// Features contains the sorted features of the actors that the node stores, see package features. The key is the
 	// identity of the kind. Kinds without stored state are missing.
 	Features map[string][]string
+	// Services says how the node declares its kinds, see declared.Published. The key is the identity of the kind. Nodes before
+	// protocol 5 have none.
+	Services map[string]*statev1.ServiceSchema
 	// Internal contains the sorted full names of services and methods that gateways do not serve. The kinds of this
 	// node declare them.
 	Internal []string
@@ -129,7 +132,7 @@ func (m Member) Encode() ([]byte, error) {
 	}
 	for _, kind := range slices.Sorted(maps.Keys(m.Kinds)) {
 		rec.Kinds = append(rec.Kinds, &statev1.HostedKind{Identity: kind, Methods: m.Kinds[kind], Schema: m.Schemas[kind],
-			Features: m.Features[kind]})
+			Features: m.Features[kind], Service: m.Services[kind]})
 	}
 	if err := checkRecord(rec); err != nil {
 		return nil, fmt.Errorf("member: cannot store the record of session %q: %w", m.Session, err)
@@ -192,6 +195,12 @@ func Decode(session string, e metadata.Entry) (Member, error) {
 				m.Schemas = make(map[string]string)
 			}
 			m.Schemas[k.GetIdentity()] = schema
+		}
+		if k.GetService() != nil {
+			if m.Services == nil {
+				m.Services = make(map[string]*statev1.ServiceSchema)
+			}
+			m.Services[k.GetIdentity()] = k.GetService()
 		}
 		if len(k.GetFeatures()) > 0 {
 			if m.Features == nil {

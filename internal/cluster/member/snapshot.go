@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/protocol"
 )
 
@@ -73,3 +74,13 @@ func (s *Snapshot) Revision() int64 { return s.revision }
 
 // Generation returns the number of changes of the members that this view has seen.
 func (s *Snapshot) Generation() uint64 { return s.generation }
+
+// Service returns how the youngest host that tells it declares a kind, or nil.
+func (s *Snapshot) Service(identity string) *statev1.ServiceSchema {
+	for m := range s.Youngest() {
+		if service := m.Services[identity]; service != nil {
+			return service
+		}
+	}
+	return nil
+}

@@ -1,5 +1,6 @@
-// Package storedwork finds out which methods the stored messages, timers, queues, processes and dead letters call. A start needs that
-// to judge a changed request, and operators need it to see work that no running node can serve.
+// Package storedwork counts what is stored for the parts of kinds: the messages, timers, queues, processes, dead letters and replies of
+// methods, and the actors that have a state or a collection. A start needs that to judge a changed request, and operators need it to see
+// what no running node can serve.
 //
 // It reads the state store, and asks no owner, because a kind may have none.
 package storedwork
@@ -18,7 +19,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 )
@@ -28,26 +31,39 @@ const (
 	loadsAtOnce = 16
 	// patience is how long the store may be silent. The whole count has no limit, because it reads each actor that has work.
 	patience = 30 * time.Second
+	// keysPage and actorsPage are the numbers of keys, and of whole actors, in one read.
+	keysPage, actorsPage = 1000, 100
 )
 
 var errSilent = errors.New("the state store does not answer")
 
-// Method names a method by the identity of its kind. In a question, an empty Name stands for all methods of the kind.
-type Method struct{ Kind, Name string }
+// Target is a part of the kind with an identity.
+type Target struct {
+	Kind string
+	Part declared.Part
+}
 
-// Count returns the stored work for some methods, ordered by kind and method. It leaves out methods without any. The actors are read one
-// by one, so the numbers of methods that run meanwhile are estimates.
-func Count(ctx context.Context, store state.Store, table *placement.Table, methods []Method) ([]*adminv1.StoredWork, error) {
-	if len(methods) == 0 {
+// TargetOf returns what a count is about.
+func TargetOf(w *adminv1.StoredWork) Target { return Target{w.GetKind(), declared.Part(w.GetPart())} }
+
+// Count returns what is stored for some targets, ordered by kind and part. It leaves out those without anything. For a whole kind, it also
+// returns the requests of each method, and the messages for other kinds. The actors are read one by one, so the numbers of parts that are in
+// use are estimates.
+func Count(ctx context.Context, store state.Store, table *placement.Table, targets []Target) ([]*adminv1.StoredWork, error) {
+	if len(targets) == 0 {
 		return nil, nil
 	}
 	ctx, cancel := context.WithCancelCause(journal.WithFirstRows(ctx, store))
 	defer cancel(nil)
-	c := &counter{store: store, table: table, wanted: methods, found: make(map[Method]*adminv1.StoredWork),
+	c := &counter{store: store, table: table, wanted: make(map[string][]declared.Part), found: make(map[Target]*adminv1.StoredWork),
 		silence: time.AfterFunc(patience, func() { cancel(errSilent) })}
 	defer c.silence.Stop()
+	for _, t := range targets {
+		c.wanted[t.Kind] = append(c.wanted[t.Kind], t.Part)
+		c.wantsMessages = c.wantsMessages || isWork(t.Part)
+	}
 	for _, kind := range table.Kinds() {
-		if err := c.countKind(ctx, kind.Identity); err != nil || ctx.Err() != nil {
+		if err := cmp.Or(c.countWork(ctx, kind.Identity), c.countStates(ctx, kind.Identity), c.scan(ctx, kind)); err != nil || ctx.Err() != nil {
 			return nil, fmt.Errorf("the stored work of %s cannot be read: %w", kind.Identity, cmp.Or(context.Cause(ctx), err))
 		}
 	}
@@ -55,30 +71,52 @@ func Count(ctx context.Context, store state.Store, table *placement.Table, metho
 }
 
 func compare(a, b *adminv1.StoredWork) int {
-	return cmp.Or(cmp.Compare(a.GetKind(), b.GetKind()), cmp.Compare(a.GetMethod(), b.GetMethod()))
+	return cmp.Or(cmp.Compare(a.GetKind(), b.GetKind()), cmp.Compare(a.GetMethod(), b.GetMethod()), cmp.Compare(a.GetPart(), b.GetPart()))
 }
+
+// isWork reports whether a part can have messages, timers or processes.
+func isWork(p declared.Part) bool { return p == declared.Whole || p.Method() != "" && !p.IsReplies() }
 
 // counter is one run of Count.
 type counter struct {
-	store   state.Store
-	table   *placement.Table
-	wanted  []Method
-	silence *time.Timer
+	store state.Store
+	table *placement.Table
+	// wanted has the parts by the identities of their kinds. wantsMessages is true if isWork is for one of them.
+	wanted        map[string][]declared.Part
+	wantsMessages bool
+	silence       *time.Timer
 
 	mu    sync.Mutex
-	found map[Method]*adminv1.StoredWork
+	found map[Target]*adminv1.StoredWork
 	// fence is that of the latest actor. The next one usually has the same shard.
 	fence state.Fence
 }
 
-// countKind counts what the actors of a kind have stored. Each kind can have messages for the wanted ones.
-func (c *counter) countKind(ctx context.Context, kind string) error {
-	isWanted := slices.ContainsFunc(c.wanted, func(m Method) bool { return m.Kind == kind })
+func (c *counter) wants(kind string, parts ...declared.Part) bool {
+	return slices.ContainsFunc(parts, func(p declared.Part) bool { return slices.Contains(c.wanted[kind], p) })
+}
+
+// add counts something for a target.
+func (c *counter) add(t Target, count func(*adminv1.StoredWork)) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.found[t] == nil {
+		c.found[t] = &adminv1.StoredWork{Kind: t.Kind, Method: t.Part.Method(), Part: string(t.Part), Data: declared.History(nil).Label(t.Part)}
+	}
+	count(c.found[t])
+}
+
+// countWork counts the work and the replies that the actors of a kind have stored. Each kind can have messages for the wanted ones.
+func (c *counter) countWork(ctx context.Context, kind string) error {
+	wantsWork, wantsReplies := slices.ContainsFunc(c.wanted[kind], isWork), slices.ContainsFunc(c.wanted[kind], declared.Part.IsReplies)
+	if !c.wantsMessages && !wantsReplies {
+		return nil
+	}
 	loads, ctx := errgroup.WithContext(ctx)
 	loads.SetLimit(loadsAtOnce)
 	err := state.Agendas(ctx, c.store, kind, state.Actor{}, func(a state.Actor, agenda state.Agenda) bool {
 		c.silence.Reset(patience)
-		if agenda.Dead > 0 || agenda.Due == journal.AtOnce || isWanted && agenda.Due != 0 && !journal.IsUpkeep(agenda) {
+		if wantsReplies || agenda.Dead > 0 || agenda.Due == journal.AtOnce || wantsWork && agenda.Due != 0 && !journal.IsUpkeep(agenda) {
 			loads.Go(func() error { return c.countActor(ctx, a) })
 		}
 		return ctx.Err() == nil
@@ -88,7 +126,7 @@ func (c *counter) countKind(ctx context.Context, kind string) error {
 
 func (c *counter) countActor(ctx context.Context, a state.Actor) error {
 	c.mu.Lock()
-	fence := c.fence
+	fence, kind := c.fence, a.Shard.Kind
 	c.mu.Unlock()
 	stored, err := state.Peek(ctx, c.store, a, &fence)
 	if err != nil {
@@ -98,7 +136,9 @@ func (c *counter) countActor(ctx context.Context, a state.Actor) error {
 	c.fence = fence
 	c.mu.Unlock()
 	for method, n := range journal.Backlogs(stored) {
-		c.add(Method{a.Shard.Kind, method}, func(w *adminv1.StoredWork) { w.Queued += n })
+		if c.wants(kind, declared.Whole, declared.Requests(method)) {
+			c.add(Target{kind, declared.Requests(method)}, func(w *adminv1.StoredWork) { w.Queued += n })
+		}
 	}
 	for task, err := range journal.ReadTasks(ctx, c.store, a, stored, "") {
 		if err != nil {
@@ -106,32 +146,105 @@ func (c *counter) countActor(ctx context.Context, a state.Actor) error {
 		}
 		c.silence.Reset(patience)
 		if task.Damage == nil && task.Sort != journal.Step && task.Sort != journal.EndedProcess { // the others call no method
-			c.add(c.methodOf(a, task), func(w *adminv1.StoredWork) { *numberOf(w, task.Sort)++ })
+			c.countTask(kind, task)
+		}
+	}
+	for _, part := range c.wanted[kind] {
+		if !part.IsReplies() {
+			continue
+		}
+		for n, err := range journal.KeptReplies(ctx, c.store, a, stored, part.Method()) {
+			if c.silence.Reset(patience); err != nil {
+				return err
+			} else if n > 0 {
+				c.add(Target{kind, part}, func(w *adminv1.StoredWork) { w.Replies += n })
+			}
 		}
 	}
 	return nil
 }
 
-// methodOf returns the method that a task of an actor calls. A sender may know the kind by an alias.
-func (c *counter) methodOf(a state.Actor, task journal.Task) Method {
-	m := Method{cmp.Or(task.GetMessage().GetKind(), a.Shard.Kind), task.GetMessage().GetMethod()}
-	if info, isKnown := c.table.Kind(m.Kind); isKnown {
-		m.Kind = info.Identity
+// countTask counts a task that an actor of a kind has stored.
+func (c *counter) countTask(kind string, task journal.Task) {
+	to, method := cmp.Or(task.GetMessage().GetKind(), kind), task.GetMessage().GetMethod()
+	if info, isKnown := c.table.Kind(to); isKnown { // a sender may know the kind by an alias
+		to = info.Identity
 	}
-	return m
+	count := func(w *adminv1.StoredWork) { *numberOf(w, task.Sort)++ }
+	if to != kind && c.wants(kind, declared.Whole) {
+		c.add(Target{kind, declared.Sent}, count)
+	}
+	if method != "" && c.wants(to, declared.Whole, declared.Requests(method)) {
+		c.add(Target{to, declared.Requests(method)}, count)
+	}
+	if task.Sort == journal.Process && c.wants(to, declared.Processes(method)) {
+		c.add(Target{to, declared.Processes(method)}, count)
+	}
 }
 
-// add counts something for a method, if that is wanted.
-func (c *counter) add(m Method, count func(*adminv1.StoredWork)) {
-	if m.Name == "" || !slices.Contains(c.wanted, m) && !slices.Contains(c.wanted, Method{Kind: m.Kind}) {
-		return
+// countStates counts the actors of a kind that have a state. It reads pages, so that each has its own time.
+func (c *counter) countStates(ctx context.Context, kind string) error {
+	if !c.wants(kind, declared.Whole, declared.State) {
+		return nil
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.found[m] == nil {
-		c.found[m] = &adminv1.StoredWork{Kind: m.Kind, Method: m.Name}
+	for r := (state.Range{Kind: kind, Index: journal.Directory, Limit: keysPage}); ; {
+		page, err := c.store.Find(ctx, r)
+		c.silence.Reset(patience)
+		for _, part := range []declared.Part{declared.Whole, declared.State} {
+			if len(page) > 0 && c.wants(kind, part) {
+				c.add(Target{kind, part}, func(w *adminv1.StoredWork) { w.Actors += uint64(len(page)) })
+			}
+		}
+		if err != nil || len(page) < r.Limit {
+			return err
+		}
+		r = r.Behind(page[len(page)-1].Position())
 	}
-	count(c.found[m])
+}
+
+// scan counts the actors of a kind that have a collection, for which it reads all of them. It also looks for any actor.
+func (c *counter) scan(ctx context.Context, kind placement.KindInfo) error {
+	wantsAny := c.wants(kind.Identity, declared.Any)
+	wantsRows := slices.ContainsFunc(c.wanted[kind.Identity], func(p declared.Part) bool { return p == declared.Rows || p.Collection() != 0 })
+	if !wantsAny && !wantsRows {
+		return nil
+	}
+	for number := range uint32(kind.Shards) {
+		for after := ""; ; {
+			page, err := c.store.Scan(ctx, state.Shard{Kind: kind.Identity, Number: number}, after, actorsPage)
+			if c.silence.Reset(patience); err != nil {
+				return err
+			} else if len(page) == 0 {
+				break
+			}
+			if wantsAny {
+				c.add(Target{kind.Identity, declared.Any}, func(w *adminv1.StoredWork) { w.Actors = 1 })
+			}
+			if !wantsRows {
+				return nil
+			}
+			for _, stored := range page {
+				c.countHeaders(kind.Identity, stored.Snapshot)
+			}
+			after = page[len(page)-1].Key
+		}
+	}
+	return nil
+}
+
+// countHeaders counts the collections of an actor. A history with a ttl or without values counts only for declared.Rows, because it ends by itself,
+// or says little.
+func (c *counter) countHeaders(kind string, stored state.Snapshot) {
+	headers, _ := journal.HeadersIn(stored) // calls and passes report damaged actors
+	for _, h := range headers {
+		part, isHistory := declared.Collection(h.Number()), h.Number() == rowspec.HistoryNumber
+		if h.IsDropped || h.IsBacklog() || isHistory && h.TTL > 0 && h.Due == 0 { // the latest search has left no entry
+			continue
+		}
+		if c.wants(kind, declared.Rows) || c.wants(kind, part) && (!isHistory || h.TTL == 0 && h.HasValues) {
+			c.add(Target{kind, part}, func(w *adminv1.StoredWork) { w.Actors++ })
+		}
+	}
 }
 
 func numberOf(w *adminv1.StoredWork, sort journal.TaskSort) *uint64 {
@@ -150,7 +263,7 @@ func numberOf(w *adminv1.StoredWork, sort journal.TaskSort) *uint64 {
 
 // Total returns the sum of all numbers.
 func Total(w *adminv1.StoredWork) uint64 {
-	return w.GetActors() + w.GetMessages() + w.GetTimers() + w.GetQueued() + w.GetProcesses() + w.GetDeadLetters()
+	return w.GetActors() + w.GetMessages() + w.GetTimers() + w.GetQueued() + w.GetProcesses() + w.GetDeadLetters() + w.GetReplies()
 }
 
 // Text returns the numbers for people, such as "1 timer, 3 processes".
@@ -169,5 +282,6 @@ func Text(w *adminv1.StoredWork) string {
 	add(w.GetQueued(), "element of a queue", "elements of queues")
 	add(w.GetProcesses(), "process", "processes")
 	add(w.GetDeadLetters(), "dead letter", "dead letters")
+	add(w.GetReplies(), "reply of an idempotency key", "replies of idempotency keys")
 	return strings.Join(parts, ", ")
 }

@@ -6,18 +6,32 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
-// Hosts returns the sorted names of the members that can run a method, or that host a kind.
-func Hosts(members iter.Seq[*member.Member], m Method) (names []string) {
-	for host := range members {
-		if host.Hosts(m.Kind) && (m.Name == "" || host.Knows(m.Kind, m.Name)) {
-			names = append(names, host.Name)
+// Hosts returns the sorted names of the members that serve a target.
+func Hosts(members iter.Seq[*member.Member], t Target) (names []string) {
+	for m := range members {
+		if serves(m, t) {
+			names = append(names, m.Name)
 		}
 	}
 	slices.Sort(names)
 	return names
+}
+
+func serves(m *member.Member, t Target) bool {
+	service, method := m.Services[t.Kind], t.Part.Method()
+	switch {
+	case !m.Hosts(t.Kind):
+		return false
+	case t.Part == declared.Whole || t.Part == declared.Sent:
+		return true
+	case service == nil || t.Part.IsReplies(): // a node of v0.4.0 tells only the names of its methods
+		return method == "" || m.Knows(t.Kind, method)
+	}
+	return declared.Serves(service, t.Part)
 }
 
 // HostLog remembers the hosts of a time, because one that has left again may have stored something.

@@ -9,8 +9,9 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/leader"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -22,8 +23,6 @@ const (
 	grace = 30 * time.Second
 	// restFactor is how much longer than a count the pause before its repetition is.
 	restFactor = 10
-	// actorsPage is the number of keys in one read.
-	actorsPage = 1000
 )
 
 // Unserved looks for stored work and data that no running node can serve. Only the leader looks, and only after the members have changed
@@ -38,14 +37,15 @@ type Unserved struct {
 	found atomic.Pointer[[]*adminv1.StoredWork]
 }
 
-// Found returns the result of the latest count, without what has got a host since. The caller must not modify the elements.
+// Found returns the result of the latest count, without what has got a host or was dropped since. The caller must not modify the elements.
 func (u *Unserved) Found() []*adminv1.StoredWork {
 	found, members := u.found.Load(), u.View.Snapshot()
 	if found == nil {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(*found), func(w *adminv1.StoredWork) bool {
-		return len(Hosts(members.All(), Method{w.GetKind(), w.GetMethod()})) > 0
+		info, _ := u.Table.Kind(w.GetKind())
+		return info.Identity != w.GetKind() || len(Hosts(members.All(), TargetOf(w))) > 0
 	})
 }
 
@@ -68,8 +68,8 @@ func (u *Unserved) Run(ctx context.Context, l *leader.Leader) {
 type term struct {
 	*Unserved
 	ended <-chan struct{}
-	// empty has the kinds and methods without a host for which nothing is stored, so that they are counted only once.
-	empty []Method
+	// empty has the targets without a host for which nothing is stored, so that they are counted only once.
+	empty []Target
 }
 
 func (t *term) run(ctx context.Context) {
@@ -105,77 +105,73 @@ func await[T any](ctx context.Context, ended <-chan struct{}, event <-chan T) bo
 	return false
 }
 
-// look counts what is stored for the kinds and methods that none of the recent members has.
+// look counts what is stored for the targets that none of the recent members serves.
 func (t *term) look(ctx context.Context, recent []*member.Member) error {
-	isMissing := func(m Method) bool { return len(Hosts(slices.Values(recent), m)) == 0 }
-	missing, err := t.withoutHost(ctx, isMissing)
+	var kinds []string
+	for _, kind := range t.Table.Kinds() {
+		if !strings.HasPrefix(kind.Identity, "cajun.") { // Cajun's own kinds come and go with the options of the nodes
+			kinds = append(kinds, kind.Identity)
+		}
+	}
+	limited, cancel := context.WithTimeout(ctx, patience)
+	known, err := declared.LoadServices(limited, t.State, kinds)
+	if cancel(); err != nil {
+		return err
+	}
+	histories := declared.ByKind(known)
+	missing := withoutHost(kinds, histories, recent)
+	counted := slices.DeleteFunc(slices.Clone(missing), func(m Target) bool { return slices.Contains(t.empty, m) })
+	found, err := Count(ctx, t.State, t.Table, counted)
 	if err != nil {
 		return err
 	}
-	found, err := Count(ctx, t.State, t.Table, slices.DeleteFunc(slices.Clone(missing), t.isEmpty))
-	if err != nil {
-		return err
+	for _, w := range found {
+		w.Data = histories[w.GetKind()].Label(TargetOf(w).Part)
 	}
-	for _, m := range missing {
-		if m.Name != "" || t.isEmpty(m) {
+	t.warnOfNew(found)
+	t.found.Store(&found)
+	t.empty = slices.DeleteFunc(missing, func(m Target) bool {
+		return slices.ContainsFunc(found, func(w *adminv1.StoredWork) bool { return TargetOf(w) == m || m == Target{w.GetKind(), declared.Whole} })
+	})
+	return t.retireCollections(ctx, known)
+}
+
+// withoutHost returns the kinds without a host, and the earlier parts of the other kinds that no host serves.
+func withoutHost(kinds []string, histories map[string]declared.History, hosts []*member.Member) (missing []Target) {
+	for _, kind := range kinds {
+		isServed := func(p declared.Part) bool { return len(Hosts(slices.Values(hosts), Target{kind, p})) > 0 }
+		parts := []declared.Part{declared.Whole}
+		if isServed(declared.Whole) {
+			parts = histories[kind].Missing(isServed)
+		}
+		for _, p := range parts {
+			missing = append(missing, Target{kind, p})
+		}
+	}
+	return missing
+}
+
+// retireCollections takes the empty collections out of the histories of their kinds. Otherwise each leader would read all actors for them.
+func (t *term) retireCollections(ctx context.Context, known map[string]stateschema.History) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	isEmpty := func(kind string, number uint32) bool {
+		target := Target{kind, declared.Collection(number)}
+		return slices.Contains(t.empty, target) && len(Hosts(t.View.Snapshot().All(), target)) == 0
+	}
+	for name, h := range known {
+		kind, _ := declared.Split(name)
+		if !slices.ContainsFunc(t.empty, func(m Target) bool { return m.Kind == kind && m.Part.Collection() != 0 }) {
 			continue
 		}
-		actors, err := t.countActors(ctx, m.Kind)
+		err := stateschema.Rewrite(ctx, t.State, name, h, func(s *statev1.StateSchema) {
+			s.Service.Collections = slices.DeleteFunc(s.Service.Collections, func(c *statev1.SchemaCollection) bool { return isEmpty(kind, c.GetNumber()) })
+		})
 		if err != nil {
 			return err
 		}
-		if actors > 0 {
-			found = append(found, &adminv1.StoredWork{Kind: m.Kind, Actors: uint64(actors)})
-		}
 	}
-	slices.SortFunc(found, compare)
-	t.warnOfNew(found)
-	t.found.Store(&found)
-	t.empty = slices.DeleteFunc(missing, func(m Method) bool {
-		return slices.ContainsFunc(found, func(w *adminv1.StoredWork) bool {
-			return w.GetKind() == m.Kind && (m.Name == "" || w.GetMethod() == m.Name)
-		})
-	})
 	return nil
-}
-
-func (t *term) isEmpty(m Method) bool { return slices.Contains(t.empty, m) }
-
-// withoutHost returns the kinds without a host, and the earlier methods of the other kinds that no host has.
-func (u *Unserved) withoutHost(ctx context.Context, isMissing func(Method) bool) (missing []Method, err error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	methods, err := stateschema.Methods(ctx, u.State)
-	if err != nil {
-		return nil, err
-	}
-	for _, kind := range u.Table.Kinds() {
-		switch whole := (Method{Kind: kind.Identity}); {
-		case strings.HasPrefix(kind.Identity, "cajun."): // Cajun's own kinds come and go with the options of the nodes
-		case isMissing(whole):
-			missing = append(missing, whole)
-		default:
-			for _, name := range methods[kind.Identity] {
-				if m := (Method{kind.Identity, name}); isMissing(m) {
-					missing = append(missing, m)
-				}
-			}
-		}
-	}
-	return missing, nil
-}
-
-// countActors returns the number of the actors of a kind that have a state. It reads pages, so that each has its own time.
-func (u *Unserved) countActors(ctx context.Context, kind string) (n int, err error) {
-	for r := (state.Range{Kind: kind, Index: journal.Directory, Limit: actorsPage}); ; {
-		limited, cancel := context.WithTimeout(ctx, patience)
-		page, err := u.State.Find(limited, r)
-		cancel()
-		if n += len(page); err != nil || len(page) < r.Limit {
-			return n, err
-		}
-		r = r.Behind(page[len(page)-1].Position())
-	}
 }
 
 // warnOfNew logs what the previous count has not found.
@@ -183,8 +179,23 @@ func (u *Unserved) warnOfNew(found []*adminv1.StoredWork) {
 	known := u.Found()
 	for _, w := range found {
 		if _, isKnown := slices.BinarySearchFunc(known, w, compare); !isKnown {
-			u.Logger.Warn("no running node can serve this stored work or data: start a program that has the kind and the method, "+
-				"and give a renamed kind its old name as an alias", "kind", w.GetKind(), "method", w.GetMethod(), "stored", Text(w))
+			u.Logger.Warn("no running node can serve this stored work or data: "+Advice(w), "kind", w.GetKind(), "method", w.GetMethod(),
+				"data", w.GetData(), "stored", Text(w))
 		}
 	}
+}
+
+// Advice says what an operator can do about something that no node serves.
+func Advice(w *adminv1.StoredWork) string {
+	switch part := TargetOf(w).Part; {
+	case part.Collection() != 0:
+		return "declare it again, or delete it with cajun drop " + w.GetKind() + " --undeclared"
+	case part == declared.State:
+		return "declare the state again, or stop the hosts and run cajun drop " + w.GetKind()
+	case part == declared.Processes(w.GetMethod()):
+		return "give the method the option process again"
+	case w.GetMethod() != "":
+		return "start a program that has this one-way method, or after a rename, add the old name as an alias"
+	}
+	return "start a program that hosts the kind. After a rename, add this name as an alias. cajun drop " + w.GetKind() + " deletes the kind"
 }

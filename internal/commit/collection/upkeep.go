@@ -23,6 +23,14 @@ const (
 // Specs has the collections that the program declares for a kind, by number.
 type Specs map[uint32]*rowspec.Spec
 
+// searched returns the declaration with which a collection is searched for old rows, or nil. A history keeps its ttl without the option.
+func (specs Specs) searched(h Header) *rowspec.Spec {
+	if s := specs[h.Number()]; s != nil || h.Number() != rowspec.HistoryNumber || h.TTL == 0 {
+		return s
+	}
+	return rowspec.HistoryWith(h.TTL)
+}
+
 // nextSearch returns the time of the next search for old rows. It is a multiple of 4, because other times have a meaning in the agenda.
 func nextSearch(s *rowspec.Spec, now time.Time) int64 {
 	return now.Add(s.TTL/searchesPerTTL).UnixMilli() &^ 3
@@ -32,10 +40,10 @@ func nextSearch(s *rowspec.Spec, now time.Time) int64 {
 // other programs if this one does not declare the collection.
 func (specs Specs) Due(hs Headers) (due int64) {
 	for _, h := range hs {
-		switch s := specs[h.Number()]; {
+		switch {
 		case len(h.Gaps) > 0 || specs.isUnplanned(h):
 			return 1
-		case s != nil && h.Due != 0 && (due == 0 || h.Due < due):
+		case h.Due != 0 && (due == 0 || h.Due < due) && specs.searched(h) != nil:
 			due = h.Due
 		}
 	}
@@ -63,6 +71,11 @@ func (specs Specs) Plan(hs Headers, now time.Time) *Changes {
 	return c.orNil()
 }
 
+// PlanWithout is Plan, and also deletes the collections with some numbers unless the program declares them.
+func (specs Specs) PlanWithout(numbers []uint32, hs Headers, now time.Time) *Changes {
+	return specs.Plan(hs, now).Without(hs, func(h Header) bool { return specs[h.Number()] == nil && slices.Contains(numbers, h.Number()) })
+}
+
 // KeepUp returns the changes of the next step of the work that is due, or nil. The turn must be new, and without prepared turns.
 func (t *Turn) KeepUp(ctx context.Context, specs Specs, now time.Time) (*Changes, error) {
 	if c := specs.Plan(t.own.before, now); c != nil {
@@ -72,7 +85,7 @@ func (t *Turn) KeepUp(ctx context.Context, specs Specs, now time.Time) (*Changes
 		return nil, err
 	}
 	for _, h := range t.own.before { // also beside sweeps, because a busy actor may always have gaps
-		if s := specs[h.Number()]; s != nil && h.Due != 0 && h.Due <= now.UnixMilli() && t.own.Size().Bytes < sweptBytes {
+		if s := specs.searched(h); s != nil && h.Due != 0 && h.Due <= now.UnixMilli() && t.own.Size().Bytes < sweptBytes {
 			if err := t.search(ctx, s, now); err != nil {
 				return nil, err
 			}

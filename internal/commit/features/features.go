@@ -184,11 +184,9 @@ func (r Record) join(own []string) (changed bool) {
 		}
 		return true
 	}
-	before := len(r.Complete)
-	r.Complete = slices.DeleteFunc(r.Complete, func(f *statev1.CompleteFeature) bool {
-		return !slices.Contains(own, f.GetName())
-	})
-	changed = len(r.Complete) < before
+	isLacking := func(f *statev1.CompleteFeature) bool { return !slices.Contains(own, f.GetName()) }
+	changed = r.noteOtherIndexes(own) || slices.ContainsFunc(r.Complete, isLacking)
+	r.Complete = slices.DeleteFunc(r.Complete, isLacking)
 	if r.IsRunning() && len(without(r.Pass.GetFeatures(), own)) > 0 {
 		r.begin(nil)
 		changed = true

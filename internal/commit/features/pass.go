@@ -102,7 +102,7 @@ func (r Record) Plan(indexes []string, schema string) (changed bool) {
 		r.begin(wanted)
 	case obsolete && r.Pass.GetActivates():
 		r.begin(nil)
-	case len(wanted) == 0 && r.IsRunning() && !r.Pass.GetActivates():
+	case len(wanted) == 0 && r.IsRunning() && !r.Pass.GetActivates() && (obsolete || !r.Pass.GetTidies()):
 		r.begin(nil)
 		r.Pass.EndedMillis = time.Now().UnixMilli() // no host has the features any more
 	default:
@@ -161,8 +161,12 @@ func (r Record) Apply(report Report, shards int) bool {
 func (r Record) end() {
 	p := r.Pass
 	for _, name := range p.GetFeatures() {
-		r.Complete = slices.DeleteFunc(r.Complete, func(f *statev1.CompleteFeature) bool { return f.GetName() == name })
-		r.Complete = append(r.Complete, &statev1.CompleteFeature{Name: name, Since: p.GetNumber()})
+		if !slices.ContainsFunc(r.Complete, func(f *statev1.CompleteFeature) bool { return f.GetName() == name }) {
+			r.Complete = append(r.Complete, &statev1.CompleteFeature{Name: name, Since: p.GetNumber()})
+		}
+	}
+	if p.GetTidies() {
+		r.HasLeftovers, r.Drops = false, nil
 	}
 	p.EndedMillis, p.Done = max(time.Now().UnixMilli(), 1), nil
 }

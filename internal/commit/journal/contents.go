@@ -70,6 +70,29 @@ func Backlogs(stored state.Snapshot) map[string]uint64 {
 	return all
 }
 
+// KeptReplies counts the replies of a method that the idempotency keys of a stored actor keep, page by page. Errors and empty replies do not
+// count, because no declaration changes how they are read.
+func KeptReplies(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, method string) iter.Seq2[uint64, error] {
+	return func(yield func(uint64, error) bool) {
+		rows, span := rowsWith(stored.Rows, keyRow), state.PrefixSpan(keyRow+keyName(method, ""))
+		read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
+		if len(rows) >= FirstRows && state.HasCollections(store) {
+			read = sourceOf(store, a)
+		}
+		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{span}, Limit: archivePage}) {
+			n, key := uint64(0), new(statev1.KeyRow)
+			for _, row := range page.Rows {
+				if span.Contains(row.Name) && proto.Unmarshal(row.Value, key) == nil && len(key.GetReply().GetPayload()) > 0 {
+					n++
+				}
+			}
+			if !yield(n, err) {
+				return
+			}
+		}
+	}
+}
+
 // CountDeadLetters returns the number of the dead letters of a stored actor.
 func CountDeadLetters(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot) (n int, err error) {
 	if n = len(rowsWith(stored.Rows, deadRow)); n < FirstRows {

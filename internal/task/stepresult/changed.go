@@ -18,7 +18,7 @@ import (
 
 // A stored result does not name its type, and the decoders skip what they do not know. The checks in this file find changes of
 // the type that added and removed fields do not explain. A renamed field looks like both at once, so a struct that has lost a
-// value must not have a new field. One with omitempty does not count, because it is also missing if it was empty.
+// value must not have a new field. One with omitempty is also missing if it was empty, so it counts only if it can hold that value.
 
 func perhapsRenamed(stored, field string) *refusal {
 	return refuse(`lacks the stored field %.100q, and has the new field %.100q: if it was renamed, give it the tag json:%.100q, and `+
@@ -74,8 +74,7 @@ func (s *structs) findRenamed(stored any, t reflect.Type) *refusal {
 func (s *structs) findRenamedField(stored map[string]any, t reflect.Type) *refusal {
 	fields := make(map[string]jsonField)
 	s.addJSONFields(fields, t, map[reflect.Type]bool{})
-	missing, lost := maps.Clone(fields), ""
-	maps.DeleteFunc(missing, func(_ string, f jsonField) bool { return f.isOptional })
+	missing, lost := maps.Clone(fields), []string(nil)
 	for key, value := range stored {
 		f, isKnown := fields[strings.ToLower(key)]
 		if delete(missing, strings.ToLower(key)); isKnown {
@@ -83,13 +82,18 @@ func (s *structs) findRenamedField(stored map[string]any, t reflect.Type) *refus
 				return refused.in(".%.40s", key)
 			}
 		} else if value != nil && !reflect.ValueOf(value).IsZero() {
-			lost = max(lost, key)
+			lost = append(lost, key)
 		}
 	}
-	if lost == "" || len(missing) == 0 {
-		return nil
+	slices.Sort(lost)
+	for _, key := range slices.Backward(lost) {
+		for _, name := range slices.Sorted(maps.Keys(missing)) {
+			if f := missing[name]; !f.isOptional || f.canHold(stored[key]) {
+				return perhapsRenamed(key, f.name)
+			}
+		}
 	}
-	return perhapsRenamed(lost, missing[slices.Min(slices.Collect(maps.Keys(missing)))].name)
+	return nil
 }
 
 // jsonField is a field that package json sets.
@@ -97,6 +101,12 @@ type jsonField struct {
 	name       string
 	of         reflect.Type
 	isOptional bool
+}
+
+// canHold reports whether the field can read a value of JSON.
+func (f jsonField) canHold(value any) bool {
+	b, err := json.Marshal(value)
+	return err == nil && json.Unmarshal(b, reflect.New(f.of).Interface()) == nil
 }
 
 // addJSONFields adds the fields of a struct and of the structs that it embeds, by their keys in lower case.

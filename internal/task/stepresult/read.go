@@ -151,7 +151,7 @@ func (r *reader) readStruct(n node, v reflect.Value) *refusal {
 		delete(stored, f.key)
 	}
 	missing = slices.DeleteFunc(missing, func(f field) bool { return f.dropped })
-	lost := ""
+	var lost []string
 	for key, part := range stored {
 		// As in JSON, the case of a name may change.
 		if i := slices.IndexFunc(missing, func(f field) bool { return strings.EqualFold(f.key, key) }); i >= 0 {
@@ -160,11 +160,16 @@ func (r *reader) readStruct(n node, v reflect.Value) *refusal {
 			}
 			missing = slices.Delete(missing, i, i+1)
 		} else if !part.isZero() {
-			lost = max(lost, key)
+			lost = append(lost, key)
 		}
 	}
-	if i := slices.IndexFunc(missing, func(f field) bool { return !f.optional }); lost != "" && i >= 0 {
-		return perhapsRenamed(lost, missing[i].name)
+	slices.Sort(lost)
+	for _, key := range slices.Backward(lost) {
+		for _, f := range missing {
+			if !f.optional || r.read(stored[key], reflect.New(f.of(v).Type()).Elem()) == nil {
+				return perhapsRenamed(key, f.name)
+			}
+		}
 	}
 	return nil
 }

@@ -290,8 +290,11 @@ func TestChangedTypes(t *testing.T) {
 		}
 		changed[struct{}](t, one{id}, "")
 		changed[struct {
-			Note string `json:",omitempty"`
+			Tries int `json:",omitempty"`
 		}](t, one{id}, "")
+		changed[struct {
+			Note string `json:",omitempty"`
+		}](t, one{id}, `has the new field "Note"`)
 		changed[renamed](t, one{id}, `result lacks the stored field "ID", and has the new field "Number"`)
 		changed[[]renamed](t, []one{{id}}, "result[0] lacks")
 		changed[map[string]*struct{ Id, Text string }](t, map[string]two{"a": {id, "b"}}, `result["a"] lacks the stored field "Note"`)

@@ -56,6 +56,9 @@ func (r Rules) setTimer(m *statev1.Message, from Origin) (none journal.Change, _
 	} else if run := from.Run; run.Timer == name && run.Due == old.GetDueNanos() {
 		old = timer.After(old, run.Next, r.nextNumber()) // the turn is the call of this timer
 	}
+	if name := old.GetMessage().GetMethod(); r.isSameMethod(name, m.GetMethod()) {
+		m.Method = name // so that it counts as the same call
+	}
 	row, err := timer.New(m, old, r.now(), r.nextNumber())
 	if err != nil {
 		return none, r.UnreadableTimer(name, err)

@@ -12,16 +12,16 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// NewMessage returns the row of a one-way call that is to be stored. req is nil if the task has no request. The row
+// NewMessage returns the row of a one-way call that is to be stored under one of its method's names. req is nil if the task has no request. The row
 // has no call ID, because its name contains one, and no chain, because no actor waits for it.
-func NewMessage(to rpc.ActorID, m *rpc.Method, task link.TaskKind, e link.Envelope, req proto.Message) (
+func NewMessage(to rpc.ActorID, m *rpc.Method, name string, task link.TaskKind, e link.Envelope, req proto.Message) (
 	*statev1.Message, error,
 ) {
 	if task == link.TaskAccept {
 		task = link.TaskDeliver
 	}
 	row := &statev1.Message{
-		Kind: to.Kind, Key: to.Key, Method: m.Name, Task: uint32(task), TimeoutNanos: int64(m.Options.Timeout),
+		Kind: to.Kind, Key: to.Key, Method: name, Task: uint32(task), TimeoutNanos: int64(m.Options.Timeout),
 		Level: uint32(e.Level), Hops: e.Hops, Headers: e.Headers,
 	}
 	outbox.SetRetryPolicy(row, m.Options.Retry)

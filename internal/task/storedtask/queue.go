@@ -55,7 +55,7 @@ func (r Rules) editQueue(changes journal.Pending, method string) *statev1.Queue 
 // HasAccepted reports whether a message of the method is in the inbox. A new one must then take the same way to the queue.
 func (r Rules) HasAccepted(changes journal.Pending, method string) bool {
 	for _, row := range r.Journal.Received {
-		if row.GetMessage().GetMethod() == method {
+		if r.isSameMethod(row.GetMessage().GetMethod(), method) {
 			return true
 		}
 	}
@@ -129,11 +129,11 @@ func (r Rules) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 }
 
 // MoveToQueue puts a stored task into the queue of its method, instead of running it. That is a timer, an accepted message, or a dead
-// letter whose retry is due. The retry goes to the front, and the others to the end.
-func (r Rules) MoveToQueue(t *Turn, rules *statev1.QueueRules, run Run) *rpc.Failure {
+// letter whose retry is due. The retry goes to the front, and the others to the end of the queue with the name method.
+func (r Rules) MoveToQueue(t *Turn, rules *statev1.QueueRules, method string, run Run) *rpc.Failure {
 	row, number, _ := r.Row(run)
-	method := row.GetMessage().GetMethod()
 	if r.Journal.Dead(run.Inbox) != nil {
+		method = row.GetMessage().GetMethod()
 		if q := r.Journal.Queue(method); q == nil || q.Queue == nil {
 			t.Changes = t.Changes.WithQueue(method, &statev1.Queue{Rules: rules})
 		} else if number < q.GetDroppedBelow() {
@@ -143,7 +143,7 @@ func (r Rules) MoveToQueue(t *Turn, rules *statev1.QueueRules, run Run) *rpc.Fai
 		return nil
 	}
 	element := proto.CloneOf(row)
-	if run.Timer == "" {
+	if element.Message.Method = method; run.Timer == "" {
 		t.Changes = append(t.Changes, r.AfterMessage(run)...)
 		return r.push(t, rules, element)
 	}

@@ -33,7 +33,7 @@ func (r Rules) ChangeQueue(turn *journal.Delta, rules *statev1.QueueRules, task 
 		turn.Changes = append(turn.Changes, journal.PutQueue(task.Name, next))
 		return nil, nil
 	case link.TaskClearQueue:
-		r.DropQueues(turn, func(method string, _ *statev1.Queue) bool { return method == task.Name })
+		r.DropQueues(turn, func(method string, _ *statev1.Queue) bool { return r.isSameMethod(method, task.Name) })
 		return nil, nil
 	}
 	number, row := firstFailing(r.Journal, q)

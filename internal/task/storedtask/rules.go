@@ -18,6 +18,8 @@ import (
 
 // Rules computes the changes of one actor's tasks. The caller of a method holds the lock that guards Journal.
 type Rules struct {
+	// Identities has the identity of each method with several names, by each of them.
+	Identities map[string]string
 	// Kind and Key name the actor, and Node its node.
 	Kind, Key, Node string
 	Journal         *journal.Actor
@@ -46,4 +48,9 @@ func Earliest(times ...int64) (first int64) {
 		}
 	}
 	return first
+}
+
+// isSameMethod reports whether two stored names belong to one method.
+func (r Rules) isSameMethod(a, b string) bool {
+	return a == b || r.Identities[a] != "" && r.Identities[a] == r.Identities[b]
 }

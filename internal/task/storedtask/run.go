@@ -17,6 +17,8 @@ type Run struct {
 	// Inbox is the number of the message, dead letter or element of a queue, or 0. Added is the time at which an element was added.
 	Inbox uint64
 	Added int64
+	// Method is the name under which the message is stored.
+	Method string
 	// Sender is that of the message, and MadeBy the name of the timer that has made it, if any.
 	Sender, MadeBy string
 	// Timer is the name of the timer, and Due is the time of the tick. The call stands for this number of Ticks, and Next
@@ -31,7 +33,7 @@ type Run struct {
 
 // RunOf names the run of a message or dead letter with this number. A timer may have made it.
 func RunOf(number uint64, row *statev1.StoredTask) Run {
-	return Run{Inbox: number, Added: row.GetAddedNanos(), Sender: row.GetSender(), MadeBy: row.GetMessage().GetTimer(),
+	return Run{Inbox: number, Added: row.GetAddedNanos(), Method: row.GetMessage().GetMethod(), Sender: row.GetSender(), MadeBy: row.GetMessage().GetTimer(),
 		CallID: row.GetCallId(), Due: row.GetDueNanos(), Ticks: row.GetTicks()}
 }
 

@@ -52,7 +52,7 @@ func (r Rules) cancelTicks(changes journal.Pending, hash uint64, timer *statev1.
 	for _, q := range r.Journal.Queues() {
 		removed := &statev1.RemovedTimer{Hash: hash, Below: r.nextNumber()}
 		last, filter := ticksIn(q.Queue)
-		isElsewhere := filter == anyTimer && timer != nil && timer.GetMessage().GetMethod() != q.Method
+		isElsewhere := filter == anyTimer && timer != nil && !r.isSameMethod(timer.GetMessage().GetMethod(), q.Method)
 		if hash == allTimers || filter&bitsOf(hash) == bitsOf(hash) && !isElsewhere {
 			removed.Position = last
 		}

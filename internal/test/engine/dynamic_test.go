@@ -32,10 +32,10 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// declared describes a method as its callers know it.
-func declared(m *schema.Method) string {
+// optionsText describes a method as its callers know it.
+func optionsText(m *schema.Method) string {
 	s := m.Spec()
-	return fmt.Sprintf("%s delivery %v one-way %v %+v, request %s and reply %v", s.Kind.Name, s.Kind.Delivery, s.OneWay,
+	return fmt.Sprintf("%s %v delivery %v one-way %v %+v, request %s and reply %v", s.Kind.Name, s.Aliases, s.Kind.Delivery, s.OneWay,
 		s.Options, s.Request().Descriptor().FullName(), !s.OneWay && s.Reply() != nil)
 }
 
@@ -194,7 +194,7 @@ func TestDescriptorsMatchGeneratedCode(t *testing.T) {
 			if !ok || !too {
 				t.Fatalf("%s/%s: found on the host: %v, found on the client: %v", kind, name, ok, too)
 			}
-			if x, y := declared(a), declared(b); x != y {
+			if x, y := optionsText(a), optionsText(b); x != y {
 				t.Errorf("%s/%s: generated code has %s, but the descriptor has %s", kind, name, x, y)
 			}
 		}

@@ -111,7 +111,7 @@ func TestChangedRequestOfStoredWorkIsRefused(t *testing.T) {
 		}
 		// The other methods have changed, too, but have no work.
 		if text := fmt.Sprint(err); !errors.Is(err, cajun.ErrSchemaRefused) || !strings.Contains(text, "Stored for test.Bill/"+work+".") ||
-			strings.Count(text, "/request") != 1 || !strings.Contains(text, "That reset also accepts the changed requests of test.Bill/") {
+			strings.Count(text, "/request:") != 1 || !strings.Contains(text, "That reset also accepts the changes of test.Bill/") {
 			t.Errorf("the error is %v", err)
 		}
 		v.mustStart(old.host())

@@ -238,7 +238,7 @@ func describeTask(w *difference.Writer, shown *linkv1.ShownTask, to receiver, se
 		w.IsIncomplete = true
 		return t
 	}
-	t.Request = w.Message(to.request)
+	t.Method, t.Request = string(to.method.Descriptor().Name()), w.Message(to.request)
 	if options, _ := proto.GetExtension(to.method.Descriptor().Options(), cajunv1.E_Method).(*cajunv1.Method); options.GetProcess() {
 		t.Type = effectv1.Task_TYPE_PROCESS
 	}

@@ -122,7 +122,7 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 				reply.NextPageToken = p.token()
 				return false, nil
 			}
-			if p.after = row.GetSequence(); r.GetMethod() == "" || r.GetMethod() == row.GetMessage().GetMethod() {
+			if p.after = row.GetSequence(); c.isMethod(row.GetMessage().GetKind(), row.GetMessage().GetMethod(), r.GetMethod()) {
 				reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(p.actor, row))
 			}
 		}
@@ -199,7 +199,7 @@ func (c *Cluster) endBroadcast(ctx context.Context, r deadRequest) (n uint32, er
 		return 0, fail.Err()
 	}
 	for _, m := range shown.GetSent() {
-		if d.selects(m.GetId(), m.GetMethod()) {
+		if d.selects(m.GetId(), m.GetKind(), m.GetMethod()) {
 			err = d.change(ctx, state.Actor{Shard: state.Shard{Kind: sel.GetKind()}, Key: sel.GetKey()}, []uint64{m.GetId()})
 		}
 	}
@@ -242,9 +242,9 @@ func (c *Cluster) changeDeadLetters(ctx context.Context, r deadRequest, kind lin
 	return d.changed, d.next, partialError(d.changed, cmp.Or(err, fail.Err()))
 }
 
-func (d *deadChange) selects(id uint64, method string) bool {
+func (d *deadChange) selects(id uint64, kind, method string) bool {
 	sel := d.GetSelection()
-	return cmp.Or(sel.GetId(), id) == id && cmp.Or(sel.GetMethod(), method) == method
+	return cmp.Or(sel.GetId(), id) == id && d.isMethod(kind, method, sel.GetMethod())
 }
 
 // changeOf changes the selected dead letters of one actor behind a place. Those that fail again get higher numbers, and are left alone.
@@ -264,7 +264,7 @@ func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 		if row.GetSequence() > p.last {
 			break
 		}
-		if p.after = row.GetSequence(); d.selects(p.after, row.GetMessage().GetMethod()) {
+		if p.after = row.GetSequence(); d.selects(p.after, row.GetMessage().GetKind(), row.GetMessage().GetMethod()) {
 			numbers = append(numbers, p.after)
 		}
 		isOver := d.GetInPages() && d.GetSelection().GetId() == 0 && time.Since(d.began) > changePageTime
@@ -296,7 +296,7 @@ func (d *deadChange) changeShown(ctx context.Context) error {
 	}
 	var numbers []uint64
 	for _, l := range shown.GetDeadLetters() {
-		if d.selects(l.GetId(), l.GetMethod()) {
+		if d.selects(l.GetId(), l.GetToKind(), l.GetMethod()) {
 			numbers = append(numbers, l.GetId())
 		}
 	}

@@ -32,7 +32,7 @@ func (c Queues) ListQueues(ctx context.Context, r *adminv1.ListQueuesRequest) (*
 		if fail != nil {
 			return nil, fail.Err()
 		}
-		r.Kind = info.Identity
+		r.Kind, r.Method = info.Identity, c.identityOf(info.Identity, r.GetMethod())
 	}
 	answers, missing := askAll[adminv1.ListQueuesResponse](ctx, c.Local, func(m *member.Member) proto.Message {
 		if m.ClientOnly { // these have no queues
@@ -60,7 +60,7 @@ func (l *Local) listQueues(r *adminv1.ListQueuesRequest) *adminv1.ListQueuesResp
 	list := newQueueList(r.GetLimit())
 	for kind, q := range l.Actors.Queues {
 		s := q.Latest
-		if cmp.Or(r.GetKind(), kind) != kind || cmp.Or(r.GetMethod(), s.GetMethod()) != s.GetMethod() {
+		if cmp.Or(r.GetKind(), kind) != kind || !l.isMethod(kind, s.GetMethod(), r.GetMethod()) {
 			continue
 		}
 		status := urgency(queueStatus(q))
@@ -206,7 +206,7 @@ func (c Queues) ChangeQueue(ctx context.Context, r *adminv1.ChangeQueueRequest) 
 	if actor.GetVersion() == 0 && !r.GetAllowNew() {
 		return nil, rpc.Refuse(connect.CodeNotFound, "nothing was changed, because the actor has never stored anything: check its key").Err()
 	}
-	queue := dispatch.QueueNamed(c.Local, r.GetKind(), r.GetKey(), r.GetMethod())
+	queue := dispatch.QueueNamed(c.Local, r.GetKind(), r.GetKey(), c.identityOf(r.GetKind(), r.GetMethod()))
 	changed, err := queue.Change(ctx, task, r.GetElement())
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
@@ -22,13 +23,13 @@ func (c *Cluster) GetStateSchemas(ctx context.Context, r *adminv1.GetStateSchema
 	if fail != nil {
 		return nil, fail.Err()
 	}
+	var targets []storedwork.Target
+	for _, part := range r.GetCount() {
+		targets = append(targets, storedwork.Target{Kind: kind, Part: declared.Part(part)})
+	}
 	reply, err := c.schemasOf(ctx, kind)
 	if err == nil {
-		var methods []storedwork.Method
-		for _, name := range r.GetCountMethods() {
-			methods = append(methods, storedwork.Method{Kind: kind, Name: name})
-		}
-		reply.StoredWork, err = storedwork.Count(ctx, c.State, c.Table, methods)
+		reply.StoredWork, err = c.count(ctx, kind, targets)
 	}
 	if err != nil {
 		return nil, rpc.Unavailable("%v", err).WithCause(err).Err()
@@ -36,30 +37,39 @@ func (c *Cluster) GetStateSchemas(ctx context.Context, r *adminv1.GetStateSchema
 	return reply, nil
 }
 
-// schemasOf returns the stored schemas of the kind with this identity.
+// schemasOf returns the stored schemas of the kind with this identity, and its settings.
 func (c *Cluster) schemasOf(ctx context.Context, kind string) (*adminv1.GetStateSchemasResponse, error) {
-	methods, err := stateschema.Methods(ctx, c.State)
-	if err != nil {
-		return nil, err
-	}
-	names := []string{kind, stateschema.RowsOf(kind)}
-	for _, method := range methods[kind] {
-		names = append(names, stateschema.RequestOf(kind, method))
-	}
-	known, err := stateschema.Load(ctx, c.State, names)
-	encode := func(name string) (all [][]byte) {
-		for _, s := range known[name].Schemas {
+	known, err := declared.Load(ctx, c.State, kind)
+	info, _ := c.Table.Kind(kind)
+	reply := &adminv1.GetStateSchemasResponse{Parts: make(map[string]*adminv1.Schemas), Shards: uint32(info.Shards), Home: info.Home}
+	for part, schemas := range known {
+		all := new(adminv1.Schemas)
+		for _, s := range schemas {
 			encoded, failure := proto.Marshal(s)
-			all, err = append(all, encoded), errors.Join(err, failure)
+			all.Schemas, err = append(all.Schemas, encoded), errors.Join(err, failure)
 		}
-		return all
+		reply.Parts[string(part)] = all
 	}
-	reply := &adminv1.GetStateSchemasResponse{Schemas: encode(kind), RowSchemas: encode(stateschema.RowsOf(kind)),
-		Requests: make(map[string]*adminv1.RequestSchemas)}
-	for _, method := range methods[kind] {
-		reply.Requests[method] = &adminv1.RequestSchemas{Schemas: encode(stateschema.RequestOf(kind, method))}
+	reply.Schemas, reply.RowSchemas = reply.Parts[string(declared.State)].GetSchemas(), reply.Parts[string(declared.Rows)].GetSchemas()
+	for m := range c.View.Snapshot().All() {
+		if m.Hosts(kind) {
+			reply.Hosts = append(reply.Hosts, m.Session)
+		}
 	}
 	return reply, err
+}
+
+// count returns what is stored for some parts of the kind with this identity.
+func (l *Local) count(ctx context.Context, kind string, targets []storedwork.Target) ([]*adminv1.StoredWork, error) {
+	found, err := storedwork.Count(ctx, l.State, l.Table, targets)
+	if len(found) == 0 {
+		return nil, err
+	}
+	known, err := declared.Load(ctx, l.State, kind)
+	for _, w := range found {
+		w.Data = known.Label(storedwork.TargetOf(w).Part)
+	}
+	return found, err
 }
 
 // ResetStateSchemas implements the API.
@@ -78,10 +88,10 @@ func (c *Cluster) ResetStateSchemas(ctx context.Context, r *adminv1.ResetStateSc
 }
 
 // storedKind returns the identity of a kind, if this node has the store of its states.
-func (c *Cluster) storedKind(name string) (identity string, fail *rpc.Failure) {
-	info, fail := c.kind(name)
-	if fail == nil && c.State == nil {
-		fail = rpc.FailedPrecondition("node %s has no state store: ask a node that hosts actors", c.Node)
+func (l *Local) storedKind(name string) (identity string, fail *rpc.Failure) {
+	info, fail := l.kind(name)
+	if fail == nil && l.State == nil {
+		fail = rpc.FailedPrecondition("node %s has no state store: ask a node that hosts actors", l.Node)
 	}
 	return info.Identity, fail
 }

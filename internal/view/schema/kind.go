@@ -11,8 +11,10 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 	"google.golang.org/protobuf/types/known/emptypb"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
 )
@@ -27,6 +29,8 @@ type Kind struct {
 	comments map[string]string
 	// internal has the sorted full names of everything that live nodes declare as internal.
 	internal []string
+	// hosted has all names of the methods. It is nil if no host tells them.
+	hosted *statev1.ServiceSchema
 }
 
 // Name returns the full name by which Registry.Kind has found the kind. It can be an alias.
@@ -44,10 +48,17 @@ func (k *Kind) Comment(d protoreflect.Descriptor) string { return k.comments[str
 // HasState reports whether the actors have a stored state.
 func (k *Kind) HasState() bool { return rpc.OptionsOf(k.service).GetState() != "" }
 
-// Method returns the method with this name, and whether it exists.
+// Method returns the method with this name or alias, and whether it exists.
 func (k *Kind) Method(name string) (*Method, bool) {
-	m, ok := k.methods[name]
-	return m, ok
+	if m, ok := k.methods[name]; ok {
+		return m, true
+	}
+	for _, other := range declared.MethodIn(k.hosted, name).GetNames() {
+		if m, ok := k.methods[other]; ok {
+			return m, true
+		}
+	}
+	return nil, false
 }
 
 // Methods returns the methods in the order of the proto file.
@@ -197,7 +208,7 @@ func describeHosted(h Hosted, name string) (*Kind, *rpc.Failure) {
 	for i := range service.Methods().Len() {
 		desc := service.Methods().Get(i)
 		spec := h.Method(string(desc.Name()))
-		if spec == nil {
+		if spec == nil || spec.Name != string(desc.Name()) {
 			continue
 		}
 		if name != generated.Name {
@@ -242,13 +253,18 @@ func (r *Registry) describeRemote(
 // serve it. It is internal if the schema or a live host declares that. So an old node that
 // describes the kind during an upgrade makes nothing public.
 func (k *Kind) Internal(d protoreflect.Descriptor) bool {
-	_, found := slices.BinarySearch(k.internal, string(d.FullName()))
-	return found || rpc.DeclaresInternal(d)
+	isHidden := func(name string) bool {
+		_, found := slices.BinarySearch(k.internal, string(d.FullName().Parent().Append(protoreflect.Name(name))))
+		return found
+	}
+	_, isMethod := d.(protoreflect.MethodDescriptor)
+	return isHidden(string(d.Name())) || rpc.DeclaresInternal(d) ||
+		isMethod && slices.ContainsFunc(declared.MethodIn(k.hosted, string(d.Name())).GetNames(), isHidden)
 }
 
-// withInternal returns the kind with the names that live nodes declare as internal now. It returns
+// withNames returns the kind with the names that live nodes declare as internal now, and with those of its methods. It returns
 // the same value if they have not changed.
-func (k *Kind) withInternal(members *member.Snapshot) *Kind {
+func (k *Kind) withNames(identity string, members *member.Snapshot) *Kind {
 	if k == nil {
 		return nil
 	}
@@ -257,10 +273,11 @@ func (k *Kind) withInternal(members *member.Snapshot) *Kind {
 		hidden = append(hidden, m.Internal...)
 	}
 	slices.Sort(hidden)
-	if hidden = slices.Compact(hidden); slices.Equal(hidden, k.internal) {
+	hosted := members.Service(identity)
+	if hidden = slices.Compact(hidden); slices.Equal(hidden, k.internal) && proto.Equal(hosted, k.hosted) {
 		return k
 	}
 	changed := *k
-	changed.internal = hidden
+	changed.internal, changed.hosted = hidden, hosted
 	return &changed
 }

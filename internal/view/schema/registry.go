@@ -139,7 +139,7 @@ func (r *Registry) findKind(ctx context.Context, name string) (*Kind, error) {
 func (r *Registry) entry(name, identity string, members *member.Snapshot) *knownKind {
 	k := r.known[name]
 	switch {
-	case k == nil:
+	case k == nil || k.identity != identity: // the name of a dropped kind can pass to another one
 		r.prune(members)
 		k = &knownKind{identity: identity}
 		r.known[name] = k
@@ -150,7 +150,7 @@ func (r *Registry) entry(name, identity string, members *member.Snapshot) *known
 	before := *k
 	r.Tasks.Go(func() {
 		after := r.lookUp(before, name, members)
-		after.kind = after.kind.withInternal(members)
+		after.kind = after.kind.withNames(identity, members)
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		after.generation, after.loading = members.Generation(), nil

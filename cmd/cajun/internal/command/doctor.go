@@ -1,25 +1,15 @@
 package command
 
 import (
-	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
-	"path"
-	"path/filepath"
 	"slices"
-	"strings"
 
-	"connectrpc.com/connect/v2"
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/doctor"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/operate"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 func newDoctor(connect operate.Connector) *cobra.Command {
@@ -41,10 +31,11 @@ that a step sets for later code. It gives a hint if a step ignores its key.
 If the program names the type cajun.Query, the command compiles it, to find out
 whether it needs the option signatures=v0.2 of the generator.
 
-With --cluster or --against, the command also finds changes because of which the
-program could not read the stored states, rows and requests of its actors, and
-one-way methods that are gone. --cluster counts the stored work that each change
-concerns. It is a problem if no kind of the project can be compared.
+With --cluster or --against, the command prints the plan of a deployment: what is new,
+renamed or removed, what the nodes will build, and what a rollback does not undo.
+--cluster counts the stored data and work that each change concerns. It is a problem
+if nodes would not start, if stored work would wait for ever, or if no kind of the
+project can be compared. With -o json, the output is one object for scripts.
 
 The command changes nothing. Without --cluster, it needs no network. Each problem
 is printed with a solution. The exit code is 1 if there are problems. Warnings and
@@ -62,22 +53,15 @@ hints are no problems.`,
 			}
 			compared, err := checkStates(cmd, connect, dir, cluster, revision)
 			report.Findings, report.Hints = append(report.Findings, compared.Findings...), append(report.Hints, compared.Hints...)
-			printFindings(cmd.OutOrStdout(), dir, slices.Concat(report.Findings, report.Hints))
+			if output := cmd.Flag("output"); output != nil && output.Value.String() == "json" {
+				err = errors.Join(err, printDoctorJSON(cmd.OutOrStdout(), dir, report, compared, err))
+			} else {
+				printReport(cmd.OutOrStdout(), dir, report, compared, err)
+			}
 			if n := len(report.Findings); n > 0 {
 				return errors.Join(fmt.Errorf("problems found: %d", n), err)
-			} else if err != nil {
-				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "nothing wrong found in the settings, %d proto files and %d generated files\n",
-				report.Protos, report.Generated)
-			if cluster || revision != "" {
-				fmt.Fprintf(cmd.OutOrStdout(), "the program can read the stored states of all %d compared kinds\n", compared.Kinds)
-			}
-			if report.Unread > 0 {
-				fmt.Fprintf(cmd.OutOrStdout(), "%d of the proto files need buf, and were not compared with the generated code\n",
-					report.Unread)
-			}
-			return nil
+			return err
 		},
 	}
 	cmd.Flags().BoolVar(&cluster, "cluster", false,
@@ -87,11 +71,18 @@ hints are no problems.`,
 	return cmd
 }
 
-// printFindings prints findings with the paths of their files from this folder.
-func printFindings(w io.Writer, dir string, found []doctor.Finding) {
-	for _, finding := range found {
-		finding.Where = path.Join(filepath.ToSlash(dir), finding.Where)
-		fmt.Fprintln(w, finding)
+// printReport prints a report with its comparison for people. failure has ended that early, or is nil.
+func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.Comparison, failure error) {
+	printPlan(w, compared.Plan)
+	if printFindings(w, dir, slices.Concat(report.Findings, report.Hints)); len(report.Findings) > 0 || failure != nil {
+		return
+	}
+	fmt.Fprintf(w, "nothing wrong found in the settings, %d proto files and %d generated files\n", report.Protos, report.Generated)
+	if compared.Kinds > 0 {
+		fmt.Fprintf(w, "the program can read the stored states of all %d compared kinds\n", compared.Kinds)
+	}
+	if report.Unread > 0 {
+		fmt.Fprintf(w, "%d of the proto files need buf, and were not compared with the generated code\n", report.Unread)
 	}
 }
 
@@ -111,7 +102,11 @@ func checkStates(cmd *cobra.Command, connect operate.Connector, dir string, clus
 			return c, err
 		}
 		defer client.Close()
-		earlier = append(earlier, storedSchemas(client))
+		running, err := readCluster(cmd.Context(), client, doctor.KindNames(cmd.Context(), dir))
+		if err != nil {
+			return c, err
+		}
+		earlier = append(earlier, running)
 	}
 	if len(earlier) == 0 {
 		return c, nil
@@ -121,49 +116,4 @@ func checkStates(cmd *cobra.Command, connect operate.Connector, dir string, clus
 			"revision, and give each renamed kind its old name as an alias")
 	}
 	return c, err
-}
-
-// storedSchemas returns the schemas with which a cluster has stored data.
-func storedSchemas(client *remote.Client) doctor.Earlier {
-	return func(ctx context.Context, names []string) (*doctor.Declared, error) {
-		for _, name := range names {
-			limited, cancel := client.Limit(ctx)
-			reply, err := client.GetStateSchemas(limited, &adminv1.GetStateSchemasRequest{Kind: name})
-			cancel()
-			if err != nil && connect.CodeOf(err) == connect.CodeNotFound {
-				continue // a new kind, or a new name of one
-			} else if err != nil {
-				return nil, client.Explain(err)
-			}
-			known, err := decodeSchemas(reply)
-			if err != nil {
-				return nil, fmt.Errorf("the cluster's answer about %s cannot be read: %w", name, err)
-			}
-			known.Count = func(ctx context.Context, methods []string) ([]*adminv1.StoredWork, error) {
-				// A count can take minutes. The node ends it if its store is silent.
-				reply, err := client.GetStateSchemas(ctx, &adminv1.GetStateSchemasRequest{Kind: name, CountMethods: methods})
-				if err != nil {
-					return nil, fmt.Errorf("the stored work for %s of %s cannot be counted: %w", strings.Join(methods, ", "), name, client.Explain(err))
-				}
-				return reply.GetStoredWork(), nil
-			}
-			return known, nil
-		}
-		return nil, nil
-	}
-}
-
-func decodeSchemas(reply *adminv1.GetStateSchemasResponse) (known *doctor.Declared, err error) {
-	decode := func(list [][]byte) (all []*statev1.StateSchema) {
-		for _, encoded := range list {
-			s, failure := stateschema.Decode(encoded)
-			all, err = append(all, s), cmp.Or(err, failure)
-		}
-		return all
-	}
-	known = &doctor.Declared{State: decode(reply.GetSchemas()), Rows: decode(reply.GetRowSchemas()), Requests: make(map[string][]*statev1.StateSchema)}
-	for method, r := range reply.GetRequests() {
-		known.Requests[method] = decode(r.GetSchemas())
-	}
-	return known, err
 }

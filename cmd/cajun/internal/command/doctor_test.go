@@ -3,6 +3,7 @@
 package command
 
 import (
+	"encoding/json"
 	"net/http/httptest"
 	"os"
 	"strings"
@@ -21,6 +22,14 @@ func TestDoctorComparesStates(t *testing.T) {
 	if code != 1 || !strings.Contains(stdout, `"bool open = 1" was "int64 cents = 1" before`) ||
 		!strings.Contains(stdout, "under the old number") || stderr != "cajun: problems found: 2\n" {
 		t.Errorf("exit code %d, %q, %q", code, stdout, stderr)
+	}
+	var report struct {
+		OK             bool
+		Problems, Plan []struct{ Where string }
+	}
+	code, stdout, _ = run(t, "doctor", "--cluster", "-o", "json")
+	if err := json.Unmarshal([]byte(stdout), &report); err != nil || code != 1 || report.OK || len(report.Problems) != 2 || len(report.Plan) < 2 {
+		t.Errorf("with JSON: exit code %d, %q, %v", code, stdout, err)
 	}
 	if code, stdout, stderr := run(t, "doctor", "--cluster", "--addr", "127.0.0.1:1"); code != 1 || !strings.Contains(stderr, "nothing listens") {
 		t.Errorf("without a cluster: exit code %d, %q, %q", code, stdout, stderr)

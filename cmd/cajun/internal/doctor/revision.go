@@ -10,62 +10,42 @@ import (
 	"os"
 	"os/exec"
 	"path"
-	"slices"
 	"strings"
 
-	"google.golang.org/protobuf/reflect/protoreflect"
-
 	"github.com/cajun-go/cajun/cmd/cajun/internal/generate"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 )
 
-// AtRevision returns the stored messages that the project in a folder has at a git revision, such as the tag of the last
+// AtRevision returns the kinds that the project in a folder has at a git revision, such as the tag of the last
 // release.
-func AtRevision(ctx context.Context, dir, revision string) (Earlier, error) {
+func AtRevision(ctx context.Context, dir, revision string) (e Earlier, err error) {
 	hash, err := git(ctx, dir, "rev-parse", "--verify", "--end-of-options", revision+"^{commit}")
 	if err != nil {
-		return nil, fmt.Errorf("git cannot find the revision %s: %w", revision, err)
+		return e, fmt.Errorf("git cannot find the revision %s: %w", revision, err)
 	}
 	archive, err := git(ctx, dir, "archive", "--format=tar", strings.TrimSpace(string(hash)))
 	if err != nil {
-		return nil, fmt.Errorf("git cannot read the files of %s: %w", revision, err)
+		return e, fmt.Errorf("git cannot read the files of %s: %w", revision, err)
 	}
 	copied, err := os.MkdirTemp("", "cajun-doctor-")
 	if err != nil {
-		return nil, err
+		return e, err
 	}
 	defer os.RemoveAll(copied)
 	if err := unpack(archive, copied); err != nil {
-		return nil, fmt.Errorf("the files of %s cannot be copied: %w", revision, err)
+		return e, fmt.Errorf("the files of %s cannot be copied: %w", revision, err)
 	}
-	kinds, _, err := declaredKinds(ctx, copied)
+	kinds, err := declaredKinds(ctx, copied)
 	if err != nil {
-		return nil, fmt.Errorf("the state messages of %s cannot be compared: %w", revision, err)
+		return e, fmt.Errorf("the state messages of %s cannot be compared: %w", revision, err)
 	}
-	return func(_ context.Context, names []string) (known *Declared, _ error) {
-		for _, k := range kinds {
-			if !slices.ContainsFunc(k.names, func(name string) bool { return slices.Contains(names, name) }) {
-				continue
-			}
-			if known == nil {
-				known = &Declared{Requests: make(map[string][]*statev1.StateSchema)}
-			}
-			known.State, known.Rows = withSchema(known.State, k.state), withSchema(known.Rows, k.rows)
-			for method, request := range k.requests {
-				known.Requests[method] = withSchema(known.Requests[method], request)
-			}
-		}
-		return known, nil
-	}, nil
-}
-
-// withSchema appends the schema of a message, unless that is nil.
-func withSchema(list []*statev1.StateSchema, m protoreflect.MessageDescriptor) []*statev1.StateSchema {
-	if m == nil {
-		return list
+	e.Name = revision
+	for _, k := range kinds {
+		history := make(declared.History)
+		history.Add(k.Kind)
+		e.Kinds = append(e.Kinds, &EarlierKind{Names: k.Names, History: history, Shards: k.shards, Home: k.home})
 	}
-	return append(list, stateschema.Describe(m))
+	return e, nil
 }
 
 // git returns the output of a git command in a folder.

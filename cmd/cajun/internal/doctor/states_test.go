@@ -10,11 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"google.golang.org/protobuf/types/known/wrapperspb"
-
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 )
 
 // TestStatesAgainstRevision changes the state message of a committed project.
@@ -44,7 +42,7 @@ func TestStatesAgainstRevision(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		c, err := CheckStates(t.Context(), dir, earlier, earlier) // must not repeat anything
+		c, err := CheckStates(t.Context(), dir, earlier, earlier) // must not repeat a finding
 		if err != nil || c.Kinds != 1 {
 			t.Fatalf("%d kinds were compared: %v", c.Kinds, err)
 		}
@@ -76,50 +74,76 @@ func TestStatesAgainstRevision(t *testing.T) {
 	}
 }
 
-// TestStatesOfRenamedKind checks that the aliases of a kind are compared, too.
-func TestStatesOfRenamedKind(t *testing.T) {
-	dir, files := t.TempDir(), healthy(t)
-	replace(greeterProto, `GreeterState"`, `GreeterState" aliases: "old.Greeter"`)(t, files)
-	for name, content := range files {
-		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
-	}
-	c, err := CheckStates(t.Context(), dir, func(_ context.Context, names []string) (*Declared, error) {
-		if strings.Join(names, " ") != "greeter.v1.Greeter old.Greeter" {
-			t.Errorf("the names are %v", names)
-		}
-		return new(Declared), nil
-	})
-	if err != nil || c.Kinds != 1 {
-		t.Errorf("%d kinds were compared: %v", c.Kinds, err)
-	}
+const billProto = `syntax = "proto3"; package bill.v1; import "cajun/v1/options.proto"; import "google/protobuf/empty.proto";
+service Bill {
+  option (cajun.v1.actor) = {state: "bill.v1.State" history: true};
+  rpc Pay(Amount) returns (Receipt);
+  rpc Close(Amount) returns (google.protobuf.Empty) { option (cajun.v1.method) = {process: true}; }
 }
+message Amount { int64 cents = 1; }
+message Receipt { int64 number = 1; }
+message State { int32 debt = 1; }`
 
-// TestChangedRequests compares a changed method and a removed one with a revision, and with clusters with and without stored work.
-func TestChangedRequests(t *testing.T) {
-	dir, files := t.TempDir(), healthy(t)
-	replace(greeterProto, "message WaveRequest {}", "message WaveRequest { double value = 1; }")(t, files)
-	for name, content := range files {
-		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
+// TestPlan compares edits with a revision, and with clusters in which nothing is stored, and two timers for each part. Each result has a P for
+// each problem, a W for each warning, and then the plan.
+func TestPlan(t *testing.T) {
+	const path = "proto/bill/v1/bill.proto"
+	project := func(source string) string {
+		dir, files := t.TempDir(), healthy(t)
+		files[path] = source
+		for name, content := range files {
+			write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
+		}
+		return dir
 	}
-	number := []*statev1.StateSchema{stateschema.Describe(new(wrapperspb.Int64Value).ProtoReflect().Descriptor())}
-	for name, c := range map[string]struct {
-		stored          []*adminv1.StoredWork
-		findings, hints string
-	}{
-		"revision": {nil, `^\[\S+:69:23: changes the request of greeter.v1.Greeter/Wave, .* while work for it is stored`, "no one-way method .*/Gone"},
-		"empty":    {[]*adminv1.StoredWork{}, `^\[\]$`, `^\[\S+ warning: changes the request .* nothing is stored now.*\n.*\]$`},
-		"busy": {[]*adminv1.StoredWork{{Method: "Gone", Timers: 1}, {Method: "Wave", Queued: 200}},
-			`(?s)/Gone, so this stored work will not run: 1 timer.*/Wave, which is stored in 200 elements of queues`, `^\[\]$`},
-	} {
-		got, err := CheckStates(t.Context(), dir, func(context.Context, []string) (*Declared, error) {
-			before := &Declared{Requests: map[string][]*statev1.StateSchema{"Wave": number, "Gone": number}}
-			if c.stored != nil {
-				before.Count = func(context.Context, []string) ([]*adminv1.StoredWork, error) { return c.stored, nil }
+	kinds, err := declaredKinds(t.Context(), project(billProto))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var before []*EarlierKind
+	for _, k := range kinds {
+		before = append(before, &EarlierKind{Names: k.Names, History: make(declared.History), Shards: k.shards, Hosts: []string{"a"}})
+		before[len(before)-1].History.Add(k.Kind)
+	}
+	with := func(timers uint64) Earlier {
+		return Earlier{Kinds: before, Count: func(_ context.Context, _ string, parts []declared.Part) (all []*adminv1.StoredWork, _ error) {
+			for _, p := range parts {
+				all = append(all, &adminv1.StoredWork{Part: string(p), Timers: timers})
 			}
-			return before, nil
-		})
-		if err != nil || !regexp.MustCompile(c.findings).MatchString(fmt.Sprint(got.Findings)) || !regexp.MustCompile(c.hints).MatchString(fmt.Sprint(got.Hints)) {
-			t.Errorf("%s: %v, %v", name, got, err)
+			return all, nil
+		}}
+	}
+	for _, c := range []struct{ edits, verdicts, plan string }{
+		{"", "//", `^$`},
+		{"int64 cents|double cents", "P/P/P", `:7:18 changes the request of Close: .* 2 timers`},
+		{"int64 number|sint64 number", "P/P/P", `:8:19 changes the reply of Pay`},
+		{"int32 debt = 1;|int64 debt = 1; string a = 2 [(cajun.v1.index) = true];", "//", `another type to debt, adds a .* refuses values.*builds the index over a`},
+		{"rpc Close|rpc Finish", "P//P", `:5:3 adds the method Finish.*has no one-way method Close`},
+		{`rpc Close|rpc Finish|process: true|process: true aliases: "Close"`, "//", `^\S+ renames the method Close to Finish 2 timers $`},
+		{"rpc Pay|rpc Settle", "W/W/W", `removes the method Pay, and adds Settle`},
+		{"process: true|queue: {strict_order: true}", "W//P", `queue of Close from none to {strict_order}.*has no process Close`},
+		{"history: true|ttl: {seconds: 60}", "W//W", `ttl of its actors from none to 1m0s .* is gone.*removes the history`},
+		{"history: true|history: true shards: 2", "P/P/P", `shards from 1024 to 2`},
+		{"service Bill|service Invoice", "P//P", `is new.*is not in the project, and bill.v1.Invoice is new`},
+		{`service Bill|service Invoice|history: true|history: true aliases: "bill.v1.Bill"`, "//", `^\S+ is the new name of bill.v1.Bill 2 timers $`},
+	} {
+		source, edits := billProto, strings.Split(c.edits, "|")
+		for ; len(edits) > 1; edits = edits[2:] {
+			source = strings.Replace(source, edits[0], edits[1], 1)
+		}
+		dir, verdicts, plan := project(source), []string{}, ""
+		for _, earlier := range []Earlier{{Kinds: before}, with(0), with(2)} {
+			got, err := CheckStates(t.Context(), dir, earlier)
+			if err != nil {
+				t.Fatal(err)
+			}
+			verdicts, plan = append(verdicts, strings.Repeat("P", len(got.Findings))+strings.Repeat("W", len(got.Hints))), ""
+			for _, s := range got.Plan {
+				plan += fmt.Sprintf("%s %s %s %s", s.Where, s.Change, storedwork.Text(s.Stored), s.Back)
+			}
+		}
+		if got := strings.Join(verdicts, "/"); got != c.verdicts || !regexp.MustCompile(c.plan).MatchString(plan) {
+			t.Errorf("%s: %s, with the plan %s", c.edits, got, plan)
 		}
 	}
 }

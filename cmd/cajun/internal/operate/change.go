@@ -43,7 +43,7 @@ state message is incompatible with the stored states.
 Use this only if these states are lost or worthless. Actors whose stored state the new
 program cannot read refuse all calls. Nodes of the old program must not run any more.
 The same holds for rows, but their collections must keep their keys. It also holds for
-the requests of stored messages, timers, queues and processes, which may then run with wrong values.`,
+stored requests and replies: messages, timers, queues and processes may then run with wrong values.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) error {

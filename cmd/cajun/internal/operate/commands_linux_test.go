@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/internal/test/adminfake"
 )
@@ -56,6 +57,14 @@ func (*counting) ListApprovals(context.Context, *adminv1.ListApprovalsRequest) (
 
 func (*counting) DecideApproval(context.Context, *adminv1.DecideApprovalRequest) (*adminv1.DecideApprovalResponse, error) {
 	return new(adminv1.DecideApprovalResponse), nil
+}
+
+func (*counting) PlanDrop(context.Context, *adminv1.PlanDropRequest) (*adminv1.PlanDropResponse, error) {
+	return new(adminv1.PlanDropResponse), nil
+}
+
+func (*counting) DropKind(_ context.Context, _ *adminv1.DropKindRequest, stream adminv1connect.DropServiceDropKindServerStream) error {
+	return stream.Send(new(adminv1.DropKindResponse))
 }
 
 func (*counting) ReadRows(context.Context, *adminv1.ReadRowsRequest) (*adminv1.ReadRowsResponse, error) {

@@ -3,6 +3,7 @@ package operate
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/types/known/timestamppb"
@@ -123,12 +124,8 @@ func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
 // unserved returns the stored work and data that no running node can serve.
 func unserved(list []*adminv1.StoredWork) (all []finding) {
 	for _, w := range list {
-		f := finding{Type: "unserved", What: w.GetKind() + " " + w.GetMethod(), Waiting: int(storedwork.Total(w)),
-			Why: storedwork.Text(w) + ", but no node has the method: start a program that has it"}
-		if w.GetMethod() == "" {
-			f.What, f.Waiting = w.GetKind(), 0
-			f.Why = storedwork.Text(w) + ", but no node hosts the kind: after a rename, add this name as an alias"
-		}
+		f := finding{Type: "unserved", What: strings.TrimSpace(w.GetKind() + " " + w.GetMethod() + w.GetData()),
+			Waiting: int(storedwork.Total(w) - w.GetActors()), Why: storedwork.Text(w) + ", which no node can serve: " + storedwork.Advice(w)}
 		all = append(all, f)
 	}
 	return all

@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -8,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/state"
 )
 
 func newIndexes(g *globals) *cobra.Command {
@@ -40,7 +42,7 @@ func printIndexes(s *session) error {
 		if k.GetRefreshed() {
 			refreshed = "yes"
 		}
-		row := []string{k.GetKind(), strings.Join(k.GetComplete(), ", "), strings.Join(k.GetIncomplete(), ", "), refreshed,
+		row := []string{k.GetKind(), indexNames(k, k.GetComplete()), indexNames(k, k.GetIncomplete()), refreshed,
 			"", "", "", ""}
 		if p := k.GetPass(); p != nil {
 			copy(row[4:], []string{passState(p), fmt.Sprintf("%d of %d", p.GetDone(), p.GetShards()), count(p.GetChecked()),
@@ -61,6 +63,22 @@ func printIndexes(s *session) error {
 	}
 	fmt.Fprintln(s.out, "\nProblems:")
 	return problems.Print(s.out, "  ")
+}
+
+// indexNames returns some indexes of a kind by the names of their fields, as far as its hosts tell them.
+func indexNames(k *adminv1.KindIndexes, names []string) string {
+	var all []string
+	for _, name := range names {
+		fields := k.GetFields()[name]
+		if strings.Contains(fields, ",") {
+			fields = "(" + fields + ")"
+		}
+		if fields != "" && (state.IndexEntry{Index: name}).IsUnique() {
+			fields = "unique " + fields
+		}
+		all = append(all, cmp.Or(fields, name))
+	}
+	return strings.Join(all, ", ")
 }
 
 // passState returns what a pass does, or when it has ended.

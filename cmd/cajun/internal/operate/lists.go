@@ -91,6 +91,9 @@ CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would
 					return err
 				}
 			}
+			if err := checkNode(s, request.GetNode()); err != nil {
+				return err
+			}
 			if table.isWanted(s) {
 				return table.print(s, request, most)
 			}

@@ -2,19 +2,37 @@ package operate
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-// fullKind returns the full name of a kind. The text may be the end of the name, such as Account for bank.v1.Account.
+// fullKind returns the full name of a kind in the running program. The text may be the end of the name, such as Account for
+// bank.v1.Account, or an earlier name.
 func fullKind(s *session, text string) (string, error) {
-	all, err := kindNames(s)
+	cluster, err := s.cluster()
 	if err != nil {
 		return "", err
 	}
-	return findKind(all, text)
+	var all []string
+	present := make(map[string]string)
+	for _, kind := range cluster.GetKinds() {
+		all, present[kind.GetName()] = append(all, kind.GetName()), kind.GetName()
+		for _, name := range kind.GetNames() {
+			present[name] = kind.GetName()
+		}
+	}
+	if kind, ok := present[text]; ok {
+		return kind, nil
+	}
+	kind, err := findKind(all, text)
+	if earlier, failure := findKind(slices.Collect(maps.Keys(present)), text); err != nil && failure == nil {
+		return present[earlier], nil
+	}
+	return kind, err
 }
 
 // kindNames returns the full names of all kinds.
@@ -87,6 +105,18 @@ func shortNames(all []string) []string {
 		}
 	}
 	return short
+}
+
+// checkNode returns an error unless the name is empty, or that of a node or of its session.
+func checkNode(s *session, node string) error {
+	if node == "" {
+		return nil
+	}
+	cluster, err := s.cluster()
+	if err != nil || slices.ContainsFunc(cluster.GetMembers(), func(m *adminv1.Member) bool { return m.GetName() == node || m.GetSession() == node }) {
+		return err
+	}
+	return fmt.Errorf("the cluster has no node %s: cajun status lists them", human.Clean(node))
 }
 
 // checkMethod returns an error if no kind has a method, which is probably mistyped then. The kind of a selection does not matter,

@@ -243,7 +243,7 @@ func TestWaitingShowsUnservedWork(t *testing.T) {
 			{Kind: "a.Bill", Actors: 3}, {Kind: "a.Cart", Method: "Close", Timers: 1, Processes: 2},
 		}}})
 	_, stdout, _ := cajun(t, "waiting")
-	for _, want := range []string{"3 actors, but no node hosts the kind", "a.Cart Close", "1 timer, 2 processes, but no node has the method"} {
+	for _, want := range []string{"3 actors, which no node can serve", "cajun drop a.Bill", "a.Cart Close", "1 timer, 2 processes, which"} {
 		if !strings.Contains(stdout, want) {
 			t.Errorf("%q is missing in\n%s", want, stdout)
 		}

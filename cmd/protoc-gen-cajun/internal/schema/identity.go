@@ -49,6 +49,26 @@ func checkAliases(protos *protoFiles, found *Problems) {
 	})
 }
 
+// checkMethodAliases refuses aliases that are not valid names, and names that address two methods.
+func checkMethodAliases(service *protogen.Service, found *Problems) {
+	owners := make(map[string]protoreflect.Name)
+	for _, method := range service.Methods {
+		owners[string(method.Desc.Name())] = method.Desc.Name()
+	}
+	for _, method := range service.Methods {
+		for i, alias := range methodOptions(method).GetAliases() {
+			switch in := atMethod(method, found).at("aliases").step(i); {
+			case !protoreflect.Name(alias).IsValid():
+				in.refuse("alias %q is not the name of a method: write a name such as \"Deposit\", without the service", alias)
+			case owners[alias] != "":
+				in.refuse("alias %q is already a name of the method %s: remove it", alias, owners[alias])
+			default:
+				owners[alias] = method.Desc.Name()
+			}
+		}
+	}
+}
+
 // checkGoNames refuses actors whose code would declare a Go identifier twice. The other declaration
 // belongs to another actor, or to a message in the same package.
 func checkGoNames(protos *protoFiles, found *Problems) {

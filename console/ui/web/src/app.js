@@ -34,7 +34,8 @@ const views = [
 // writes "Account:alice%0A" if a key has characters that people cannot see.
 function find(text, kinds) {
   const [, first, colon, rest] = /^([^/:]*)(?:(:)|\/)(.*)$/s.exec(text) ?? []
-  const kind = first && kinds.find(k => k.name === first || k.name.endsWith(`.${first}`))
+  const fits = name => name === first || name.endsWith(`.${first}`)
+  const kind = first && (kinds.find(k => fits(k.name)) ?? kinds.find(k => k.names?.some(fits)))
   return kind ? { kind: kind.name, key: colon ? decode(rest) : rest } : { key: text }
 }
 

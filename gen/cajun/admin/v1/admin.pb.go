@@ -1064,14 +1064,16 @@ func (x *UnreachablePeer) GetError() string {
 
 type Kind struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The full name of the actor's service.
+	// The full name of the actor's service. A console calls kinds and methods as the youngest host does, in all replies.
 	Name   string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Shards uint32 `protobuf:"varint,2,opt,name=shards,proto3" json:"shards,omitempty"`
 	// The number of shards with an owner. The others have never had an actor.
 	Owned uint32 `protobuf:"varint,3,opt,name=owned,proto3" json:"owned,omitempty"`
 	// The number of actors in memory.
-	Actors        uint64   `protobuf:"varint,4,opt,name=actors,proto3" json:"actors,omitempty"`
-	Methods       []string `protobuf:"bytes,5,rep,name=methods,proto3" json:"methods,omitempty"`
+	Actors  uint64   `protobuf:"varint,4,opt,name=actors,proto3" json:"actors,omitempty"`
+	Methods []string `protobuf:"bytes,5,rep,name=methods,proto3" json:"methods,omitempty"`
+	// All names that the kind has had.
+	Names         []string `protobuf:"bytes,6,rep,name=names,proto3" json:"names,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1137,6 +1139,13 @@ func (x *Kind) GetActors() uint64 {
 func (x *Kind) GetMethods() []string {
 	if x != nil {
 		return x.Methods
+	}
+	return nil
+}
+
+func (x *Kind) GetNames() []string {
+	if x != nil {
+		return x.Names
 	}
 	return nil
 }
@@ -3502,20 +3511,25 @@ func (x *ListFailingMessagesResponse) GetUnserved() []*StoredWork {
 	return nil
 }
 
-// StoredWork counts what is stored for one method. Without a method, it counts the actors of the kind.
+// StoredWork counts what is stored for one part of a kind, such as a method or a collection.
 type StoredWork struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// The identity of the kind.
-	Kind     string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Method   string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
-	Messages uint64 `protobuf:"varint,3,opt,name=messages,proto3" json:"messages,omitempty"`
-	Timers   uint64 `protobuf:"varint,4,opt,name=timers,proto3" json:"timers,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Kind     string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Method   string                 `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
+	Messages uint64                 `protobuf:"varint,3,opt,name=messages,proto3" json:"messages,omitempty"`
+	Timers   uint64                 `protobuf:"varint,4,opt,name=timers,proto3" json:"timers,omitempty"`
 	// The elements that wait in queues.
 	Queued      uint64 `protobuf:"varint,5,opt,name=queued,proto3" json:"queued,omitempty"`
 	Processes   uint64 `protobuf:"varint,6,opt,name=processes,proto3" json:"processes,omitempty"`
 	DeadLetters uint64 `protobuf:"varint,7,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
-	// The actors that have a state.
-	Actors        uint64 `protobuf:"varint,8,opt,name=actors,proto3" json:"actors,omitempty"`
+	// The actors that have a state, or that have the data.
+	Actors uint64 `protobuf:"varint,8,opt,name=actors,proto3" json:"actors,omitempty"`
+	// The replies to calls with idempotency keys.
+	Replies uint64 `protobuf:"varint,9,opt,name=replies,proto3" json:"replies,omitempty"`
+	// The part for programs, see GetStateSchemasRequest.
+	Part string `protobuf:"bytes,10,opt,name=part,proto3" json:"part,omitempty"`
+	// The part for people, if it is neither a method nor the whole kind.
+	Data          string `protobuf:"bytes,11,opt,name=data,proto3" json:"data,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3604,6 +3618,27 @@ func (x *StoredWork) GetActors() uint64 {
 		return x.Actors
 	}
 	return 0
+}
+
+func (x *StoredWork) GetReplies() uint64 {
+	if x != nil {
+		return x.Replies
+	}
+	return 0
+}
+
+func (x *StoredWork) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *StoredWork) GetData() string {
+	if x != nil {
+		return x.Data
+	}
+	return ""
 }
 
 // SlowStep is a step of a process that runs.
@@ -4210,8 +4245,9 @@ func (x *PassivateActorResponse) GetWasInMemory() bool {
 type GetStateSchemasRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	// The methods whose stored work the node counts. For that, it reads each actor that has any work.
-	CountMethods  []string `protobuf:"bytes,2,rep,name=count_methods,json=countMethods,proto3" json:"count_methods,omitempty"`
+	// The parts that the node counts, which can take minutes: "kind", "any", "state", "NUMBER/rows", and for a method "NAME/request",
+	// "NAME/process" and "NAME/reply".
+	Count         []string `protobuf:"bytes,2,rep,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4253,9 +4289,9 @@ func (x *GetStateSchemasRequest) GetKind() string {
 	return ""
 }
 
-func (x *GetStateSchemasRequest) GetCountMethods() []string {
+func (x *GetStateSchemasRequest) GetCount() []string {
 	if x != nil {
-		return x.CountMethods
+		return x.Count
 	}
 	return nil
 }
@@ -4266,10 +4302,14 @@ type GetStateSchemasResponse struct {
 	Schemas [][]byte `protobuf:"bytes,1,rep,name=schemas,proto3" json:"schemas,omitempty"`
 	// The same for the message that declares the collections of the kind.
 	RowSchemas [][]byte `protobuf:"bytes,2,rep,name=row_schemas,json=rowSchemas,proto3" json:"row_schemas,omitempty"`
-	// The same for the requests of the one-way methods, by their names. Nodes before v0.5.0 set neither this field nor the next one.
-	Requests map[string]*RequestSchemas `protobuf:"bytes,3,rep,name=requests,proto3" json:"requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The methods of count_methods for which work is stored.
-	StoredWork    []*StoredWork `protobuf:"bytes,4,rep,name=stored_work,json=storedWork,proto3" json:"stored_work,omitempty"`
+	// The same for all parts of the kind, such as "service" and "NAME/request". Nodes before v0.5.0 set none of the fields from here on.
+	Parts map[string]*Schemas `protobuf:"bytes,3,rep,name=parts,proto3" json:"parts,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The parts in count for which something is stored.
+	StoredWork []*StoredWork `protobuf:"bytes,4,rep,name=stored_work,json=storedWork,proto3" json:"stored_work,omitempty"`
+	Shards     uint32        `protobuf:"varint,5,opt,name=shards,proto3" json:"shards,omitempty"`
+	Home       string        `protobuf:"bytes,6,opt,name=home,proto3" json:"home,omitempty"`
+	// The sessions that host the kind.
+	Hosts         []string `protobuf:"bytes,7,rep,name=hosts,proto3" json:"hosts,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4318,9 +4358,9 @@ func (x *GetStateSchemasResponse) GetRowSchemas() [][]byte {
 	return nil
 }
 
-func (x *GetStateSchemasResponse) GetRequests() map[string]*RequestSchemas {
+func (x *GetStateSchemasResponse) GetParts() map[string]*Schemas {
 	if x != nil {
-		return x.Requests
+		return x.Parts
 	}
 	return nil
 }
@@ -4332,28 +4372,49 @@ func (x *GetStateSchemasResponse) GetStoredWork() []*StoredWork {
 	return nil
 }
 
-// RequestSchemas are the declarations that the request of a method has had.
-type RequestSchemas struct {
+func (x *GetStateSchemasResponse) GetShards() uint32 {
+	if x != nil {
+		return x.Shards
+	}
+	return 0
+}
+
+func (x *GetStateSchemasResponse) GetHome() string {
+	if x != nil {
+		return x.Home
+	}
+	return ""
+}
+
+func (x *GetStateSchemasResponse) GetHosts() []string {
+	if x != nil {
+		return x.Hosts
+	}
+	return nil
+}
+
+// Schemas are the declarations that a part of a kind has had.
+type Schemas struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Schemas       [][]byte               `protobuf:"bytes,1,rep,name=schemas,proto3" json:"schemas,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
-func (x *RequestSchemas) Reset() {
-	*x = RequestSchemas{}
+func (x *Schemas) Reset() {
+	*x = Schemas{}
 	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
 
-func (x *RequestSchemas) String() string {
+func (x *Schemas) String() string {
 	return protoimpl.X.MessageStringOf(x)
 }
 
-func (*RequestSchemas) ProtoMessage() {}
+func (*Schemas) ProtoMessage() {}
 
-func (x *RequestSchemas) ProtoReflect() protoreflect.Message {
+func (x *Schemas) ProtoReflect() protoreflect.Message {
 	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
@@ -4365,12 +4426,12 @@ func (x *RequestSchemas) ProtoReflect() protoreflect.Message {
 	return mi.MessageOf(x)
 }
 
-// Deprecated: Use RequestSchemas.ProtoReflect.Descriptor instead.
-func (*RequestSchemas) Descriptor() ([]byte, []int) {
+// Deprecated: Use Schemas.ProtoReflect.Descriptor instead.
+func (*Schemas) Descriptor() ([]byte, []int) {
 	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
-func (x *RequestSchemas) GetSchemas() [][]byte {
+func (x *Schemas) GetSchemas() [][]byte {
 	if x != nil {
 		return x.Schemas
 	}
@@ -5213,7 +5274,9 @@ type KindIndexes struct {
 	WaitsFor []string `protobuf:"bytes,5,rep,name=waits_for,json=waitsFor,proto3" json:"waits_for,omitempty"`
 	// All stored actors were written by programs with the present schema of the state. RefreshActors makes this true, and a
 	// node with another schema makes it false.
-	Refreshed     bool `protobuf:"varint,6,opt,name=refreshed,proto3" json:"refreshed,omitempty"`
+	Refreshed bool `protobuf:"varint,6,opt,name=refreshed,proto3" json:"refreshed,omitempty"`
+	// The fields of each index, such as "phase, ends", by its name.
+	Fields        map[string]string `protobuf:"bytes,7,rep,name=fields,proto3" json:"fields,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5288,6 +5351,13 @@ func (x *KindIndexes) GetRefreshed() bool {
 		return x.Refreshed
 	}
 	return false
+}
+
+func (x *KindIndexes) GetFields() map[string]string {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
 }
 
 // ActorPass is a pass over the stored actors of a kind.
@@ -6957,13 +7027,14 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x120\n" +
 	"\x05since\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x14\n" +
-	"\x05error\x18\x04 \x01(\tR\x05error\"z\n" +
+	"\x05error\x18\x04 \x01(\tR\x05error\"\x90\x01\n" +
 	"\x04Kind\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x14\n" +
 	"\x05owned\x18\x03 \x01(\rR\x05owned\x12\x16\n" +
 	"\x06actors\x18\x04 \x01(\x04R\x06actors\x12\x18\n" +
-	"\amethods\x18\x05 \x03(\tR\amethods\"w\n" +
+	"\amethods\x18\x05 \x03(\tR\amethods\x12\x14\n" +
+	"\x05names\x18\x06 \x03(\tR\x05names\"w\n" +
 	"\x05Shard\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\rR\x06number\x12\x14\n" +
@@ -7195,7 +7266,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\amissing\x18\x03 \x03(\tR\amissing\x127\n" +
 	"\n" +
 	"slow_steps\x18\x04 \x03(\v2\x18.cajun.admin.v1.SlowStepR\tslowSteps\x126\n" +
-	"\bunserved\x18\x05 \x03(\v2\x1a.cajun.admin.v1.StoredWorkR\bunserved\"\xdd\x01\n" +
+	"\bunserved\x18\x05 \x03(\v2\x1a.cajun.admin.v1.StoredWorkR\bunserved\"\x9f\x02\n" +
 	"\n" +
 	"StoredWork\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
@@ -7205,7 +7276,11 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06queued\x18\x05 \x01(\x04R\x06queued\x12\x1c\n" +
 	"\tprocesses\x18\x06 \x01(\x04R\tprocesses\x12!\n" +
 	"\fdead_letters\x18\a \x01(\x04R\vdeadLetters\x12\x16\n" +
-	"\x06actors\x18\b \x01(\x04R\x06actors\"\xa7\x01\n" +
+	"\x06actors\x18\b \x01(\x04R\x06actors\x12\x18\n" +
+	"\areplies\x18\t \x01(\x04R\areplies\x12\x12\n" +
+	"\x04part\x18\n" +
+	" \x01(\tR\x04part\x12\x12\n" +
+	"\x04data\x18\v \x01(\tR\x04data\"\xa7\x01\n" +
 	"\bSlowStep\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -7250,21 +7325,25 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\"<\n" +
 	"\x16PassivateActorResponse\x12\"\n" +
-	"\rwas_in_memory\x18\x01 \x01(\bR\vwasInMemory\"Q\n" +
+	"\rwas_in_memory\x18\x01 \x01(\bR\vwasInMemory\"B\n" +
 	"\x16GetStateSchemasRequest\x12\x12\n" +
-	"\x04kind\x18\x01 \x01(\tR\x04kind\x12#\n" +
-	"\rcount_methods\x18\x02 \x03(\tR\fcountMethods\"\xc1\x02\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
+	"\x05count\x18\x02 \x03(\tR\x05count\"\xf0\x02\n" +
 	"\x17GetStateSchemasResponse\x12\x18\n" +
 	"\aschemas\x18\x01 \x03(\fR\aschemas\x12\x1f\n" +
 	"\vrow_schemas\x18\x02 \x03(\fR\n" +
-	"rowSchemas\x12Q\n" +
-	"\brequests\x18\x03 \x03(\v25.cajun.admin.v1.GetStateSchemasResponse.RequestsEntryR\brequests\x12;\n" +
+	"rowSchemas\x12H\n" +
+	"\x05parts\x18\x03 \x03(\v22.cajun.admin.v1.GetStateSchemasResponse.PartsEntryR\x05parts\x12;\n" +
 	"\vstored_work\x18\x04 \x03(\v2\x1a.cajun.admin.v1.StoredWorkR\n" +
-	"storedWork\x1a[\n" +
-	"\rRequestsEntry\x12\x10\n" +
-	"\x03key\x18\x01 \x01(\tR\x03key\x124\n" +
-	"\x05value\x18\x02 \x01(\v2\x1e.cajun.admin.v1.RequestSchemasR\x05value:\x028\x01\"*\n" +
-	"\x0eRequestSchemas\x12\x18\n" +
+	"storedWork\x12\x16\n" +
+	"\x06shards\x18\x05 \x01(\rR\x06shards\x12\x12\n" +
+	"\x04home\x18\x06 \x01(\tR\x04home\x12\x14\n" +
+	"\x05hosts\x18\a \x03(\tR\x05hosts\x1aQ\n" +
+	"\n" +
+	"PartsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12-\n" +
+	"\x05value\x18\x02 \x01(\v2\x17.cajun.admin.v1.SchemasR\x05value:\x028\x01\"#\n" +
+	"\aSchemas\x12\x18\n" +
 	"\aschemas\x18\x01 \x03(\fR\aschemas\".\n" +
 	"\x18ResetStateSchemasRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\"8\n" +
@@ -7322,7 +7401,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\boperator\x18\t \x01(\tR\boperator\"\x14\n" +
 	"\x12ListIndexesRequest\"H\n" +
 	"\x13ListIndexesResponse\x121\n" +
-	"\x05kinds\x18\x01 \x03(\v2\x1b.cajun.admin.v1.KindIndexesR\x05kinds\"\xc7\x01\n" +
+	"\x05kinds\x18\x01 \x03(\v2\x1b.cajun.admin.v1.KindIndexesR\x05kinds\"\xc3\x02\n" +
 	"\vKindIndexes\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x1a\n" +
 	"\bcomplete\x18\x02 \x03(\tR\bcomplete\x12\x1e\n" +
@@ -7331,7 +7410,11 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"incomplete\x12-\n" +
 	"\x04pass\x18\x04 \x01(\v2\x19.cajun.admin.v1.ActorPassR\x04pass\x12\x1b\n" +
 	"\twaits_for\x18\x05 \x03(\tR\bwaitsFor\x12\x1c\n" +
-	"\trefreshed\x18\x06 \x01(\bR\trefreshed\"\xa0\x02\n" +
+	"\trefreshed\x18\x06 \x01(\bR\trefreshed\x12?\n" +
+	"\x06fields\x18\a \x03(\v2'.cajun.admin.v1.KindIndexes.FieldsEntryR\x06fields\x1a9\n" +
+	"\vFieldsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xa0\x02\n" +
 	"\tActorPass\x120\n" +
 	"\x05began\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x05began\x120\n" +
 	"\x05ended\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05ended\x12\x1c\n" +
@@ -7528,7 +7611,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 89)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 90)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -7582,7 +7665,7 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*PassivateActorResponse)(nil),      // 49: cajun.admin.v1.PassivateActorResponse
 	(*GetStateSchemasRequest)(nil),      // 50: cajun.admin.v1.GetStateSchemasRequest
 	(*GetStateSchemasResponse)(nil),     // 51: cajun.admin.v1.GetStateSchemasResponse
-	(*RequestSchemas)(nil),              // 52: cajun.admin.v1.RequestSchemas
+	(*Schemas)(nil),                     // 52: cajun.admin.v1.Schemas
 	(*ResetStateSchemasRequest)(nil),    // 53: cajun.admin.v1.ResetStateSchemasRequest
 	(*ResetStateSchemasResponse)(nil),   // 54: cajun.admin.v1.ResetStateSchemasResponse
 	(*DeleteActorRequest)(nil),          // 55: cajun.admin.v1.DeleteActorRequest
@@ -7623,14 +7706,15 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*Approval)(nil),                    // 90: cajun.admin.v1.Approval
 	(*DecideApprovalRequest)(nil),       // 91: cajun.admin.v1.DecideApprovalRequest
 	(*DecideApprovalResponse)(nil),      // 92: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 93: cajun.admin.v1.GetStateSchemasResponse.RequestsEntry
+	nil,                                 // 93: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
 	nil,                                 // 94: cajun.admin.v1.MethodStatistics.CallsEntry
-	(*timestamppb.Timestamp)(nil),       // 95: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 96: google.protobuf.Duration
-	(*Queue)(nil),                       // 97: cajun.admin.v1.Queue
-	(*v1.Entry)(nil),                    // 98: cajun.history.v1.Entry
-	(QueueStatus)(0),                    // 99: cajun.admin.v1.QueueStatus
-	(*v11.Effect)(nil),                  // 100: cajun.effect.v1.Effect
+	nil,                                 // 95: cajun.admin.v1.KindIndexes.FieldsEntry
+	(*timestamppb.Timestamp)(nil),       // 96: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 97: google.protobuf.Duration
+	(*Queue)(nil),                       // 98: cajun.admin.v1.Queue
+	(*v1.Entry)(nil),                    // 99: cajun.history.v1.Entry
+	(QueueStatus)(0),                    // 100: cajun.admin.v1.QueueStatus
+	(*v11.Effect)(nil),                  // 101: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	8,   // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
@@ -7638,23 +7722,23 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	14,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	9,   // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	95,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	96,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	96,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	97,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
 	12,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
 	11,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
 	10,  // 9: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
-	96,  // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
-	95,  // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	97,  // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	96,  // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
 	17,  // 12: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
 	18,  // 13: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	95,  // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	95,  // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	96,  // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	96,  // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
 	19,  // 16: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
 	18,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
 	18,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	95,  // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	95,  // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	95,  // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	96,  // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	96,  // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	96,  // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
 	17,  // 22: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
 	32,  // 23: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
 	30,  // 24: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
@@ -7663,125 +7747,126 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	31,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
 	28,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
 	24,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	97,  // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
-	98,  // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	98,  // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
+	99,  // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
 	4,   // 32: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
 	81,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
 	27,  // 34: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	95,  // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	96,  // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
 	5,   // 36: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	95,  // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	95,  // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	96,  // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	96,  // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
 	29,  // 39: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	99,  // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
-	95,  // 41: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	95,  // 42: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	95,  // 43: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	95,  // 44: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	95,  // 45: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
-	95,  // 46: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	96,  // 47: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	96,  // 48: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	95,  // 49: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	96,  // 50: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	100, // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
+	96,  // 41: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	96,  // 42: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	96,  // 43: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	96,  // 44: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	96,  // 45: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
+	96,  // 46: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	97,  // 47: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	97,  // 48: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	96,  // 49: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	97,  // 50: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
 	32,  // 51: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	95,  // 52: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	95,  // 53: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	96,  // 52: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	96,  // 53: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
 	35,  // 54: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
 	42,  // 55: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
 	41,  // 56: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
 	40,  // 57: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
-	95,  // 58: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	95,  // 59: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	95,  // 60: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	96,  // 58: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	96,  // 59: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	96,  // 60: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
 	43,  // 61: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
 	43,  // 62: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	93,  // 63: cajun.admin.v1.GetStateSchemasResponse.requests:type_name -> cajun.admin.v1.GetStateSchemasResponse.RequestsEntry
+	93,  // 63: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
 	40,  // 64: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
-	95,  // 65: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	96,  // 65: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
 	61,  // 66: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
 	94,  // 67: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
 	62,  // 68: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
 	62,  // 69: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
 	65,  // 70: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	95,  // 71: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	96,  // 71: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
 	1,   // 72: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
 	68,  // 73: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
 	69,  // 74: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	95,  // 75: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	95,  // 76: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	70,  // 77: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 78: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 79: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	81,  // 80: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	82,  // 81: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	85,  // 82: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	100, // 83: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	90,  // 84: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	95,  // 85: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	100, // 86: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	95,  // 87: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	90,  // 88: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	52,  // 89: cajun.admin.v1.GetStateSchemasResponse.RequestsEntry.value:type_name -> cajun.admin.v1.RequestSchemas
-	6,   // 90: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	15,  // 91: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	79,  // 92: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	20,  // 93: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	33,  // 94: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	36,  // 95: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	38,  // 96: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	44,  // 97: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	46,  // 98: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	48,  // 99: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	50,  // 100: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	53,  // 101: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	55,  // 102: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	57,  // 103: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	66,  // 104: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	71,  // 105: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	73,  // 106: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	59,  // 107: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	63,  // 108: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	75,  // 109: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	77,  // 110: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	83,  // 111: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	86,  // 112: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	88,  // 113: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	91,  // 114: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	25,  // 115: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	22,  // 116: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	7,   // 117: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	16,  // 118: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	80,  // 119: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	21,  // 120: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	34,  // 121: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	37,  // 122: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	39,  // 123: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	45,  // 124: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	47,  // 125: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	49,  // 126: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	51,  // 127: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	54,  // 128: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	56,  // 129: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	58,  // 130: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	67,  // 131: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	72,  // 132: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	74,  // 133: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	60,  // 134: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	64,  // 135: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	76,  // 136: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	78,  // 137: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	84,  // 138: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	87,  // 139: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	89,  // 140: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	92,  // 141: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	26,  // 142: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	23,  // 143: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	117, // [117:144] is the sub-list for method output_type
-	90,  // [90:117] is the sub-list for method input_type
-	90,  // [90:90] is the sub-list for extension type_name
-	90,  // [90:90] is the sub-list for extension extendee
-	0,   // [0:90] is the sub-list for field type_name
+	95,  // 75: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
+	96,  // 76: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	96,  // 77: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	70,  // 78: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 79: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 80: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	81,  // 81: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	82,  // 82: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	85,  // 83: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	101, // 84: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	90,  // 85: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	96,  // 86: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	101, // 87: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	96,  // 88: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	90,  // 89: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	52,  // 90: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
+	6,   // 91: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	15,  // 92: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	79,  // 93: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	20,  // 94: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	33,  // 95: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	36,  // 96: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	38,  // 97: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	44,  // 98: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	46,  // 99: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	48,  // 100: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	50,  // 101: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	53,  // 102: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	55,  // 103: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	57,  // 104: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	66,  // 105: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	71,  // 106: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	73,  // 107: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	59,  // 108: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	63,  // 109: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	75,  // 110: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	77,  // 111: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	83,  // 112: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	86,  // 113: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	88,  // 114: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	91,  // 115: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	25,  // 116: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	22,  // 117: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	7,   // 118: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	16,  // 119: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	80,  // 120: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	21,  // 121: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	34,  // 122: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	37,  // 123: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	39,  // 124: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	45,  // 125: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	47,  // 126: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	49,  // 127: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	51,  // 128: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	54,  // 129: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	56,  // 130: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	58,  // 131: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	67,  // 132: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	72,  // 133: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	74,  // 134: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	60,  // 135: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	64,  // 136: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	76,  // 137: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	78,  // 138: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	84,  // 139: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	87,  // 140: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	89,  // 141: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	92,  // 142: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	26,  // 143: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	23,  // 144: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	118, // [118:145] is the sub-list for method output_type
+	91,  // [91:118] is the sub-list for method input_type
+	91,  // [91:91] is the sub-list for extension type_name
+	91,  // [91:91] is the sub-list for extension extendee
+	0,   // [0:91] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -7799,7 +7884,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   89,
+			NumMessages:   90,
 			NumExtensions: 0,
 			NumServices:   2,
 		},

@@ -44,7 +44,7 @@ const count = (title, field) => ({ title, num: true, cell: work => number(Number
 
 const unservedColumns = [
   { title: "Kind", style: "breaks", cell: work => work.kind },
-  { title: "Method", cell: work => work.method ?? "" },
+  { title: "Method or data", cell: work => work.method || work.data || "" },
   count("Actors", "actors"),
   count("Messages", "messages"),
   count("Timers", "timers"),
@@ -56,7 +56,7 @@ const unservedColumns = [
 // Unserved shows the stored work and data that no running node can serve.
 function Unserved({ rows }) {
   if (!rows.length) return null
-  const note = "Start a program that has the kind and the method. Give a renamed kind its old name as an alias."
+  const note = "Start a program that declares it. After a rename, add the old name as an alias. cajun drop deletes retired data."
   return html`<${Section} id="unserved" title="No node can serve this" note=${note}>
     <${Table} label="Stored work and data without a node" columns=${unservedColumns} rows=${rows} />
   <//>`

@@ -614,15 +614,15 @@ const file_probe_v1_probe_proto_rawDesc = "" +
 	"\bNoteSlow\x12\x14.probe.v1.AddRequest\x1a\x16.google.protobuf.Empty\"\x11\xb2\xfd\x1b\r\x18\x01\"\t\n" +
 	"\x02\b\n" +
 	"\x12\x03\b\xc8\x01\x1a#\xaa\xfd\x1b\x1f\n" +
-	"\x15probe.v1.CounterState\x1a\x02\b\x02 \x04(@2\x84\x05\n" +
+	"\x15probe.v1.CounterState\x1a\x02\b\x02 \x04(@2\x8e\x05\n" +
 	"\x04Echo\x122\n" +
 	"\x04Echo\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\x12B\n" +
 	"\bEchoSure\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\n" +
 	"\xb2\xfd\x1b\x06\b\x02\"\x02\x18\x03\x12>\n" +
 	"\bEchoOnce\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\x06\xb2\xfd\x1b\x02\b\x03\x12@\n" +
 	"\n" +
-	"EchoShared\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\x06\xb2\xfd\x1b\x02(\x01\x12D\n" +
-	"\tEchoQuick\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\v\xb2\xfd\x1b\a\x12\x05\x10\x80\xe1\xeb\x17\x124\n" +
+	"EchoShared\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\x06\xb2\xfd\x1b\x02(\x01\x12N\n" +
+	"\tEchoQuick\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\x15\xb2\xfd\x1b\x11\x12\x05\x10\x80\xe1\xeb\x17J\bEchoFast\x124\n" +
 	"\aEchoKey\x12\x14.probe.v1.KeyRequest\x1a\x13.probe.v1.EchoReply\x12:\n" +
 	"\n" +
 	"EchoNumber\x12\x17.probe.v1.NumberRequest\x1a\x13.probe.v1.EchoReply\x128\n" +

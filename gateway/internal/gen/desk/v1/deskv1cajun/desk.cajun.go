@@ -193,10 +193,11 @@ func (UnimplementedDesk) TellOnce(context.Context, *deskv1.AddRequest) error {
 // declared in desk/v1/desk.proto.
 var (
 	deskKind = &cajun.Kind{
-		Name:    DeskKind,
-		Schema:  &deskv1.File_desk_v1_desk_proto,
-		Aliases: []string{"desk.v0.Desk"},
-		Shards:  16,
+		Name:          DeskKind,
+		Schema:        &deskv1.File_desk_v1_desk_proto,
+		Aliases:       []string{"desk.v0.Desk"},
+		MethodAliases: map[string][]string{"Add": {"Increase"}},
+		Shards:        16,
 		Comments: map[string]string{
 			"desk.v1.Desk":              "Desk counts.",
 			"desk.v1.Desk.Add":          "Add adds to the sum, exactly once.",

@@ -501,6 +501,7 @@ var (
 	echoKind = &cajun.Kind{
 		Name:            EchoKind,
 		Schema:          &probev1.File_probe_v1_probe_proto,
+		MethodAliases:   map[string][]string{"EchoQuick": {"EchoFast"}},
 		MailboxCapacity: 4,
 		Shards:          64,
 		Comments:        map[string]string{"probe.v1.Echo": "Echo has no state."},

@@ -30,7 +30,7 @@ const CellKind = "promises.v1.Cell"
 // actor at a time. If a method returns an error, the runtime undoes the
 // changes of the actor's state and returns the error to the caller.
 type Cell interface {
-	// Do handles calls of the method promises.v1.Cell.Do.
+	// The methods with an alias store their work and their replies under another name than their own.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
@@ -312,6 +312,12 @@ var (
 	cellKind = &cajun.Kind{
 		Name:   CellKind,
 		Schema: &promisesv1.File_promises_v1_promises_proto,
+		MethodAliases: map[string][]string{
+			"Do":   {"Act"},
+			"Job":  {"Task"},
+			"Line": {"Wait"},
+			"Try":  {"Attempt"},
+		},
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "last"},
 		},
@@ -319,6 +325,7 @@ var (
 		Shards:   8,
 		Comments: map[string]string{
 			"promises.v1.Cell":           "Cell has all features. Its handlers run the plan that their request names. The test changes the options of the kind for each history.",
+			"promises.v1.Cell.Do":        "The methods with an alias store their work and their replies under another name than their own.",
 			"promises.v1.Request.number": "Identifies the request. It is 0 for Get, because watches only share the replies of equal requests.",
 		},
 	}

@@ -255,6 +255,7 @@ var (
 		Name:            AccountKind,
 		Schema:          &bankv1.File_golden_bank_v1_bank_proto,
 		Aliases:         []string{"golden.bank.v0.Account", "golden.bank.v0.Konto"},
+		MethodAliases:   map[string][]string{"Balance": {"GetBalance"}},
 		Home:            "branch",
 		Delivery:        guarantee.AtLeastOnce,
 		IdleTimeout:     90 * time.Second,

@@ -1,0 +1,106 @@
+package operate
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+)
+
+func newDrop(g *globals) *cobra.Command {
+	request := new(adminv1.DropKindRequest)
+	cmd := &cobra.Command{
+		Use:   "drop KIND",
+		Short: "Delete a kind that no node hosts, with its data and views",
+		Long: `Delete a kind that no node hosts: its actors with all their data and stored work, its SQL
+views, and its names. The command first shows what goes. This cannot be undone.
+
+Messages that other kinds have for it stay, and become dead letters. No node can host the
+kind meanwhile. If the command is interrupted, run it again.
+
+With --undeclared, the kind stays. The command deletes only the history and the collections
+that none of its hosts declares.`,
+		Example:           "  cajun drop shop.v1.Coupon\n  cajun drop Account --undeclared",
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: g.complete(suggestKinds),
+		RunE: g.run(func(s *session, args []string) (err error) {
+			if request.Kind, err = fullKind(s, args[0]); err != nil {
+				return err
+			}
+			if err := confirmDrop(s, request); err != nil {
+				return err
+			}
+			return awaitDrop(s, request)
+		}),
+	}
+	cmd.Flags().BoolVar(&request.Undeclared, "undeclared", false, "keep the kind, and delete only the history and the collections that no host declares")
+	return consent.Require(cmd)
+}
+
+// confirmDrop shows what goes, asks the operator, and completes the request.
+func confirmDrop(s *session, r *adminv1.DropKindRequest) error {
+	// A count can take minutes. The node ends it if its store is silent.
+	plan, err := s.PlanDrop(s.ctx, &adminv1.PlanDropRequest{Kind: r.GetKind(), Undeclared: r.GetUndeclared()})
+	if err = s.Explain(err); remote.IsUnknownService(err) {
+		return fmt.Errorf("%w; only nodes since v0.5.0 can drop a kind", err)
+	} else if err != nil {
+		return err
+	}
+	kind, question := human.Clean(r.GetKind()), "Delete %s with all this, and with its views and names?"
+	if r.Collections = plan.GetCollections(); r.GetUndeclared() && len(r.Collections) == 0 {
+		return fmt.Errorf("nothing was deleted, because the hosts of %s declare all its data", kind)
+	} else if r.GetUndeclared() {
+		question = "Delete this data of %s?"
+	}
+	stored := human.NewTable("PART", "STORED")
+	for _, w := range plan.GetStored() {
+		stored.Row(cmp.Or(w.GetData(), w.GetMethod(), "state"), storedwork.Text(w))
+	}
+	if stored.Len() == 0 {
+		s.warn("%s has no states and no stored work.", kind)
+	} else if err := stored.Print(s.cmd.ErrOrStderr(), ""); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(plan.GetStored(), func(w *adminv1.StoredWork) bool { return w.GetMethod() != "" && w.GetMessages()+w.GetDeadLetters() > 0 }) {
+		s.warn("Those of the messages and dead letters that other kinds have sent stay there: see cajun dead.")
+	}
+	return consent.Ask(s.cmd, consent.Text(question, kind))
+}
+
+// dropReport is the time between two lines about the progress.
+const dropReport = 10 * time.Second
+
+// awaitDrop sends the request, and waits until the drop has ended.
+func awaitDrop(s *session, r *adminv1.DropKindRequest) error {
+	stream, err := s.DropKind(s.ctx, r)
+	if err != nil {
+		return s.Explain(err)
+	}
+	defer stream.Close()
+	latest, reported := new(adminv1.DropKindResponse), time.Now()
+	for {
+		reply, err := stream.Receive()
+		switch {
+		case errors.Is(err, io.EOF) && r.GetUndeclared():
+			return s.print(latest, "The data of %s is deleted. The nodes free its space in the background.\n", human.Clean(r.GetKind()))
+		case errors.Is(err, io.EOF):
+			return s.print(latest, "%s is dropped.\n", human.Clean(r.GetKind()))
+		case err != nil:
+			return fmt.Errorf("the drop has not ended: %w", s.Explain(err))
+		}
+		if latest = reply; time.Since(reported) >= dropReport {
+			s.warn("Done: %s.", plural(latest.GetActors(), "actor", "actors"))
+			reported = time.Now()
+		}
+	}
+}

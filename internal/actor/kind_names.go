@@ -1,0 +1,97 @@
+package actor
+
+import (
+	"fmt"
+	"slices"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file has what a host declares, and the names of its methods. Package declared decides which names a method has.
+
+// Declare returns what a host declares about its stored data. Host.Check must have accepted it.
+func Declare(h Host) *declared.Kind {
+	k := &declared.Kind{Names: append([]string{h.Kind.Name}, h.Kind.Aliases...)}
+	if h.State != nil {
+		k.State, k.TTL, k.HasSQLCopy, k.Indexes = h.State().Descriptor(), h.Kind.TTL, h.Kind.HasSQLCopy(), make(map[string]string)
+		k.Collections, _ = h.Kind.Collections()
+		for _, x := range h.Kind.Indexes {
+			k.Indexes[x.Name] = x.Fields
+		}
+	}
+	for _, handler := range h.Handlers {
+		spec := handler.spec
+		m := declared.Method{Name: spec.Name, Aliases: spec.Aliases, IsProcess: handler.code != nil, Queue: spec.Options.Queue}
+		if spec.OneWay {
+			m.Request = spec.Request().Descriptor()
+		} else if spec.Replies() && !spec.Options.NoSideEffects {
+			m.Reply = spec.Reply().Descriptor()
+		}
+		// A later handler replaces an earlier one.
+		k.Methods = append(slices.DeleteFunc(k.Methods, func(other declared.Method) bool { return other.Name == m.Name }), m)
+	}
+	return k
+}
+
+// checkAliases refuses a name that two methods have.
+func checkAliases(h *Host) error {
+	owners := make(map[string]string)
+	for _, handler := range h.Handlers {
+		owners[handler.spec.Name] = handler.spec.Name
+	}
+	for _, handler := range h.Handlers {
+		for _, alias := range handler.spec.Aliases {
+			if owner, isTaken := owners[alias]; isTaken || alias == "" {
+				return fmt.Errorf("cajun: the alias %q of %s is empty, or already a name of the method %s: remove it", alias, handler.spec.Path(), owner)
+			}
+			owners[alias] = handler.spec.Name
+		}
+	}
+	return nil
+}
+
+// name makes the methods known under all their names.
+func (k *Hosted) name(service *statev1.ServiceSchema) {
+	for _, d := range service.GetMethods() {
+		m := k.methods[d.GetName()]
+		m.names, k.declared = declared.NamesOf(d), append(k.declared, m)
+		for _, name := range d.GetNames() {
+			if k.identities == nil {
+				k.identities = make(map[string]string)
+			}
+			k.methods[name], k.identities[name] = m, m.identity()
+		}
+	}
+}
+
+// identity returns the name under which the node stores the work and the replies of the method.
+func (m *hostedMethod) identity() string {
+	if m.names == nil {
+		return m.spec.Name
+	}
+	return m.names[0]
+}
+
+// otherNames returns the further names under which earlier programs may have done that.
+func (m *hostedMethod) otherNames() []string { return m.names[min(1, len(m.names)):] }
+
+// nameInUse returns the name of the queue and the line of processes that new work of a method enters. A program that lacked an alias may have
+// left some under another name than the identity. New work follows that until it has ended.
+func nameInUse(j *journal.Actor, m *hostedMethod) string {
+	if len(m.names) > 1 {
+		for _, name := range m.names {
+			if isInUse(j, name) {
+				return name
+			}
+		}
+	}
+	return m.identity()
+}
+
+// isInUse reports whether an actor has processes under a name, or a queue that is not at rest.
+func isInUse(j *journal.Actor, name string) bool {
+	q := j.Queue(name)
+	return q != nil && !q.IsAtRest() || len(j.Line(name)) > 0
+}

@@ -1,0 +1,201 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/cluster/drop"
+	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state/stateschema"
+)
+
+// This file registers the kinds of a node, and finds out under which names their data is stored.
+
+// hostKinds fills n.hosted and n.declared.
+func (n *Parts) hostKinds(ctx context.Context) error {
+	identities, err := n.registerKinds(ctx)
+	if err != nil {
+		return err
+	}
+	var earlier map[string]declared.History
+	err = n.withStepTimeout(ctx, func(ctx context.Context) (err error) {
+		earlier, err = repeatFor(ctx, n, func(ctx context.Context) (map[string]declared.History, error) {
+			return n.earlierPrograms(ctx, identities)
+		})
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	n.declared = make(map[string]map[declared.Part]*statev1.StateSchema)
+	for i, identity := range identities {
+		host := n.host(n.config.Hosts[i])
+		n.declared[identity] = actor.Declare(host).Schemas(n.withRunning(earlier[identity], identity))
+		n.hosted[identity] = actor.NewHosted(host, identity, n.declared[identity][declared.Service].GetService())
+		if earlier[identity].Services() == nil && n.config.State != nil {
+			n.newKinds = append(n.newKinds, identity)
+		}
+	}
+	return nil
+}
+
+// withRunning adds the service of the oldest host to a history. That is the program beside which this one has to work. It need not be the latest
+// one, which may have been stopped again.
+func (n *Parts) withRunning(h declared.History, identity string) declared.History {
+	for m := range n.view.Snapshot().All() {
+		if m.Hosts(identity) {
+			running := &statev1.StateSchema{Service: declared.OfMember(m.Services[identity], m.Kinds[identity])}
+			return declared.History{declared.Service: append(slices.Clip(h[declared.Service]), running)}
+		}
+	}
+	return h
+}
+
+// registerKinds registers the kinds that this node hosts in the cluster, and returns their identities. It drops empty kinds that are in the way.
+func (n *Parts) registerKinds(ctx context.Context) (identities []string, err error) {
+	var specs []placement.KindSpec
+	rounds := 1
+	for _, h := range n.config.Hosts {
+		specs = append(specs, placement.KindSpec{Names: append([]string{h.Kind.Name}, h.Kind.Aliases...), Shards: h.Kind.ShardCount(), Home: h.Kind.Home})
+		rounds += 1 + len(h.Kind.Aliases)
+	}
+	register := func(ctx context.Context) ([]string, error) {
+		return placement.Register(ctx, n.config.Metadata, n.space, n.config.State, specs)
+	}
+	for range rounds {
+		err = n.withStepTimeout(ctx, func(ctx context.Context) (err error) {
+			identities, err = repeatFor(ctx, n, register)
+			return err
+		})
+		obstacle := new(placement.InTheWayError)
+		if !errors.As(err, &obstacle) || n.config.State == nil {
+			break
+		}
+		if failure := n.dropAnEmptyKind(ctx, obstacle.Kinds); errors.As(failure, new(*drop.RefusedError)) {
+			return nil, fmt.Errorf("%w\n%w", err, failure)
+		} else if failure != nil { // another node may have dropped it meanwhile
+			err = fmt.Errorf("%w\n%w", err, failure)
+		}
+	}
+	return identities, err
+}
+
+// dropAnEmptyKind drops the first of some kinds that has no actors and no hosts. The error has the reason for each.
+func (n *Parts) dropAnEmptyKind(ctx context.Context, identities []string) error {
+	var refusals []error
+	for _, identity := range identities {
+		err := n.withStepTimeout(ctx, n.dropping(identity).CheckEmpty)
+		if err == nil {
+			n.awaitEndOfHosts(ctx, []storedwork.Target{{Kind: identity, Part: declared.Whole}})
+			err = n.withStepTimeout(ctx, n.dropping(identity).DropIfEmpty)
+		}
+		if err == nil {
+			n.logger.Info("the start has dropped an empty kind, because this program needs its name", "kind", identity)
+		}
+		if !errors.As(err, new(*drop.RefusedError)) {
+			return err
+		}
+		refusals = append(refusals, err)
+	}
+	return errors.Join(refusals...)
+}
+
+func (n *Parts) dropping(identity string) drop.Kind {
+	return drop.Kind{Identity: identity, Metadata: n.config.Metadata, Space: n.space, State: n.config.State, View: n.view}
+}
+
+// earlierPrograms returns the services of earlier programs for the hosted kinds. Nodes of v0.4.0 have recorded no methods. So a history without any begins with the
+// schema that these nodes have published for gateways, which stays for an hour after their stop.
+func (n *Parts) earlierPrograms(ctx context.Context, identities []string) (map[string]declared.History, error) {
+	store := n.config.State
+	if store == nil {
+		return nil, nil
+	}
+	load := func() (map[string]declared.History, error) {
+		services, err := declared.LoadServices(ctx, store, identities)
+		return declared.ByKind(services), err
+	}
+	known, err := load()
+	isUnrecorded := func(identity string) bool { return known[identity][declared.Service] == nil }
+	if err != nil || !slices.ContainsFunc(identities, isUnrecorded) {
+		return known, err
+	}
+	published, err := schema.Published(ctx, n.config.Metadata, n.space)
+	if err != nil {
+		return nil, err
+	}
+	adopted := make(map[string][]*statev1.StateSchema)
+	for i, identity := range identities {
+		h := make(declared.History)
+		if isUnrecorded(identity) {
+			for _, k := range n.predecessors(identity, actor.Declare(n.config.Hosts[i].Host), published) {
+				h.Add(k)
+			}
+		}
+		for part, schemas := range h {
+			if part == declared.Service || part.Method() != "" {
+				adopted[part.Name(identity)] = schemas
+			}
+		}
+	}
+	if len(adopted) == 0 {
+		return known, nil
+	}
+	if err := stateschema.Adopt(ctx, store, adopted); err != nil {
+		return nil, err
+	}
+	return load()
+}
+
+// predecessors returns the published declarations with which a kind may have been hosted, the oldest one first. A schema is a whole file, so other
+// programs can have published the kind, too. If one agrees with this program, only that one counts, because the others may be outdated.
+func (n *Parts) predecessors(identity string, own *declared.Kind, published []schema.PublishedKind) (found []*declared.Kind) {
+	var ofHosts, ofOthers []string
+	for m := range n.view.Snapshot().All() {
+		if m.Hosts(identity) {
+			ofHosts = append(ofHosts, m.Schemas[identity])
+		}
+		ofOthers = slices.AppendSeq(ofOthers, maps.Values(m.Schemas))
+	}
+	for _, p := range slices.Backward(published) {
+		isCandidate := slices.Contains(ofHosts, p.Schema) || ofHosts == nil && !slices.Contains(ofOthers, p.Schema)
+		if !isCandidate || !slices.Contains(p.Names, identity) && !slices.Contains(p.Names, own.Names[0]) {
+			continue
+		}
+		if own.CanFollow(p.Kind) {
+			return []*declared.Kind{p.Kind}
+		}
+		found = slices.Insert(found, 0, p.Kind)
+	}
+	return found
+}
+
+// warnOfNamesakes warns if a new kind looks like an earlier one in another package.
+func (n *Parts) warnOfNamesakes() {
+	for _, old := range n.table.Kinds() {
+		for _, identity := range n.newKinds {
+			if n.hosted[old.Identity] == nil && protoreflect.FullName(old.Identity).Name() == protoreflect.FullName(identity).Name() {
+				n.logger.Warn("this kind is new, so its actors begin empty: if it is the other kind with a new package, stop this program, and add "+
+					"the old name as an alias", "kind", identity, "other", old.Identity)
+			}
+		}
+	}
+}
+
+// placedKinds returns the hosted kinds for package placement.
+func (n *Parts) placedKinds() (kinds []placement.HostedKind) {
+	for _, identity := range slices.Sorted(maps.Keys(n.hosted)) {
+		kinds = append(kinds, placement.HostedKind{Identity: identity, Shards: n.hosted[identity].Spec().ShardCount()})
+	}
+	return kinds
+}
