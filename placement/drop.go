@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
@@ -17,6 +18,9 @@ import (
 
 // markSuffix follows the key of a kind in the key of its mark. Earlier releases ignore that key.
 const markSuffix = "/dropped"
+
+// askTimeout bounds the question of WhyUnknown.
+const askTimeout = 5 * time.Second
 
 // InTheWayError is the error of Register if the node could start after one of some kinds was dropped. It wraps ErrKindRefused.
 type InTheWayError struct {
@@ -50,6 +54,22 @@ func Confirm(ctx context.Context, store metadata.Store, space metadata.Space, ki
 		}
 	}
 	return nil
+}
+
+// WhyUnknown tells why the table lacks a kind for which a message is stored. Either the kind was dropped, or the table is behind the store.
+func (t *Table) WhyUnknown(ctx context.Context, name string) (reason string, isDropped bool) {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	known, _, _, err := listKinds(ctx, t.store, t.space)
+	for identity, k := range known {
+		if identity == name || slices.Contains(k.GetNames(), name) {
+			return "this node does not know the kind " + name + " yet", false
+		}
+	}
+	if err != nil {
+		return fmt.Sprintf("this node does not know the kind %s, and cannot ask the metadata store: %v", name, err), false
+	}
+	return "the cluster does not have the kind " + name + " any more", true
 }
 
 // Mark says that a kind is being dropped. It stays until Withdraw or Finish, also if its node stops.

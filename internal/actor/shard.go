@@ -197,6 +197,9 @@ func (s *Shard) notify(t NoticeType, key, text, detail string) {
 // Receiver implements outbox.Shard.
 func (s *Shard) Receiver(m *statev1.Message) (rpc.ActorID, bool) {
 	kind, ok := s.node.Table.Kind(m.GetKind())
+	if !ok {
+		kind.Identity = m.GetKind()
+	}
 	if journal.IsBroadcast(m) {
 		return rpc.ActorID{Kind: kind.Identity, Key: outbox.Everybody}, ok
 	}

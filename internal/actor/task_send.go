@@ -152,7 +152,8 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 	n, m := s.node, d.Message
 	kind, ok := n.Table.Kind(m.GetKind())
 	if !ok {
-		return storedFailure(rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind()), 0)
+		reason, isFinal := n.Table.WhyUnknown(s.ctx, m.GetKind())
+		return &outbox.FailedAttempt{Reason: reason, Outcome: guarantee.NotExecuted, IsFinal: isFinal}
 	}
 	if fail := rpc.CheckHome(m.GetKind(), kind.Home, m.GetKey()); fail != nil { // the message is older than the homes
 		return storedFailure(fail, 0)

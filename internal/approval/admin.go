@@ -45,7 +45,7 @@ func (a Admin) ListMethods(ctx context.Context, r *adminv1.ListMethodsRequest) (
 	for _, m := range kind.Methods() {
 		if !m.Streams() && !strings.HasPrefix(kind.Name(), "cajun.") {
 			reply.Methods = append(reply.Methods, &adminv1.MethodDescription{Name: m.Spec().Name, Comment: kind.Comment(m.Descriptor()),
-				RequestTemplate: template(m.Descriptor().Input(), m.KeyField(), nil), OnlyReads: m.NoSideEffects()})
+				RequestTemplate: template(m.Descriptor().Input(), m.KeyField(), nil), OnlyReads: m.NoSideEffects(), Aliases: kind.Aliases(m)})
 		}
 	}
 	return reply, nil

@@ -100,7 +100,14 @@ type owner struct {
 // Broadcast makes one attempt to deliver a broadcast, with one request for each node. It returns the failures in no particular order.
 func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) (failures []*linkv1.BroadcastFailure) {
 	name := r.GetMessage().GetKind()
-	kind, _ := d.Table.Kind(name) // the outbox has found it
+	kind, isKnown := d.Table.Kind(name)
+	if !isKnown {
+		reason, isFinal := d.Table.WhyUnknown(ctx, name)
+		for i := range r.GetKeys() {
+			failures = append(failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: reason, IsFinal: isFinal})
+		}
+		return failures
+	}
 	shards, owners := make([]uint32, len(r.GetKeys())), make(map[uint32]*owner)
 	var unknown []*owner
 	for i, key := range r.GetKeys() {

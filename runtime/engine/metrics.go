@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"strings"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -76,7 +77,7 @@ func (n *Parts) observeMetrics() {
 		value(yield, &streamsRead, float64(reading))
 		value(yield, &unreachable, float64(n.endpoint.Unreachable()))
 		for kind, count := range n.countUnserved() {
-			value(yield, &unserved, float64(count), telemetry.KindKey.String(kind))
+			value(yield, &unserved, float64(count), telemetry.KindKey.String(cmp.Or(n.view.Snapshot().Service(kind).GetName(), kind)))
 		}
 		age := int64(0)
 		if store, ok := n.config.State.(state.Aging); ok {

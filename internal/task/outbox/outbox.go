@@ -26,7 +26,7 @@ import (
 
 // Shard connects an outbox to the shard whose actors send the messages.
 type Shard interface {
-	// Receiver returns the actor that a message is for. It returns false if the cluster does not know the kind.
+	// Receiver returns the actor that a message is for. If this node does not know the kind, it also returns false.
 	Receiver(m *statev1.Message) (rpc.ActorID, bool)
 	// Delivers reports whether this node delivers messages of the shard now. A shard that moves to another
 	// node delivers only awaited messages: a running turn waits for them.
@@ -204,7 +204,7 @@ func (o *Outbox) Load(sender string, stored *journal.Actor) {
 		}
 	}
 	for sequence, row := range stored.DeadLetters {
-		if to, ok := o.Shard.Receiver(row.GetMessage()); ok && journal.KeepsNumber(row) {
+		if to, _ := o.Shard.Receiver(row.GetMessage()); journal.KeepsNumber(row) {
 			o.Sequencer.except(to, sequence)
 		}
 	}
@@ -230,11 +230,7 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 	var again []Update
 	o.mu.Lock()
 	for _, m := range messages {
-		to, ok := o.Shard.Receiver(m.Row.GetMessage())
-		if !ok {
-			o.Logger.Error("a stored message is for a kind that the cluster does not know", "kind", m.Row.GetMessage().GetKind())
-			continue
-		}
+		to, _ := o.Shard.Receiver(m.Row.GetMessage())
 		id := queueID{sender: sender, receiver: to}
 		q := o.queues[id]
 		if q == nil {

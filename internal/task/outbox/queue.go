@@ -202,7 +202,7 @@ func (q *queue) conclude(first *entry, failure *FailedAttempt) {
 		q.finishRetry(first, failure)
 	case failure == nil:
 		q.finish(first, nil)
-	case failure.Timeout == 0 && !failure.Waits:
+	case failure.Timeout == 0 && !failure.Waits && !failure.IsFinal:
 		o.Logger.Log(context.Background(), logLevel(q.failures), "a message cannot be delivered; trying again",
 			o.about(first.message, o.callID(first.sequence), "attempts", q.failures, "error", failure.Reason)...)
 		q.unmark(first)

@@ -58,10 +58,12 @@ type FailedAttempt struct {
 	PausesQueue bool
 	// Waits is true if the message has not failed, but has to wait: its queue is full, or pauses as a whole. It is tried again after Pause.
 	Waits bool
-	// The following fields are only for the elements of queues. IsFinal gives the element up. Blocks is true for strict order,
-	// which has no RetryPeriod. Resumed is the time of Clock.Elapsed before which that period does not begin.
-	IsFinal, Blocks bool
-	Resumed         int64
+	// IsFinal gives the message up.
+	IsFinal bool
+	// The following fields are only for the elements of queues. Blocks is true for strict order, which has no RetryPeriod. Resumed is
+	// the time of Clock.Elapsed before which that period does not begin.
+	Blocks  bool
+	Resumed int64
 }
 
 // RetryPolicy returns the retry policy that is stored with a message.

@@ -78,7 +78,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 			kept, bytes = append(kept, put), bytes+proto.Size(row)
 		default:
 			cleared.Unhandled++
-			if to, ok := r.Outbox.Shard.Receiver(row.GetMessage()); ok && journal.KeepsNumber(row) {
+			if to, _ := r.Outbox.Shard.Receiver(row.GetMessage()); journal.KeepsNumber(row) {
 				cleared.Numbers = append(cleared.Numbers, outbox.Reservation{To: to, Sequence: number})
 			}
 		}

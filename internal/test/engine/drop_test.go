@@ -13,11 +13,15 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connectinprocess"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/metadata"
@@ -114,6 +118,46 @@ func TestDropLeavesNothing(t *testing.T) {
 		time.Sleep(2 * processSleep)
 		s.wantWork("k1")
 	})
+}
+
+// TestMessagesForDroppedKindBecomeDeadLetters drops a kind for which another one has a message. The sender runs meanwhile, or starts later.
+func TestMessagesForDroppedKindBecomeDeadLetters(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		withShops(t, func(t *testing.T, s *shops) {
+			shop := s.release(shopSource("a", "", ""))
+			s.mustStart(shop.host).Close()
+			var node *cajun.Node
+			sender := newRelease(t, shopSource("b", "", ""), func(ctx context.Context, _ *instance, _ string, _, _ protoreflect.Message) error {
+				_, err := shop.call(ctx, node, "k", "Book", withNumber(1))
+				return err
+			})
+			node = s.mustStart(sender.host)
+			s.send(sender, node, "s", "Add", 1)
+			began := time.Now()
+			if _, err := node.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "a.Shop", Key: "k"}); time.Since(began) > time.Second ||
+				!strings.Contains(fmt.Sprint(err), "no live node") {
+				t.Errorf("an operator who asks for an actor gets %v after %v", err, time.Since(began))
+			}
+			if restarts {
+				node.Close()
+			}
+			s.check(dropKind(t.Context(), s.mustStart(), "a.Shop", false))
+			if restarts {
+				node = s.mustStart(sender.host)
+			}
+			time.Sleep(time.Minute)
+			failures := dispatch.Of(node.Runtime()).Broadcast(t.Context(), &linkv1.BroadcastRequest{Message: &statev1.Message{Kind: "a.Shop"}, Keys: []string{"k"}})
+			if len(failures) != 1 || !failures[0].GetIsFinal() {
+				t.Errorf("a page of SendAll has the failures %v", failures)
+			}
+			s.mustStart(shop.host)
+			time.Sleep(time.Minute)
+			actor, err := node.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "b.Shop", Key: "s"})
+			if s.wantWork("k"); err != nil || len(actor.GetDeadLetters()) != 1 || !strings.Contains(actor.String(), "does not have the kind a.Shop any more") {
+				t.Errorf("after a restart: %t, the sender is %v, %v", restarts, actor, err)
+			}
+		})
+	}
 }
 
 // failingRemovals calls hook before each commit that removes an actor of a.Shop, and fails with its error.

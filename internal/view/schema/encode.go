@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protodesc"
@@ -14,6 +15,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/protofile"
 )
 
@@ -32,12 +34,41 @@ func describeFile(file protoreflect.FileDescriptor, comments map[string]string) 
 	for _, f := range protofile.WithImports(file) {
 		set.File = append(set.File, protodesc.ToFileDescriptorProto(f))
 	}
+	addFormerMethods(set.File[len(set.File)-1])
 	options := proto.MarshalOptions{Deterministic: true}
 	plain, err := options.Marshal(set)
 	if err != nil {
 		return nil, err
 	}
 	return options.MarshalAppend(plain, &statev1.SchemaComments{Comments: comments})
+}
+
+// addFormerMethods adds a copy of each method for each of its aliases. The gateways of v0.4.0 follow the newest schema, and know no aliases
+// of methods. Without the copies, they would refuse the old names as soon as one node has the new ones.
+func addFormerMethods(file *descriptorpb.FileDescriptorProto) {
+	for _, service := range file.GetService() {
+		for _, m := range service.GetMethod() {
+			for _, alias := range aliasesOf(m) {
+				former := proto.CloneOf(m)
+				former.Name = &alias
+				service.Method = append(service.Method, former)
+			}
+		}
+	}
+}
+
+// removeFormerMethods undoes addFormerMethods. The generator refuses a method that is its own alias.
+func removeFormerMethods(file *descriptorpb.FileDescriptorProto) {
+	for _, service := range file.GetService() {
+		service.Method = slices.DeleteFunc(service.Method, func(m *descriptorpb.MethodDescriptorProto) bool {
+			return slices.Contains(aliasesOf(m), m.GetName())
+		})
+	}
+}
+
+func aliasesOf(m *descriptorpb.MethodDescriptorProto) []string {
+	options, _ := proto.GetExtension(m.GetOptions(), cajunv1.E_Method).(*cajunv1.Method)
+	return options.GetAliases()
 }
 
 func compress(plain []byte) ([]byte, error) {
@@ -86,6 +117,7 @@ func decode(value []byte) (d decoded, err error) {
 	if len(set.GetFile()) == 0 {
 		return d, errors.New("it contains no file")
 	}
+	removeFormerMethods(set.File[len(set.File)-1])
 	registry, err := protodesc.FileOptions{AllowUnresolvable: true}.NewFiles(set)
 	if err != nil {
 		return d, err

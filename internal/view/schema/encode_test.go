@@ -3,7 +3,13 @@ package schema
 import (
 	"bytes"
 	"compress/gzip"
+	"errors"
 	"testing"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protodesc"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
@@ -31,6 +37,36 @@ func TestSchemaContainsImports(t *testing.T) {
 	service := main.Services().ByName("Counter")
 	if kind, ok := rpc.DescribeKind(service, "other.Name"); !ok || kind.Name != "other.Name" || kind.Shards != 64 {
 		t.Errorf("DescribeKind returned %+v, %v", kind, ok)
+	}
+}
+
+// TestOldGatewaysFindFormerMethods reads a schema as the gateways of v0.4.0 do, which know no aliases of methods.
+func TestOldGatewaysFindFormerMethods(t *testing.T) {
+	file := probev1.File_probe_v1_probe_proto
+	plain, err := describeFile(file, nil)
+	set := new(descriptorpb.FileDescriptorSet)
+	if err = errors.Join(err, proto.Unmarshal(plain, set)); err != nil {
+		t.Fatal(err)
+	}
+	files, err := protodesc.NewFiles(set)
+	if err != nil {
+		t.Fatal(err)
+	}
+	aliases := 0
+	for _, service := range protodesc.ToFileDescriptorProto(file).GetService() {
+		for _, m := range service.GetMethod() {
+			for _, alias := range aliasesOf(m) {
+				aliases++
+				if _, err := files.FindDescriptorByName(file.Package().Append(protoreflect.Name(service.GetName())).Append(protoreflect.Name(alias))); err != nil {
+					t.Errorf("the alias %s is no method: %v", alias, err)
+				}
+			}
+		}
+	}
+	value, _ := compress(plain)
+	d, err := decode(value)
+	if err != nil || aliases == 0 || !proto.Equal(protodesc.ToFileDescriptorProto(d.main), protodesc.ToFileDescriptorProto(file)) {
+		t.Errorf("with %d aliases, this version reads another file: %v", aliases, err)
 	}
 }
 

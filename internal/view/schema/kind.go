@@ -61,6 +61,12 @@ func (k *Kind) Method(name string) (*Method, bool) {
 	return nil, false
 }
 
+// Aliases returns the other names under which Method finds a method.
+func (k *Kind) Aliases(m *Method) []string {
+	names := slices.Clone(declared.MethodIn(k.hosted, m.spec.Name).GetNames())
+	return slices.DeleteFunc(names, func(name string) bool { return name == m.spec.Name })
+}
+
 // Methods returns the methods in the order of the proto file.
 func (k *Kind) Methods() (all []*Method) {
 	for i := range k.service.Methods().Len() {

@@ -77,6 +77,9 @@ func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.
 	if printFindings(w, dir, slices.Concat(report.Findings, report.Hints)); len(report.Findings) > 0 || failure != nil {
 		return
 	}
+	if len(compared.Plan) > 0 && canGoBack(compared.Plan) {
+		fmt.Fprintln(w, "a rollback undoes all of this plan")
+	}
 	fmt.Fprintf(w, "nothing wrong found in the settings, %d proto files and %d generated files\n", report.Protos, report.Generated)
 	if compared.Kinds > 0 {
 		fmt.Fprintf(w, "the program can read the stored states of all %d compared kinds\n", compared.Kinds)

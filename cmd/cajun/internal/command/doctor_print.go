@@ -41,9 +41,6 @@ func printPlan(w io.Writer, plan []doctor.Step) {
 			fmt.Fprintf(w, "    after a rollback: %s\n", s.Back)
 		}
 	}
-	if len(plan) > 0 && canGoBack(plan) {
-		fmt.Fprintln(w, "A rollback undoes all of this.")
-	}
 }
 
 func canGoBack(plan []doctor.Step) bool {

@@ -67,8 +67,14 @@ func editsOf(k projectKind, before *EarlierKind) []difference {
 	return d.edits
 }
 
+// add adds an edit. A method has a part for each of its names, and their equal edits become one.
 func (d *differ) add(e difference) {
 	e.where = cmp.Or(e.where, d.at(nil))
+	if i := slices.IndexFunc(d.edits, func(o difference) bool { return o.change == e.change && o.part.Method() != "" }); i >= 0 {
+		same := &d.edits[i]
+		same.otherNames, same.verdict, same.isOld = append(same.otherNames, e.part), max(same.verdict, e.verdict), same.isOld && e.isOld
+		return
+	}
 	d.edits = append(d.edits, e)
 }
 
@@ -78,7 +84,8 @@ func (d *differ) compareMessage(part declared.Part, now *statev1.StateSchema) {
 	what, root := "the stored state", d.State
 	var method protoreflect.MethodDescriptor
 	if name := part.Method(); name != "" {
-		method, e.verdict = d.service.Methods().ByName(protoreflect.Name(declared.MethodName(d.now, name))), refusedInUse
+		name = declared.MethodName(d.now, name)
+		method, e.verdict = d.service.Methods().ByName(protoreflect.Name(name)), refusedInUse
 		if what, root = "the request of "+name, method.Input(); part.IsReplies() {
 			what, root = "the reply of "+name, method.Output()
 		}
@@ -147,8 +154,13 @@ func (d *differ) compareMethods() {
 			d.add(e)
 			continue
 		}
-		if e.part = declared.Replies(declared.NamesOf(m)[0]); old.OneWay {
-			e.part = declared.Requests(declared.NamesOf(m)[0])
+		partOf := declared.Replies
+		if old.OneWay {
+			partOf = declared.Requests
+		}
+		e.part = partOf(declared.NamesOf(m)[0])
+		for _, name := range declared.NamesOf(m)[1:] {
+			e.otherNames = append(e.otherNames, partOf(name))
 		}
 		if old.Name != m.Name {
 			e.change = fmt.Sprintf("renames the method %s to %s", old.Name, m.Name)
@@ -230,16 +242,15 @@ func (d *differ) compareTTL(what string, part declared.Part, before, now int64) 
 // findMissing lists what earlier programs have served, and this one does not.
 func (d *differ) findMissing() {
 	for _, part := range d.history.Missing(func(p declared.Part) bool { return declared.Serves(d.now, p) }) {
-		name := part.Method()
-		e := difference{part: part, verdict: strands, where: d.atMethod(declared.MethodName(d.now, name)),
-			isOld: !declared.Serves(d.latest, part) || name != declared.MethodName(d.latest, name)}
+		name := declared.MethodName(d.latest, part.Method())
+		e := difference{part: part, verdict: strands, where: d.atMethod(declared.MethodName(d.now, name)), isOld: !declared.Serves(d.latest, part)}
 		switch {
 		case name == "":
 			e.verdict, e.change = leavesData, "removes the "+d.history.Label(part)
 			if e.do = "the data stays: delete it with cajun drop --undeclared after the deployment"; part == declared.State {
 				e.do = "the states stay: delete the actors first"
 			}
-		case part == declared.Processes(name):
+		case part == declared.Processes(part.Method()):
 			e.change, e.do = "has no process "+name+" any more", "keep the option process until the processes have ended"
 		default:
 			if e.change = "has no one-way method " + name + " any more"; len(d.added) > 0 && !e.isOld && declared.MethodIn(d.now, name) == nil {

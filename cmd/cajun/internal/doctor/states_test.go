@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -119,7 +120,7 @@ func TestPlan(t *testing.T) {
 		{"int64 number|sint64 number", "P/P/P", `:8:19 changes the reply of Pay`},
 		{"int32 debt = 1;|int64 debt = 1; string a = 2 [(cajun.v1.index) = true];", "//", `another type to debt, adds a .* refuses values.*builds the index over a`},
 		{"rpc Close|rpc Finish", "P//P", `:5:3 adds the method Finish.*has no one-way method Close`},
-		{`rpc Close|rpc Finish|process: true|process: true aliases: "Close"`, "//", `^\S+ renames the method Close to Finish 2 timers $`},
+		{`rpc Close|rpc Finish|process: true|process: true aliases: "Close"`, "//", `^\S+ renames the method Close to Finish 4 timers $`}, // under both names
 		{"rpc Pay|rpc Settle", "W/W/W", `removes the method Pay, and adds Settle`},
 		{"process: true|queue: {strict_order: true}", "W//P", `queue of Close from none to {strict_order}.*has no process Close`},
 		{"history: true|ttl: {seconds: 60}", "W//W", `ttl of its actors from none to 1m0s .* is gone.*removes the history`},
@@ -144,6 +145,43 @@ func TestPlan(t *testing.T) {
 		}
 		if got := strings.Join(verdicts, "/"); got != c.verdicts || !regexp.MustCompile(c.plan).MatchString(plan) {
 			t.Errorf("%s: %s, with the plan %s", c.edits, got, plan)
+		}
+	}
+}
+
+// TestRenamedMethodIsOneMethod edits a method whose work is stored under its earlier name.
+func TestRenamedMethodIsOneMethod(t *testing.T) {
+	project := func(edits ...string) string {
+		dir, files := t.TempDir(), healthy(t)
+		files["proto/bill/v1/bill.proto"] = strings.NewReplacer(edits...).Replace(billProto)
+		for name, content := range files {
+			write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
+		}
+		return dir
+	}
+	renamed := []string{"rpc Close", "rpc Finish", "process: true", `process: true aliases: "Close"`}
+	kinds, err := declaredKinds(t.Context(), project(renamed...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var before []*EarlierKind
+	for _, k := range kinds {
+		before = append(before, &EarlierKind{Names: k.Names, History: make(declared.History), Shards: k.shards})
+		before[len(before)-1].History.Add(k.Kind)
+	}
+	count := func(_ context.Context, _ string, parts []declared.Part) (all []*adminv1.StoredWork, _ error) {
+		if old := declared.Requests("Close"); slices.Contains(parts, old) {
+			all = append(all, &adminv1.StoredWork{Part: string(old), Timers: 2})
+		}
+		return all, nil
+	}
+	for want, dir := range map[string]string{
+		"has no one-way method Finish any more": project("rpc Close", "rpc End"),
+		"changes the request of Finish":         project(append(renamed, "int64 cents", "double cents")...),
+	} {
+		got, err := CheckStates(t.Context(), dir, Earlier{Kinds: before, Count: count})
+		if text := fmt.Sprint(got.Findings); err != nil || len(got.Findings) != 1 || len(got.Hints) > 0 || !strings.Contains(text, want) || !strings.Contains(text, "2 timers") {
+			t.Errorf("want one problem that %s, got %v, %v, %v", want, got.Findings, got.Hints, err)
 		}
 	}
 }

@@ -65,6 +65,13 @@ func listMethods(s *session, actor string) (kind, key string, list *adminv1.List
 	return kind, key, list, err
 }
 
+// indexOfMethod returns the position of the method with a name or an alias, or -1.
+func indexOfMethod(list *adminv1.ListMethodsResponse, name string) int {
+	return slices.IndexFunc(list.GetMethods(), func(m *adminv1.MethodDescription) bool {
+		return m.GetName() == name || slices.Contains(m.GetAliases(), name)
+	})
+}
+
 // prepareCall returns the request for the arguments. If they are incomplete, it prints what is missing, and returns nil.
 func prepareCall(s *session, args []string, watches bool) (*adminv1.CallActorRequest, error) {
 	kind, key, list, err := listMethods(s, args[0])
@@ -83,14 +90,14 @@ func prepareCall(s *session, args []string, watches bool) (*adminv1.CallActorReq
 	} else if len(args) == 1 {
 		return nil, t.Print(s.out, "")
 	}
-	i := slices.Index(names, args[1])
+	i := indexOfMethod(list, args[1])
 	if i < 0 {
 		return nil, fmt.Errorf("%s has no method %q: use %s", kind, args[1], strings.Join(names, ", "))
 	}
 	if watches && !list.GetMethods()[i].GetOnlyReads() {
 		return nil, fmt.Errorf("nothing was called: %s may have side effects, and a watch would run it again and again: %s", args[1], watchAdvice(list))
 	}
-	request := &adminv1.CallActorRequest{Kind: kind, Key: key, Method: args[1]}
+	request := &adminv1.CallActorRequest{Kind: kind, Key: key, Method: names[i]}
 	switch template := list.GetMethods()[i].GetRequestTemplate(); {
 	case len(args) == 2 && template != "{}":
 		fmt.Fprintln(s.out, human.Clean(template))

@@ -58,7 +58,8 @@ func confirmDrop(s *session, r *adminv1.DropKindRequest) error {
 	}
 	kind, question := human.Clean(r.GetKind()), "Delete %s with all this, and with its views and names?"
 	if r.Collections = plan.GetCollections(); r.GetUndeclared() && len(r.Collections) == 0 {
-		return fmt.Errorf("nothing was deleted, because the hosts of %s declare all its data", kind)
+		return fmt.Errorf("nothing was deleted, because each collection and the history of %s are empty, or a running node declares them. "+
+			"During a deployment, wait until the last old node has stopped", kind)
 	} else if r.GetUndeclared() {
 		question = "Delete this data of %s?"
 	}

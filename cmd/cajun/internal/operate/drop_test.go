@@ -28,6 +28,14 @@ func (renamed) ListIndexes(context.Context, *adminv1.ListIndexesRequest) (*admin
 		Fields: map[string]string{"!9:bytes": "email"}}}}, nil
 }
 
+func (renamed) ListMethods(context.Context, *adminv1.ListMethodsRequest) (*adminv1.ListMethodsResponse, error) {
+	return &adminv1.ListMethodsResponse{Methods: []*adminv1.MethodDescription{{Name: "Finish", Aliases: []string{"Close"}, RequestTemplate: `{"n":0}`}}}, nil
+}
+
+func (renamed) GetActor(context.Context, *adminv1.GetActorRequest) (*adminv1.GetActorResponse, error) {
+	return &adminv1.GetActorResponse{Actor: &adminv1.Actor{Kind: "b.Invoice"}, Version: 1, Queues: []*adminv1.Queue{{Method: "Finish", Length: 77}}}, nil
+}
+
 func (renamed) PlanDrop(_ context.Context, r *adminv1.PlanDropRequest) (*adminv1.PlanDropResponse, error) {
 	if r.GetUndeclared() {
 		return new(adminv1.PlanDropResponse), nil
@@ -52,9 +60,11 @@ func TestDrop(t *testing.T) {
 		{line: "drop Invoice", want: "Close   2 timers\ncajun: nothing was changed", code: 1},
 		{line: "drop Bill --yes", want: "b.Invoice is dropped", dropped: 1},
 		{line: "drop a.Bill --yes", want: "the drop has not ended", failure: connect.NewError(connect.CodeUnavailable, "broken"), code: 1, dropped: 1},
-		{line: "drop Invoice --undeclared --yes", want: "declare all its data", code: 1},
+		{line: "drop Invoice --undeclared --yes", want: "a running node declares them", code: 1},
 		{line: "drop Bil --yes", want: "the cluster has no kind Bil", code: 1},
 		{line: "actors --node typo", want: "the cluster has no node typo", code: 1},
+		{line: "call Bill/a Close", want: `{"n":0}`, code: 1},
+		{line: "queues Bill/a --method Close", want: "77"},
 		{line: "indexes", want: "unique email, *"},
 	} {
 		api := renamed{adminfake.New(), make(chan string, 1), c.failure}

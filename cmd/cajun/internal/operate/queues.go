@@ -99,7 +99,7 @@ func printQueuesOf(s *session, kind, key, method string, most limit) error {
 	}
 	all := actor.GetQueues()
 	if method != "" {
-		q, err := queueOf(actor, method)
+		q, err := queueOf(s, actor, method)
 		if all = []*adminv1.Queue{q}; err != nil {
 			return err
 		}
@@ -111,10 +111,17 @@ func printQueuesOf(s *session, kind, key, method string, most limit) error {
 	return s.printTable(&adminv1.ListQueuesResponse{Queues: all}, queueTable(all), human.Clean(kind)+" has no method with the option queue.")
 }
 
-// queueOf returns the queue of a method of an actor.
-func queueOf(actor *adminv1.GetActorResponse, method string) (*adminv1.Queue, error) {
-	all := actor.GetQueues()
-	if i := slices.IndexFunc(all, func(q *adminv1.Queue) bool { return q.GetMethod() == method }); i >= 0 {
+// queueOf returns the queue of a method of an actor. The method may be named by an alias.
+func queueOf(s *session, actor *adminv1.GetActorResponse, method string) (*adminv1.Queue, error) {
+	all, wanted := actor.GetQueues(), []string{method}
+	isWanted := func(q *adminv1.Queue) bool { return slices.Contains(wanted, q.GetMethod()) }
+	if !slices.ContainsFunc(all, isWanted) {
+		list, _ := remote.Call(s.ctx, s.Client, s.ListMethods, &adminv1.ListMethodsRequest{Kind: actor.GetActor().GetKind()})
+		if i := indexOfMethod(list, method); i >= 0 {
+			wanted = slices.Concat(list.Methods[i].GetAliases(), []string{list.Methods[i].GetName()})
+		}
+	}
+	if i := slices.IndexFunc(all, isWanted); i >= 0 {
 		return all[i], nil
 	}
 	var names []string

@@ -135,7 +135,7 @@ func (c queueChange) find(s *session, r *adminv1.ChangeQueueRequest) (*adminv1.Q
 	case err != nil:
 		return nil, err
 	case actor.GetVersion() > 0:
-		return queueOf(actor, r.GetMethod())
+		return queueOf(s, actor, r.GetMethod())
 	case r.GetAllowNew():
 		return nil, nil
 	}

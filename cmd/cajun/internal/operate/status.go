@@ -65,7 +65,8 @@ func printStatus(s *session) error {
 			return err
 		}
 	}
-	problems := append(inCluster(c, longWait), queueLines(readQueues(s).findings(c, queueBlocked, 0))...)
+	failing, _, _ := listFailing(s, c) // the status is shown also without them, and cajun waiting has the error
+	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), queueLines(readQueues(s).findings(c, queueBlocked, 0)))
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
 		return err

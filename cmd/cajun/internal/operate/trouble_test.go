@@ -242,10 +242,12 @@ func TestWaitingShowsUnservedWork(t *testing.T) {
 		failing: &adminv1.ListFailingMessagesResponse{Unserved: []*adminv1.StoredWork{
 			{Kind: "a.Bill", Actors: 3}, {Kind: "a.Cart", Method: "Close", Timers: 1, Processes: 2},
 		}}})
-	_, stdout, _ := cajun(t, "waiting")
-	for _, want := range []string{"3 actors, which no node can serve", "cajun drop a.Bill", "a.Cart Close", "1 timer, 2 processes, which"} {
-		if !strings.Contains(stdout, want) {
-			t.Errorf("%q is missing in\n%s", want, stdout)
+	for _, command := range []string{"waiting", "status"} {
+		_, stdout, _ := cajun(t, command)
+		for _, want := range []string{"3 actors, which no node can serve", "cajun drop a.Bill", "a.Cart Close", "1 timer, 2 processes, which"} {
+			if !strings.Contains(stdout, want) {
+				t.Errorf("%q is missing in\n%s", want, stdout)
+			}
 		}
 	}
 }

@@ -6359,8 +6359,10 @@ type MethodDescription struct {
 	// JSON with the fields of the request.
 	RequestTemplate string `protobuf:"bytes,3,opt,name=request_template,json=requestTemplate,proto3" json:"request_template,omitempty"`
 	OnlyReads       bool   `protobuf:"varint,4,opt,name=only_reads,json=onlyReads,proto3" json:"only_reads,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The other names of a method that was renamed.
+	Aliases       []string `protobuf:"bytes,5,rep,name=aliases,proto3" json:"aliases,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MethodDescription) Reset() {
@@ -6419,6 +6421,13 @@ func (x *MethodDescription) GetOnlyReads() bool {
 		return x.OnlyReads
 	}
 	return false
+}
+
+func (x *MethodDescription) GetAliases() []string {
+	if x != nil {
+		return x.Aliases
+	}
+	return nil
 }
 
 type CallActorRequest struct {
@@ -7484,13 +7493,14 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x12ListMethodsRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\"R\n" +
 	"\x13ListMethodsResponse\x12;\n" +
-	"\amethods\x18\x01 \x03(\v2!.cajun.admin.v1.MethodDescriptionR\amethods\"\x8b\x01\n" +
+	"\amethods\x18\x01 \x03(\v2!.cajun.admin.v1.MethodDescriptionR\amethods\"\xa5\x01\n" +
 	"\x11MethodDescription\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\acomment\x18\x02 \x01(\tR\acomment\x12)\n" +
 	"\x10request_template\x18\x03 \x01(\tR\x0frequestTemplate\x12\x1d\n" +
 	"\n" +
-	"only_reads\x18\x04 \x01(\bR\tonlyReads\"\xb9\x01\n" +
+	"only_reads\x18\x04 \x01(\bR\tonlyReads\x12\x18\n" +
+	"\aaliases\x18\x05 \x03(\tR\aaliases\"\xb9\x01\n" +
 	"\x10CallActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
