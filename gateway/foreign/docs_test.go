@@ -98,6 +98,8 @@ func TestDocumentedCommands(t *testing.T) {
 			switch {
 			case strings.Contains(command, "bank.v1"): // only the README has this actor
 				typed--
+			case strings.HasPrefix(command, "python "): // the package languages runs it
+				typed--
 			case strings.Contains(command, "Watch"):
 				p := launch(t, "", sh, "-c", command)
 				greet()

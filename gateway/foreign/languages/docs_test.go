@@ -1,0 +1,69 @@
+//go:build slow
+
+package languages
+
+import (
+	"context"
+	"iter"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
+	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
+	"github.com/cajun-go/cajun/gateway"
+)
+
+// documented returns the first code block in a language from the section about Python in docs/gateway.md.
+func documented(t *testing.T, language string) string {
+	t.Helper()
+	page, err := os.ReadFile(filepath.Join(root, "docs", "gateway.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(page), "\n### Python and Java\n")
+	_, rest, _ := strings.Cut(section, "\n```"+language+"\n")
+	block, _, ok := strings.Cut(rest, "\n```\n")
+	if !ok {
+		t.Fatalf("the section about Python in docs/gateway.md has no block in %s", language)
+	}
+	return block
+}
+
+// greeter answers or refuses each greeting. Its streams have one event.
+type greeter struct {
+	greeterv1cajun.UnimplementedGreeter
+	key     string
+	refuses bool
+}
+
+func (g *greeter) Greet(_ context.Context, r *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error) {
+	if g.refuses {
+		return nil, connect.NewError(connect.CodeNotFound, "nobody is at home")
+	}
+	return &greeterv1.GreetResponse{Greeting: "Hello " + r.GetName() + ", this is " + g.key + "."}, nil
+}
+
+func (g *greeter) Watch(context.Context, *greeterv1.WatchRequest) (iter.Seq2[*greeterv1.WatchResponse, error], error) {
+	event := &greeterv1.WatchResponse{Greeting: "Hello Eve, this is " + g.key + "."}
+	return func(yield func(*greeterv1.WatchResponse, error) bool) { yield(event, nil) }, nil
+}
+
+// TestDocumentedPython runs the command and both branches of the program in docs/gateway.md.
+func TestDocumentedPython(t *testing.T) {
+	dir := project(t, "examples/proto/greeter")
+	build(t, dir, documented(t, "sh"))
+	for refuses, want := range map[bool]string{false: "Hello Ann, this is bob.", true: "StatusCode.NOT_FOUND OUTCOME_ANSWERED"} {
+		n := cajuntest.Start(t, 1, gateway.With("127.0.0.1:0"),
+			greeterv1cajun.HostGreeter(func(self *cajun.Self, _ *greeterv1.GreeterState) (*greeter, error) {
+				return &greeter{key: self.Key(), refuses: refuses}, nil
+			})).Node(0)
+		code := strings.ReplaceAll(documented(t, "python"), "127.0.0.1:8080", gatewayOf(n))
+		launch(t, dir, "python", "-u", "-c", code).want(want, "Hello Eve, this is bob.")
+	}
+}
