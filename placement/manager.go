@@ -89,6 +89,9 @@ func Start(ctx context.Context, cfg Config) (*Manager, error) {
 	}
 	m.work.Go(m.watch)
 	if m.cfg.State != nil {
+		if losses := m.cfg.State.Limits().Losses; losses != nil && len(m.kinds) > 0 {
+			m.work.Go(func() { losses.Watch(m.ctx, m.reclaim) })
+		}
 		for kind, shards := range m.kinds {
 			u := &unrecorded{cfg: cfg, peers: m.peers, records: m.records, kind: kind, shards: shards}
 			m.work.Go(func() { u.record(m.ctx) })
@@ -264,6 +267,19 @@ func (m *Manager) Fenced(s state.Shard, epoch uint64) {
 	if sl := m.slots[s]; sl != nil && sl.epoch == epoch {
 		sl.fenced = true
 		m.startLocked(sl)
+	}
+}
+
+// reclaim treats all shards of a partition as fenced, because the state store may have lost commits there. The host then keeps nothing
+// of their actors, as after a move. A shard that is not served yet has read nothing.
+func (m *Manager) reclaim(partition int) {
+	m.cfg.Logger.Warn("the server of the state store has changed or restarted, and may have lost the latest commits; this node "+
+		"loads its actors again", "database", partition+1)
+	limits := m.cfg.State.Limits()
+	for s, epoch := range m.Owned() {
+		if limits.Partition(s) == partition {
+			m.Fenced(s, epoch)
+		}
 	}
 }
 

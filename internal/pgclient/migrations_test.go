@@ -18,6 +18,7 @@ func TestMigrationsNeverChange(t *testing.T) {
 	// Add a line for a new file. Never change the line of a released file.
 	checksums := map[string]string{
 		"metadata/pgmeta/migrations/additions/001_primary_key.sql":  "de21ad77022c75b3d1773d3c1399d4dc60bc1d67543ae4d8b9de81a35688e660",
+		"metadata/pgmeta/migrations/additions/002_by_key.sql":       "749c7766b0f018a6c1866a7350239a9482c265dc5cc041b41034974b1771d9c7",
 		"metadata/pgmeta/migrations/steps/001_metadata.sql":         "d5a97b712991c7190a0357af46fc1777a64b93f33731a98ae1ee83e2465aa701",
 		"state/pgstate/migrations/additions/001_any_database.sql":   "e776a4c4e97639840c7119b288f9d7e56fc9bd15df24d072cfc0b38d3989f893",
 		"state/pgstate/migrations/additions/002_one_plan.sql":       "d568fe318c881253d17b1d86539b49cbcf4b38d9889231115a2a8883b2eae5e7",
@@ -25,6 +26,7 @@ func TestMigrationsNeverChange(t *testing.T) {
 		"state/pgstate/migrations/additions/004_collections.sql":    "dc660db94c4a263d992bc23a320e76a3bf738210856e66353885c8b494b8b165",
 		"state/pgstate/migrations/additions/005_homes.sql":          "61bca5122fedc3dbbf86b7ed21d04e4f77bb1ef713cf0be174581ea476ea33f6",
 		"state/pgstate/migrations/additions/006_one_actor.sql":      "95bb3ec7c9e093f628e7c45f57792c6319945e22df133593fb794c53f24234d1",
+		"state/pgstate/migrations/additions/007_right_rows.sql":     "905465689e39b262c1e0d44118022af1086676348e23f86b2995832ae5ea5475",
 		"state/pgstate/migrations/steps/001_actors.sql":             "e1dd8469f5aaf6d2718f9ab121c6ac7a50cfad2d4de07c80786bfdcf43bb5955",
 		"state/pgstate/migrations/steps/002_agendas.sql":            "423e9eeb6b9cca581a7bc9ef625cd6ff82cff3d238bd27eb61c53b207d73065a",
 		"state/pgstate/migrations/steps/003_checks.sql":             "977cf5e522032f9ac7f520c2743c671d4d7f6d14eb868e4d4949c7590b582f2a",

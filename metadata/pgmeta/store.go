@@ -21,6 +21,8 @@
 //   - The first node of a cluster has written the cluster's ID, and it is lost. No other node can join until its state
 //     store is checked.
 //
+// A store that notices lost revisions gives all entries a higher one, and ends all watches. So nodes then follow what the database has.
+//
 // The store replaces weaker values of synchronous_commit for its own connections. Behind a pooler it cannot, so Open
 // refuses values that lose commits. fsync and autovacuum must be on.
 //
@@ -68,7 +70,7 @@ var _ metadata.Store = (*Store)(nil)
 // statements holds the SQL statements of a store, with the schema's name filled in. The casts are for connections that
 // do not prepare statements and therefore do not know the types.
 type statements struct {
-	get, list, commit, grant, renew, revoke, upkeep, changes string
+	get, list, commit, grant, renew, revoke, upkeep, changes, skipLost string
 }
 
 func newStatements(schema string) statements {
@@ -94,9 +96,9 @@ values ($1::bigint, $1::bigint + {schema}.metadata_time_v1()) returning id`),
 update {schema}.metadata_leases set deadline = ttl + {schema}.metadata_time_v1() where id = $1::bigint`),
 		revoke: in(`
 select {schema}.metadata_end_leases_v1(id, null) from {schema}.metadata_leases where id = $1::bigint`),
-		upkeep: in(`select {schema}.metadata_upkeep_v1()`),
-		changes: in(`
-select newest, compacted, revision, key, value, created, lease from {schema}.metadata_changes_v1($1::bigint)`),
+		upkeep:   in(`select {schema}.metadata_upkeep_v1()`),
+		changes:  in(readChanges),
+		skipLost: in(skipLost),
 	}
 }
 
@@ -123,13 +125,14 @@ func (s *Store) Get(ctx context.Context, key string) (metadata.Entry, bool, erro
 		return metadata.Entry{}, false, err
 	}
 	defer leave()
-	found, err := pgclient.Query(ctx, s.connections, scanEntries, s.sql.get, []byte(key))
+	found, err := pgclient.QueryByKey(ctx, s.connections, scanEntries, s.sql.get, []byte(key))
 	if err != nil {
 		return metadata.Entry{}, false, fmt.Errorf("pgmeta: get %q: %w", key, err)
 	}
 	if len(found.Entries) == 0 {
 		return metadata.Entry{}, false, nil
 	}
+	s.watches.saw(found.Entries[0].Modified)
 	return found.Entries[0], true, nil
 }
 
@@ -140,10 +143,11 @@ func (s *Store) List(ctx context.Context, prefix string) (metadata.Snapshot, err
 		return metadata.Snapshot{}, err
 	}
 	defer leave()
-	list, err := pgclient.Query(ctx, s.connections, scanEntries, s.sql.list, []byte(prefix), pgclient.PrefixEnd(prefix))
+	list, err := pgclient.QueryByKey(ctx, s.connections, scanEntries, s.sql.list, []byte(prefix), pgclient.PrefixEnd(prefix))
 	if err != nil {
 		return metadata.Snapshot{}, fmt.Errorf("pgmeta: list %q: %w", prefix, err)
 	}
+	s.watches.saw(list.Revision)
 	return list, nil
 }
 
@@ -185,6 +189,7 @@ func (s *Store) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, er
 		return metadata.Result{}, metadata.ErrLeaseGone
 	}
 	s.watches.changed(r.Revision)
+	s.watches.saw(r.Revision)
 	return r, nil
 }
 

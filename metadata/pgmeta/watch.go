@@ -2,6 +2,7 @@ package pgmeta
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"slices"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/internal/feed"
@@ -27,9 +29,6 @@ const (
 	listenPause    = time.Second
 )
 
-var errWentBack = errors.New("pgmeta: the database has lost revisions: was a backup restored, " +
-	"or did a standby take over that was not synchronous?")
-
 // watches contains the open watches of a store. One goroutine reads the changes for all of them.
 type watches struct {
 	// wake rings if there may be changes that a watch needs.
@@ -37,8 +36,9 @@ type watches struct {
 
 	mu   sync.Mutex
 	open *feed.Watches
-	// newest is the highest revision that was read.
+	// newest is the highest revision that the store has returned, and last is the latest change that it has read.
 	newest int64
+	last   landmark
 }
 
 func newWatches() *watches {
@@ -85,12 +85,15 @@ type reading struct {
 	after int64
 	// events are the events of one revision that were read so far.
 	events []metadata.Event
+	// known and last are watches.newest and watches.last from before the read.
+	known int64
+	last  landmark
 }
 
 func (ws *watches) begin() *reading {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	r := &reading{all: ws, watches: ws.open.All()}
+	r := &reading{all: ws, watches: ws.open.All(), known: ws.newest, last: ws.last}
 	for i, w := range r.watches {
 		if i == 0 || w.After < r.after {
 			r.after = w.After
@@ -114,6 +117,9 @@ func (r *reading) publish() {
 	for _, w := range r.watches {
 		w.Pass(r.events[0].Entry.Modified, r.events)
 	}
+	if e := r.events[0].Entry; e.Modified > r.all.last.revision {
+		r.all.last = landmark{e.Modified, e.Key, sha256.Sum256(e.Value)}
+	}
 	r.events = nil
 }
 
@@ -122,14 +128,11 @@ func (r *reading) start(compacted, newest int64) {
 	r.all.mu.Lock()
 	defer r.all.mu.Unlock()
 	for _, w := range r.watches {
-		if newest < r.all.newest {
-			w.Fail(errWentBack)
-		}
 		if w.After < compacted {
 			w.Fail(metadata.ErrCompacted)
 		}
 	}
-	r.all.newest = newest
+	r.all.newest = max(r.all.newest, newest)
 }
 
 // end marks the watches as complete up to the newest revision.
@@ -161,40 +164,49 @@ func (s *Store) follow(ctx context.Context) {
 func (s *Store) read(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, backgroundTimeout)
 	defer cancel()
-	return s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		r := s.watches.begin() // also after a failed attempt, which may have passed some changes
-		if len(r.watches) == 0 {
+	var r *reading
+	err := s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
+		if r = s.watches.begin(); len(r.watches) == 0 { // also after a failed attempt, which may have passed some changes
 			return nil
 		}
-		rows, err := c.Query(ctx, s.sql.changes, r.after)
-		if err != nil {
-			return err
-		}
-		var newest, compacted int64
-		var revision, created, lease *int64
-		var key, value []byte
-		first := true
-		_, err = pgx.ForEachRow(rows, []any{&newest, &compacted, &revision, &key, &value, &created, &lease}, func() error {
-			if first {
-				r.start(compacted, newest)
-				first = false
-			}
-			switch {
-			case revision == nil: // without changes, there is one row with the revision
-			case created == nil:
-				r.add(metadata.Event{Entry: metadata.Entry{Key: string(key), Modified: *revision}, Deleted: true})
-			default:
-				r.add(metadata.Event{Entry: metadata.Entry{
-					Key: string(key), Value: value, Created: *created, Modified: *revision, Lease: metadata.LeaseID(*lease),
-				}})
-			}
-			return nil
-		})
-		if err == nil {
-			r.end(newest)
-		}
-		return err
+		return pgclient.ReadByKey(ctx, c, r.scan, s.sql.changes, r.after, r.last.revision, []byte(r.last.key), r.last.hash[:])
 	})
+	if errors.Is(err, errWentBack) {
+		return s.skipLost(ctx, r.known)
+	}
+	return err
+}
+
+// scan passes the rows of readChanges to the watches. It passes nothing and returns errWentBack if the database has lost revisions.
+func (r *reading) scan(rows pgx.Rows) error {
+	var isLost bool
+	var newest, compacted int64
+	var revision, created, lease *int64
+	var key, value []byte
+	first := true
+	_, err := pgx.ForEachRow(rows, []any{&isLost, &newest, &compacted, &revision, &key, &value, &created, &lease}, func() error {
+		if isLost || newest < r.known {
+			return errWentBack
+		}
+		if first {
+			r.start(compacted, newest)
+			first = false
+		}
+		switch {
+		case revision == nil: // without changes, there is one row with the revision
+		case created == nil:
+			r.add(metadata.Event{Entry: metadata.Entry{Key: string(key), Modified: *revision}, Deleted: true})
+		default:
+			r.add(metadata.Event{Entry: metadata.Entry{
+				Key: string(key), Value: value, Created: *created, Modified: *revision, Lease: metadata.LeaseID(*lease),
+			}})
+		}
+		return nil
+	})
+	if err == nil {
+		r.end(newest)
+	}
+	return err
 }
 
 // listen waits for notifications until ctx ends. They only make the watches faster, because the upkeep finds new

@@ -218,7 +218,7 @@ func TestRowsCostTheSame(t *testing.T) {
 	a, version := admin(t), uint64(1)
 	analyze := inSchema(s.schema, "analyze {schema}.fences, {schema}.actors, {schema}.actor_rows, {schema}.collections, {schema}.collection_rows")
 	mustSeal(t, s, older)
-	mustCommit(t, s, putting(0, "a"))
+	mustCommit(t, s, putting(0, "a", "evt")) // the first deletion must find a row, so that it plans all its statements
 	a.exec(inSchema(s.schema, `alter table {schema}.collection_rows set (autovacuum_enabled = off);
 		alter table {schema}.actor_rows set (autovacuum_enabled = off);`) + analyze)
 	blocks := regexp.MustCompile(`Buffers: shared(?: hit=(\d+))?(?: read=(\d+))?`)

@@ -80,6 +80,12 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 		err = s.findCommitOne(ctx)
 	}
 	if err == nil {
+		err = s.findLayout(ctx)
+	}
+	if err == nil {
+		s.failovers, err = newFailovers(ctx, s)
+	}
+	if err == nil {
 		err = s.hooks.observe(ctx, conns)
 	}
 	if err != nil {

@@ -23,6 +23,14 @@ import (
 // explained opens a store with one connection, which reports the plan of each statement. The plans contain the settings
 // of auto_explain's option set, such as log_analyze.
 func explained(t *testing.T, options string) (s *Store, plans func() []string) {
+	s, all := explainedAll(t, options)
+	return s, func() []string {
+		return slices.DeleteFunc(all(), func(plan string) bool { return strings.Contains(plan, "pg_catalog") })
+	}
+}
+
+// explainedAll is explained with the statements that read the catalogs.
+func explainedAll(t *testing.T, options string) (s *Store, plans func() []string) {
 	pgtest.Private(t)
 	var all []string
 	s = open(t, newSchema(t), func(c *pgxpool.Config) {
@@ -37,7 +45,7 @@ func explained(t *testing.T, options string) (s *Store, plans func() []string) {
 	return s, func() []string {
 		seen := all
 		all = nil
-		return slices.DeleteFunc(seen, func(plan string) bool { return strings.Contains(plan, "pg_catalog") })
+		return seen
 	}
 }
 
@@ -198,5 +206,31 @@ func TestOnePlan(t *testing.T) {
 	last := strings.Join(plans(), "\n")
 	if !strings.Contains(last, "unnest($") || strings.Contains(last, "unnest('{") {
 		t.Errorf("the plans of the tenth commit have its values in place of parameters:\n%s", last)
+	}
+}
+
+// TestPlansAfterEarlyAnalyze checks that collections are found by their whole key, and that queries use indexes, with the statistics of
+// tables that have no row or one row.
+func TestPlansAfterEarlyAnalyze(t *testing.T) {
+	s, plans := explained(t, "")
+	mustSeal(t, s, older)
+	wrong := regexp.MustCompile(`Seq Scan on \w+|collections_kind_key_text_idx`)
+	for round := range 2 {
+		admin(t).exec(inSchema(s.schema, "vacuum analyze {schema}.collections, {schema}.actors, {schema}.actor_rows, {schema}.index_entries"))
+		plans()
+		useCollections(t, s)
+		r := state.Range{Kind: testShard.Kind, Index: "i", Limit: 10}
+		_, err := s.Count(deadline(t), r)
+		if err = errors.Join(err, s.Read(deadline(t), r, "row", func(state.FoundActor) bool { return true })); err != nil {
+			t.Fatal(err)
+		}
+		for _, plan := range plans() {
+			if found := wrong.FindString(plan); found != "" {
+				t.Errorf("%s in %s", found, plan)
+			}
+		}
+		c := indexed(older, 0)
+		c.Actor.Key, c.Collections = fmt.Sprint(round), putting(0, "a").Collections
+		mustCommit(t, s, c)
 	}
 }

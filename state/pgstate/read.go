@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -66,24 +67,21 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 		}
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		rows, err := c.Query(ctx, sql, append(rangeArgs(r), []byte(row), int64(r.Limit))...)
-		if err != nil {
-			return err
-		}
-		defer rows.Close()
-		// The server keeps its moment while it waits for this connection, and yield may never return.
-		socket := c.Conn().PgConn().Conn()
-		keep := context.AfterFunc(ctx, func() { _ = socket.Close() })
-		defer func() {
-			if !keep() {
-				_ = socket.Close() // before the pool can give it to another request
+		return pgclient.ReadByKey(ctx, c, func(rows pgx.Rows) error {
+			// The server keeps its moment while it waits for this connection, and yield may never return.
+			socket := c.Conn().PgConn().Conn()
+			keep := context.AfterFunc(ctx, func() { _ = socket.Close() })
+			defer func() {
+				if !keep() {
+					_ = socket.Close() // before the pool can give it to another request
+				}
+			}()
+			more, err := result.scan(rows)
+			if !more {
+				cancel() // otherwise Close would read the rest
 			}
-		}()
-		more, err := result.scan(rows)
-		if !more {
-			cancel() // otherwise Close would read the rest
-		}
-		return err
+			return err
+		}, sql, append(rangeArgs(r), []byte(row), int64(r.Limit))...)
 	})
 	if err != nil {
 		return fmt.Errorf("state: the actors of %s could not be read: %w", r.Kind, err)
@@ -141,7 +139,10 @@ func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error)
 	}
 	var witness uint64
 	err = readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
-		return c.QueryRow(ctx, inSchema(s.schema, countEntries), rangeArgs(r)...).Scan(&witness, &n)
+		return pgclient.ReadByKey(ctx, c, func(rows pgx.Rows) error {
+			_, err := pgx.ForEachRow(rows, []any{&witness, &n}, func() error { return nil })
+			return err
+		}, inSchema(s.schema, countEntries), rangeArgs(r)...)
 	})
 	if err != nil {
 		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)

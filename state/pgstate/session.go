@@ -48,9 +48,13 @@ end $$`
 // resetPlainly is resetSession for a session without noted settings. These commands cost less than the block.
 const resetPlainly = "reset session authorization;reset role;reset all;close all;unlisten *;discard temp"
 
-// releaseSession runs after the commit or the rollback, because neither removes these things. It keeps the values of currval if
-// a sequence has a cache, because each commit would then use up the numbers of a whole cache.
-const releaseSession = `
+// releaseSession runs after the commit or the rollback, because neither removes these things.
+const releaseSession = beginRelease + "end $$"
+
+// releaseAll also removes the values of currval.
+const releaseAll = beginRelease + "discard sequences; end $$"
+
+const beginRelease = `
 do $$
 declare
   prepared pg_catalog.text;
@@ -59,10 +63,7 @@ begin
   for prepared in select name from pg_catalog.pg_prepared_statements where from_sql loop
     execute pg_catalog.format('deallocate %I', prepared);
   end loop;
-  if not exists (select from pg_catalog.pg_sequence where seqcache > 1) then
-    discard sequences;
-  end if;
-end $$`
+`
 
 // countPrepared counts the statements that pgx has prepared. They are gone if a function has run "deallocate all".
 const countPrepared = `select count(*) from pg_catalog.pg_prepared_statements where not from_sql`
@@ -108,12 +109,12 @@ func (h *hooks) observe(ctx context.Context, cs *pgclient.Connections) error {
 	})
 }
 
-// renewSession makes a connection ready for other commits, or closes it. before and after are the results of countPrepared, and
-// after is empty if the batch has not reached its end.
-func renewSession(ctx context.Context, s *Store, c *pgx.Conn, before, after string) {
+// renewSession makes a connection ready for other commits, or closes it.
+func renewSession(ctx context.Context, s *Store, c *pgx.Conn, b *statementBatch) {
+	before, after := b.preparedBefore, b.preparedAfter // after is empty if the batch has not reached its end
 	if c.PgConn().TxStatus() != 'I' {
 		// After an error, the server has released the locks of the transaction. A pooler keeps this session for the client until the rollback.
-		if results, err := c.PgConn().Exec(ctx, "rollback;"+releaseSession+";"+countPrepared).ReadAll(); err == nil {
+		if results, err := c.PgConn().Exec(ctx, "rollback;"+b.release+";"+countPrepared).ReadAll(); err == nil {
 			after = string(results[len(results)-1].Rows[0][0])
 		}
 	}

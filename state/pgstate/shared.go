@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/cajun-go/cajun/state"
@@ -57,40 +56,13 @@ select set_config('statement_timeout',
   greatest(1, 2000 - 1000 * (extract(epoch from clock_timestamp()) - current_setting('cajun.began')::float8))::int::text, true),
   ` + limitLaterLocks
 
-// findDeferrable returns whether the database has deferrable constraints or triggers, and the names of those that begin as
-// immediate. A name covers all constraints of a schema that have it, so it is left out if one of them begins as deferred.
-const findDeferrable = `
-select count(*) > 0, coalesce(string_agg(name, ', ') filter (where not deferred and visible), '') from (
-  select format('%s.%I', connamespace::regnamespace, conname), bool_or(condeferred),
-    has_schema_privilege(connamespace, 'usage') and not pg_is_other_temp_schema(connamespace)
-  from pg_catalog.pg_constraint where condeferrable group by connamespace, conname
-) as c (name, deferred, visible)`
-
-// boundary has the commands that give constraints their first modes again after runDeferred. It is empty if none is deferrable.
-type boundary []string
-
-// findBoundary asks the database. It keeps no answer, because a table can change at any time.
-func findBoundary(ctx context.Context, c *pgx.Conn) (boundary, error) {
-	var exist bool
-	var immediate string
-	switch err := c.QueryRow(ctx, findDeferrable).Scan(&exist, &immediate); {
-	case err != nil || !exist:
-		return nil, err
-	case immediate == "":
-		return boundary{"set constraints all deferred"}, nil
-	}
-	return boundary{"set constraints all deferred", "set constraints " + immediate + " immediate"}, nil
-}
-
 // addLater ends the previous transaction, whose time limit is limit, and adds the next one. reset has the commands that remove
-// settings.
-func (b *statementBatch) addLater(t, previous transaction, between boundary, limit string, reset []string) {
-	if len(between) > 0 {
-		b.addLimit(limit)
-		b.add(runDeferred)
-	}
+// settings, and give constraints their first modes.
+func (b *statementBatch) addLater(t, previous transaction, limit string, reset []string) {
+	b.addBehind(limit)
+	b.addBehind(runDeferred)
 	b.begins = append(b.begins, b.size)
-	for _, sql := range slices.Concat(reset, between, []string{beginLater}) {
+	for _, sql := range slices.Concat(reset, []string{beginLater}) {
 		b.addOwn(sql)
 	}
 	for i, st := range t {

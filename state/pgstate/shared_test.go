@@ -5,7 +5,11 @@ package pgstate
 import (
 	"context"
 	"errors"
+	"fmt"
+	"regexp"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -143,5 +147,47 @@ func TestHooksDecideAboutSharing(t *testing.T) {
 		if s.Limits().SharesStatements == sets {
 			t.Errorf("the hook sets something: %v, and statements are shared: %v", sets, sets)
 		}
+	}
+}
+
+// TestModesFollowTheTables changes a constraint between commits. A later transaction must always find its first mode.
+func TestModesFollowTheTables(t *testing.T) {
+	t.Parallel()
+	s := newSharing(t)
+	for n, step := range []struct {
+		change    string
+		isRefused bool
+	}{
+		{"alter constraint lines_at_once_fkey deferrable initially immediate", true},
+		{"alter constraint lines_at_once_fkey deferrable initially deferred", false},
+		{"alter constraint lines_at_once_fkey deferrable initially immediate", true},
+		{`rename constraint lines_at_once_fkey to "an odd, ""name"""`, true},
+		{`drop constraint "an odd, ""name"""`, false},
+	} {
+		admin(t).exec(inSchema(s.schema, "alter table {schema}.lines "+step.change))
+		later := []string{fmt.Sprintf("insert into {schema}.lines values (%d, null, '%[1]d')", n), fmt.Sprintf("insert into {schema}.kinds values ('%d')", n)}
+		e := s.commit([]string{"select 1"}, later)
+		for tries := 0; tries < 5 && e != nil && e.Shared && (e.Code == divisionByZero || mayPass(e.Code)); tries++ {
+			e = s.commit([]string{"select 1"}, later) // the commit has taken half a second on a busy machine
+		}
+		if (e != nil) != step.isRefused || e != nil && e.Shared {
+			t.Errorf("after %s: %+v", step.change, e)
+		}
+	}
+}
+
+// TestCommitsScanNoCatalog checks that commits with statements read no list that grows with the other tables of the database.
+func TestCommitsScanNoCatalog(t *testing.T) {
+	store, plans := explainedAll(t, "")
+	s := &sharing{Store: store, t: t}
+	mustSeal(t, store, older)
+	admin(t).exec(inSchema(s.schema, sharedTables))
+	s.commit([]string{"select 1"}) // asks for the sequences
+	store.sequences.asked = time.Now().Add(time.Hour)
+	plans()
+	s.commit([]string{"select 1"}, []string{"insert into {schema}.lines values (1)"})
+	all := strings.Join(plans(), "\n")
+	if scan := regexp.MustCompile(`Seq Scan on pg_\w+`).FindString(all); scan != "" || !strings.Contains(all, "pg_trigger_tgrelid_tgname_index") {
+		t.Errorf("%q in %s", scan, all)
 	}
 }

@@ -45,7 +45,7 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 	var b *statementBatch
 	var later *state.StatementError
 	all := transactionsOf(commits)
-	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) (err error) {
+	attempt := func(ctx context.Context, c *pgxpool.Conn) (err error) {
 		if b, err = newStatementBatch(ctx, s, c.Conn(), commits, all); err != nil {
 			return err
 		}
@@ -54,11 +54,19 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 		}
 		if n := b.current(); n > 0 && pgclient.Code(err) != "" {
 			later = b.statementError(err, all)
-			later.Shared, err = !isRefusedAlone(ctx, c.Conn().PgConn(), all[n], later), nil
+			later.Shared, err = b.hadWrongMode || !isRefusedAlone(ctx, c.Conn().PgConn(), all[n], later), nil
 		}
-		renewSession(ctx, s, c.Conn(), b.preparedBefore, b.preparedAfter)
+		renewSession(ctx, s, c.Conn(), b)
 		return err
-	})
+	}
+	err := s.connections.Send(ctx, attempt)
+	for retries := 0; later != nil && later.Shared && b.doubtsModes(later.Code); retries++ {
+		if s.immediate.learn(b.immediate, b.needed); retries == modeRetries {
+			break
+		}
+		b, later = nil, nil
+		err = s.connections.Send(ctx, attempt)
+	}
 	switch {
 	case later != nil:
 		return later
@@ -83,23 +91,28 @@ type statementBatch struct {
 	prepared map[string]*pgconn.StatementDescription
 	// unnamed is the text of the latest part that was parsed.
 	unnamed string
+	// immediate has the constraints that later transactions do not defer. check is the position of checkModes, or 0.
+	immediate []string
+	check     int
+	// release is releaseSession or releaseAll.
+	release string
 
 	done    int // the number of parts that have succeeded
 	refused *refusal
 	// preparedBefore and preparedAfter are the results of countPrepared.
 	preparedBefore, preparedAfter string
+	// needed and hadWrongMode are the results of checkModes.
+	needed       []string
+	hadWrongMode bool
 }
 
 func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []state.Commit, all []transaction) (b *statementBatch, err error) {
 	sql, args := s.commitCall(commits)
 	sql = strings.Replace(sql, " from ", noteRefusal, 1)
-	b = &statementBatch{size: 1}
-	var between boundary
-	if s.prepares {
-		err = b.prepare(ctx, c, append(strings.Split(resetPlainly, ";"), sql, beginStatements, limitStatement, beginLater, limitLater, countPrepared))
-	}
-	if len(all) > 1 && err == nil {
-		between, err = findBoundary(ctx, c)
+	b = &statementBatch{size: 1, immediate: s.immediate.known()}
+	if b.release, err = s.sequences.release(ctx, s.connections, c); s.prepares && err == nil {
+		err = b.prepare(ctx, c, append(strings.Split(resetPlainly, ";"), sql, beginStatements, limitStatement, beginLater, limitLater,
+			countPrepared, runDeferred, deferAll, byIndex, checkModes, undoIfWrong))
 	}
 	var values pgx.ExtendedQueryBuilder
 	if err = cmp.Or(err, values.Build(c.TypeMap(), b.prepared[sql], args)); err != nil {
@@ -111,6 +124,9 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 		b.parts.ExecParams(sql, values.ParamValues, nil, values.ParamFormats, refusalFormats)
 	}
 	b.addOwn(beginStatements)
+	if s.needsGuard {
+		b.add(inSchema(s.schema, undoIfUnfit))
+	}
 	reset := strings.Split(resetPlainly, ";")
 	if s.connections.Pooled || s.hooks.useSession {
 		b.add(noteSettings)
@@ -119,19 +135,22 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 	b.add("begin") // includes the earlier parts. After an error, the session then waits for renewSession.
 	b.begins = append(b.begins, b.size)
 	b.addFirst(all[0])
-	limit := limitStatement
+	limit, between := limitStatement, slices.Concat(reset, firstModes(b.immediate))
 	for n := 1; n < len(all); n++ {
-		b.addLater(all[n], all[n-1], between, limit, reset)
+		b.addLater(all[n], all[n-1], limit, between)
 		limit = limitLater
 	}
-	b.addLimit(limit)
+	b.addBehind(limit)
 	b.add(runDeferred)
 	for _, sql := range reset {
 		b.add(sql)
 	}
+	if len(all) > 1 {
+		b.addCheck()
+	}
 	b.commit = b.size
 	b.add("commit")
-	b.add(releaseSession)
+	b.add(b.release)
 	b.addOwn(countPrepared)
 	return b, nil
 }
@@ -149,17 +168,17 @@ func (b *statementBatch) prepare(ctx context.Context, c *pgx.Conn, all []string)
 
 // addOwn adds a statement of the store, which is prepared if possible. A function of the program can remove prepared statements. So
 // addOwn is not for parts whose error would refuse the first transaction.
-func (b *statementBatch) addOwn(sql string) {
+func (b *statementBatch) addOwn(sql string, args ...[]byte) {
 	if described := b.prepared[sql]; described != nil {
-		b.parts.ExecPrepared(described.Name, nil, nil, nil)
+		b.parts.ExecPrepared(described.Name, args, nil, nil)
 		b.size++
 	} else {
-		b.add(sql)
+		b.add(sql, args...)
 	}
 }
 
-// addLimit adds limitStatement or limitLater behind a statement of the program.
-func (b *statementBatch) addLimit(sql string) {
+// addBehind adds a statement of the store behind a statement of the program.
+func (b *statementBatch) addBehind(sql string) {
 	if len(b.begins) > 1 {
 		b.addOwn(sql)
 	} else {
@@ -203,6 +222,8 @@ func (b *statementBatch) run(ctx context.Context, c *pgconn.PgConn) (unreadable 
 				b.refused, unreadable = readRefusal(row)
 			case 1:
 				b.preparedBefore = string(row[0])
+			case b.check:
+				b.readCheck(row)
 			case b.size - 1:
 				b.preparedAfter = string(row[0])
 			}

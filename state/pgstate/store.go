@@ -17,6 +17,8 @@
 // synchronous_commit for its own connections. Behind a pooler it cannot, so Open refuses values that lose commits. fsync
 // must be on. Autovacuum must be on too, because the locks that fence commits consume multixact IDs.
 //
+// If a failover loses commits all the same, nodes must not go on serving them. So Limits.Losses reports each new start of a server.
+//
 // The functions are PL/pgSQL, and an advisory lock serialises the migrations of several nodes that start at once.
 // CockroachDB has no advisory locks, and the package is not tested with it.
 //
@@ -41,6 +43,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -62,6 +65,9 @@ type Store struct {
 	encoder     *encoder
 	hooks       *hooks
 	loads       *loads.Queue
+	failovers   *failovers
+	sequences   sequences
+	immediate   immediate
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
 	// prepares is true if the connections keep prepared statements.
@@ -70,6 +76,9 @@ type Store struct {
 	noCollections error
 	// hasCommitOne is true if the store can use addition 6. Without it, commits are only slower.
 	hasCommitOne bool
+	// needsGuard is true if the schema lacked addition 7 at Open. unfit has the latest result of findUnfit.
+	needsGuard bool
+	unfit      atomic.Pointer[string]
 }
 
 var _ state.Store = (*Store)(nil)

@@ -1,0 +1,46 @@
+//go:build slow
+
+package cajunpg
+
+import (
+	"context"
+	"log/slog"
+	"testing"
+
+	"github.com/cajun-go/cajun"
+	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/metadata/memmeta"
+)
+
+// TestLostCommitLeavesMemory restarts the server without the latest commit. The node only reads, and its metadata show nothing.
+func TestLostCommitLeavesMemory(t *testing.T) {
+	t.Parallel()
+	server, k, meta := pgtest.New(t, "fsync = off"), newCounting(), memmeta.New()
+	defer meta.Close()
+	get := cajun.NewMethod[*greeterv1.GreetRequest, *greeterv1.GreetResponse](k.kind, "Get", cajun.MethodOptions{Immutable: true})
+	read := func(c *counter, _ context.Context, _ *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error) {
+		return &greeterv1.GreetResponse{Greetings: c.state.AtMostOnce}, nil
+	}
+	spawn := func(_ *cajun.Self, s *greeterv1.GreeterState) (*counter, error) { return &counter{s}, nil }
+	node, err := cajun.Start(pgtest.Deadline(t), cajun.WithMetadata(meta), State(server.Conn), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+		cajun.HostWithState(k.kind, spawn, cajun.Handle(k.add, (*counter).add), cajun.Handle(get, read)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	db := pgtest.Connect(t, server.Conn)
+	k.want(t, node, 1)
+	db.Do("create table replicated as select * from cajun.actors where key = 'a'")
+	k.want(t, node, 2)
+	db.Do("update cajun.actors a set version = r.version, record = r.record from replicated r where a.key = 'a'")
+	server.Kill()
+	if err := server.Start(); err != nil {
+		t.Fatal(err)
+	}
+	pgtest.Until(t, "a read shows what the server has", func() bool {
+		reply, _ := get.Call(pgtest.Deadline(t), cajun.NewPid(node, k.kind, "a"), &greeterv1.GreetRequest{})
+		return reply.GetGreetings() == 1
+	})
+	k.want(t, node, 2)
+}

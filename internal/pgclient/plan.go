@@ -1,0 +1,42 @@
+package pgclient
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+)
+
+// byKey makes the server use indexes until the end of the transaction. It would compile statements that need a forbidden step.
+const byKey = `
+select pg_catalog.set_config('enable_seqscan', 'off', true), pg_catalog.set_config('enable_bitmapscan', 'off', true),
+  pg_catalog.set_config('enable_sort', 'off', true), pg_catalog.set_config('jit', 'off', true)`
+
+// ReadByKey runs a statement that only reads, and passes its rows to read. The server finds the rows through indexes. Otherwise a
+// connection could keep a plan from the time of small tables, which reads all rows. It takes one round trip, also behind a pooler.
+func ReadByKey(ctx context.Context, c *pgxpool.Conn, read func(pgx.Rows) error, sql string, args ...any) error {
+	var batch pgx.Batch
+	batch.Queue(byKey)
+	batch.Queue(sql, args...)
+	results := c.SendBatch(ctx, &batch)
+	defer results.Close() // read has seen the errors of the statement
+	if _, err := results.Exec(); err != nil {
+		return err
+	}
+	rows, err := results.Query()
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	return read(rows)
+}
+
+// QueryByKey is Query with the plans of ReadByKey.
+func QueryByKey[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows) (T, error), sql string, args ...any) (result T, err error) {
+	read := func(rows pgx.Rows) (err error) {
+		result, err = scan(rows)
+		return err
+	}
+	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return ReadByKey(ctx, c, read, sql, args...) })
+	return result, err
+}

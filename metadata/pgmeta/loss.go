@@ -1,0 +1,74 @@
+package pgmeta
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+
+	"github.com/jackc/pgx/v5/pgxpool"
+)
+
+// This file makes revisions rise again after the database has lost some. Nodes ignore entries that seem older than those they know,
+// so they would otherwise keep the lost owners of shards for ever.
+
+var errWentBack = errors.New("pgmeta: the database has lost revisions: was a backup restored, " +
+	"or did a standby take over that was not synchronous?")
+
+// lostRevisions is more than a failover can lose. Other nodes may have seen higher revisions than this one.
+const lostRevisions = 1 << 30
+
+// skipLost gives all entries a revision above the lost ones, and ends the watches of all nodes, so that they list again. It does nothing if
+// another node has done that. Its arguments are a lost revision, and lostRevisions.
+const skipLost = `
+do $$
+declare
+  next bigint;
+begin
+  update {schema}.metadata_revision set revision = greatest(revision, %[1]d) + %[2]d, compacted = greatest(revision, %[1]d) + %[2]d, volume = 0
+    where id = 1 and compacted < %[1]d returning revision into next;
+  if found then
+    update {schema}.metadata_entries set modified = next;
+    delete from {schema}.metadata_changes;
+    perform pg_notify('cajun_metadata', '');
+  end if;
+end $$`
+
+// readChanges returns the changes after $1. Its first column is true if the change in $2 to $4 is lost, although it is not compacted.
+const readChanges = `
+select $2::bigint > compacted and not exists (select from {schema}.metadata_changes c
+    where c.revision = $2::bigint and c.key = $3::bytea and sha256(coalesce(c.value, '')) = $4::bytea offset 0),
+  newest, compacted, revision, key, value, created, lease
+from {schema}.metadata_changes_v1($1::bigint)`
+
+// landmark identifies a change. If the database lacks it, it has lost revisions, even if new changes have reached their numbers again.
+type landmark struct {
+	revision int64
+	key      string
+	hash     [sha256.Size]byte
+}
+
+// saw notes a revision that a caller has got.
+func (ws *watches) saw(revision int64) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	ws.newest = max(ws.newest, revision)
+}
+
+// skipLost runs skipLost for a lost revision, and then ends the watches.
+func (s *Store) skipLost(ctx context.Context, lost int64) error {
+	err := s.write(ctx, "the step beyond lost revisions", func(ctx context.Context, c *pgxpool.Conn) error {
+		_, err := c.Exec(ctx, fmt.Sprintf(s.sql.skipLost, lost, lostRevisions))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	s.watches.mu.Lock()
+	defer s.watches.mu.Unlock()
+	s.watches.last = landmark{}
+	for _, w := range s.watches.open.All() {
+		w.Fail(errWentBack)
+	}
+	return nil
+}

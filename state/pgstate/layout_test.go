@@ -1,0 +1,120 @@
+//go:build slow
+
+package pgstate
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/cajun-go/cajun/state"
+)
+
+// partition replaces tables with partitioned ones, like an administrator. Each is a name and the column of the hash.
+func (r *raw) partition(schema string, tables ...string) {
+	r.Helper()
+	for _, table := range tables {
+		name, column, _ := strings.Cut(table, " ")
+		r.exec(inSchema(schema, fmt.Sprintf(`alter table {schema}.%[1]s rename to before;
+			create table {schema}.%[1]s (like {schema}.before including all) partition by hash (%[2]s);
+			create table {schema}.%[1]s_0 partition of {schema}.%[1]s for values with (modulus 2, remainder 0);
+			create table {schema}.%[1]s_1 partition of {schema}.%[1]s for values with (modulus 2, remainder 1);
+			insert into {schema}.%[1]s table {schema}.before; drop table {schema}.before cascade`, name, column)))
+	}
+}
+
+// crowd is the number of actors that commitCrowd creates. One of two partitions gets all of them in one of 2^31 cases.
+const crowd = 32
+
+// commitCrowd creates actors that have a row in each table, and two in actor_rows.
+func commitCrowd(t *testing.T, s *Store) (all []state.Actor) {
+	t.Helper()
+	mustSeal(t, s, older)
+	var commits []state.Commit
+	for n := range crowd {
+		c := indexed(older, 0)
+		c.Actor.Key, c.Collections, c.Put = fmt.Sprint(n), putting(0, "a").Collections, append(c.Put, state.Row{Name: "prefix"})
+		all, commits = append(all, c.Actor), append(commits, c)
+	}
+	mustCommit(t, s, commits...)
+	return all
+}
+
+// TestDeletionsInPartitions partitions the tables of an open store, and then uses each statement that deletes by position.
+func TestDeletionsInPartitions(t *testing.T) {
+	t.Parallel()
+	s, a := withoutCommitOne(open(t, newSchema(t))), admin(t)
+	actors := commitCrowd(t, s)
+	a.partition(s.schema, "actors key", "actor_rows key", "agendas key", "index_entries key", "collection_rows owner")
+	entry := []state.IndexEntry{{Index: "i", Value: "1"}}
+	mustCommit(t, s, state.Commit{Actor: actors[0], Fence: older, Version: 1, Delete: []string{"row"}, DeletePrefixes: []string{"pre"},
+		Agenda: new(state.Agenda), DeleteIndex: entry, Collections: []state.CollectionChange{{Collection: testCollection, Delete: []string{"a"}}}})
+	mustCommit(t, s, state.Commit{Actor: actors[1], Fence: older, Version: 1, Remove: true, DeleteIndex: entry})
+	for table, want := range map[string]int{"actors": crowd - 1, "actor_rows": 2 * (crowd - 2), "agendas": crowd - 2,
+		"index_entries": crowd - 2, "collection_rows": crowd - 1} {
+		if n := a.number(inSchema(s.schema, "select count(*) from {schema}."+table)); n != want {
+			t.Errorf("%s has %d rows, want %d", table, n, want)
+		}
+	}
+	open(t, s.schema)
+}
+
+// TestPartitionsWithOldFunctions uses a schema of v0.4.0 with a role that may not add to it.
+func TestPartitionsWithOldFunctions(t *testing.T) {
+	role, plain := plainRole(t)
+	schema, a := newSchema(t), admin(t)
+	released := tables(schema)
+	released.Additions = released.Additions[:6]
+	if err := released.Prepare(deadline(t), open(t, newSchema(t)).connections); err != nil {
+		t.Fatal(err)
+	}
+	a.grantUse(schema, role)
+	s := open(t, schema, plain)
+	c := changing(1, state.CollectionChange{Delete: []string{"a"}})
+	c.Actor = commitCrowd(t, s)[0]
+	a.partition(schema, "collection_rows owner")
+	a.grantUse(schema, role)
+	withStatement, cfg := c, config(t, schema)
+	withStatement.Statements = []state.Statement{{SQL: "select 1"}}
+	plain(cfg)
+	_, opening := OpenConfig(deadline(t), cfg, WithSchema(schema))
+	for _, err := range []error{opening, s.Commit(deadline(t), []state.Commit{c}), s.Commit(deadline(t), []state.Commit{withStatement})} {
+		if err == nil || !strings.Contains(err.Error(), "collection_rows has partitions") {
+			t.Errorf("got %v, want a refusal", err)
+		}
+	}
+	open(t, schema) // the owner mends the functions, also for stores that are open
+	mustCommit(t, s, withStatement)
+	if n := a.number(inSchema(schema, "select count(*) from {schema}.collection_rows")); n != crowd-1 {
+		t.Errorf("there are %d rows, want %d", n, crowd-1)
+	}
+}
+
+// TestInheritance moves a row to a child table while the store is open. The row then has the position of another one.
+func TestInheritance(t *testing.T) {
+	t.Parallel()
+	s, a := open(t, newSchema(t)), admin(t)
+	c := changing(1, state.CollectionChange{Delete: []string{"a"}})
+	c.Actor = commitCrowd(t, s)[0]
+	a.exec(inSchema(s.schema, `create table {schema}.archive () inherits ({schema}.collection_rows);
+		with moved as (delete from {schema}.collection_rows where ctid = '(0,2)' returning *) insert into {schema}.archive table moved`))
+	mustCommit(t, s, c)
+	if n := a.number(inSchema(s.schema, "select count(*) from {schema}.collection_rows")); n != crowd-1 {
+		t.Errorf("there are %d rows, want %d", n, crowd-1)
+	}
+
+	ctx, cancel := context.WithCancel(deadline(t))
+	var watch sync.WaitGroup
+	defer watch.Wait()
+	defer cancel()
+	watch.Go(func() { s.Limits().Losses.Watch(ctx, func(int) { t.Error("the same server counts as a new one") }) })
+	until(t, "the store has noticed the child", func() bool { return s.unfitTable() != nil })
+	_, opening := OpenConfig(deadline(t), config(t, s.schema), WithSchema(s.schema))
+	for _, err := range []error{opening, s.Commit(deadline(t), []state.Commit{aCommit(older, 0, "r")})} {
+		if err == nil || !strings.Contains(err.Error(), "inherits from") {
+			t.Errorf("got %v, want a refusal", err)
+		}
+	}
+}
