@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/etcdfolder"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/etcdstate"
 )
@@ -23,15 +24,20 @@ import (
 // With stores the metadata and the actors' state in the folder dir. A change is on the disk before its call returns, so it
 // survives a kill of the program. The next start does not wait for the lease of the killed node.
 //
-// Start creates the folder. Only its owner can read the data, and git ignores them. While the node runs, the server listens on a free
-// port of the loopback interface without a login, so the other programs of this machine must be trusted.
+// Start creates the folder. Only its owner can read the data, and git ignores them. The server has no port. The node goes on after
+// any pause of the process, such as a breakpoint, because its lease has no end, whatever [cajun.WithLeaseTTL] says.
 //
-// Start fails at once if another node uses the folder. It also fails after "cajun state copy" has copied the folder, because the
-// node would work with outdated states, and would run the timers and messages of the copy a second time.
+// Start fails at once if another node uses the folder, or if the folder lacks a part. It also fails after "cajun state copy" has
+// copied the folder, because the node would work with outdated states, and would run the timers and messages of the copy a
+// second time.
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func With(dir string) cajun.Option {
-	return cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
+	owns := cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		c.OwnsStores = true
+		return nil
+	})
+	return cajun.Options(owns, cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
 		folder, err := etcdfolder.Open(ctx, dir, log)
 		if err != nil {
@@ -48,7 +54,7 @@ func With(dir string) cajun.Option {
 		}
 		meta := etcdmeta.New(folder.Client.Client)
 		return meta, records, func() error { return errors.Join(records.Close(), meta.Close(), folder.Close()) }, nil
-	})
+	}))
 }
 
 // RequireCopied makes Start fail if the folder dir has data that "cajun state copy" has not copied. It brings no store. Add it to the

@@ -21,6 +21,7 @@ import (
 	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -38,20 +39,21 @@ func TestMain(m *testing.M) {
 	os.Exit(thorough.Run(m))
 }
 
-// child prints the number of one visit, and runs until its standard input ends.
+// child prints the number of one visit, and of a further one for each line of its standard input.
 func child(dir string) error {
-	node, err := start(context.Background(), cajunlocal.With(dir))
+	node, err := start(context.Background(), cajunlocal.With(dir), cajun.WithTransport(memlink.NewNetwork().Transport()))
 	if err != nil {
 		return err
 	}
 	defer node.Close()
-	visits, err := visit(context.Background(), node)
-	if err != nil {
-		return err
+	for lines := bufio.NewScanner(io.MultiReader(strings.NewReader("\n"), os.Stdin)); lines.Scan(); {
+		visits, err := visit(context.Background(), node)
+		if err != nil {
+			return err
+		}
+		fmt.Println(visits)
 	}
-	fmt.Println(visits)
-	_, err = io.Copy(io.Discard, os.Stdin)
-	return err
+	return nil
 }
 
 type visitor struct{ state *hellov1.VisitorState }

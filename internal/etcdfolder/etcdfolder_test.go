@@ -3,30 +3,15 @@
 package etcdfolder
 
 import (
-	"log/slog"
-	"net/netip"
-	"strings"
 	"testing"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// TestLeasesEnd checks that a start does not wait for the lease of a node that was killed, and that other machines cannot connect.
+// TestLeasesEnd checks that a start does not wait for the lease of a node that was killed.
 func TestLeasesEnd(t *testing.T) {
 	dir, ctx := t.TempDir(), t.Context()
-	open := func() *Folder {
-		f, err := Open(ctx, dir, slog.New(slog.DiscardHandler))
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { f.Close() })
-		return f
-	}
-	f := open()
-	endpoint := strings.TrimPrefix(f.Client.Endpoints()[0], "http://")
-	if address, err := netip.ParseAddrPort(endpoint); err != nil || !address.Addr().IsLoopback() {
-		t.Errorf("the server is at %s, %v", endpoint, err)
-	}
+	f := mustOpen(t, dir)
 	lease, err := f.Client.Grant(ctx, 3600)
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +23,7 @@ func TestLeasesEnd(t *testing.T) {
 	if err := f.Close(); err != nil {
 		t.Fatal(err)
 	}
-	found, err := open().Client.Get(ctx, "key/", clientv3.WithPrefix())
+	found, err := mustOpen(t, dir).Client.Get(ctx, "key/", clientv3.WithPrefix())
 	if err != nil || len(found.Kvs) != 1 || string(found.Kvs[0].Key) != "key/state" {
 		t.Errorf("the next start finds %v, %v", found, err)
 	}

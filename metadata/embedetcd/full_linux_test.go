@@ -20,12 +20,11 @@ import (
 // fullDir is the environment variable that makes the test binary run a server that fills its disk.
 const fullDir = "EMBEDETCD_TEST_FULL_DIR"
 
-// TestFullDisk checks that a full disk ends the process, and that its last line of output contains the reason. Etcd
-// reserves 64 MiB when it starts.
+// TestFullDisk checks that a full disk ends the process, and that its last line of output contains the reason.
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
 	t.Run("at work", func(t *testing.T) { testFullDisk(t, "size=100m") })
-	t.Run("at the start", func(t *testing.T) { testFullDisk(t, "size=20m") })
+	t.Run("at the start", func(t *testing.T) { testFullDisk(t, "size=4m") })
 }
 
 func testFullDisk(t *testing.T, size string) {

@@ -53,7 +53,7 @@ func WithHistory(d time.Duration) Option {
 }
 
 // WithQuota sets the maximum size of the data in bytes. The default is 8 GiB. When the data reaches the quota, the
-// server refuses writes until an operator clears its alarm.
+// server refuses writes until an operator clears its alarm, or until its next start, which removes all old revisions.
 func WithQuota(bytes int64) Option {
 	return func(o *options) { o.quota = bytes }
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -253,6 +254,15 @@ func TestClientAddress(t *testing.T) {
 		return
 	}
 	t.Error("started on none of five addresses that were free")
+}
+
+// TestServesNoHTTP asks for the page on which etcd would show the command line to any web page.
+func TestServesNoHTTP(t *testing.T) {
+	t.Parallel()
+	if reply, err := http.Get(start(t, "").Config().Endpoints[0] + "/debug/vars"); err == nil {
+		reply.Body.Close()
+		t.Errorf("the server answers with %s", reply.Status)
+	}
 }
 
 func TestInsecureListen(t *testing.T) {

@@ -49,7 +49,7 @@ var groups = []group{
 
 	// Stores and links.
 	{"clients", []string{"internal/etcdclient", "internal/etcdonce", "internal/pgclient"}, nil},
-	{"metadata", []string{"metadata", "internal/etcdfolder"}, []string{"clients", "test basics"}},
+	{"metadata", []string{"metadata", "internal/etcdembed", "internal/etcdfolder"}, []string{"clients", "test basics"}},
 	{"state", []string{"state"}, []string{"clients"}},
 	{"link", []string{"link"}, nil},
 
@@ -66,7 +66,7 @@ var groups = []group{
 	// What programs import.
 	{"cajun", []string{front}, []string{"engine", "view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 	{"old names", []string{"runtime"}, []string{"cajun", "link", "metadata", "state"}},
-	{"stores", []string{"cajunetcd", "cajunlocal", "cajunpg"}, []string{"cajun", "actor", "clients", "metadata", "state"}},
+	{"stores", []string{"cajunetcd", "cajunlocal", "cajunpg"}, []string{"cajun", "engine", "actor", "clients", "metadata", "state"}},
 	{"cajuntest", []string{"cajuntest"}, []string{"cajun", "engine", "commit", "link", "metadata", "state"}},
 	{"cajunpgtest", []string{"cajunpg/cajunpgtest"}, []string{"cajuntest", "stores", "cajun", "clients", "test basics"}},
 	{"gateway", []string{"gateway"}, []string{"cajun", "engine", "view", "dispatch", "call"}},

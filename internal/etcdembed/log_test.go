@@ -1,6 +1,6 @@
 //go:build slow
 
-package embedetcd
+package etcdembed
 
 import (
 	"bytes"
