@@ -13,6 +13,10 @@ import (
 // noCgroupLimit is the smallest value that means no limit. Version 1 of cgroups has no word for that, and shows a huge number.
 const noCgroupLimit = 1 << 62
 
+// statFile of version 1 has a line that begins with inheritedLimit. That is the smallest limit of the cgroup and of its parents, also of
+// those that are not mounted. Version 2 has no such line.
+const statFile, inheritedLimit = "memory.stat", "hierarchical_memory_limit "
+
 // cgroupFiles returns the files that may have a memory limit of the process: those of its cgroups, and of their parents.
 func cgroupFiles(root fs.FS) (files []string) {
 	for line := range strings.Lines(readText(root, "proc/self/cgroup")) {
@@ -27,7 +31,10 @@ func cgroupFiles(root fs.FS) (files []string) {
 			}
 			system, names = "cgroup", []string{"memory.limit_in_bytes"}
 		}
-		for _, folder := range cgroupFolders(root, system, fields[2]) {
+		for i, folder := range cgroupFolders(root, system, fields[2]) {
+			if i == 0 && system == "cgroup" { // the kernel needs long for the statistics of a parent with many children
+				files = append(files, strings.TrimPrefix(path.Join(folder, statFile), "/"))
+			}
 			for _, name := range names {
 				files = append(files, strings.TrimPrefix(path.Join(folder, name), "/"))
 			}
@@ -65,7 +72,12 @@ func hasMemory(list string) bool { return slices.Contains(strings.Split(list, ",
 // cgroupLimit returns the smallest limit in these files in bytes, or 0.
 func cgroupLimit(root fs.FS, files []string) (limit int64) {
 	for _, name := range files {
-		n, err := strconv.ParseInt(strings.TrimSpace(readText(root, name)), 10, 64)
+		text := readText(root, name)
+		if path.Base(name) == statFile {
+			_, text, _ = strings.Cut("\n"+text, "\n"+inheritedLimit)
+			text, _, _ = strings.Cut(text, "\n")
+		}
+		n, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64)
 		if err == nil && n > 0 && n < noCgroupLimit && (limit == 0 || n < limit) {
 			limit = n
 		}

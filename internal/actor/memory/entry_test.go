@@ -1,6 +1,7 @@
 package memory
 
 import (
+	"log/slog"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -18,7 +19,7 @@ func (quietGauge) Collect(bool)  {}
 // not pass for actors that allocate little: all waiting actors would then enter at once.
 func TestLargeCommitsAreNoLightActors(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		k := New(Config{Gauge: quietGauge{}, Tick: func() int64 { return 0 }})
+		k := New(Config{Gauge: quietGauge{}, Logger: slog.New(slog.DiscardHandler), Tick: func() int64 { return 0 }})
 		// keepsRoom lets an actor enter after a reading, and reports whether its first turn has a reservation.
 		keepsRoom := func() bool {
 			k.measure()
@@ -87,7 +88,7 @@ func TestResidentsGoOnInAFullMemory(t *testing.T) {
 		},
 	} {
 		bubble.Test(t, func(t *testing.T) {
-			k := New(Config{Gauge: fullGauge{}, Tick: func() int64 { return 0 }})
+			k := New(Config{Gauge: fullGauge{}, Logger: slog.New(slog.DiscardHandler), Tick: func() int64 { return 0 }})
 			k.others, k.share, k.overAt = 0, share{}, 1
 			k.Resized(1 << 30)
 			entered := lineUp(t, k, Awaited, Ordinary, Resident)
@@ -102,7 +103,7 @@ func TestResidentsGoOnInAFullMemory(t *testing.T) {
 // TestResidentsKeepNoNewActorsOut checks that both get their room in the order of their arrival.
 func TestResidentsKeepNoNewActorsOut(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		k := New(Config{Gauge: quietGauge{}, Tick: func() int64 { return 0 }})
+		k := New(Config{Gauge: quietGauge{}, Logger: slog.New(slog.DiscardHandler), Tick: func() int64 { return 0 }})
 		for k.Resized(1 << 30); k.TryEnter(Resident); {
 		}
 		order := []Rank{Resident, Ordinary, Resident, Ordinary}

@@ -1,8 +1,10 @@
 package memory
 
 import (
+	"log/slog"
 	"os"
 	"runtime/debug"
+	"strings"
 	"testing"
 	"testing/fstest"
 )
@@ -29,7 +31,10 @@ func TestCgroupLimit(t *testing.T) {
 		"v1 container":    {"4:memory:/docker/a\n", v1("/docker/a"), map[string]string{"memory/memory.limit_in_bytes": "1000\n"}, 1000},
 		"v1 other cgroup": {"4:memory:/docker/ab\n", v1("/docker/a"), map[string]string{"memory/memory.limit_in_bytes": "1000\n"}, 0},
 		"v1 unlimited":    {"4:memory:/\n", v1("/"), map[string]string{"memory/memory.limit_in_bytes": "9223372036854771712\n"}, 0},
-		"garbled":         {"0\n::\n0::/\n", "- - -\n" + v2, map[string]string{"memory.max": "-5"}, 0},
+		"v1 hidden parent": {"4:memory:/task/a\n", v1("/task/a"), map[string]string{"memory/memory.limit_in_bytes": "2000\n",
+			"memory/memory.stat": "rss 5\nhierarchical_memory_limit 1000\nhierarchical_memsw_limit 3000\n"}, 1000},
+		"v1 unlimited parent": {"4:memory:/\n", v1("/"), map[string]string{"memory/memory.stat": "hierarchical_memory_limit 9223372036854771712\n"}, 0},
+		"garbled":             {"0\n::\n0::/\n", "- - -\n" + v2, map[string]string{"memory.max": "-5"}, 0},
 	} {
 		root := fstest.MapFS{"proc/self/cgroup": {Data: []byte(c.cgroup)}, "proc/self/mountinfo": {Data: []byte(c.mounts)}}
 		for file, text := range c.files {
@@ -37,6 +42,22 @@ func TestCgroupLimit(t *testing.T) {
 		}
 		if got := ProcessGauge(root).Read().CgroupLimit; got != c.want {
 			t.Errorf("%s: the limit is %d, want %d", name, got, c.want)
+		}
+	}
+}
+
+// fixedGauge always has one reading.
+type fixedGauge Reading
+
+func (g fixedGauge) Read() Reading { return Reading(g) }
+func (fixedGauge) Collect(bool)    {}
+
+func TestLimitIsLogged(t *testing.T) {
+	for want, g := range map[string]fixedGauge{`limit_mib=512 source="the cgroup"`: {CgroupLimit: 512 << 20}, "no memory limit": {}} {
+		var log strings.Builder
+		New(Config{Gauge: g, Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		if !strings.Contains(log.String(), want) {
+			t.Errorf("the log is %q, want %q", log.String(), want)
 		}
 	}
 }

@@ -85,8 +85,18 @@ func New(c Config) *Keeper {
 		k.read()
 		k.others, k.cycles = k.reading.Heap, k.reading.Cycles
 		k.share = share{others: k.others, level: k.others}
+		k.logLimit()
 	}
 	return k
+}
+
+// logLimit tells which limit the node has found, because a container can have one that it cannot see.
+func (k *Keeper) logLimit() {
+	if u := k.Usage(); u.Limit > 0 {
+		k.Logger.Info("the node has a memory limit", "limit_mib", u.Limit>>20, "source", u.Source)
+		return
+	}
+	k.Logger.Info("the node has found no memory limit, so it removes only idle actors; if the process has one, set GOMEMLIMIT")
 }
 
 // Pressure tells what happens to actors that are not in memory.
