@@ -79,10 +79,15 @@ func (c *capture) options(ctx context.Context) callOptions {
 	return options
 }
 
-// isMethodValue reports whether a function is one such as pid.Balance. Only its name tells that. Stacks do not show these functions.
-func isMethodValue(f any) bool {
+// mayBeMethodValue reports whether a function may be one such as pid.Balance. It spares the others a run, and isCalledBy decides. If the
+// type of pid is a type parameter, the compiler makes a closure of the generic function. Stacks show neither sort.
+func mayBeMethodValue(f any) bool {
 	v := reflect.ValueOf(f)
-	return !v.IsNil() && strings.HasSuffix(runtime.FuncForPC(v.Pointer()).Name(), "-fm")
+	if v.IsNil() {
+		return false
+	}
+	name := runtime.FuncForPC(v.Pointer()).Name()
+	return strings.HasSuffix(name, "-fm") || strings.Contains(name, "[")
 }
 
 // isCalledBy reports whether caller has called a function that has itself called cajun.Method.Call or cajun.OneWay.Send, as generated code
@@ -107,7 +112,7 @@ func isCalledBy(caller string) bool {
 // leave out all that they do besides this call.
 func CaptureRead[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) (Read, error) {
 	c, capturing := newCapture(ctx, "CaptureRead")
-	if isMethodValue(method) {
+	if mayBeMethodValue(method) {
 		_, _ = method(capturing, req)
 	}
 	return c.read()

@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"context"
+	"reflect"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -25,9 +26,12 @@ func QueueNamed(from Caller, kind, key, method string) Queue {
 // QueueOf returns the queue of a method of a generated Pid. For other functions, it returns a queue that refuses all requests.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
 	c, capturing := newCapture(context.Background(), "QueueOf")
-	if isMethodValue(method) {
-		var none Req
-		_ = method(capturing, none) // a method of a Pid has no error here
+	if mayBeMethodValue(method) {
+		var empty Req
+		if reflect.TypeFor[Req]().Kind() == reflect.Pointer { // a function of the program may read its fields
+			empty = reflect.New(reflect.TypeFor[Req]().Elem()).Interface().(Req)
+		}
+		_ = method(capturing, empty) // a method of a Pid has no error here
 	}
 	if c.end() != 1 || !c.isDirect {
 		return Queue{}

@@ -90,3 +90,25 @@ func TestRequestIsCopied(t *testing.T) {
 		dynamic(func(page proto.Message, err error) bool { return check(page.(*livev1.Page), err) })
 	})
 }
+
+// firstPages watches the method of a Pid whose type is a type parameter, and then a function around it.
+func firstPages[P interface {
+	Messages(context.Context, *livev1.After) (*livev1.Page, error)
+}](ctx context.Context, pid P) (errs []error) {
+	around := func(ctx context.Context, r *livev1.After) (*livev1.Page, error) { return pid.Messages(ctx, r) }
+	for _, method := range []func(context.Context, *livev1.After) (*livev1.Page, error){pid.Messages, around} {
+		for _, err := range cajun.Watch(ctx, method, new(livev1.After)) {
+			errs = append(errs, err)
+			break
+		}
+	}
+	return errs
+}
+
+func TestWatchInGenericFunction(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		if errs := firstPages(t.Context(), w.room("a")); errs[0] != nil || connect.CodeOf(errs[1]) != connect.CodeInvalidArgument {
+			t.Errorf("got %v, want a result and a refusal", errs)
+		}
+	})
+}

@@ -255,6 +255,29 @@ type wrapper struct{ pid queuesv1cajun.WorkerPid }
 
 func (w wrapper) Loose(ctx context.Context, job *queuesv1.Job) error { return w.pid.Loose(ctx, job) }
 
+// looseOf returns the method of a Pid whose type is a type parameter, and a function around it.
+func looseOf[P interface {
+	Loose(context.Context, *queuesv1.Job) error
+}](pid P) (itself, around method) {
+	return pid.Loose, func(ctx context.Context, job *queuesv1.Job) error {
+		job.Reset() // it needs a request
+		return pid.Loose(ctx, job)
+	}
+}
+
+func TestQueueOfInGenericFunction(t *testing.T) {
+	inWorld(t, func(w world) {
+		itself, around := looseOf(w.worker)
+		pointed, _ := looseOf(&w.worker)
+		if err := errors.Join(cajun.QueueOf(itself).Pause(w.t.Context()), cajun.QueueOf(pointed).Pause(w.t.Context())); err != nil {
+			w.t.Error(err)
+		}
+		if err := cajun.QueueOf(around).Pause(w.t.Context()); err == nil || !strings.Contains(err.Error(), "pass the method itself") {
+			w.t.Errorf("got %v, want a refusal", err)
+		}
+	})
+}
+
 func TestQueueOfRefusesOtherFunctions(t *testing.T) {
 	inWorld(t, func(w world) {
 		for name, f := range map[string]method{
