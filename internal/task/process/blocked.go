@@ -33,17 +33,44 @@ func (r *Run) enterCode() { pprof.SetGoroutineLabels(r.labelled) }
 // leaveCode removes the label from a goroutine, so that goroutines of the engine and of steps do not inherit it.
 func leaveCode() { pprof.SetGoroutineLabels(context.Background()) }
 
-// labelledGoroutines calls yield for the goroutines that run code of processes, with their label and their record in the profile.
-func labelledGoroutines(yield func(label, record string) bool) {
+// sighting is the result of a look at some of the goroutines.
+type sighting struct {
+	// labels has the labels of their runs. If the program has replaced these, ancestors has the numbers of the goroutines, and of
+	// those that have started them.
+	labels    map[string]bool
+	ancestors map[uint64]bool
+}
+
+// look finds the goroutines for whose records in the profile isWanted is true.
+func look(isWanted func(record string) bool) sighting {
 	var profile strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // a Builder does not fail
+	s, places := sighting{labels: make(map[string]bool)}, make(map[string]bool)
 	for record := range strings.SplitSeq(profile.String(), "\n\n") {
+		if !strings.Contains(record, "\n# labels: ") || !isWanted(record) {
+			continue
+		}
 		if _, rest, found := strings.Cut(record, `"`+runLabel+`":"`); found {
-			if label, _, _ := strings.Cut(rest, `"`); !yield(label, record) {
-				return
-			}
+			label, _, _ := strings.Cut(rest, `"`)
+			s.labels[label] = true
+		} else {
+			places[placeInProfile(record)] = true
 		}
 	}
+	if len(places) > 0 && runtime.NumGoroutine() <= maxTraced {
+		s.ancestors = ancestorsAt(places)
+	}
+	return s
+}
+
+// has reports whether one of the goroutines belongs to a run. r.mu is held.
+func (s sighting) has(r *Run) bool {
+	for id := range r.strands {
+		if s.ancestors[id] {
+			return true
+		}
+	}
+	return s.labels[r.label] || s.ancestors[r.codeID]
 }
 
 // lingers reports whether other goroutines of the run exist at a step of the method's goroutine. That is slow, so it is only for tests,
@@ -53,10 +80,7 @@ func (r *Run) lingers(site uint32) bool {
 	if !r.mayHaveSpawned || isKnown && !had {
 		return false
 	}
-	found := false
-	for label, record := range labelledGoroutines {
-		found = found || label == r.label && !strings.Contains(record, "/internal/task/process.(*Branch).runCode")
-	}
+	found := look(func(record string) bool { return !strings.Contains(record, "/internal/task/process.(*Branch).runCode") }).has(r)
 	r.process.lingering[site] = had || found
 	return found
 }
@@ -65,25 +89,23 @@ func (r *Run) lingers(site uint32) bool {
 type blockedRuns struct {
 	mu          sync.Mutex
 	taken, next time.Time
-	runs        map[string]bool
+	seen        sighting
 }
 
-// has reports whether a run that is idle since a time has blocked goroutines. If it is too early for another look, it returns the
+// after returns the goroutines that were blocked at a moment after a time. If it is too early for another look, it returns the
 // time until then.
-func (b *blockedRuns) has(run string, since time.Time) (isBlocked bool, wait time.Duration) {
+func (b *blockedRuns) after(since time.Time) (blocked sighting, wait time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.taken.Before(since) {
 		if wait = time.Until(b.next); wait > 0 {
-			return false, wait
+			return sighting{}, wait
 		}
-		b.taken, b.runs = time.Now(), make(map[string]bool)
-		for label, record := range labelledGoroutines {
-			b.runs[label] = b.runs[label] || isAtChannel(record)
-		}
+		b.taken = time.Now()
+		b.seen = look(isAtChannel)
 		b.next = time.Now().Add(lookShare * time.Since(b.taken))
 	}
-	return b.runs[run], 0
+	return b.seen, 0
 }
 
 // isAtChannel reports whether a record of the profile has goroutines that wait to send, or to receive beside the method. The method

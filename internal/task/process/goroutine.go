@@ -67,8 +67,7 @@ func identify() (c caller) {
 		}
 	}
 	if c.role != inCode {
-		var top [40]byte
-		c.id = goroutineID(top[:runtime.Stack(top[:], false)])
+		c.id = ownID()
 	}
 	return c
 }
@@ -121,6 +120,12 @@ func roleOf(function string) role {
 //go:noinline
 func runInTurn(f func()) { f() }
 
+// ownID returns the number of the goroutine that calls it.
+func ownID() uint64 {
+	var top [40]byte
+	return goroutineID(top[:runtime.Stack(top[:], false)])
+}
+
 // goroutineID returns the number of the goroutine that a stack trace begins with.
 func goroutineID(trace []byte) uint64 {
 	number, _, _ := bytes.Cut(bytes.TrimPrefix(trace, []byte("goroutine ")), []byte(" "))
@@ -132,6 +137,8 @@ func goroutineID(trace []byte) uint64 {
 type goroutines struct {
 	// own counts those that the run has started for its code, and that have not ended.
 	own int
+	// codeID is the number of the method's goroutine.
+	codeID uint64
 	// result is how the method has ended, or nil while it runs.
 	result error
 	// strands has the strand of each other goroutine that has begun a step, by its number.

@@ -178,6 +178,10 @@ func (b *Branch) runCode() {
 		r.own--
 		r.nudge()
 	}()
+	id := ownID()
+	r.mu.Lock()
+	r.codeID = id
+	r.mu.Unlock()
 	r.enterCode()
 	r.created = goroutinesCreated()
 	req := r.method.Spec.Request().New().Interface()

@@ -177,15 +177,16 @@ func (r *Run) isSurelyIdle() bool {
 // endIdle ends a run that has only waited for some time, unless it has to stay. It returns the time until it can tell, or 0.
 func (r *Run) endIdle() (wait time.Duration) {
 	r.mu.Lock()
-	since, mayStay, stays := r.since, r.mayHaveSpawned, false
+	since, mayStay := r.since, r.mayHaveSpawned
 	r.mu.Unlock()
+	var blocked sighting
 	if places := r.process.Places; mayStay && !places.isCrowded() {
-		if stays, wait = places.blocked.has(r.label, since.Add(shortHold)); wait > 0 {
+		if blocked, wait = places.blocked.after(since.Add(shortHold)); wait > 0 {
 			return wait
 		}
 	}
 	r.mu.Lock()
-	isIdle := r.since.Equal(since) && r.working == 0
+	isIdle, stays := r.since.Equal(since) && r.working == 0, blocked.has(r)
 	if isIdle && stays {
 		r.stays, r.isAsleep = since, true
 	} else if isIdle {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/pprof"
 	"slices"
 	"strings"
 	"sync"
@@ -160,6 +161,16 @@ func TestGoroutineOutlivesStep(t *testing.T) {
 	})
 }
 
+// consume does the jobs up to the first error.
+func consume(jobs <-chan int, job func(int) error) error {
+	for i := range jobs {
+		if err := job(i); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // TestPipelines has goroutines that an error would leave behind at their channels. Sleeps must not do that.
 func TestPipelines(t *testing.T) {
 	t.Parallel()
@@ -167,12 +178,30 @@ func TestPipelines(t *testing.T) {
 		"producer": func(job func(int) error) error {
 			jobs := make(chan int)
 			go func() { jobs <- 0; jobs <- 1; jobs <- 2; close(jobs) }()
-			for i := range jobs {
-				if err := job(i); err != nil {
-					return err
-				}
-			}
-			return nil
+			return consume(jobs, job)
+		},
+		"labels around it": func(job func(int) error) (err error) {
+			pprof.Do(context.Background(), pprof.Labels("job", "import"), func(context.Context) {
+				jobs := make(chan int)
+				go func() { jobs <- 0; jobs <- 1; jobs <- 2; close(jobs) }()
+				err = consume(jobs, job)
+			})
+			return err
+		},
+		"labels in a goroutine of a goroutine": func(job func(int) error) error {
+			jobs := make(chan int)
+			go func() {
+				var all sync.WaitGroup
+				all.Go(func() {
+					pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("stage", "read")))
+					for i := range 3 {
+						jobs <- i
+					}
+				})
+				all.Wait()
+				close(jobs)
+			}()
+			return consume(jobs, job)
 		},
 		"workers": func(job func(int) error) error {
 			var all errgroup.Group
