@@ -10,10 +10,12 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/reflect/protoregistry"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -170,7 +172,7 @@ type Inspection struct {
 	Queues []*statev1.QueueStatus
 	// SkipsWaits is true if operators may end the waits of processes.
 	SkipsWaits bool
-	// State is the stored state as JSON, or nil if the kind has no state.
+	// State is the stored state as JSON without the fields with debug_redact, or nil if the kind has no state.
 	State []byte
 }
 
@@ -200,7 +202,8 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	}
 	m, err := s.kind.decodeState(found.Stored.State())
 	if err == nil {
-		found.State, err = protojson.Marshal(m)
+		column.Hide(m.ProtoReflect(), protoregistry.GlobalTypes)
+		found.State, err = protojson.MarshalOptions{AllowPartial: true}.Marshal(m)
 	}
 	if err != nil {
 		return found, rpc.Unreadable(err)

@@ -58,13 +58,16 @@ func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) 
 		return nil, rpc.FailedPrecondition("%s has no history: set the option history: true in its proto file", r.GetKind())
 	}
 	p := &historyPage{size: int(pageSize(r.GetPageSize())), before: math.MaxInt64}
+	var err error
+	if p.hider, err = l.historyHider(ctx, id.Shard.Kind); err != nil {
+		return nil, rpc.Unavailable("the history cannot be read now: %v", err)
+	}
 	if r.GetField() != "" {
 		if p.names, fail = l.namesOfField(ctx, id.Shard.Kind, r.GetField()); fail != nil {
 			return nil, fail
 		}
 	}
 	if token := r.GetPageToken(); token != "" {
-		var err error
 		if p.before, err = strconv.ParseInt(token, 10, 64); err != nil {
 			return nil, rpc.Refuse(connect.CodeInvalidArgument, "the page token is invalid: use that of an earlier reply")
 		}
@@ -85,6 +88,16 @@ func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) 
 		more = stored.More
 	}
 	return &adminv1.ReadHistoryResponse{Entries: p.entries}, nil
+}
+
+// historyHider returns what hides the fields that have got debug_redact after their entries were stored.
+func (l *Local) historyHider(ctx context.Context, kind string) (*historyentry.Hider, error) {
+	known, err := stateschema.Load(ctx, l.State, []string{kind, stateschema.RowsOf(kind)})
+	if err != nil {
+		return nil, err
+	}
+	hosted := l.Actors.Kinds[kind]
+	return historyentry.NewHider(hosted.State(), hosted.Collections(), known[kind].Schemas, known[stateschema.RowsOf(kind)].Schemas), nil
 }
 
 // namesOfField returns the names that a field such as address.city has had in the programs of a kind, because an entry keeps the name
@@ -155,6 +168,7 @@ func followPath(s *statev1.StateSchema, depth int, isNext func(level int, f *sta
 type historyPage struct {
 	// names are those of the wanted field. Without any, all changes are wanted.
 	names []string
+	hider *historyentry.Hider
 	size  int
 	// before is the number of the latest entry that was read.
 	before                 int64
@@ -182,6 +196,7 @@ func (p *historyPage) add(encoded []byte) error {
 		return err
 	}
 	p.before, p.read, p.readBytes = e.GetNumber(), p.read+1, p.readBytes+len(encoded)
+	p.hider.Hide(e) // first, so that no search finds a hidden key
 	if p.names != nil {
 		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool {
 			return !slices.ContainsFunc(p.names, func(name string) bool { return historyentry.Concerns(c.GetField(), name) })

@@ -23,6 +23,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/homeclient"
 	"github.com/cajun-go/cajun/internal/rowspec"
@@ -134,8 +135,9 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 			line := homeclient.Line{Type: "row"}
 			switch {
 			case isHistory:
-				line.Type = "history"
-				line.Value = toJSON(&line, new(historyv1.Entry), row.Value, protoregistry.GlobalTypes)
+				if line, err = p.historyLine(ctx, a.id.Shard.Kind, row.Value); err != nil {
+					return err
+				}
 			case h.IsBacklog():
 				element := journal.Task{Sort: journal.Queued, StoredTask: new(statev1.StoredTask)}
 				element.Damage = proto.Unmarshal(row.Value, element.StoredTask)
@@ -154,6 +156,30 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 		more = page.More
 	}
 	return nil
+}
+
+// historyLine returns the line of an entry of a history.
+func (p *homePage) historyLine(ctx context.Context, kind string, encoded []byte) (line homeclient.Line, err error) {
+	if p.hiders == nil {
+		p.hiders = make(map[string]*historyentry.Hider)
+	}
+	line.Type = "history"
+	if p.Actors.Kinds[kind] == nil {
+		line.Error = "no node hosts the kind, so it is unknown which fields of its history have debug_redact"
+		return line, nil
+	}
+	if p.hiders[kind] == nil {
+		if p.hiders[kind], err = p.historyHider(ctx, kind); err != nil {
+			return line, err
+		}
+	}
+	e := new(historyv1.Entry)
+	if proto.Unmarshal(encoded, e) == nil { // toJSON reports a damaged one
+		p.hiders[kind].Hide(e)
+		encoded, _ = proto.Marshal(e) // its texts are still valid
+	}
+	line.Value = toJSON(&line, e, encoded, protoregistry.GlobalTypes)
+	return line, nil
 }
 
 // taskLine returns the line of a task. Like the other replies to operators, it has no headers of calls, and no results of steps. Nobody

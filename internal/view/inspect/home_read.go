@@ -8,6 +8,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
@@ -72,6 +73,8 @@ type homePage struct {
 	request *adminv1.ReadHome
 	began   time.Time
 	lines   []byte
+	// hiders has those of the histories on the page, by kind.
+	hiders map[string]*historyentry.Hider
 }
 
 // fill adds actors until the page is full. Then it sets the field Next.

@@ -22,7 +22,7 @@ func newShow(g *globals) *cobra.Command {
 		Short: "Show an actor: its state, rows, calls, messages and timers",
 		Long: `Show everything about one actor: its state, what it does now, its latest calls, its
 queues, processes, stored messages and timers, and the first rows of its collections. The actor
-need not be in memory, and the command does not load it.
+need not be in memory, and the command does not load it. The state has no fields with debug_redact.
 
 With the name of a collection, the command shows only rows, in the order of their keys. They
 have no fields with debug_redact. CSV has all rows, unless you set --limit. It is read page by

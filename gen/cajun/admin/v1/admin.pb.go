@@ -1781,7 +1781,7 @@ func (x *GetActorRequest) GetEarlierProcesses() string {
 type GetActorResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Actor *Actor                 `protobuf:"bytes,1,opt,name=actor,proto3" json:"actor,omitempty"`
-	// The state in protobuf's JSON format. Empty if the kind has no state.
+	// The state in protobuf's JSON format, without its fields with debug_redact. Empty if the kind has no state.
 	StateJson string `protobuf:"bytes,2,opt,name=state_json,json=stateJson,proto3" json:"state_json,omitempty"`
 	// The number of commits of the actor.
 	Version uint64   `protobuf:"varint,3,opt,name=version,proto3" json:"version,omitempty"`

@@ -1,0 +1,250 @@
+package historyentry
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/difference"
+	"github.com/cajun-go/cajun/internal/rowspec"
+)
+
+// This file reads the texts that package difference has written. They may be cut at any place.
+
+// A Hider takes the values out of stored entries whose fields have got debug_redact since then.
+type Hider struct {
+	// roots are the messages of the state and of the rows.
+	roots []protoreflect.MessageDescriptor
+	specs []*rowspec.Spec
+	// earlier has the present fields by the full names that they have had.
+	earlier map[protoreflect.FullName][]protoreflect.FieldDescriptor
+}
+
+// NewHider returns the Hider of a kind. state may be nil. The schemas are those that programs have declared for the state and the rows.
+func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofState, ofRows []*statev1.StateSchema) *Hider {
+	h := &Hider{specs: specs, earlier: make(map[protoreflect.FullName][]protoreflect.FieldDescriptor)}
+	if state != nil {
+		h.addRoot(state, ofState)
+	}
+	if i := slices.IndexFunc(specs, func(s *rowspec.Spec) bool { return s.Field != nil }); i >= 0 {
+		h.addRoot(specs[i].Field.ContainingMessage(), ofRows)
+	}
+	return h
+}
+
+// addRoot notes the names that the fields in a message have had, at any depth.
+func (h *Hider) addRoot(root protoreflect.MessageDescriptor, schemas []*statev1.StateSchema) {
+	type pair struct {
+		now   protoreflect.MessageDescriptor
+		index uint32
+	}
+	h.roots = append(h.roots, root)
+	for _, s := range schemas {
+		for pairs, i := []pair{{root, 0}}, 0; i < len(pairs); i++ {
+			for _, old := range s.GetMessages()[pairs[i].index].GetFields() {
+				f := pairs[i].now.Fields().ByNumber(protoreflect.FieldNumber(old.GetNumber()))
+				if f == nil {
+					continue
+				}
+				name := pairs[i].now.FullName().Append(protoreflect.Name(old.GetName()))
+				h.earlier[name] = append(h.earlier[name], f)
+				kind := protoreflect.Kind(old.GetType())
+				next := pair{f.Message(), old.GetIndex()}
+				if (kind == protoreflect.MessageKind || kind == protoreflect.GroupKind) && next.now != nil && !slices.Contains(pairs, next) {
+					pairs = append(pairs, next)
+				}
+			}
+		}
+	}
+}
+
+// find returns the field that has or had a name, or nil. If several had it, it prefers a hidden one.
+func (h *Hider) find(name string, in ...protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
+	if extension, ok := strings.CutPrefix(name, "["); ok {
+		if t, err := protoregistry.GlobalTypes.FindExtensionByName(protoreflect.FullName(strings.TrimSuffix(extension, "]"))); err == nil {
+			return t.TypeDescriptor()
+		}
+	}
+	var all []protoreflect.FieldDescriptor
+	for _, m := range in {
+		if m == nil {
+			continue
+		}
+		if f := m.Fields().ByTextName(name); f != nil {
+			all = append(all, f)
+		}
+		all = append(all, h.earlier[m.FullName().Append(protoreflect.Name(name))]...)
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return all[max(0, slices.IndexFunc(all, column.IsHidden))]
+}
+
+// Hide changes an entry, so that it has no value of a field that is hidden now.
+func (h *Hider) Hide(e *historyv1.Entry) {
+	for _, c := range e.GetChanges() {
+		var f protoreflect.FieldDescriptor
+		var isHidden bool
+		c.Field, f, isHidden = h.follow(c.GetField())
+		for _, text := range []*string{c.Old, c.New} {
+			switch {
+			case text == nil || strings.HasPrefix(*text, "("): // no value, but a remark
+			case isHidden:
+				*text = difference.Hidden
+			default:
+				shown, _ := h.value(*text, f)
+				if strings.HasSuffix(*text, "…") && !strings.HasSuffix(shown, "…") {
+					shown += "…"
+				}
+				*text = shown
+			}
+		}
+	}
+}
+
+// follow returns the name of a change without hidden keys. f is the field of its values, or nil if the program has none.
+func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescriptor, isHidden bool) {
+	for rest, in := name, h.roots; rest != ""; {
+		end := strings.IndexAny(rest+".", ".[")
+		if rest[0] == '[' { // an extension
+			end = valueEnd(rest)
+		}
+		if f = h.find(rest[:end], in...); f == nil {
+			return name, nil, strings.HasSuffix(rest[:end], "…")
+		}
+		before := name[:len(name)-len(rest)+end]
+		rest = rest[end:]
+		if i := slices.IndexFunc(h.specs, func(s *rowspec.Spec) bool { return s.Field == f }); i >= 0 {
+			return before + hideKeys(rest, h.specs[i]), f, column.IsHidden(f)
+		}
+		if column.IsHidden(f) {
+			return before, f, true
+		}
+		if strings.HasPrefix(rest, "[") {
+			if rest = rest[valueEnd(rest):]; f.IsMap() {
+				f = f.MapValue()
+			}
+		}
+		rest, in = strings.TrimPrefix(rest, "."), []protoreflect.MessageDescriptor{f.Message()}
+	}
+	// If the name is cut, it may have led to any field of the message.
+	return name, f, f != nil && f.Message() != nil && strings.HasSuffix(name, "…")
+}
+
+// hideKeys returns a text such as [from "ann", 5 up to "bob"] without the hidden fields of its keys.
+func hideKeys(text string, s *rowspec.Spec) string {
+	var shown strings.Builder
+	for i := 0; text != ""; {
+		n := 1
+		if text[0] == ',' {
+			i++
+		} else if !strings.ContainsAny(text[:1], "[] ") {
+			n = valueEnd(text)
+		}
+		switch word := text[:n]; {
+		case slices.Contains([]string{"all", "from", "after", "before", "up", "to"}, word):
+			i = 0
+			shown.WriteString(word)
+		case !strings.ContainsAny(word[:1], "[], ") && (column.IsHidden(s.Field) || i < len(s.Key) && column.IsHidden(s.Key[i])):
+			shown.WriteString(difference.Hidden)
+		default:
+			shown.WriteString(word)
+		}
+		text = text[n:]
+	}
+	return shown.String()
+}
+
+// value returns the first value in a text without hidden parts, and the rest of the text. f is nil if the program lacks its field.
+func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest string) {
+	switch {
+	case f == nil || f.Message() == nil || text == "" || text[0] != '[' && text[0] != '{':
+		n := valueEnd(text)
+		return text[:n], text[n:]
+	case text[0] == '[':
+		return items(text, func(item string) (string, string) { return h.value(item, f) })
+	}
+	return h.message(text, f.Message())
+}
+
+// message is value for a message or a map.
+func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, rest string) {
+	var packed protoreflect.MessageDescriptor // the content of an Any
+	return items(text, func(item string) (shown, rest string) {
+		n := valueEnd(item)
+		name, _ := strconv.Unquote(item[:n])
+		value, hasValue := strings.CutPrefix(item[n:], ":")
+		if !hasValue || value == "" {
+			return item, ""
+		}
+		switch f := h.find(name, m); {
+		case m.IsMapEntry():
+			shown, rest = h.value(value, m.Fields().ByNumber(2))
+		case name == "@type":
+			shown, rest = h.value(value, nil)
+			url, _ := strconv.Unquote(shown)
+			if t, err := protoregistry.GlobalTypes.FindMessageByURL(url); err == nil {
+				packed = t.Descriptor()
+			}
+		case m.FullName() == column.Any && value[0] == '{' && packed != nil:
+			shown, rest = h.message(value, packed)
+		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f):
+			shown, rest = difference.Hidden, value[valueEnd(value):]
+		default:
+			shown, rest = h.value(value, f)
+		}
+		return item[:n] + ":" + shown, rest
+	})
+}
+
+// items is value for a text in brackets or braces. It passes each item to next.
+func items(text string, next func(item string) (shown, rest string)) (shown, rest string) {
+	var all strings.Builder
+	for rest = text; rest != ""; {
+		mark := rest[0]
+		if all.Len() > 0 && mark != ',' && mark != ']' && mark != '}' { // the text is cut here
+			return all.String() + "…", ""
+		}
+		all.WriteByte(mark)
+		if rest = rest[1:]; mark == ']' || mark == '}' {
+			break
+		}
+		if rest != "" && rest[0] != ']' && rest[0] != '}' {
+			shown, rest = next(rest)
+			all.WriteString(shown)
+		}
+	}
+	return all.String(), rest
+}
+
+// valueEnd returns the length of the first value in a text.
+func valueEnd(text string) int {
+	depth, isQuoted := 0, false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case isQuoted && c == '\\':
+			i++
+		case c == '"':
+			if isQuoted = !isQuoted; !isQuoted && depth == 0 {
+				return i + 1
+			}
+		case isQuoted:
+		case c == '[' || c == '{':
+			depth++
+		case depth == 0 && (c == ',' || c == ' ' || c == ']' || c == '}'):
+			return i
+		case c == ']' || c == '}':
+			if depth--; depth == 0 {
+				return i + 1
+			}
+		}
+	}
+	return len(text)
+}

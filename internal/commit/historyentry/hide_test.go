@@ -1,0 +1,77 @@
+package historyentry
+
+import (
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/rowspec"
+	_ "github.com/cajun-go/cajun/internal/test/gen/audit/v1" // for the content of an Any
+	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/state/stateschema"
+)
+
+func testHider(t *testing.T) *Hider {
+	const head = `syntax = "proto3"; import "google/protobuf/any.proto"; `
+	old := protosource.Compile(t, head+`message State { string code = 2; State inner = 3; }`).Messages()
+	now := protosource.Compile(t, head+`
+message State { string name = 1; string pin = 2 [debug_redact = true]; State in = 3; repeated State list = 4; map<string, State> more = 5;
+  map<string, State> vault = 6 [debug_redact = true]; google.protobuf.Any any = 7; }
+message Rows { repeated State cards = 1; repeated State secrets = 2 [debug_redact = true]; }`).Messages()
+	state, rows := now.Get(0), now.Get(1).Fields()
+	key := []protoreflect.FieldDescriptor{state.Fields().Get(0), state.Fields().Get(1)}
+	return NewHider(state, []*rowspec.Spec{{Field: rows.Get(0), Key: key}, {Field: rows.Get(1), Key: key[:1]}},
+		[]*statev1.StateSchema{stateschema.Describe(old.Get(0))}, nil)
+}
+
+func TestHide(t *testing.T) {
+	h := testHider(t)
+	hide := func(field, value string) string {
+		c := &historyv1.Change{Field: field, Old: new(value), New: new(value)}
+		if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetOld() != c.GetNew() {
+			t.Errorf("the old and the new value differ: %v", c)
+		}
+		return c.GetField() + " = " + c.GetNew()
+	}
+	for stored, want := range map[string]string{
+		`name = "a \"pin\": b"`:                           "",
+		`gone = {"pin":"a"}`:                              "",
+		`in = {}`:                                         "",
+		`(unknown fields) = (none)`:                       "",
+		`cards[all] = {"name":"a"}`:                       "",
+		`secrets = (not listed: 3)`:                       "",
+		`pin = "§"`:                                       `pin = (hidden)`,
+		`inner.code = "§"`:                                `inner.code = (hidden)`,
+		`list[2].in.pin = "§"`:                            `list[2].in.pin = (hidden)`,
+		`more["a].b"].pin = "§"`:                          `more["a].b"].pin = (hidden)`,
+		`vault["§"].name = "§"`:                           `vault = (hidden)`,
+		`more["pin"] = {"code":"§"}`:                      `more["pin"] = {"code":(hidden)}`,
+		`secrets["§"] = {"name":"§"}`:                     `secrets[(hidden)] = (hidden)`,
+		`cards[from "a, b", "§" up to "c"] = {"pin":"§"}`: `cards[from "a, b", (hidden) up to "c"] = {"pin":(hidden)}`,
+		`list = {"pin":"§\"}§","list":[{},{"pin":"§"}],"name":"ü"}`:                 `list = {"pin":(hidden),"list":[{},{"pin":(hidden)}],"name":"ü"}`,
+		`in = {"vault":{"§":{"name":"§"}},"more":{"a":{"pin":"§"}}}`:                `in = {"vault":(hidden),"more":{"a":{"pin":(hidden)}}}`,
+		`any = {"@type":"x/audit.v1.Address","value":{"city":"a","door_code":"§"}}`: `any = {"@type":"x/audit.v1.Address","value":{"city":"a","door_code":(hidden)}}`,
+		`any = {"@type":"x/Unknown","value":{"pin":"§"}}`:                           `any = {"@type":"x/Unknown","value":(hidden)}`,
+	} {
+		if want == "" {
+			want = stored
+		}
+		for _, text := range []string{stored, want} { // an entry that has no secrets stays as it is
+			if field, value, _ := strings.Cut(text, " = "); hide(field, value) != want {
+				t.Errorf("%s becomes %s, want %s", text, hide(field, value), want)
+			}
+		}
+		field, value, _ := strings.Cut(stored, " = ")
+		for n := len("a…"); n < len(stored); n++ {
+			if got := hide(field, cut(value, n)) + hide(cut(field, n), value); strings.Contains(got, "§") {
+				t.Errorf("%s, cut at %d, becomes %s", stored, n, got)
+			}
+			if safe := cut(value, n); want == stored && hide(field, safe) != field+" = "+safe {
+				t.Errorf("%s becomes %s", safe, hide(field, safe))
+			}
+		}
+	}
+}
