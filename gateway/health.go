@@ -122,7 +122,7 @@ func (h health) watch(ctx context.Context, service string, tell func(protoreflec
 			return err
 		}
 		if status != told {
-			if err := tell(status); err != nil {
+			if err := in.response.afterSend(tell(status)); err != nil {
 				return err
 			}
 			told = status

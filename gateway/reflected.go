@@ -26,7 +26,14 @@ func (r reflection) methods() (all []connect.Method) {
 }
 
 // serve answers the requests of one client.
-func (r reflection) serve(_ context.Context, _ connect.Spec, stream connect.ServerStream) error {
+func (r reflection) serve(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	in, err := inboundFrom(ctx)
+	if err == nil {
+		err = checkFlush(in.response.ResponseWriter)
+	}
+	if err != nil {
+		return err
+	}
 	sent := make(map[string]bool)
 	for {
 		request := new(reflectionv1.ReflectionRequest)
@@ -41,7 +48,7 @@ func (r reflection) serve(_ context.Context, _ connect.Spec, stream connect.Serv
 				ErrorResponse: &reflectionv1.Failure{ErrorCode: int32(connect.CodeOf(err)), ErrorMessage: err.Error()}}}
 		}
 		response.ValidHost, response.OriginalRequest = request.GetHost(), request
-		if err := stream.Send(response); err != nil {
+		if err := in.response.afterSend(stream.Send(response)); err != nil {
 			return err
 		}
 	}

@@ -78,7 +78,7 @@ func (h *handler) serveWatches(ctx context.Context, _ connect.Spec, stream conne
 		return receiveError(err)
 	}
 	s := &watchStream{handler: h, request: in.request, transfer: in.response.transfer, format: formatJSON,
-		send: func(b *batch) error { return stream.Send(b) }}
+		send: func(b *batch) error { return in.response.afterSend(stream.Send(b)) }}
 	if s.info, _ = connect.CallInfoForServerContext(ctx); s.info.Codec == connect.CodecNameProto {
 		s.format = formatBinary
 	}
@@ -122,6 +122,10 @@ func (h *handler) serveEvents(t *transfer, r *http.Request, a address) {
 	}
 	t.Header().Set("Content-Type", eventsType)
 	t.Header().Set("Cache-Control", "no-store")
+	if t.Flush(); t.cannotFlush { // so the status is not sent yet
+		h.fail(t, r, noFlush(t.ResponseWriter))
+		return
+	}
 	head := []byte("id: " + s.watches[0].origin)
 	s.send = func(b *batch) error { return writeEvents(t, head, b) }
 	if first != nil {
