@@ -49,9 +49,10 @@ function failure({ code = "unknown", message = "" } = {}) {
 
 async function refusal(response) {
   const body = await response.json().catch(() => undefined)
+  // A proxy answers with HTML, or with codes of its own.
+  const code = { 401: "unauthenticated", 403: "permission_denied" }[response.status]
+  if (code) return failure(body?.code === code ? body : { code })
   if (body?.code) return failure(body)
-  if (response.status === 401) return failure({ code: "unauthenticated" })
-  if (response.status === 403) return failure({ code: "permission_denied" })
   return silent(`HTTP status ${response.status}`)
 }
 

@@ -181,6 +181,18 @@ const tests = {
       live.close();
     }
   },
+  async "the refusal of a proxy has the code of its status"() {
+    for (const [status, body, want] of [
+      [401, "<html>", "unauthenticated"], [401, '{"code":"TOKEN_EXPIRED"}', "unauthenticated"], [403, '{"code":403}', "permission_denied"],
+      [403, "null", "permission_denied"], [404, "", "unimplemented"], [502, "{}", "unavailable"], [418, "", "unknown"],
+    ]) {
+      globalThis.fetch = async () => new Response(body, { status });
+      const reasons = [], live = connect(first, { onStatus: (_, reason) => reasons.push(reason.code) }), counts = follow(live, "Count", "proxy");
+      await until(() => reasons.length > 0);
+      assert.deepEqual([reasons, counts.map((error) => error.code)], [[want], [401, 403].includes(status) ? [want] : []]);
+      live.close();
+    }
+  },
   async "a gateway of v0.3.0 is left for the next one"() {
     globalThis.fetch = async (url, init) => url.startsWith(first) ? Response.json({ code: "unimplemented" }, { status: 404 }) : realFetch(url, init);
     const statuses = [], live = connect([first, second], { onStatus: (status, reason) => statuses.push([status, reason?.code]) });
