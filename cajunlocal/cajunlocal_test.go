@@ -65,7 +65,7 @@ func (v *visitor) Greet(context.Context, *hellov1.GreetRequest) (*hellov1.GreetR
 
 func start(ctx context.Context, stores ...cajun.Option) (*cajun.Node, error) {
 	spawn := func(_ *cajun.Self, s *hellov1.VisitorState) (*visitor, error) { return &visitor{s}, nil }
-	return cajun.Start(ctx, cajun.Options(stores...), hellov1cajun.HostVisitor(spawn), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	return cajun.Start(ctx, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(stores...), hellov1cajun.HostVisitor(spawn))
 }
 
 func visit(ctx context.Context, node *cajun.Node) (string, error) {

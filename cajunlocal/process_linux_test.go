@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -94,7 +95,12 @@ func TestFullDisk(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	node, err := start(t.Context(), cajunlocal.With(dir))
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	node, err := start(t.Context(), cajunlocal.With(dir), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,6 +113,9 @@ func TestFullDisk(t *testing.T) {
 	if text := fmt.Sprint(err); !strings.Contains(text, "the disk of the folder "+dir) || strings.Contains(text, "etcdctl") ||
 		cajun.OutcomeOf(err) == guarantee.MaybeExecuted {
 		t.Errorf("on a full disk, the error is %v", err)
+	}
+	if text, _ := os.ReadFile(log.Name()); !strings.Contains(string(text), `level=ERROR msg="the folder refuses changes"`) {
+		t.Errorf("the log does not tell the reason:\n%s", text)
 	}
 	leave(24)
 	if got, err := visit(t.Context(), node); got != "2" || node.Close() != nil {

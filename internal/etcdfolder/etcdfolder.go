@@ -74,7 +74,7 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Folder, error) {
 		DialKeepAliveTime: math.MaxInt64, // a ping would fail only after a pause of the process
 		DialOptions: []grpc.DialOption{
 			grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return listener.DialContext(ctx) }),
-			grpc.WithChainUnaryInterceptor(refuseWithoutRoom(path)),
+			grpc.WithChainUnaryInterceptor(refuseWithoutRoom(path, log)),
 		},
 	}, log)
 	if err != nil {

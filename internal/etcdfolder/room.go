@@ -2,7 +2,10 @@ package etcdfolder
 
 import (
 	"context"
+	"log/slog"
 	"slices"
+	"sync/atomic"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -14,12 +17,17 @@ import (
 
 // refuseWithoutRoom refuses transactions that put keys while the disk of the folder dir is almost full, because etcd would end the
 // process on a full disk. The room must hold as many writes of this size as can be unsaved, in the log and in the database. So small
-// writes, which delete actors and keep the node alive, go on when large ones are refused.
-func refuseWithoutRoom(dir string) grpc.UnaryClientInterceptor {
+// writes, which delete actors and keep the node alive, go on when large ones are refused. Callers learn only that the store is full,
+// so the log gets the reason.
+func refuseWithoutRoom(dir string, log *slog.Logger) grpc.UnaryClientInterceptor {
+	var warned atomic.Int64 // the minute of the latest warning
 	return func(ctx context.Context, method string, request, reply any, conn *grpc.ClientConn, send grpc.UnaryInvoker,
 		opts ...grpc.CallOption) error {
 		if txn, ok := request.(*pb.TxnRequest); ok && puts(txn) {
 			if err := etcdembed.CheckRoom(dir, etcdembed.WriteRoom+2*etcdembed.Unsaved*int64(proto.Size(txn))); err != nil {
+				if minute := time.Now().Unix() / 60; warned.Swap(minute) != minute {
+					log.Error("the folder refuses changes", "error", err)
+				}
 				return etcdonce.NoRoomError{Reason: err}
 			}
 		}
