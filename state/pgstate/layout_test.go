@@ -5,11 +5,17 @@ package pgstate
 import (
 	"context"
 	"fmt"
+	"os"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/internal/loads"
 )
 
 // partition replaces tables with partitioned ones, like an administrator. Each is a name and the column of the hash.
@@ -116,5 +122,89 @@ func TestInheritance(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), "inherits from") {
 			t.Errorf("got %v, want a refusal", err)
 		}
+	}
+}
+
+// TestReadsWaitForPartitions lets each read wait for an administrator who replaces one of its tables.
+func TestReadsWaitForPartitions(t *testing.T) {
+	t.Parallel()
+	for _, mode := range []pgx.QueryExecMode{pgx.QueryExecModeCacheStatement, pgx.QueryExecModeExec} {
+		t.Run(mode.String(), func(t *testing.T) {
+			t.Parallel()
+			s := open(t, newSchema(t), func(c *pgxpool.Config) { c.MaxConns, c.ConnConfig.DefaultQueryExecMode = 1, mode })
+			a, observer, ctx, actor := admin(t), admin(t), deadline(t), commitCrowd(t, s)[0]
+			r := state.Range{Kind: testShard.Kind, Index: "i", Limit: 10}
+			rows := func(collection uint64, spans ...state.Span) func() (any, error) {
+				q := rowQuery(collection, 10, spans...)
+				q.Actor = actor
+				return func() (any, error) { return s.Rows(ctx, q) }
+			}
+			witness := func(read func(state.Range) error) func() (any, error) {
+				return func() (any, error) {
+					r := r
+					r.Witness = &state.Witness{Actor: actor, Version: 1}
+					err := read(r)
+					return r.Witness.Holds(), err
+				}
+			}
+			for n, c := range []struct {
+				table string
+				read  func() (any, error)
+			}{
+				{"actor_rows", func() (any, error) { return s.Load(ctx, actor, older) }},
+				{"actors", func() (any, error) {
+					l := &loads.Load{Actor: actor, Fence: older}
+					err := s.loadMany(ctx, []*loads.Load{l})
+					return l.Snapshot, err
+				}},
+				{"actor_rows", func() (any, error) { return s.Scan(ctx, testShard, "", 2) }},
+				{"agendas", func() (any, error) { return s.Agenda(ctx, testShard, "", 2) }},
+				{"agendas", func() (any, error) { return s.AgendaShards(ctx, testShard.Kind, 0, 2) }},
+				{"index_entries", func() (any, error) { return s.Find(ctx, r) }},
+				{"index_entries", func() (any, error) { return s.Count(ctx, r) }},
+				{"actors", witness(func(r state.Range) error { _, err := s.Count(ctx, r); return err })},
+				{"fences", func() (any, error) { return s.Fences(ctx, state.Shard{}, 2) }},
+				{"collection_rows", rows(testCollection, state.KeySpan("a"))},
+				{"collections", rows(testCollection, state.KeySpan("a"), state.KeySpan("b"))},
+				{"actor_rows", rows(state.RecordRows, state.KeySpan("row"))},
+			} {
+				var want string
+				for range 7 { // a prepared statement then has its generic plan
+					want = fmt.Sprint(c.read())
+				}
+				a.exec(inSchema(s.schema, "begin; lock table {schema}."+c.table))
+				got := make(chan string, 1)
+				go func() { got <- fmt.Sprint(c.read()) }()
+				until(t, "the read waits", func() bool { return observer.waiting(s.schema) > 0 })
+				a.exec(inSchema(s.schema, fmt.Sprintf(`alter table {schema}.%[1]s rename to before%[2]d;
+					create table {schema}.%[1]s (like {schema}.before%[2]d including all);
+					insert into {schema}.%[1]s table {schema}.before%[2]d; commit`, c.table, n)))
+				if got := <-got; got != want || !strings.HasSuffix(got, "<nil>") {
+					t.Errorf("read %d of %s: got %s, want %s", n, c.table, got, want)
+				}
+			}
+		})
+	}
+}
+
+// TestPartitionsOfTheManual runs the statement of the manual on a table with a view and a further role.
+func TestPartitionsOfTheManual(t *testing.T) {
+	manual, err := os.ReadFile("../../docs/stores.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	recipe := regexp.MustCompile("(?s)### Partitions.*?```sql(.*?)```").FindSubmatch(manual)[1]
+	role, plain := plainRole(t)
+	schema, a := open(t, newSchema(t)).schema, admin(t)
+	a.grantUse(schema, role)
+	s := open(t, schema, plain)
+	c := changing(1, state.CollectionChange{Delete: []string{"a"}})
+	c.Actor = commitCrowd(t, s)[0]
+	a.exec(inSchema(schema, "create view {schema}.shown with (security_barrier) as select name from {schema}.collection_rows"))
+	a.exec(inSchema(schema, strings.ReplaceAll(string(recipe), "cajun.", "{schema}.")))
+	mustCommit(t, s, c)
+	if n := a.number(inSchema(schema, `select count(*) from {schema}.shown, pg_class v
+		where v.oid = '{schema}.shown'::regclass and v.reloptions = '{security_barrier=true}'`)); n != crowd-1 {
+		t.Errorf("the view has %d rows, want %d", n, crowd-1)
 	}
 }

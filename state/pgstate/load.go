@@ -24,7 +24,7 @@ const (
 
 // loadMany returns the rows of load_v4 or load_v5 for several actors. An actor fits if it has at most $4 bytes together with the actors before
 // it. Of the others, only the fence is returned. The server knows the length of a large value without reading it.
-const loadMany = `
+const loadMany = lockActors + `
 select what, epoch::text, version, name, value, n, fits from (
   select l.*, a.n, sum(64 + coalesce(length(l.name), 0) + length(l.value)::bigint) over (order by a.n) <= $4::bigint as fits
   from unnest($1::bytea[], $2::bigint[], $3::bytea[]) with ordinality a (kind, shard, key, n),

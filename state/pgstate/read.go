@@ -22,16 +22,16 @@ const inRange = `i.kind = $1::bytea and i.index = $2::bytea and (i.value, i.key)
 const witnessVersion = `coalesce((select version from {schema}.load_v4($7::bytea, $8::bigint, $9::bytea) where what = 1 and $9::bytea <> ''), 0)`
 
 const (
-	countEntries = `select ` + witnessVersion + `, count(*) from {schema}.index_entries i where ` + inRange
+	countEntries = lockIndex + ` select ` + witnessVersion + `, count(*) from {schema}.index_entries i where ` + inRange
 	// findEntries has the witness in each row. For an empty range, it returns one row without an entry.
-	findEntries = `
+	findEntries = lockIndex + `
 select ` + witnessVersion + `, f.value, f.shard, f.key
 from (select) one left join {schema}.find_v4($1::bytea, $2::bytea, $3::bytea, $4::bytea, $5::bytea, $6::bytea, $10::boolean, $11::bigint)
   with ordinality f on true
 order by f.ordinality`
 	// readActors looks each actor up by its key, whatever the statistics say. See step 4 in migrations/NOTES.md.
 	// The first row has the witness, and no entry. A statement that calls load_v4 has no parallel plan, so the order stays.
-	readActors = `
+	readActors = lockIndex + `
 select ` + witnessVersion + `, null::bytea, 0::bigint, null::bytea, 0::bigint, null::bytea, null::bytea
 union all (
 select 0, i.value, i.shard, i.key, a.version, a.record,
