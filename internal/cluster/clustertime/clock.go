@@ -238,12 +238,13 @@ func (c *Clock) receive(e metadata.Entry) {
 		return
 	}
 	record := new(statev1.ClusterTime)
-	if err := proto.Unmarshal(e.Value, record); err != nil {
+	err := proto.Unmarshal(e.Value, record)
+	if err != nil {
 		c.cfg.Logger.Error("the record of the cluster's time is damaged; a node will write it again", "error", err)
 		record = c.record
 	}
-	// Only nodes with a confirmed time change an existing record.
-	c.confirmed = c.confirmed || c.record != nil && c.revision != e.Modified
+	// Only nodes with a confirmed time change an existing record. After a loss, the store gives the same record a new revision.
+	c.confirmed = c.confirmed || c.record != nil && c.revision != e.Modified && (err != nil || !proto.Equal(record, c.record))
 	if c.accept(record, e.Modified) {
 		c.advanced.Ring()
 	}

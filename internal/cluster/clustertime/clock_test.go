@@ -295,3 +295,23 @@ func TestUntilFirstAndLastTime(t *testing.T) {
 		}
 	})
 }
+
+// TestANewRevisionConfirmsNothing writes the record of a crashed node again, as a store does after a loss.
+func TestANewRevisionConfirmsNothing(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *cluster) {
+		c.join(0).crash()
+		wait(time.Second)
+		n := c.join(0)
+		e, _, err := c.store.Get(t.Context(), c.space.Time())
+		if err == nil {
+			_, err = c.store.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(e.Key, e.Value, 0)}})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		wait(time.Second)
+		if n.IsConfirmed() {
+			t.Error("the time counts as confirmed")
+		}
+	})
+}

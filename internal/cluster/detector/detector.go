@@ -273,8 +273,9 @@ func (d *Detector) proveAlive(ctx context.Context) {
 		reported := d.cfg.View.Reported()
 		var again <-chan time.Time
 		self, _ := d.cfg.View.Get(d.me)
-		// If the view does not show the latest record yet, that record may already have answered the reports.
-		if self.Modified == d.cfg.Session.Member().Modified && len(d.cfg.View.Refusals(d.me)) > 0 {
+		// If the view does not show the latest record yet, that record may already have answered the reports. The view is ahead if the
+		// store has given the record a new revision after a loss.
+		if self.Modified >= d.cfg.Session.Member().Modified && len(d.cfg.View.Refusals(d.me)) > 0 {
 			updateCtx, cancel := context.WithTimeout(ctx, storeTimeout)
 			err := d.cfg.Session.Update(updateCtx, func(*member.Member) {})
 			cancel()

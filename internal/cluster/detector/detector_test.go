@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/metadata"
 )
 
 // TestADeadMemberIsRemoved checks that a member whose process is gone is removed long before its lease expires.
@@ -274,5 +275,25 @@ func TestASuspendedNodeRemovesNobody(t *testing.T) {
 		if !c.isMember(dead) {
 			t.Error("removed by a node that may not act")
 		}
+	})
+}
+
+// TestANodeObjectsAfterANewRevision gives a member record a revision that its session has not written, as a store does after a loss.
+func TestANodeObjectsAfterANewRevision(t *testing.T) {
+	run(t, 4, func(t *testing.T, c *cluster) {
+		n := c.nodes[0]
+		e, _, err := c.meta.Get(t.Context(), c.space.Member(n.session.ID()))
+		if err == nil {
+			_, err = c.meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(e.Key, e.Value, e.Lease)}})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		pass(time.Second)
+		c.fail(refuses, c.others(n), n)
+		c.fail(refuses, []*node{n}, c.others(n)...)
+		c.closeStreams(n)
+		pass(time.Minute)
+		c.wantMembers()
 	})
 }
