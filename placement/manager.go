@@ -270,14 +270,15 @@ func (m *Manager) Fenced(s state.Shard, epoch uint64) {
 	}
 }
 
-// reclaim treats all shards of a partition as fenced, because the state store may have lost commits there. The host then keeps nothing
-// of their actors, as after a move. A shard that is not served yet has read nothing.
+// reclaim treats the shards of a partition as fenced, because the state store may have lost commits there. The host then cuts off their
+// calls, and keeps nothing of their actors. A shard stays if the host knows that it stores nothing, or if it is not served yet.
 func (m *Manager) reclaim(partition int) {
 	m.cfg.Logger.Warn("the server of the state store has changed or restarted, and may have lost the latest commits; this node "+
 		"loads its actors again", "database", partition+1)
 	limits := m.cfg.State.Limits()
+	host, _ := m.cfg.Host.(interface{ StoresNothing(state.Shard) bool })
 	for s, epoch := range m.Owned() {
-		if limits.Partition(s) == partition {
+		if limits.Partition(s) == partition && (host == nil || !host.StoresNothing(s)) {
 			m.Fenced(s, epoch)
 		}
 	}

@@ -272,6 +272,14 @@ func (sys *System) shards(yield func(*Shard) bool) {
 // Hosted returns a kind that this node hosts, or nil.
 func (sys *System) Hosted(identity string) *Hosted { return sys.Kinds[identity] }
 
+// StoresNothing reports whether a shard that this node serves has nothing in memory that depends on the state store. Actors without
+// a state can store replies, messages and timers.
+func (sys *System) StoresNothing(id state.Shard) bool {
+	k := sys.Kinds[id.Kind]
+	s := k.Shard(id.Number)
+	return k.newState == nil && s != nil && !s.stored.HasData()
+}
+
 // uniqueFields tells a journal what it has to know about the unique fields of all kinds.
 func (n *node) uniqueFields() journal.Unique {
 	return journal.Unique{
