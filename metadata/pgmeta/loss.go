@@ -5,8 +5,11 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/cajun-go/cajun/metadata"
 )
 
 // This file makes revisions rise again after the database has lost some. Nodes ignore entries that seem older than those they know,
@@ -34,10 +37,12 @@ begin
   end if;
 end $$`
 
-// readChanges returns the changes after $1. Its first column is true if the change in $2 to $4 is lost, although it is not compacted.
+// readChanges returns the changes after $1. Its first column is true if one of the landmarks in $2 to $4 is lost, although it is not
+// compacted.
 const readChanges = `
-select $2::bigint > compacted and not exists (select from {schema}.metadata_changes c
-    where c.revision = $2::bigint and c.key = $3::bytea and sha256(coalesce(c.value, '')) = $4::bytea offset 0),
+select compacted < (select coalesce(max(l.revision), 0) from unnest($2::bigint[], $3::bytea[], $4::bytea[]) as l (revision, key, hash)
+    where not exists (select from {schema}.metadata_changes c
+      where c.revision = l.revision and c.key = l.key and sha256(coalesce(c.value, '')) = l.hash offset 0)),
   newest, compacted, revision, key, value, created, lease
 from {schema}.metadata_changes_v1($1::bigint)`
 
@@ -48,11 +53,45 @@ type landmark struct {
 	hash     [sha256.Size]byte
 }
 
-// saw notes a revision that a caller has got.
-func (ws *watches) saw(revision int64) {
+func landmarkOf(e metadata.Entry) landmark {
+	return landmark{e.Modified, e.Key, sha256.Sum256(e.Value)}
+}
+
+// landmarkArgs returns the last arguments of readChanges.
+func landmarkArgs(all []landmark) (revisions []int64, keys, hashes [][]byte) {
+	for _, l := range all {
+		revisions, keys, hashes = append(revisions, l.revision), append(keys, []byte(l.key)), append(hashes, l.hash[:])
+	}
+	return revisions, keys, hashes
+}
+
+// changeOf returns a change that an applied transaction has certainly made, or no entry. The deletion of a missing key is no change.
+func changeOf(t metadata.Txn, r metadata.Result) metadata.Entry {
+	for _, op := range t.Then {
+		existed := func(c metadata.Cond) bool { return c.Key == op.Key && c.Kind != metadata.CondAbsent }
+		switch {
+		case !r.Applied:
+		case !op.Delete:
+			return metadata.Entry{Key: op.Key, Value: op.Value, Modified: r.Revision}
+		case slices.ContainsFunc(t.If, existed):
+			return metadata.Entry{Key: op.Key, Modified: r.Revision}
+		}
+	}
+	return metadata.Entry{}
+}
+
+// maxUnread limits watches.unread, because a store without watches never reads.
+const maxUnread = 1024
+
+// saw notes a revision that a caller has got, and the latest change that it has got with it, if any. A later change does not replace an
+// earlier one, because it may be from after a loss.
+func (ws *watches) saw(revision int64, change metadata.Entry) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	ws.newest = max(ws.newest, revision)
+	if change.Modified > ws.last.revision && len(ws.unread) < maxUnread {
+		ws.unread[landmarkOf(change)] = true
+	}
 }
 
 // skipLost runs skipLost for a lost revision, and then ends the watches.
@@ -67,6 +106,7 @@ func (s *Store) skipLost(ctx context.Context, lost int64) error {
 	s.watches.mu.Lock()
 	defer s.watches.mu.Unlock()
 	s.watches.last = landmark{}
+	clear(s.watches.unread)
 	for _, w := range s.watches.open.All() {
 		w.Fail(errWentBack)
 	}

@@ -36,3 +36,34 @@ func TestRevisionsRiseAfterLoss(t *testing.T) {
 		})
 	}
 }
+
+// TestLossOfAnUnreadChange loses a change that a caller has got and no watch has read. Other changes then reach and pass its revision.
+func TestLossOfAnUnreadChange(t *testing.T) {
+	t.Parallel()
+	for _, source := range []string{"commit", "get", "list"} {
+		t.Run(source, func(t *testing.T) {
+			schema, ctx := pgtest.Schema(t), pgtest.Deadline(t)
+			s, writer := open(t, schema), open(t, schema)
+			if source == "commit" {
+				writer = s
+			}
+			lost := put(t, writer, "k", "lost", 0).Revision
+			var err error
+			switch source {
+			case "get":
+				_, _, err = s.Get(ctx, "k")
+			case "list":
+				_, err = s.List(ctx, "")
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			pgtest.Connect(t, pgtest.Server(t)).Do(pgclient.InSchema(schema,
+				"update {schema}.metadata_changes set key = 'other'; update {schema}.metadata_entries set key = 'other'"))
+			put(t, s, "later", "kept", 0)
+			if b := <-s.Watch(ctx, "", lost); !errors.Is(b.Err, errWentBack) {
+				t.Fatalf("got %+v, want errWentBack", b)
+			}
+		})
+	}
+}

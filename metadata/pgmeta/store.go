@@ -132,7 +132,7 @@ func (s *Store) Get(ctx context.Context, key string) (metadata.Entry, bool, erro
 	if len(found.Entries) == 0 {
 		return metadata.Entry{}, false, nil
 	}
-	s.watches.saw(found.Entries[0].Modified)
+	s.watches.saw(found.Entries[0].Modified, found.Entries[0])
 	return found.Entries[0], true, nil
 }
 
@@ -147,7 +147,13 @@ func (s *Store) List(ctx context.Context, prefix string) (metadata.Snapshot, err
 	if err != nil {
 		return metadata.Snapshot{}, fmt.Errorf("pgmeta: list %q: %w", prefix, err)
 	}
-	s.watches.saw(list.Revision)
+	var latest metadata.Entry
+	for _, e := range list.Entries {
+		if e.Modified > latest.Modified {
+			latest = e
+		}
+	}
+	s.watches.saw(list.Revision, latest)
 	return list, nil
 }
 
@@ -188,8 +194,8 @@ func (s *Store) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, er
 	if gone {
 		return metadata.Result{}, metadata.ErrLeaseGone
 	}
+	s.watches.saw(r.Revision, changeOf(t, r))
 	s.watches.changed(r.Revision)
-	s.watches.saw(r.Revision)
 	return r, nil
 }
 

@@ -2,8 +2,8 @@ package pgmeta
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -39,10 +39,12 @@ type watches struct {
 	// newest is the highest revision that the store has returned, and last is the latest change that it has read.
 	newest int64
 	last   landmark
+	// unread has changes that callers have got before a read, until a read has found them.
+	unread map[landmark]bool
 }
 
 func newWatches() *watches {
-	ws := &watches{wake: sleep.NewBell()}
+	ws := &watches{wake: sleep.NewBell(), unread: make(map[landmark]bool)}
 	ws.open = feed.NewWatches(&ws.mu)
 	return ws
 }
@@ -85,15 +87,15 @@ type reading struct {
 	after int64
 	// events are the events of one revision that were read so far.
 	events []metadata.Event
-	// known and last are watches.newest and watches.last from before the read.
-	known int64
-	last  landmark
+	// known is watches.newest from before the read, and landmarks has watches.last and watches.unread.
+	known     int64
+	landmarks []landmark
 }
 
 func (ws *watches) begin() *reading {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	r := &reading{all: ws, watches: ws.open.All(), known: ws.newest, last: ws.last}
+	r := &reading{all: ws, watches: ws.open.All(), known: ws.newest, landmarks: append(slices.Collect(maps.Keys(ws.unread)), ws.last)}
 	for i, w := range r.watches {
 		if i == 0 || w.After < r.after {
 			r.after = w.After
@@ -118,7 +120,7 @@ func (r *reading) publish() {
 		w.Pass(r.events[0].Entry.Modified, r.events)
 	}
 	if e := r.events[0].Entry; e.Modified > r.all.last.revision {
-		r.all.last = landmark{e.Modified, e.Key, sha256.Sum256(e.Value)}
+		r.all.last = landmarkOf(e)
 	}
 	r.events = nil
 }
@@ -133,6 +135,11 @@ func (r *reading) start(compacted, newest int64) {
 		}
 	}
 	r.all.newest = max(r.all.newest, newest)
+	for _, l := range r.landmarks { // the latest one now stands for all
+		if delete(r.all.unread, l); l.revision > r.all.last.revision {
+			r.all.last = l
+		}
+	}
 }
 
 // end marks the watches as complete up to the newest revision.
@@ -169,7 +176,8 @@ func (s *Store) read(ctx context.Context) error {
 		if r = s.watches.begin(); len(r.watches) == 0 { // also after a failed attempt, which may have passed some changes
 			return nil
 		}
-		return pgclient.ReadByKey(ctx, c, r.scan, s.sql.changes, r.after, r.last.revision, []byte(r.last.key), r.last.hash[:])
+		revisions, keys, hashes := landmarkArgs(r.landmarks)
+		return pgclient.ReadByKey(ctx, c, r.scan, s.sql.changes, r.after, revisions, keys, hashes)
 	})
 	if errors.Is(err, errWentBack) {
 		return s.skipLost(ctx, r.known)
