@@ -4,11 +4,16 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file gives constraints their first modes again between two transactions of a commit. PostgreSQL has no command for that, and no
 // index of the deferrable constraints. So the store defers all of them, except for those that it knows to begin as immediate. At its
-// end, the commit checks this knowledge for the tables that it has used. Other tables then cost nothing.
+// end, the commit checks this knowledge for the tables that it has used. Only pg_locks tells which these are, and it copies the locks of
+// the whole server. So other tables cost time only while they are locked.
 
 const deferAll = "set constraints all deferred"
 
@@ -92,8 +97,11 @@ func (b *statementBatch) readCheck(row [][]byte) {
 // modeRetries is how often a commit is sent again because of its modes: once to forget names, and once to learn some.
 const modeRetries = 2
 
-// doubtsModes reports whether wrong names may be why a later transaction has failed with a code. A constraint may be gone, or no longer
-// begin as immediate. Then the commit has not reached its check.
-func (b *statementBatch) doubtsModes(code string) bool {
-	return b.hadWrongMode || len(b.immediate) > 0 && !mayPass(code) && code != divisionByZero
+// doubtsModes reports whether wrong names may be why a later transaction has failed. A constraint may be gone, or no longer begin as
+// immediate. Then the commit has not reached its check. The violation of another constraint is no reason for doubt.
+func (b *statementBatch) doubtsModes(e *state.StatementError) bool {
+	mayBeReason := func(name string) bool {
+		return e.Constraint == "" || strings.HasSuffix(name, "."+e.Constraint) || strings.HasSuffix(name, "."+pgx.Identifier{e.Constraint}.Sanitize())
+	}
+	return b.hadWrongMode || slices.ContainsFunc(b.immediate, mayBeReason) && !mayPass(e.Code) && e.Code != divisionByZero
 }

@@ -191,3 +191,21 @@ func TestCommitsScanNoCatalog(t *testing.T) {
 		t.Errorf("%q in %s", scan, all)
 	}
 }
+
+// TestModesSurviveOtherViolations lets two transactions of a commit insert the same key. That says nothing about the modes.
+func TestModesSurviveOtherViolations(t *testing.T) {
+	t.Parallel()
+	s := newSharing(t)
+	until(t, "the store knows the immediate constraint", func() bool {
+		s.commit([]string{"select 1"}, []string{"delete from {schema}.lines"})
+		return len(s.immediate.known()) > 0
+	})
+	insert := []string{"insert into {schema}.kinds values ('twice')"}
+	until(t, "the commit is fast enough to reach the second transaction", func() bool {
+		e := s.commit(insert, insert)
+		return e != nil && e.Shared && e.Constraint == "kinds_pkey"
+	})
+	if len(s.immediate.known()) == 0 {
+		t.Error("the store has forgotten the immediate constraint, and repeated the commit")
+	}
+}

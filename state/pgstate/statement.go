@@ -60,7 +60,7 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 		return err
 	}
 	err := s.connections.Send(ctx, attempt)
-	for retries := 0; later != nil && later.Shared && b.doubtsModes(later.Code); retries++ {
+	for retries := 0; later != nil && later.Shared && b.doubtsModes(later); retries++ {
 		if s.immediate.learn(b.immediate, b.needed); retries == modeRetries {
 			break
 		}
