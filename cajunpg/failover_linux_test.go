@@ -41,7 +41,8 @@ func TestLostCommitLeavesMemory(t *testing.T) {
 	db := pgtest.Connect(t, server.Conn)
 	plain.want(t, node, 1)
 	keyed := func() uint64 {
-		reply, _ := once.add.Call(cajun.WithIdempotencyKey(pgtest.Deadline(t), "key"), cajun.NewPid(node, once.kind, "a"), &greeterv1.GreetRequest{})
+		ctx := cajun.WithIdempotencyKey(pgtest.Deadline(t), "key")
+		reply, _ := once.add.Call(ctx, cajun.NewPid(node, once.kind, "a"), &greeterv1.GreetRequest{})
 		return reply.GetGreetings()
 	}
 	once.want(t, node, 1)

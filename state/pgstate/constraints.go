@@ -101,7 +101,8 @@ const modeRetries = 2
 // immediate. Then the commit has not reached its check. The violation of another constraint is no reason for doubt.
 func (b *statementBatch) doubtsModes(e *state.StatementError) bool {
 	mayBeReason := func(name string) bool {
-		return e.Constraint == "" || strings.HasSuffix(name, "."+e.Constraint) || strings.HasSuffix(name, "."+pgx.Identifier{e.Constraint}.Sanitize())
+		return e.Constraint == "" || strings.HasSuffix(name, "."+e.Constraint) ||
+			strings.HasSuffix(name, "."+pgx.Identifier{e.Constraint}.Sanitize())
 	}
 	return b.hadWrongMode || slices.ContainsFunc(b.immediate, mayBeReason) && !mayPass(e.Code) && e.Code != divisionByZero
 }
