@@ -43,6 +43,8 @@ type watch struct {
 	origin   string
 	tag      tag
 	decision decision
+	// resent is the text of the tag whose result the client wants again. It is empty after the first update.
+	resent string
 
 	// reader is nil until the watch begins, which it tries at beginAt. failures counts the beginnings since the last reply.
 	reader   *dispatch.Reader
@@ -85,6 +87,7 @@ func (w *watch) read(asked *watchv1.Watch) (err error) {
 	w.first = asked.GetJson() + string(asked.GetBinary())
 	w.origin = originOf(asked.GetMethod(), w.key, w.first)
 	if w.tag, err = parseTag(w.origin, asked.GetTag()); asked.GetResend() {
+		w.resent = strings.Clone(strings.TrimPrefix(asked.GetTag(), w.origin))
 		clear(w.tag.hash[:])
 	}
 	return err
@@ -176,12 +179,18 @@ func (w *watch) fail(err error) *update {
 	return w.ifNew(w.stream.format.errorUpdate(e, w.tag, w.isEnded))
 }
 
-// ifNew returns the update and notes its tag, or returns nil if the client already has this result.
+// ifNew returns the update and notes its tag, or returns nil if the client already has this result. A result that is only sent again
+// keeps the client's tag, by which the client knows it, although the lives of a feed may have another text.
 func (w *watch) ifNew(u *update) *update {
+	had, resent := u.tag, w.resent
+	had.lives, w.resent = w.tag.lives, ""
 	if w.tag.lives = u.tag.lives; u.tag == w.tag && !w.isEnded {
 		return nil
 	}
 	w.tag = u.tag
+	if resent != "" && resent == had.String() { // server-sent events, which contain their tags, are never sent again
+		return &update{tag: had, tagText: resent, encoded: u.encoded, refusal: u.refusal}
+	}
 	return u
 }
 

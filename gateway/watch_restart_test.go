@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/gateway"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
+	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
 )
 
 func TestLogBeginsAnewWhileClientIsAway(t *testing.T) {
@@ -49,5 +50,31 @@ func TestLogBeginsAnewWhileClientIsAway(t *testing.T) {
 		w.want(0, "{}")
 		o.post("a", "x")
 		w.wantNotes(0, "x")
+	}
+}
+
+// TestResentResultKeepsItsTag has two clients of one feed, whose tags have the same lives in different texts.
+func TestResentResultKeepsItsTag(t *testing.T) {
+	t.Parallel()
+	o := openBoards(t)
+	o.post("a", "1")
+	logs := []*watchv1.Watch{watchOf("Notes", "a", ""), watchOf("Notes", "a", "")}
+	for i, base := range []string{o.here, o.elsewhere} {
+		w := watchAt(t, base, logs[i])
+		w.wantNotes(0, "1")
+		w.leave()
+	}
+	var w *watcher
+	for _, log := range logs {
+		had := log.GetTag()
+		log.Resend = true
+		if w = watchAt(t, o.here, log); w.want(0, "{}").GetTag() != had {
+			t.Errorf("the tag %s has become %s without a new result", had, log.GetTag())
+		}
+	}
+	had := logs[1].GetTag()
+	o.post("a", "1")
+	if w.wantNotes(0, "1"); logs[1].GetTag() == had {
+		t.Error("a new page has the tag of the one before")
 	}
 }
