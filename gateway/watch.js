@@ -251,7 +251,11 @@ class Seat {
     if (origin === this.#origin) return this.renew();
     this.leave();
     if (!(this.#origin = origin)) return;
-    this.#channel = new BroadcastChannel("cajun.watch.v1 " + origin);
+    try {
+      this.#channel = new BroadcastChannel("cajun.watch.v1 " + origin);
+    } catch {
+      return; // a browser may forbid it, for example in a frame without storage. The stream then stays open.
+    }
     this.#channel.onmessage = ({ data }) => this.#hear(data);
     const { signal } = (this.#listening = new AbortController());
     const on = (target, type, isFrozen) => target.addEventListener(type, () => {

@@ -193,6 +193,20 @@ const tests = {
       live.close();
     }
   },
+  async "a page that may not open a BroadcastChannel gets its results"() {
+    const real = BroadcastChannel;
+    let refusals = 0;
+    globalThis.document = { baseURI: first };
+    globalThis.BroadcastChannel = function () { throw (refusals++, new DOMException("no storage", "SecurityError")); };
+    const live = connect(first), counts = follow(live, "Count", "frame");
+    await until(() => counts.length === 1);
+    await post("frame", "x");
+    await until(() => counts.length === 2);
+    assert.equal(refusals, 1);
+    live.close();
+    delete globalThis.document;
+    globalThis.BroadcastChannel = real;
+  },
   async "a gateway of v0.3.0 is left for the next one"() {
     globalThis.fetch = async (url, init) => url.startsWith(first) ? Response.json({ code: "unimplemented" }, { status: 404 }) : realFetch(url, init);
     const statuses = [], live = connect([first, second], { onStatus: (status, reason) => statuses.push([status, reason?.code]) });
