@@ -3,8 +3,11 @@ package tenants_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/cajun-go/cajun"
@@ -42,6 +45,38 @@ func TestOperatorsSeeNoHiddenField(t *testing.T) {
 		} {
 			if strings.Contains(got, tenants.Secret) || strings.Contains(got, "before") || !strings.Contains(got, "cents") {
 				t.Errorf("the %s is %s", view, got)
+			}
+		}
+	})
+}
+
+// fullStore refuses seals while it is full.
+type fullStore struct {
+	*memstate.Store
+	isFull atomic.Bool
+}
+
+func (*fullStore) AllowsRows() bool { return true }
+
+func (s *fullStore) Seal(ctx context.Context, seals []state.Seal) []error {
+	if s.isFull.Load() {
+		return slices.Repeat([]error{errors.New("the store is full")}, len(seals))
+	}
+	return s.Store.Seal(ctx, seals)
+}
+
+func TestHistoryIsReadWithoutSeal(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const kind, key = tenantsv1cajun.InvoiceKind, "acme/1"
+		store := &fullStore{Store: memstate.New()}
+		w := newWorld(t, 1, cajun.WithState(store))
+		w.program.Fill(t, w.invoice(key))
+		store.isFull.Store(true)
+		defer store.isFull.Store(false)
+		for _, field := range []string{"", "cents"} {
+			got, err := w.Node(0).Runtime().Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: kind, Key: key, Field: field})
+			if len(got.GetEntries()) == 0 {
+				t.Errorf("the history of the field %q is empty: %v", field, err)
 			}
 		}
 	})

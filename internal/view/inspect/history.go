@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"context"
+	"errors"
 	"math"
 	"slices"
 	"strconv"
@@ -90,9 +91,27 @@ func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) 
 	return &adminv1.ReadHistoryResponse{Entries: p.entries}, nil
 }
 
+// alreadySealed is a store that leaves out Seal, which is a write.
+type alreadySealed struct{ state.Store }
+
+func (alreadySealed) Seal(_ context.Context, seals []state.Seal) []error {
+	return make([]error, len(seals))
+}
+
+// schemasOf returns the schemas of the state and the rows of a hosted kind. It also works on a full store, because the node has sealed
+// their shard at its start.
+func (l *Local) schemasOf(ctx context.Context, kind string) (map[string]stateschema.History, error) {
+	names := []string{kind, stateschema.RowsOf(kind)}
+	known, err := stateschema.Load(ctx, alreadySealed{l.State}, names)
+	if errors.As(err, new(*state.FencedError)) {
+		return stateschema.Load(ctx, l.State, names)
+	}
+	return known, err
+}
+
 // historyHider returns what hides the fields that have got debug_redact after their entries were stored.
 func (l *Local) historyHider(ctx context.Context, kind string) (*historyentry.Hider, error) {
-	known, err := stateschema.Load(ctx, l.State, []string{kind, stateschema.RowsOf(kind)})
+	known, err := l.schemasOf(ctx, kind)
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +122,7 @@ func (l *Local) historyHider(ctx context.Context, kind string) (*historyentry.Hi
 // namesOfField returns the names that a field such as address.city has had in the programs of a kind, because an entry keeps the name
 // of its time.
 func (l *Local) namesOfField(ctx context.Context, kind, field string) (names []string, fail *rpc.Failure) {
-	known, err := stateschema.Load(ctx, l.State, []string{kind, stateschema.RowsOf(kind)})
+	known, err := l.schemasOf(ctx, kind)
 	if err != nil {
 		return nil, rpc.Unavailable("the history cannot be read now: %v", err)
 	}
