@@ -14,6 +14,8 @@ const (
 	maxTraced, traceBytes = 10_000, 4 << 10
 	// parentMark precedes the number of the parent in the trace of a goroutine.
 	parentMark = " in goroutine "
+	// stepMark is the function that starts the goroutine of a step. runMark is in the trace of a goroutine in the code of a process.
+	stepMark, runMark = "/internal/task/process.(*step).call", "/internal/task/process.(*Branch)."
 )
 
 // placeInProfile returns the file and the line at which the goroutines of a record are.
@@ -23,17 +25,43 @@ func placeInProfile(record string) string {
 	return frame[strings.LastIndexByte(frame, '\t')+1:]
 }
 
+// ancestry is the result of a trace.
+type ancestry struct {
+	// ancestors has the numbers of the goroutines that were looked for, and of those that have started them.
+	ancestors map[uint64]bool
+	// unrelated has their records in the profile, unless one of the ancestors was in the code of a process.
+	unrelated map[string]bool
+}
+
+// update finds the ancestors of the goroutines in these records. It takes no trace if the last one has found all of them unrelated.
+func (a *ancestry) update(records map[string]bool) {
+	places, isKnown := make(map[string]bool), true
+	for record := range records {
+		places[placeInProfile(record)], isKnown = true, isKnown && a.unrelated[record]
+	}
+	if isKnown {
+		return
+	}
+	*a = ancestry{}
+	if runtime.NumGoroutine() <= maxTraced {
+		var hasRun bool
+		if a.ancestors, hasRun = ancestorsAt(places); !hasRun {
+			a.unrelated = records
+		}
+	}
+}
+
 // ancestorsAt returns the numbers of the goroutines that are at one of these places, and those of their ancestors. A goroutine that has
-// ended is the last one that it finds.
-func ancestorsAt(places map[string]bool) map[uint64]bool {
+// ended, or that runs the function of a step, is the last one that it finds. hasRun is true if one of them is in the code of a process.
+func ancestorsAt(places map[string]bool) (ancestors map[uint64]bool, hasRun bool) {
 	traces := make([]byte, (runtime.NumGoroutine()+256)*traceBytes)
-	parents, ancestors := make(map[uint64]uint64), make(map[uint64]bool)
+	parents, isInRun := make(map[uint64]uint64), make(map[uint64]bool)
 	var found []uint64
 	for trace := range bytes.SplitSeq(traces[:runtime.Stack(traces, true)], []byte("\n\n")) {
 		id := goroutineID(trace)
-		if _, parent, ok := bytes.Cut(trace, []byte(parentMark)); ok {
+		if before, parent, ok := bytes.Cut(trace, []byte(parentMark)); ok && !bytes.HasSuffix(before, []byte(stepMark)) {
 			parent, _, _ = bytes.Cut(parent, []byte("\n"))
-			parents[id] = goroutineID(parent)
+			parents[id], isInRun[id] = goroutineID(parent), bytes.Contains(trace, []byte(runMark))
 		}
 		_, place, _ := bytes.Cut(trace, []byte("\n\t"))
 		place, _, _ = bytes.Cut(place, []byte("\n"))
@@ -41,10 +69,11 @@ func ancestorsAt(places map[string]bool) map[uint64]bool {
 			found = append(found, id)
 		}
 	}
+	ancestors = make(map[uint64]bool)
 	for _, id := range found {
 		for ; id != 0 && !ancestors[id]; id = parents[id] {
-			ancestors[id] = true
+			ancestors[id], hasRun = true, hasRun || isInRun[id]
 		}
 	}
-	return ancestors
+	return ancestors, hasRun
 }

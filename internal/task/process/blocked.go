@@ -41,12 +41,13 @@ type sighting struct {
 	ancestors map[uint64]bool
 }
 
-// look finds the goroutines for whose records in the profile isWanted is true.
-func look(isWanted func(record string) bool) sighting {
+// look finds the goroutines for whose records in the profile isWanted is true. It updates the last trace if necessary.
+func look(isWanted func(record string) bool, last *ancestry) sighting {
 	var profile strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // a Builder does not fail
-	s, places := sighting{labels: make(map[string]bool)}, make(map[string]bool)
-	for record := range strings.SplitSeq(profile.String(), "\n\n") {
+	s, foreign := sighting{labels: make(map[string]bool)}, make(map[string]bool)
+	_, records, _ := strings.Cut(profile.String(), "\n") // the first line counts all goroutines
+	for record := range strings.SplitSeq(records, "\n\n") {
 		if !strings.Contains(record, "\n# labels: ") || !isWanted(record) {
 			continue
 		}
@@ -54,11 +55,12 @@ func look(isWanted func(record string) bool) sighting {
 			label, _, _ := strings.Cut(rest, `"`)
 			s.labels[label] = true
 		} else {
-			places[placeInProfile(record)] = true
+			foreign[strings.Clone(record)] = true
 		}
 	}
-	if len(places) > 0 && runtime.NumGoroutine() <= maxTraced {
-		s.ancestors = ancestorsAt(places)
+	if len(foreign) > 0 {
+		last.update(foreign)
+		s.ancestors = last.ancestors
 	}
 	return s
 }
@@ -66,7 +68,7 @@ func look(isWanted func(record string) bool) sighting {
 // has reports whether one of the goroutines belongs to a run. r.mu is held.
 func (s sighting) has(r *Run) bool {
 	for id := range r.strands {
-		if s.ancestors[id] {
+		if s.ancestors[id] && !r.ofSteps[id] {
 			return true
 		}
 	}
@@ -80,7 +82,8 @@ func (r *Run) lingers(site uint32) bool {
 	if !r.mayHaveSpawned || isKnown && !had {
 		return false
 	}
-	found := look(func(record string) bool { return !strings.Contains(record, "/internal/task/process.(*Branch).runCode") }).has(r)
+	isOther := func(record string) bool { return !strings.Contains(record, "/internal/task/process.(*Branch).runCode") }
+	found := look(isOther, new(ancestry)).has(r)
 	r.process.lingering[site] = had || found
 	return found
 }
@@ -90,6 +93,7 @@ type blockedRuns struct {
 	mu          sync.Mutex
 	taken, next time.Time
 	seen        sighting
+	traced      ancestry
 }
 
 // after returns the goroutines that were blocked at a moment after a time. If it is too early for another look, it returns the
@@ -102,7 +106,7 @@ func (b *blockedRuns) after(since time.Time) (blocked sighting, wait time.Durati
 			return sighting{}, wait
 		}
 		b.taken = time.Now()
-		b.seen = look(isAtChannel)
+		b.seen = look(isAtChannel, &b.traced)
 		b.next = time.Now().Add(lookShare * time.Since(b.taken))
 	}
 	return b.seen, 0

@@ -143,6 +143,8 @@ type goroutines struct {
 	result error
 	// strands has the strand of each other goroutine that has begun a step, by its number.
 	strands map[uint64]int64
+	// ofSteps tells which of them run the function of a step. The goroutines that they start do not belong to the run.
+	ofSteps map[uint64]bool
 	// hasForeign is true if a goroutine of the program has begun a step. hasPlain is true if such a goroutine belongs to no group.
 	hasForeign, hasPlain bool
 	// hasJoined is true if a step has returned outside of the method's goroutine.
@@ -187,7 +189,10 @@ func (g *goroutines) noteCaller(c caller) {
 		return
 	}
 	if g.strands == nil {
-		g.strands = make(map[uint64]int64)
+		g.strands, g.ofSteps = make(map[uint64]int64), make(map[uint64]bool)
+	}
+	if c.role == inStep {
+		g.ofSteps[c.id] = true
 	}
 	g.strands[c.id] += 0
 	g.mayHaveSpawned = true

@@ -234,6 +234,42 @@ func TestPipelines(t *testing.T) {
 	}
 }
 
+// TestLabelledGoroutinesOfSteps has steps that leave a goroutine with profiler labels at a channel. It must not keep the run in memory.
+func TestLabelledGoroutinesOfSteps(t *testing.T) {
+	t.Parallel()
+	for name, f := range map[string]func(p *process, work func()) error{
+		"worker of a step with a step": func(p *process, work func()) error {
+			return p.Step("outer", func(context.Context, string) error {
+				go work()
+				return p.Step("inner", func(context.Context, string) error { return nil })
+			})
+		},
+		"step that goes on after it has lost": func(p *process, work func()) error {
+			_, err := cajun.First(p, "first", func(p *process) error {
+				return p.Step("slow", func(context.Context, string) error { work(); return nil })
+			}, func(p *process) error { p.Sleep("timeout", time.Second); return nil })
+			return err
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				end := make(chan struct{})
+				defer close(end)
+				var ends atomic.Int32
+				startOne(t, func(p *process) error {
+					defer ends.Add(1)
+					err := f(p, func() { pprof.Do(context.Background(), pprof.Labels("job", "pool"), func(context.Context) { <-end }) })
+					p.Sleep("night", day)
+					return err
+				}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+				if <-time.After(time.Minute); ends.Load() == 0 { // fake time
+					t.Error("the run is still in memory")
+				}
+			})
+		})
+	}
+}
+
 // TestStepWithContextOfGroup has a step that ends with the final error of another one.
 func TestStepWithContextOfGroup(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
