@@ -109,7 +109,7 @@ func isCalledBy(caller string) bool {
 }
 
 // CaptureRead returns the call that a method of a generated Pid would make. It refuses other functions, because a watch would
-// leave out all that they do besides this call.
+// leave out all that they do besides this call. It runs a closure of a generic function before it can refuse it.
 func CaptureRead[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) (Read, error) {
 	c, capturing := newCapture(ctx, "CaptureRead")
 	if mayBeMethodValue(method) {

@@ -24,6 +24,7 @@ func QueueNamed(from Caller, kind, key, method string) Queue {
 }
 
 // QueueOf returns the queue of a method of a generated Pid. For other functions, it returns a queue that refuses all requests.
+// It runs a closure of a generic function before it can tell.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
 	c, capturing := newCapture(context.Background(), "QueueOf")
 	if mayBeMethodValue(method) {
