@@ -287,6 +287,38 @@ func TestNoFalseDeath(t *testing.T) {
 	})
 }
 
+// waiting is a broker whose Connect waits until it may answer, like Kafka after the crash of one of its servers.
+type waiting struct {
+	*memory
+	answers chan struct{}
+}
+
+func (w waiting) Connect(ctx context.Context, inbox string, in Handler) (Conn, error) {
+	select {
+	case <-w.answers:
+		return w.memory.Connect(ctx, inbox, in)
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// TestSlowReconnect checks that the other nodes get their time to connect again, however long this node has needed.
+func TestSlowReconnect(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		broker := waiting{newMemory(atOnce), make(chan struct{}, 1)}
+		broker.answers <- struct{}{}
+		a := openNetwork(t, broker, "a")
+		defer a.end()
+		broker.restart()
+		time.Sleep(2 * settleTime) // fake time
+		broker.answers <- struct{}{}
+		synctest.Wait()
+		if _, err := a.Dial(t.Context(), "b"); err == nil || !strings.Contains(err.Error(), "no inbox yet") {
+			t.Errorf("Dial says %v", err)
+		}
+	})
+}
+
 // TestHangingNode dials a node that has an inbox but does not read it. The error must not say that the inbox is
 // missing.
 func TestHangingNode(t *testing.T) {

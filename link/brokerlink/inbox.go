@@ -31,8 +31,6 @@ const (
 type inbox struct {
 	name    string
 	network *network
-	// settled is the time when all live nodes must be connected to the broker.
-	settled time.Time
 	// life ends when the connection to the broker is lost, and ends all conns. The cause is the reason.
 	life context.Context
 	stop context.CancelCauseFunc
@@ -44,6 +42,8 @@ type inbox struct {
 
 	mu    sync.Mutex
 	conns map[connID]*conn
+	// settled is the time when all live nodes must be connected to the broker.
+	settled time.Time
 }
 
 type reply struct {
@@ -51,9 +51,10 @@ type reply struct {
 	message []byte
 }
 
-// connect opens the inbox of a network.
-func connect(ctx context.Context, n *network, settled time.Time) (*inbox, error) {
-	in := &inbox{name: n.name, network: n, settled: settled, ready: make(chan struct{}),
+// connect opens the inbox of a network. The time settle begins when the broker has answered, because Connect may wait for the
+// end of an outage.
+func connect(ctx context.Context, n *network, settle time.Duration) (*inbox, error) {
+	in := &inbox{name: n.name, network: n, ready: make(chan struct{}),
 		replies: make(chan reply, maxReplies), conns: make(map[connID]*conn)}
 	in.life, in.stop = context.WithCancelCause(n.life)
 	broker, err := n.broker.Connect(ctx, n.name, in)
@@ -61,6 +62,9 @@ func connect(ctx context.Context, n *network, settled time.Time) (*inbox, error)
 		in.stop(err)
 		return nil, fmt.Errorf("brokerlink: cannot connect to the broker: %w", err)
 	}
+	in.mu.Lock()
+	in.settled = time.Now().Add(settle)
+	in.mu.Unlock()
 	in.broker = broker
 	close(in.ready)
 	return in, nil
@@ -229,7 +233,7 @@ func (in *inbox) NoInbox(peer string) {
 	}
 }
 
-// missing returns the error for a peer without an inbox.
+// missing returns the error for a peer without an inbox. The caller holds in.mu.
 func (in *inbox) missing(peer string) error {
 	if time.Now().Before(in.settled) {
 		return fmt.Errorf("brokerlink: %q has no inbox yet, because the broker was unreachable; retry soon", peer)
@@ -258,7 +262,9 @@ func (in *inbox) dial(ctx context.Context, peer string) (net.Conn, error) {
 		if err == nil {
 			err = in.publish(ctx, peer, ask.append(nil))
 			if errors.Is(err, ErrNoInbox) {
+				in.mu.Lock()
 				err = in.missing(peer)
+				in.mu.Unlock()
 			}
 		}
 		if err != nil {

@@ -35,7 +35,7 @@ const closeGrace = 250 * time.Millisecond
 func (n *network) start(ctx context.Context) error {
 	n.life, n.stop = context.WithCancel(context.Background())
 	n.closing, n.close = context.WithCancel(n.life)
-	in, err := connect(ctx, n, time.Time{})
+	in, err := connect(ctx, n, 0)
 	if err != nil {
 		n.stop()
 		return err
@@ -63,7 +63,7 @@ func (n *network) run() {
 			if failures++; !backoff.Wait(n.closing, failures) {
 				return
 			}
-			if in, err = connect(n.closing, n, time.Now().Add(settleTime)); err != nil {
+			if in, err = connect(n.closing, n, settleTime); err != nil {
 				n.log.Debug("the link cannot connect to its broker yet", "inbox", n.name, "error", err)
 				continue
 			}
