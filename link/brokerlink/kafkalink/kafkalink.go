@@ -4,8 +4,9 @@
 //	node, err := cajun.Start(ctx, store, cajun.WithTransport(kafkalink.New([]string{"kafka-0:9092"})))
 //
 // Each node creates a topic with one partition, and deletes it when it stops. The name of the topic is "cajun-link-"
-// and the name of the inbox. The topic of a killed node stays until another node starts after a day and deletes it. The
-// nodes need the permissions to create, describe, read, write and delete all topics with this prefix.
+// and the name of the inbox. A node that starts deletes the topics of killed nodes, which have no message of the last day left.
+// The nodes need the permissions to create, describe, read, write and delete all topics with this prefix. They need no consumer group,
+// and no automatic creation of topics.
 //
 // # Stored calls
 //
@@ -17,9 +18,10 @@
 // # Failure of a broker
 //
 // The topics have the default number of replicas. Kafka delivers a message only when all replicas in sync have it. So the crash of
-// one broker stops each topic with a replica there, until Kafka has noticed the crash after 9 to 30 s. After about 6 s the nodes
-// end their streams, and calls between them wait or fail until Kafka works again. A broker that stops in order causes no such
-// pause.
+// one broker stops each topic with a replica there, until Kafka has removed the broker. That takes about as long as its setting
+// broker.session.timeout.ms, which is 9 s by default, and longer if the broker was also the active controller. After about 4 s the nodes
+// end their streams, and calls between them wait or fail until Kafka works again. A node that starts meanwhile waits for up to 30 s. A
+// broker that stops in order causes no such pause.
 package kafkalink
 
 import (
@@ -53,6 +55,10 @@ const (
 	deadAfter = 24 * time.Hour
 	// flushTimeout limits the time to send a message, and the time of Close.
 	flushTimeout = 5 * time.Second
+	// openTimeout limits Connect. It is longer than the time in which Kafka usually removes a dead broker.
+	openTimeout = 30 * time.Second
+	// retryPause is the time between the attempts of the client. Its default grows to 5 s, and would prolong each outage.
+	retryPause = 250 * time.Millisecond
 )
 
 // New returns a link over Kafka. The brokers are addresses like "host:9092". The options may set TLS and the user.
@@ -67,7 +73,8 @@ type broker struct {
 
 // Connect creates a topic with one partition.
 func (b broker) Connect(ctx context.Context, inbox string, in brokerlink.Handler) (brokerlink.Conn, error) {
-	client, err := kgo.NewClient(slices.Concat([]kgo.Opt{kgo.SeedBrokers(b.brokers...)}, b.opts, []kgo.Opt{
+	defaults := []kgo.Opt{kgo.SeedBrokers(b.brokers...), kgo.RetryBackoffFn(func(int) time.Duration { return retryPause })}
+	client, err := kgo.NewClient(slices.Concat(defaults, b.opts, []kgo.Opt{
 		// Kafka 2.7 identifies a topic only by its name, and so does the client. Otherwise, the client cannot use a topic
 		// that was deleted and created again.
 		kgo.MaxVersions(kversion.V2_7_0()),
@@ -85,12 +92,13 @@ func (b broker) Connect(ctx context.Context, inbox string, in brokerlink.Handler
 	c := &conn{topic: prefix + inbox, client: client, admin: kadm.NewClient(client), in: in}
 	c.life, c.end = context.WithCancel(context.Background())
 	c.close = sync.OnceValue(c.shutdown)
-	if err := c.open(ctx); err != nil {
+	first, err := c.open(ctx)
+	if err != nil {
 		c.end()
 		client.Close()
-		return nil, fmt.Errorf("kafkalink: creating the topic %q: %w", c.topic, err)
+		return nil, fmt.Errorf("kafkalink: %w", err)
 	}
-	c.running.Go(c.receive)
+	c.running.Go(func() { c.receive(first) })
 	c.running.Go(c.clean)
 	return c, nil
 }
@@ -109,9 +117,22 @@ type conn struct {
 	end  context.CancelFunc
 }
 
-// open creates the topic, and starts to consume it after its own first message. If a node was killed, its topic still
-// exists and contains old messages.
-func (c *conn) open(ctx context.Context) error {
+// open creates the topic, and returns its first new messages. So the node only starts when its topic works.
+func (c *conn) open(ctx context.Context) (kgo.Fetches, error) {
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
+	if err := c.create(ctx); err != nil {
+		return nil, fmt.Errorf("creating the topic %q: %w", c.topic, err)
+	}
+	first, err := c.begin(ctx)
+	if errors.Is(err, kerr.TopicAuthorizationFailed) {
+		_, _ = c.admin.DeleteTopic(ctx, c.topic) // Otherwise, each attempt to start leaves a topic.
+	}
+	return first, err
+}
+
+// create creates the topic, unless it exists.
+func (c *conn) create(ctx context.Context) error {
 	settings := map[string]*string{
 		"retention.ms":    kadm.StringPtr("600000"),
 		"retention.bytes": kadm.StringPtr("268435456"),
@@ -123,48 +144,71 @@ func (c *conn) open(ctx context.Context) error {
 		delete(settings, "segment.ms")
 		_, err = c.admin.CreateTopic(ctx, 1, -1, settings, c.topic)
 	}
-	if err != nil && !errors.Is(err, kerr.TopicAlreadyExists) {
-		return err
+	if errors.Is(err, kerr.TopicAlreadyExists) {
+		return nil
 	}
-	first := &kgo.Record{Topic: c.topic}
+	return err
+}
+
+// begin writes an empty message, and reads the topic from there. If a node was killed, its topic still exists and contains old
+// messages.
+func (c *conn) begin(ctx context.Context) (kgo.Fetches, error) {
+	offset, err := c.mark(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("writing to the topic %q: %w", c.topic, err)
+	}
+	c.client.AddConsumePartitions(map[string]map[int32]kgo.Offset{c.topic: {0: kgo.NewOffset().At(offset)}})
+	first, err := c.poll(ctx, int(openTimeout/probeInterval))
+	if err != nil {
+		return nil, fmt.Errorf("reading the topic %q: %w", c.topic, err)
+	}
+	return first, nil
+}
+
+// mark writes an empty message, and returns its offset. It retries until ctx ends, because the brokers may learn of a new topic late, and
+// its leader may be a dead broker that Kafka has not removed yet.
+func (c *conn) mark(ctx context.Context) (int64, error) {
 	for {
-		switch err := c.client.ProduceSync(ctx, first).FirstErr(); {
-		case err == nil:
-			start := kgo.NewOffset().At(first.Offset + 1)
-			c.client.AddConsumePartitions(map[string]map[int32]kgo.Offset{c.topic: {0: start}})
-			return nil
-		case !errors.Is(err, kerr.UnknownTopicOrPartition): // The brokers may learn of a new topic late.
-			return err
+		r := &kgo.Record{Topic: c.topic}
+		err := c.client.ProduceSync(ctx, r).FirstErr()
+		if refusal, ok := errors.AsType[*kerr.Error](err); err == nil || ok && !refusal.Retriable {
+			return r.Offset, err
+		}
+		select {
+		case <-time.After(retryPause):
+		case <-ctx.Done():
+			return 0, fmt.Errorf("%w; the last attempt: %w", ctx.Err(), err)
 		}
 	}
 }
 
-// receive passes messages to the handler until the connection ends.
-func (c *conn) receive() {
-	for probes := 0; ; {
-		ctx, cancel := context.WithTimeout(c.life, probeInterval)
-		fetched := c.client.PollFetches(ctx)
+// poll waits for the next messages. It sends at most the given number of probes, and then returns an error.
+func (c *conn) poll(ctx context.Context, probes int) (kgo.Fetches, error) {
+	for ; ; probes-- {
+		interval, cancel := context.WithTimeout(ctx, probeInterval)
+		fetched := c.client.PollFetches(interval)
 		cancel()
-		err := fetched.Err()
-		if errors.Is(err, context.DeadlineExceeded) && probes < maxProbes {
-			probes++
-			c.publish(c.topic, nil)
-			continue
+		if err := fetched.Err(); !errors.Is(err, context.DeadlineExceeded) || probes == 0 || ctx.Err() != nil {
+			return fetched, err
 		}
-		if err != nil {
-			c.call(func(in brokerlink.Handler) {
-				c.end()
-				in.Lost(fmt.Errorf("kafkalink: the topic %q does not answer: %w", c.topic, err))
-			})
-			return
-		}
-		probes = 0
+		c.publish(c.topic, nil)
+	}
+}
+
+// receive passes the fetched messages and all later ones to the handler, until the connection ends.
+func (c *conn) receive(fetched kgo.Fetches) {
+	var err error
+	for ; err == nil; fetched, err = c.poll(c.life, maxProbes) {
 		fetched.EachRecord(func(r *kgo.Record) {
 			if len(r.Value) > 0 {
 				c.call(func(in brokerlink.Handler) { in.Receive(r.Value) })
 			}
 		})
 	}
+	c.call(func(in brokerlink.Handler) {
+		c.end()
+		in.Lost(fmt.Errorf("kafkalink: the topic %q does not answer: %w", c.topic, err))
+	})
 }
 
 // call calls the handler, unless the connection has ended.

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -48,11 +49,22 @@ func TestBroker(t *testing.T) {
 	b := broker{brokers: s.ListenAddrs()}
 	t.Run("LateMetadata", func(t *testing.T) { testLateMetadata(t, s, b) })
 	t.Run("MissingTopic", func(t *testing.T) { testMissingTopic(t, s, b) })
-	t.Run("DeletedTopic", func(t *testing.T) { testDeletedTopic(t, s, b) })
-	t.Run("DeadNodes", func(t *testing.T) { testDeadNodes(t, s, b) })
-	t.Run("Retention", func(t *testing.T) { testRetention(t, s, b) })
+	t.Run("RefusedRetention", func(t *testing.T) { testRefusedRetention(t, s, b) })
+	t.Run("ShortPauses", func(t *testing.T) { testShortPauses(t, s, b) })
+	t.Run("LateLeader", func(t *testing.T) { testLateLeader(t, s, b) })
+	testAll(t, b, connectAdmin(t, b), s)
+}
+
+// testAll runs the tests that the fake and Apache Kafka must both pass. The admin has all rights.
+func testAll(t *testing.T, b broker, admin admin, s brokertest.Server) {
+	t.Run("DeletedTopic", func(t *testing.T) { testDeletedTopic(t, admin, b) })
+	t.Run("DeadNodes", func(t *testing.T) { testDeadNodes(t, admin, b) })
+	t.Run("Retention", func(t *testing.T) {
+		brokertest.Connect(t, b, "own")
+		await(t, "short segments", func() bool { return admin.setting(t, prefix+"own", "segment.ms") == "600000" })
+	})
 	t.Run("BrokerWithoutAddress", func(t *testing.T) {
-		brokertest.Connect(t, broker{brokers: append([]string{"kafka..0:9092"}, b.brokers...)}, "second") // Go does not look up this name
+		brokertest.Connect(t, broker{append([]string{"kafka..0:9092"}, b.brokers...), b.opts}, "second") // Go does not look up this name
 	})
 	t.Run("Link", func(t *testing.T) {
 		brokertest.RunLink(t, b, func(c brokerlink.Conn) { c.(*conn).end() })
@@ -85,58 +97,127 @@ func testMissingTopic(t *testing.T, s *server, b broker) {
 	}
 }
 
-// testRetention checks that a topic has short segments, unless the brokers refuse them.
-func testRetention(t *testing.T, s *server, b broker) {
-	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.CreateTopics}, Topic: prefix + "managed", Err: kerr.PolicyViolation, Count: 1})
-	for inbox, want := range map[string]bool{"own": true, "managed": false} {
-		brokertest.Connect(t, b, inbox)
-		settings := s.TopicInfo(prefix + inbox).Configs
-		if ms := settings["segment.ms"]; (ms != nil && *ms == "600000") != want || settings["retention.ms"] == nil {
-			t.Errorf("%s has the settings %v", inbox, settings)
-		}
+// testShortPauses checks that the pauses between attempts do not grow. Those of the client's default would take 10 s or more.
+func testShortPauses(t *testing.T, s *server, b broker) {
+	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.CreateTopics}, Topic: prefix + "pauses", Err: kerr.NotController, Count: 6})
+	began := time.Now()
+	brokertest.Connect(t, b, "pauses")
+	if took := time.Since(began); took > 8*time.Second {
+		t.Errorf("Connect took %v", took)
 	}
 }
 
-func testDeletedTopic(t *testing.T, s *server, b broker) {
+// testLateLeader connects while the topic has no leader for longer than a message may wait.
+func testLateLeader(t *testing.T, s *server, b broker) {
+	fault := s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Produce}, Topic: prefix + "leader", Err: kerr.NotLeaderForPartition, Count: -1})
+	defer time.AfterFunc(flushTimeout+2*time.Second, fault.Remove).Stop()
+	brokertest.Connect(t, b, "leader")
+	// At the timeout, the client may also return the last error of the broker. It returns this one at once.
+	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Produce}, Topic: prefix + "retriable", Err: kerr.CorruptMessage, Count: 1})
+	brokertest.Connect(t, b, "retriable")
+}
+
+// testRefusedRetention checks that a topic keeps its other settings if the brokers refuse short segments.
+func testRefusedRetention(t *testing.T, s *server, b broker) {
+	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.CreateTopics}, Topic: prefix + "managed", Err: kerr.PolicyViolation, Count: 1})
+	brokertest.Connect(t, b, "managed")
+	settings := s.TopicInfo(prefix + "managed").Configs
+	if ms := settings["segment.ms"]; (ms != nil && *ms == "600000") || settings["retention.ms"] == nil {
+		t.Errorf("the topic has the settings %v", settings)
+	}
+}
+
+func testDeletedTopic(t *testing.T, admin admin, b broker) {
 	in := brokertest.Connect(t, b, "deleted")
-	if err := s.DeleteTopic(prefix + "deleted"); err != nil {
+	if _, err := admin.DeleteTopic(t.Context(), prefix+"deleted"); err != nil {
 		t.Fatal(err)
 	}
 	in.AwaitLost()
 }
 
 // testDeadNodes checks that a new node deletes only the topics of nodes that were killed.
-func testDeadNodes(t *testing.T, s *server, b broker) {
-	client, err := kgo.NewClient(kgo.SeedBrokers(b.brokers...), kgo.AllowAutoTopicCreation())
+func testDeadNodes(t *testing.T, admin admin, b broker) {
+	const dead, expired, restarted, alive, empty, another = prefix + "a", prefix + "b", prefix + "c", prefix + "d", prefix + "e", "another"
+	for _, topic := range []string{dead, expired, restarted, alive, empty, another} {
+		if _, err := admin.CreateTopic(t.Context(), 1, -1, nil, topic); err != nil {
+			t.Fatal(err)
+		}
+		r := &kgo.Record{Topic: topic, Value: []byte("m")}
+		if topic != alive && topic != expired {
+			r.Timestamp = time.Now().Add(-2 * deadAfter)
+		}
+		if topic != empty {
+			await(t, "a message in "+topic, func() bool { return admin.client.ProduceSync(t.Context(), r).FirstErr() == nil })
+		}
+	}
+	// Kafka deletes the messages of a dead node long before deadAfter.
+	var all kadm.Offsets
+	all.AddOffset(expired, 0, -1, -1)
+	if deleted, err := admin.DeleteRecords(t.Context(), all); err != nil || deleted.Error() != nil {
+		t.Fatal(err, deleted.Error())
+	}
+	brokertest.Connect(t, b, strings.TrimPrefix(restarted, prefix))
+	var topics kadm.TopicDetails
+	await(t, "the deletion of the topics of dead nodes", func() bool {
+		topics = admin.topics(t)
+		return !topics.Has(dead) && !topics.Has(expired)
+	})
+	for _, topic := range []string{restarted, alive, empty, another} {
+		if !topics.Has(topic) {
+			t.Errorf("the topic %q was deleted", topic)
+		}
+	}
+}
+
+// admin is the client with which a test prepares and inspects the brokers.
+type admin struct {
+	*kadm.Client
+	client *kgo.Client
+}
+
+func connectAdmin(t *testing.T, b broker) admin {
+	t.Helper()
+	client, err := kgo.NewClient(append([]kgo.Opt{kgo.SeedBrokers(b.brokers...), kgo.MetadataMinAge(10 * time.Millisecond)}, b.opts...)...)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer client.Close()
-	const dead, restarted, alive, empty, another = prefix + "a", prefix + "b", prefix + "c", prefix + "d", "another"
-	for _, topic := range []string{dead, restarted, alive, another} {
-		r := &kgo.Record{Topic: topic, Value: []byte("m")}
-		if topic != alive {
-			r.Timestamp = time.Now().Add(-2 * deadAfter)
-		}
-		if err := client.ProduceSync(t.Context(), r).FirstErr(); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := s.CreateTopic(empty, 1, nil); err != nil {
+	t.Cleanup(client.Close)
+	return admin{kadm.NewClient(client), client}
+}
+
+func (a admin) topics(t *testing.T) kadm.TopicDetails {
+	t.Helper()
+	topics, err := a.ListTopics(t.Context())
+	if err != nil {
 		t.Fatal(err)
 	}
-	brokertest.Connect(t, b, strings.TrimPrefix(restarted, prefix))
-	timeout, tick := time.After(10*time.Second), time.Tick(10*time.Millisecond)
-	for s.TopicInfo(dead) != nil {
+	return topics
+}
+
+// setting returns a setting of a topic, or "" if the broker does not know the topic yet.
+func (a admin) setting(t *testing.T, topic, name string) string {
+	t.Helper()
+	described, err := a.DescribeTopicConfigs(t.Context(), topic)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range described[0].Configs {
+		if c.Key == name {
+			return c.MaybeValue()
+		}
+	}
+	return ""
+}
+
+// await polls until the condition holds.
+func await(t *testing.T, what string, holds func() bool) {
+	t.Helper()
+	timeout, tick := time.After(time.Minute), time.Tick(50*time.Millisecond)
+	for !holds() {
 		select {
 		case <-tick:
 		case <-timeout:
-			t.Fatal("the topic of a dead node still exists")
-		}
-	}
-	for _, topic := range []string{restarted, alive, empty, another} {
-		if s.TopicInfo(topic) == nil {
-			t.Errorf("the topic %q was deleted", topic)
+			t.Fatalf("timeout while waiting for %s", what)
 		}
 	}
 }
