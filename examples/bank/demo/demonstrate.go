@@ -29,11 +29,14 @@ type Bank struct {
 	// SumInGo and SumInSQL add up all money. SumInSQL has a %s for the schema.
 	SumInGo  func(context.Context, *cajun.Node) (cents int64, err error)
 	SumInSQL string
+	// Link is the option for the link of all nodes and clients. With nil, they connect directly.
+	Link cajun.Option
 }
 
 // Run runs the program, and returns its exit code.
 func Run(args []string, bank Bank) int {
 	s, err := parse(args, os.Stdout)
+	s.Link = bank.Link
 	return harness.Main("bank", err, func(ctx context.Context) error {
 		switch s.role {
 		case roleEtcd:

@@ -29,6 +29,8 @@ type Settings struct {
 	LeaseTTL               time.Duration
 	Duration, KillEvery    time.Duration
 	JSON, Verbose          bool
+	// Link is the option for the link between the nodes. With nil, they connect directly.
+	Link cajun.Option
 }
 
 // Parse adds the flags -etcd, -postgres and -json, and parses the arguments. For -help, it writes the help text and
@@ -98,7 +100,7 @@ func (s Settings) ChildArgs(name string, more ...string) []string {
 // Options returns the options for a node of the cluster.
 func (s Settings) Options() cajun.Option {
 	return cajun.Options(s.Store.Option(), cajun.WithCluster(s.Cluster), cajun.WithName(s.Name), cajun.WithLeaseTTL(s.LeaseTTL),
-		cajun.WithLogger(s.Logger()))
+		cajun.WithLogger(s.Logger()), s.Link)
 }
 
 // ConsoleOption returns the option for the web console, if -console is set.

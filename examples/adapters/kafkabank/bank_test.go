@@ -1,0 +1,123 @@
+//go:build slow
+
+// Package kafkabank runs the bank example and its audit with Apache Kafka as the link.
+package kafkabank
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/testserver"
+	"github.com/cajun-go/cajun/internal/testserver/servertest"
+)
+
+const (
+	prefix            = "cajun-link-"
+	noAutomaticTopics = "auto.create.topics.enable=false"
+	// busy is a number of messages that shows that the clients move money. The opening of the accounts needs far fewer.
+	busy = 2000
+)
+
+func TestAudit(t *testing.T) {
+	bank := build(t)
+	t.Run("OneBroker", func(t *testing.T) {
+		c := start(t, 1)
+		run(t, bank, c, connect(t, c), "24s", func() {})
+	})
+	t.Run("OneOfThreeKilled", func(t *testing.T) {
+		c := start(t, 3, noAutomaticTopics)
+		run(t, bank, c, connect(t, c), "48s", c[0].Kill)
+	})
+	t.Run("Rights", func(t *testing.T) {
+		c := start(t, 1, append(testserver.KafkaUsers("node"), noAutomaticTopics)...)
+		admin := connect(t, c, kgo.SASL(plain.Auth{User: "admin", Pass: testserver.KafkaPassword}.AsMechanism()))
+		rights := kadm.NewACLs().Allow("User:node").AllowHosts("*").Topics(prefix).ResourcePatternType(kadm.ACLPatternPrefixed).
+			Operations(kadm.OpCreate, kadm.OpDescribe, kadm.OpRead, kadm.OpWrite, kadm.OpDelete)
+		if _, err := admin.CreateACLs(t.Context(), rights); err != nil {
+			t.Fatal(err)
+		}
+		t.Setenv("KAFKA_USER", "node")
+		t.Setenv("KAFKA_PASSWORD", testserver.KafkaPassword)
+		run(t, bank, c, admin, "24s", func() {})
+	})
+}
+
+// build compiles the bank with testdata/main.go, and returns the program.
+func build(t *testing.T) string {
+	dir := t.TempDir()
+	overlay, program := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "bank")
+	text, err := json.Marshal(map[string]any{"Replace": map[string]string{"../../bank/main.go": "testdata/main.go"}})
+	if err == nil {
+		err = os.WriteFile(overlay, text, 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	compile := exec.CommandContext(t.Context(), "go", "build", "-overlay", overlay, "-o", program, "github.com/cajun-go/cajun/examples/bank")
+	if out, err := compile.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return program
+}
+
+func start(t *testing.T, brokers int, settings ...string) testserver.KafkaCluster {
+	c, err := testserver.Kafka(brokers, settings...)
+	servertest.Check(t, err)
+	t.Cleanup(c.Stop)
+	return c
+}
+
+func connect(t *testing.T, c testserver.KafkaCluster, opts ...kgo.Opt) *kadm.Client {
+	admin, err := kadm.NewOptClient(append(opts, kgo.SeedBrokers(c.Addresses()...), kgo.MetadataMinAge(100*time.Millisecond))...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(admin.Close)
+	return admin
+}
+
+// run runs the bank, which kills its own processes for the duration, and audits the money. It calls whenBusy while calls go through Kafka.
+func run(t *testing.T, bank string, c testserver.KafkaCluster, admin *kadm.Client, duration string, whenBusy func()) {
+	ctx, ended := context.WithCancel(t.Context())
+	wasBusy := make(chan bool)
+	go func() {
+		for sleep.For(ctx, 250*time.Millisecond) {
+			if messages(ctx, admin) >= busy {
+				t.Logf("Kafka has %d messages", busy)
+				whenBusy()
+				wasBusy <- true
+				return
+			}
+		}
+		wasBusy <- false
+	}()
+	// Kafka does not tell that a node has died, so the others need seconds to take over its actors. Each account gets interest from
+	// the same actor once per second, which would be too slow for many accounts.
+	cmd := exec.CommandContext(ctx, bank, "-duration", duration, "-kill-every", "6s", "-lease", "5s", "-accounts", "6", "-seed", "1")
+	cmd.Env = append(os.Environ(), "KAFKA_BROKERS="+strings.Join(c.Addresses(), ","))
+	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
+	if err := cmd.Run(); err != nil {
+		t.Error(err)
+	}
+	if ended(); !<-wasBusy {
+		t.Errorf("Kafka has never had %d messages of the bank", busy)
+	}
+}
+
+// messages returns the number of messages in all topics that answer.
+func messages(ctx context.Context, admin *kadm.Client) (sum int64) {
+	ends, _ := admin.ListEndOffsets(ctx)
+	ends.Each(func(o kadm.ListedOffset) { sum += max(o.Offset, 0) })
+	return sum
+}

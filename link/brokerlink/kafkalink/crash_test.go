@@ -1,0 +1,117 @@
+//go:build slow
+
+package kafkalink
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+
+	"github.com/cajun-go/cajun/internal/testserver"
+	"github.com/cajun-go/cajun/link"
+)
+
+// maxOwnStall is the time for the links to work again after Kafka has removed a dead broker. A node repeats a dial once per
+// second, and pauses for half a second after a failed one.
+const maxOwnStall = 4 * time.Second
+
+// testCrash kills one of three brokers while nodes send to each other. It logs how long Kafka and the links need to recover, and starts
+// the broker again.
+func testCrash(t *testing.T, c testserver.KafkaCluster, id int) {
+	admin := connectAdmin(t, broker{brokers: slices.Delete(c.Addresses(), id, id+1)})
+	await(t, "all replicas", func() bool { return admin.hasBrokers(t, len(c)) })
+	nodes := startRing(t, c.Addresses(), 6)
+	await(t, "frames before the crash", func() bool { return nodes.passed(time.Now().Add(-time.Second)) })
+
+	c[id].Kill()
+	killed := time.Now()
+	await(t, "Kafka to remove the broker", func() bool { return admin.hasBrokers(t, len(c)-1) })
+	removed := time.Now()
+	await(t, "frames after the crash", func() bool { return nodes.passed(removed) })
+	own := time.Since(removed)
+	t.Logf("Kafka has removed the broker after %.1f s, and all links work %.1f s later", removed.Sub(killed).Seconds(), own.Seconds())
+	for _, m := range nodes {
+		if m.refused.Load() > killed.UnixNano() {
+			t.Errorf("%s has taken a living node for dead", m.session)
+		}
+	}
+	if own > maxOwnStall {
+		t.Errorf("the links need more than %v", maxOwnStall)
+	}
+	if err := c[id].Start(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// hasBrokers reports whether the cluster has this number of brokers, and each topic as many replicas in sync.
+func (a admin) hasBrokers(t *testing.T, count int) bool {
+	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond) // The client may ask the dead broker, and then waits.
+	defer cancel()
+	m, err := a.Metadata(ctx)
+	all := err == nil && len(m.Brokers) == count
+	m.Topics.EachPartition(func(p kadm.PartitionDetail) { all = all && len(p.ISR) == count })
+	return all
+}
+
+// A ring contains nodes of which each one sends frames to the next one.
+type ring []*member
+
+// A member is a node of a ring. It implements link.Receiver.
+type member struct {
+	link.Endpoint
+	session string
+	// latest is the time when the latest frame that has arrived was sent. refused is the time of the latest link.ErrRefused. Both are in
+	// Unix nanoseconds.
+	latest, refused atomic.Int64
+}
+
+func startRing(t *testing.T, brokers []string, size int) (r ring) {
+	for i := range size {
+		m := &member{session: fmt.Sprint("ring-", i)}
+		var err error
+		m.Endpoint, err = New(brokers).Open(t.Context(), link.Config{Cluster: "ring", Session: m.session, Receiver: m,
+			Logger: slog.New(slog.NewTextHandler(t.Output(), nil))})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = m.Close() })
+		r = append(r, m)
+	}
+	var sending sync.WaitGroup
+	t.Cleanup(sending.Wait)
+	for i, m := range r {
+		sending.Go(func() { m.send(t.Context(), r[(i+1)%size]) })
+	}
+	return r
+}
+
+// passed reports whether each node has got a frame that was sent after a time.
+func (r ring) passed(after time.Time) bool {
+	return !slices.ContainsFunc(r, func(m *member) bool { return m.latest.Load() < after.UnixNano() })
+}
+
+// send sends frames until ctx ends. The ID of a frame is the time.
+func (m *member) send(ctx context.Context, to *member) {
+	for tick := time.Tick(50 * time.Millisecond); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick:
+		}
+		frame := link.Frame{Request: &link.Request{ID: uint64(time.Now().UnixNano()), Kind: "kind", Key: "key", Method: "method"}}
+		if err := m.Send(ctx, link.Peer{Session: to.session, Address: to.Address()}, frame); errors.Is(err, link.ErrRefused) {
+			m.refused.Store(time.Now().UnixNano())
+		}
+	}
+}
+
+func (m *member) Receive(_ string, f link.Frame) { m.latest.Store(int64(f.Request.ID)) }
+func (m *member) PeerDown(string, error)         {}
