@@ -14,19 +14,21 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
 
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/link"
 )
 
-// maxOwnStall is the time for the links to work again after Kafka has removed a dead broker. A node repeats a dial once per
+// maxOwnStall is the time for the links to work again after Kafka has recovered from a crash. A node repeats a dial once per
 // second, and pauses for half a second after a failed one.
 const maxOwnStall = 4 * time.Second
 
 // testCrash kills one of three brokers while nodes send to each other. It logs how long Kafka and the links need to recover, and starts
 // the broker again.
 func testCrash(t *testing.T, c testserver.KafkaCluster, id int) {
-	admin := connectAdmin(t, broker{brokers: slices.Delete(c.Addresses(), id, id+1)})
+	others := slices.Delete(c.Addresses(), id, id+1)
+	admin := connectAdmin(t, broker{brokers: others})
 	await(t, "all replicas", func() bool { return admin.hasBrokers(t, len(c)) })
 	nodes := startRing(t, c.Addresses(), 6)
 	await(t, "frames before the crash", func() bool { return nodes.passed(time.Now().Add(-time.Second)) })
@@ -34,10 +36,13 @@ func testCrash(t *testing.T, c testserver.KafkaCluster, id int) {
 	c[id].Kill()
 	killed := time.Now()
 	await(t, "Kafka to remove the broker", func() bool { return admin.hasBrokers(t, len(c)-1) })
-	removed := time.Now()
-	await(t, "frames after the crash", func() bool { return nodes.passed(removed) })
-	own := time.Since(removed)
-	t.Logf("Kafka has removed the broker after %.1f s, and all links work %.1f s later", removed.Sub(killed).Seconds(), own.Seconds())
+	removed := time.Since(killed)
+	nodes.awaitTopics(t, others)
+	recovered := time.Now()
+	await(t, "frames after the crash", func() bool { return nodes.passed(recovered) })
+	own := time.Since(recovered)
+	t.Logf("Kafka has removed the broker after %.1f s, all topics work after %.1f s, and all links %.1f s later",
+		removed.Seconds(), recovered.Sub(killed).Seconds(), own.Seconds())
 	for _, m := range nodes {
 		if m.refused.Load() > killed.UnixNano() {
 			t.Errorf("%s has taken a living node for dead", m.session)
@@ -96,6 +101,22 @@ func startRing(t *testing.T, brokers []string, size int) (r ring) {
 // passed reports whether each node has got a frame that was sent after a time.
 func (r ring) passed(after time.Time) bool {
 	return !slices.ContainsFunc(r, func(m *member) bool { return m.latest.Load() < after.UnixNano() })
+}
+
+// awaitTopics waits until each topic has stored a message on all replicas in sync. Only then can Kafka deliver again, and a new leader can
+// need seconds for that. The nodes ignore empty messages.
+func (r ring) awaitTopics(t *testing.T, brokers []string) {
+	plain := connectAdmin(t, broker{brokers, []kgo.Opt{kgo.DisableIdempotentWrite(), kgo.RequiredAcks(kgo.AllISRAcks()),
+		kgo.RetryBackoffFn(func(int) time.Duration { return 50 * time.Millisecond })}})
+	var records []*kgo.Record
+	for _, m := range r {
+		records = append(records, &kgo.Record{Topic: prefix + m.session})
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if err := plain.client.ProduceSync(ctx, records...).FirstErr(); err != nil {
+		t.Fatal(err)
+	}
 }
 
 // send sends frames until ctx ends. The ID of a frame is the time.
