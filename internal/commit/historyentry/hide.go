@@ -17,8 +17,7 @@ import (
 
 // This file reads the texts that package difference has written. They may be cut at any place.
 
-// A Hider takes the values out of stored entries whose fields have got debug_redact since then. It also takes out those of fields that
-// the program lacks, because no stored schema tells whether they had this option.
+// A Hider takes the values out of stored entries whose fields have got debug_redact since then.
 type Hider struct {
 	// roots are the messages of the state and of the rows.
 	roots []protoreflect.MessageDescriptor
@@ -118,7 +117,7 @@ func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescripto
 			end = valueEnd(rest)
 		}
 		if f = h.find(rest[:end], in...); f == nil {
-			return name[:len(name)-len(rest)+end+strings.IndexByte(rest[end:]+"[", '[')], nil, true // keys are values, too
+			return name, nil, strings.HasSuffix(rest[:end], "…")
 		}
 		before := name[:len(name)-len(rest)+end]
 		rest = rest[end:]
@@ -163,7 +162,7 @@ func hideKeys(text string, s *rowspec.Spec) string {
 	return shown.String()
 }
 
-// value returns the first value in a text without hidden parts, and the rest of the text. f is nil for the type of an Any.
+// value returns the first value in a text without hidden parts, and the rest of the text. f is nil if the program lacks its field.
 func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest string) {
 	switch {
 	case f == nil || f.Message() == nil || text == "" || text[0] != '[' && text[0] != '{':
@@ -196,7 +195,7 @@ func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, r
 			}
 		case m.FullName() == column.Any && value[0] == '{' && packed != nil:
 			shown, rest = h.message(value, packed)
-		case m.FullName() == column.Any && value[0] == '{', f == nil, column.IsHidden(f):
+		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f):
 			shown, rest = difference.Hidden, value[valueEnd(value):]
 		default:
 			shown, rest = h.value(value, f)

@@ -37,12 +37,8 @@ func TestHide(t *testing.T) {
 		return c.GetField() + " = " + c.GetNew()
 	}
 	for stored, want := range map[string]string{
-		`name = "a \"pin\": b"`:          "",
-		`gone = {"pin":"§"}`:             `gone = (hidden)`,
-		`in.gone.city = "§"`:             `in.gone.city = (hidden)`,
-		`gone["§"].name = "§"`:           `gone = (hidden)`,
-		`in = {"gone":["§"],"name":"a"}`: `in = {"gone":(hidden),"name":"a"}`,
-		`any = {"@type":"x/audit.v1.Address","value":{"old_code":"§"}}`: `any = {"@type":"x/audit.v1.Address","value":{"old_code":(hidden)}}`,
+		`name = "a \"pin\": b"`:                           "",
+		`gone = {"pin":"a"}`:                              "",
 		`in = {}`:                                         "",
 		`(unknown fields) = (none)`:                       "",
 		`cards[all] = {"name":"a"}`:                       "",
