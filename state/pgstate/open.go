@@ -69,7 +69,7 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	if err != nil {
 		return nil, fmt.Errorf("state: %w", err)
 	}
-	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns},
+	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns}, immediate: new(immediate),
 		slow: make(chan struct{}, max(1, cfg.MaxConns/4)), encoder: newEncoder(conns, cfg.MaxConns), hooks: hooksOf(cfg)}
 	s.prepares = !conns.Pooled && cfg.ConnConfig.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement
 	s.loads = newLoads(s, cfg.MaxConns)

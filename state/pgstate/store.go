@@ -67,7 +67,7 @@ type Store struct {
 	loads       *loads.Queue
 	failovers   *failovers
 	sequences   sequences
-	immediate   immediate
+	immediate   *immediate
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
 	// prepares is true if the connections keep prepared statements.
