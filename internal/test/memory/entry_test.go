@@ -159,6 +159,7 @@ func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
 func TestLargeCommitsKeepTheirRoom(t *testing.T) {
 	store := &slowStore{Store: memstate.New()}
 	inWorld(t, func(t *testing.T, w *world) {
+		store.most.Store(0) // the start has stored the declarations of all methods together
 		var callers sync.WaitGroup
 		for i := range 200 {
 			callers.Go(func() {

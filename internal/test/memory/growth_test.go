@@ -132,6 +132,7 @@ func TestGrowthWaitsForCommits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			store := &slowStore{Store: memstate.New()}
 			withSwellings(t, func(w *swellingWorld) {
+				store.most.Store(0) // the start has stored the declarations of all methods together
 				var callers sync.WaitGroup
 				for i := range swellings {
 					callers.Go(func() { w.must(grow(w, i)) })

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
@@ -118,8 +119,31 @@ func TestApprovalsWithSeveralDatabases(t *testing.T) {
 	})
 }
 
-// TestCallerOfEarlierRecord lets a client run on while its kind is registered again, now with homes. The client still computes the
-// shard from the whole key, and the host must not make a second actor there.
+// deafToKinds is the metadata store of a node that does not learn of changed kinds while isDeaf is true.
+type deafToKinds struct {
+	metadata.Store
+	isDeaf *atomic.Bool
+}
+
+func (s deafToKinds) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
+	in, out := s.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	space, _ := metadata.NewSpace(cajun.DefaultCluster) // the name is valid
+	go func() {
+		defer close(out)
+		for b := range in {
+			if prefix != space.Kinds() || !s.isDeaf.Load() {
+				select {
+				case out <- b:
+				case <-ctx.Done():
+				}
+			}
+		}
+	}()
+	return out
+}
+
+// TestCallerOfEarlierRecord lets two clients run on while their kind is registered again, now with homes. One does not learn that, and
+// still computes the shard from the whole key. The host must not make a second actor there.
 func TestCallerOfEarlierRecord(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		meta, network := memmeta.New(), memlink.NewNetwork()
@@ -141,17 +165,21 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 			return start(cajun.Host(kind, func(self *cajun.Self) (*sum, error) { return newSum(self, new(officev1.Count)) },
 				cajun.Handle(add, (*sum).Add)))
 		}
-		first, client := host(""), start(cajun.WithClientOnly())
-		defer client.Close()
+		var isDeaf atomic.Bool
+		first, informed := host(""), start(cajun.WithClientOnly())
+		defer informed.Close()
+		deaf := start(cajun.Options(cajun.WithClientOnly(), cajun.WithMetadata(deafToKinds{meta, &isDeaf})))
+		defer deaf.Close()
 		kind, add := method("")
-		call := func(ctx context.Context) error {
-			_, err := add.Call(ctx, cajun.NewPid(client, kind, "acme/1"), one())
+		call := func(client *cajun.Node) error {
+			_, err := add.Call(t.Context(), cajun.NewPid(client, kind, "acme/1"), one())
 			return err
 		}
 		space, err := metadata.NewSpace(cajun.DefaultCluster)
 		if err == nil {
-			err = call(t.Context())
+			err = errors.Join(call(informed), call(deaf))
 		}
+		isDeaf.Store(true)
 		if first.Close(); err == nil {
 			_, err = meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(space.Kind(kind.Name))}})
 		}
@@ -160,7 +188,10 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 		}
 		defer host("tenant").Close()
 		synctest.Wait()
-		if err := call(t.Context()); err == nil || !strings.Contains(err.Error(), "does not know that t.Echo has homes") {
+		if err := call(informed); err != nil {
+			t.Errorf("the client that knows the homes gets %v", err)
+		}
+		if err := call(deaf); err == nil || !strings.Contains(err.Error(), "does not know that t.Echo has homes") {
 			t.Errorf("the call returns %v", err)
 		}
 	})
