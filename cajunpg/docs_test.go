@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -35,7 +36,9 @@ func TestDocs(t *testing.T) {
 	if len(blocks) < 5 {
 		t.Errorf("the page has only %d blocks", len(blocks))
 	}
-	for i, sql := range blocks {
+	at := slices.IndexFunc(blocks, func(sql string) bool { return strings.Contains(sql, "partition by") })
+	partitions := blocks[at] // it needs the tables
+	for i, sql := range slices.Delete(blocks, at, at+1) {
 		if !strings.HasPrefix(sql, "select") {
 			for statement := range strings.SplitSeq(strings.TrimSpace(sql), "\n") {
 				admin.Do(statement)
@@ -55,6 +58,7 @@ func TestDocs(t *testing.T) {
 		}
 		admin.Do("insert into cajun.index_entries values ('bank.v1.Account', '2:bytes,1:int', $1, 'a', 1)", []byte(values.Prefix("Ann", int64(5))))
 	}
+	pgtest.Connect(t, as("cajun")).Do(partitions)
 	node := k.mustStart(t, With(as("cajun_node")))
 	k.want(t, node, 2)
 	leave(node)
