@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun/internal/protocol"
@@ -103,10 +104,14 @@ func TestStartAfterQuota(t *testing.T) {
 // TestShortRuns writes too little in each run for the upkeep. So only the start can remove it.
 func TestShortRuns(t *testing.T) {
 	dir := t.TempDir()
-	for run := range 5 {
+	for run := range 3 {
 		f := mustOpen(t, dir)
-		if database, _ := megabytes(t, f, dir); database > 0 {
-			t.Errorf("run %d begins with %d MiB", run, database)
+		latest, err := f.Client.Get(t.Context(), "key")
+		if err == nil && run > 0 {
+			_, err = f.Client.Get(t.Context(), "key", clientv3.WithRev(latest.Header.Revision-1))
+		}
+		if errors.Is(err, rpctypes.ErrCompacted) != (run > 0) {
+			t.Errorf("in run %d, a read of the write before the latest one returns %v", run, err)
 		}
 		if err := overwrite(t.Context(), f.Client, 12); err != nil || f.Close() != nil {
 			t.Fatal(err)

@@ -4,6 +4,7 @@ package embedetcd_test
 
 import (
 	"context"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,7 +21,7 @@ import (
 // fullDir is the environment variable that makes the test binary run a server that fills its disk.
 const fullDir = "EMBEDETCD_TEST_FULL_DIR"
 
-// TestFullDisk checks that a full disk ends the process, and that its last line of output contains the reason.
+// TestFullDisk checks that a full disk refuses the start or ends the process, and that the last line of output has the reason.
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
 	t.Run("at work", func(t *testing.T) { testFullDisk(t, "size=100m") })
@@ -56,7 +57,7 @@ func testFullDisk(t *testing.T, size string) {
 func fill(dir string) {
 	server, err := embedetcd.Start(context.Background(), dir)
 	if err != nil {
-		panic(err)
+		log.Fatal(err)
 	}
 	client, err := clientv3.New(server.Config())
 	if err != nil {

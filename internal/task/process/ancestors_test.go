@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 // TestUnrelatedLabelsAreTracedOnce checks that a look stops the program again only if the goroutines with other labels have changed.
 func TestUnrelatedLabelsAreTracedOnce(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		end := make(chan struct{})
 		defer close(end)
 		var last ancestry
