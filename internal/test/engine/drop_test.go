@@ -281,7 +281,10 @@ func TestRemovedOptionsLeaveNoData(t *testing.T) {
 		}
 		s.wantSum(full, node, "k2", "Add", "k", 4)
 		s.changeQueue(node, "k0", "Book", link.TaskResumeQueue)
-		if time.Sleep(time.Second); len(s.work["k0"]) != 150 {
+		time.Sleep(time.Second)
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if len(s.work["k0"]) != 150 {
 			t.Errorf("the queue has kept %d elements", len(s.work["k0"]))
 		}
 	})
