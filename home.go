@@ -5,8 +5,8 @@ import (
 	"io"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/homeclient"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/homeclient"
 )
 
 // Home is all actors of one home, such as a tenant. Its methods do what the command "cajun home" does:

@@ -15,7 +15,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/etcdclient"
+	"github.com/cajun-go/cajun/internal/store/etcdclient"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/state"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
 // awaitPause is the time between two attempts to open a store.

@@ -19,8 +19,8 @@ import (
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/base/servertls"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
-	"github.com/cajun-go/cajun/internal/servertls"
 )
 
 const (

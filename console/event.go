@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/base/column"
 )
 
 // maxEventValue bounds each part of an event that comes from the client, in characters.

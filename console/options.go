@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/cajun-go/cajun/internal/hosts"
-	"github.com/cajun-go/cajun/internal/servertls"
+	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/base/servertls"
 )
 
 // Option configures a console.

@@ -10,7 +10,7 @@ import (
 	"github.com/rs/cors"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/hosts"
+	"github.com/cajun-go/cajun/internal/base/hosts"
 )
 
 // crossOrigin contains the origins of WithCORS and the headers of WithCORSHeaders.

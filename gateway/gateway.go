@@ -13,8 +13,8 @@ import (
 	"golang.org/x/net/netutil"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/hosts"
-	"github.com/cajun-go/cajun/internal/servertls"
+	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/base/servertls"
 )
 
 // abortTimeout is how long Close waits for calls after it has canceled them.

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/types/known/anypb"
 
 	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/internal/view/schema"

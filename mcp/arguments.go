@@ -16,7 +16,7 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
-	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/base/column"
 )
 
 // arguments is what a model has passed to a tool.

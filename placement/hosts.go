@@ -2,7 +2,7 @@ package placement
 
 import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/base/protocol"
 )
 
 // This file keeps nodes of earlier releases from hosting a kind whose stored data they do not understand.

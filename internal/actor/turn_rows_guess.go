@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 )
 
 // This file guesses which rows the calls in a mailbox will ask for. So one read of the store serves many calls. A wrong guess only

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/goroutines"
 )
 
 // withoutGoroutines returns a dispatcher that sends no questions, so that a test can take the part of their goroutines.

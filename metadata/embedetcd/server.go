@@ -26,7 +26,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
-	"github.com/cajun-go/cajun/internal/etcdembed"
+	"github.com/cajun-go/cajun/internal/store/etcdembed"
 )
 
 // tick lets the shortest lease last one second.

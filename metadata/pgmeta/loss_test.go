@@ -6,7 +6,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 )
 

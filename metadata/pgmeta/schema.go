@@ -3,7 +3,7 @@ package pgmeta
 import (
 	"embed"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
 // migrations contains the SQL that creates and changes the tables. migrations/NOTES.md explains revisions, the time of

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
 // ageInterval is the shortest time between two questions for the oldest transaction.

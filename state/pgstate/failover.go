@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/format1"
 )

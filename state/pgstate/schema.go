@@ -3,7 +3,7 @@ package pgstate
 import (
 	"embed"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
 // migrations contains the SQL that creates and changes the schema. migrations/README.md has the rules for a new file.

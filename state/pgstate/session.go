@@ -9,7 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
 // This file removes what the program's statements have left in the session of their connection. The functions and triggers that

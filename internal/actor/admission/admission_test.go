@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor/admission"
-	"github.com/cajun-go/cajun/internal/backlog"
+	"github.com/cajun-go/cajun/internal/commit/backlog"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )

@@ -5,7 +5,7 @@ import (
 	"runtime/metrics"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/backlog"
+	"github.com/cajun-go/cajun/internal/commit/backlog"
 )
 
 // A Bottleneck is what running work waits for, so that new work has to wait, too.

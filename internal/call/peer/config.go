@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/link"
 )
 

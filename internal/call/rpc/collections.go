@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 )
 
 // Collections returns the collections that the kind declares, and its history.

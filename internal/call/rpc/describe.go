@@ -8,7 +8,7 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/queuespec"
+	"github.com/cajun-go/cajun/internal/base/queuespec"
 )
 
 // DescribeKind returns the options that callers of a service need, from its descriptor. name is the

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 )
 
 // Part is a part of what a kind stores. Parts have histories of schemas, or can be counted, or both. Their texts are stored.

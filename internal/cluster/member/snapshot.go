@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/base/protocol"
 )
 
 // Snapshot contains the members at one revision. It is immutable.

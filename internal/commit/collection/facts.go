@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"github.com/cajun-go/cajun/internal/sorted"
+	"github.com/cajun-go/cajun/internal/base/sorted"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -10,10 +10,10 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
-	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/difference"
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/commit/difference"
 )
 
 // unknownFields is the field of a change that the program cannot name.

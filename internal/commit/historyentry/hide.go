@@ -10,9 +10,9 @@ import (
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/internal/difference"
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/commit/difference"
 )
 
 // This file reads the texts that package difference has written. They may be cut at any place.

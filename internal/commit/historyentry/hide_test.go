@@ -8,7 +8,7 @@ import (
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 	_ "github.com/cajun-go/cajun/internal/test/gen/audit/v1" // for the content of an Any
 	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/state/stateschema"

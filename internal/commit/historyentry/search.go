@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/cajun-go/cajun/internal/difference"
+	"github.com/cajun-go/cajun/internal/commit/difference"
 )
 
 // Concerns reports whether the change of a field may have changed the field that a person looks for. That is so if one is a part of the

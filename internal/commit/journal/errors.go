@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/state"
 )
 

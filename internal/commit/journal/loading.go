@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/backlog"
+	"github.com/cajun-go/cajun/internal/commit/backlog"
 	"github.com/cajun-go/cajun/state"
 )
 

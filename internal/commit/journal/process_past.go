@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/internal/base/nanos"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/internal/base/nanos"
 )
 
 // This file leads a run through the stored steps in the order of the runs before it.

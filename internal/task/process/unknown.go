@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/internal/base/nanos"
 )
 
 // This file keeps new code from running steps in the past of a process.

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/internal/base/nanos"
 )
 
 const (

@@ -42,19 +42,17 @@ const basics = "basics"
 
 // groups lists all folders. A group imports only groups above it, so that data flows one way.
 var groups = []group{
-	{basics, []string{"proto", "gen", "guarantee", "member", "internal/backlog", "internal/column", "internal/deadline", "internal/homeclient",
-		"internal/ended", "internal/errorsort", "internal/goroutines", "internal/hosts", "internal/inflight", "internal/nanos", "internal/protocol",
-		"internal/protofile", "internal/rowspec", "internal/queuespec", "internal/servertls", "internal/sleep", "internal/sorted"}, nil},
+	{basics, []string{"proto", "gen", "guarantee", "member", "internal/base", "internal/ended", "internal/sleep"}, nil},
 	{"test basics", []string{"internal/test/bubble", "internal/test/seed", "internal/test/thorough", "internal/test/pgserver", "internal/testserver"}, nil},
 
 	// Stores and links.
-	{"clients", []string{"internal/etcdclient", "internal/etcdonce", "internal/pgclient"}, nil},
-	{"metadata", []string{"metadata", "internal/etcdembed", "internal/etcdfolder"}, []string{"clients", "test basics"}},
+	{"clients", []string{"internal/store/etcdclient", "internal/store/etcdonce", "internal/store/pgclient"}, nil},
+	{"metadata", []string{"metadata", "internal/store/etcdembed", "internal/store/etcdfolder"}, []string{"clients", "test basics"}},
 	{"state", []string{"state"}, []string{"clients"}},
 	{"link", []string{"link"}, nil},
 
 	// The engine.
-	{"commit", []string{"internal/commit", "internal/difference"}, []string{"state"}},
+	{"commit", []string{"internal/commit"}, []string{"state"}},
 	{"cluster", []string{"internal/cluster", "placement", "leader"}, []string{"commit", "metadata", "state"}},
 	{"call", []string{"internal/call"}, []string{"cluster", "commit", "link", "state"}},
 	{"task", []string{"internal/task"}, []string{"call", "commit", "link", "state"}},

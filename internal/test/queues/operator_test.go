@@ -18,7 +18,7 @@ import (
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/homeclient"
+	"github.com/cajun-go/cajun/internal/base/homeclient"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"

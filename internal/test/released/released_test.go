@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/test/usermodule"
 )
@@ -100,9 +100,9 @@ func TestRelease(t *testing.T) {
 	f.Write(".ci/released", "# a comment\n")
 	f.Write("CHANGELOG.md", "## v"+protocol.Release+" (unreleased)\n")
 	f.Run(`chmod +x bin/go internal/test/released/programs/add
-mkdir -p internal/protocol metadata/zk
+mkdir -p internal/base/protocol metadata/zk
 cp "$CHECKOUT/.ci/release" .ci
-cp "$CHECKOUT"/internal/protocol/*.go internal/protocol
+cp "$CHECKOUT"/internal/base/protocol/*.go internal/base/protocol
 git init -q
 commit() { git add -A && git -c user.name=test -c user.email=test@example.com commit -q -m change; }
 commit

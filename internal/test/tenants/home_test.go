@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/homeclient"
+	"github.com/cajun-go/cajun/internal/base/homeclient"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"

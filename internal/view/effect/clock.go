@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/difference"
+	"github.com/cajun-go/cajun/internal/commit/difference"
 )
 
 // clock tells which times in an effect derive from the time of its run.

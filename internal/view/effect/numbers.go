@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
-	"github.com/cajun-go/cajun/internal/difference"
+	"github.com/cajun-go/cajun/internal/commit/difference"
 	"github.com/cajun-go/cajun/state"
 )
 

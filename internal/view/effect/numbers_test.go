@@ -3,7 +3,7 @@ package effect
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/rowspec"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 )
 
 // TestProbeWithoutGapsProvesNothing has the probe of a node of v0.4.0, which does not skip numbers.

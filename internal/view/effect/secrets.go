@@ -13,8 +13,8 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/internal/difference"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/commit/difference"
 )
 
 // secrets has the texts that the values of hidden fields usually have in the arguments of statements. An argument is only a

@@ -13,12 +13,12 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/drop"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 	"github.com/cajun-go/cajun/internal/refresh"
-	"github.com/cajun-go/cajun/internal/rowspec"
 )
 
 // progressPause is the time between two reports of a drop.

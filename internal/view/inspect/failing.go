@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/errorsort"
+	"github.com/cajun-go/cajun/internal/base/errorsort"
 )
 
 // slowStep is how long a step of a process runs before operators see it as slow.

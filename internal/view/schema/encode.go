@@ -16,7 +16,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/protofile"
+	"github.com/cajun-go/cajun/internal/base/protofile"
 )
 
 const (

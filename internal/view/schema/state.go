@@ -9,10 +9,10 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/column"
 	"github.com/cajun-go/cajun/internal/commit/index"
-	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -15,9 +15,9 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/column"
-	"github.com/cajun-go/cajun/internal/rowspec"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/stateschema"

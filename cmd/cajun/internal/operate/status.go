@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/base/protocol"
 )
 
 func newStatus(g *globals) *cobra.Command {

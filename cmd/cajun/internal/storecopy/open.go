@@ -16,9 +16,9 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
-	"github.com/cajun-go/cajun/internal/etcdclient"
-	"github.com/cajun-go/cajun/internal/etcdfolder"
-	"github.com/cajun-go/cajun/internal/pgclient"
+	"github.com/cajun-go/cajun/internal/store/etcdclient"
+	"github.com/cajun-go/cajun/internal/store/etcdfolder"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/metadata/pgmeta"

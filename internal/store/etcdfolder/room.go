@@ -11,8 +11,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/etcdembed"
-	"github.com/cajun-go/cajun/internal/etcdonce"
+	"github.com/cajun-go/cajun/internal/store/etcdembed"
+	"github.com/cajun-go/cajun/internal/store/etcdonce"
 )
 
 // refuseWithoutRoom refuses transactions that put keys while the disk of the folder dir is almost full, because etcd would end the

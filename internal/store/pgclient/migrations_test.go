@@ -33,7 +33,7 @@ func TestMigrationsNeverChange(t *testing.T) {
 		"state/pgstate/migrations/steps/004_indexes.sql":            "63acc348efcc4dd6722292a27d899a7832c366b5f8bc65e8044c24a3b39146f4",
 		"state/pgstate/migrations/steps/005_readable_views.sql":     "d1bd7d198e5137e0338feff70d5b1687e1d3437bd362abceff864e5f7e2ac7ae",
 	}
-	root := os.DirFS("../..")
+	root := os.DirFS("../../..")
 	names, err := fs.Glob(root, "*/*/migrations/*/*.sql")
 	if err != nil {
 		t.Fatal(err)

@@ -18,8 +18,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/test/bufconn"
 
-	"github.com/cajun-go/cajun/internal/etcdclient"
-	"github.com/cajun-go/cajun/internal/etcdembed"
+	"github.com/cajun-go/cajun/internal/store/etcdclient"
+	"github.com/cajun-go/cajun/internal/store/etcdembed"
 )
 
 // ignored is the .gitignore of a folder. It names only our files, because the folder may have others.

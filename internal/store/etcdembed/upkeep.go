@@ -19,7 +19,7 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"google.golang.org/grpc"
 
-	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 

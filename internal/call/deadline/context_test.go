@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/deadline"
+	"github.com/cajun-go/cajun/internal/call/deadline"
 )
 
 // TestContextIsReused checks that a deadline context can be used for another call after a context derived

@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/base/column"
 )
 
 // Hidden stands for the value of a field with debug_redact.

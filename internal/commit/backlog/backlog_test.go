@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/backlog"
+	"github.com/cajun-go/cajun/internal/commit/backlog"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
-	"github.com/cajun-go/cajun/internal/column"
+	"github.com/cajun-go/cajun/internal/base/column"
 )
 
 // Comparison collects the differences between two states.
