@@ -157,13 +157,14 @@ func actorOf(n int) state.Actor {
 func commitAll(b *testing.B, store state.Store, actors int) float64 {
 	j := journal.New(store, nobody{}, noClock{}, slog.New(slog.DiscardHandler))
 	defer j.Close()
-	loaded := make([]*journal.Actor, actors)
+	loaded := make([]journal.Writer, actors)
 	var loading sync.WaitGroup
 	for part := range 16 {
 		loading.Go(func() {
 			for i := part; i < actors; i += 16 {
 				var err error
-				if loaded[i], err = j.Load(b.Context(), actorOf(i), databaseFence, nil); err != nil {
+				shard := &journal.Shard{Journal: j, ID: actorOf(i).Shard, Fence: databaseFence}
+				if loaded[i], err = shard.Open(b.Context(), actorOf(i).Key); err != nil {
 					b.Error(err)
 					return
 				}
@@ -180,8 +181,10 @@ func commitAll(b *testing.B, store state.Store, actors int) float64 {
 	for _, a := range loaded {
 		writers.Go(func() {
 			for left.Add(-1) >= 0 {
-				a.Stage(journal.Delta{State: make([]byte, 100)})
-				commit, err := journal.Launch([]*journal.Actor{a})
+				w := journal.Write{Cause: journal.ByHandler}
+				w.SetState(make([]byte, 100))
+				a.Stage(w)
+				commit, err := journal.Launch([]*journal.Actor{a.Actor()})
 				if err == nil {
 					err = commit.Write([]context.Context{b.Context()})
 				}

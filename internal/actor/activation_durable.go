@@ -56,8 +56,7 @@ type durable struct {
 }
 
 // activatedState is a change of the state by the activation of the actor, for example because the program has moved a
-// value to another field. Only durable.encodeTurn, durable.stageHook and a refresh store the change. All other turns store
-// durable.latestState.
+// value to another field. journal.Cause decides which writes store the change.
 type activatedState struct{ before, after []byte }
 
 // storedState returns the stored state as the present instance of the actor would have it after its activation.
@@ -87,9 +86,7 @@ func (d *durable) rebase(state proto.Message) *rpc.Failure {
 	b, err := encodeState(state)
 	if err == nil && !bytes.Equal(b, d.base) {
 		if err = d.activation.shard.kind.checkNesting(b); err == nil {
-			if unstorable := d.checkSize(journal.Delta{State: b}); unstorable != nil {
-				err = unstorable.Cause
-			}
+			err = d.checkState(b)
 		}
 	}
 	if err != nil {
@@ -107,6 +104,18 @@ func (d *durable) rebase(state proto.Message) *rpc.Failure {
 		d.base = b // an equal state would be a further copy, because the journal has the old one
 	}
 	return nil
+}
+
+// checkState returns an error if no handler could store this state.
+func (d *durable) checkState(encoded []byte) error {
+	w := journal.Write{Cause: journal.ByHandler}
+	w.SetState(encoded)
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if d.participant.Err() != nil {
+		return nil // the next write finds the failure
+	}
+	return d.journal.CheckSize(w)
 }
 
 // isChanged reports whether the present turn has changed the state.
@@ -157,32 +166,15 @@ func (d *durable) err() error {
 	return d.participant.Err()
 }
 
-// checkSize returns a failure if the turn is too large for any commit, and otherwise nil. Such a turn
-// must not be staged, because the other turns of the commit would fail, too.
-func (d *durable) checkSize(turn journal.Delta) *rpc.Failure {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	if d.participant.Err() != nil {
-		return nil // stage returns the failure
-	}
-	err := d.journal.CheckSize(turn)
-	if err == nil {
-		return nil
-	}
-	f := notCommitted(err)
-	f.Final = !f.Retryable
-	return f
-}
-
-// mustStoreUse reports whether a turn without changes must be stored, because the stored time of the latest use is too
+// mustStoreUse reports whether a write without changes must be stored, because the stored time of the latest use is too
 // old. This concerns only kinds with a ttl.
-func (d *durable) mustStoreUse(state []byte) bool {
+func (d *durable) mustStoreUse(w *journal.Write) bool {
 	if d.activation.shard.kind.ttl == 0 {
 		return false
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.journal.MustStoreUse(state)
+	return d.journal.MustStoreUse(*w)
 }
 
 // encodeState encodes the state of an actor. Equal states have equal encodings. A panic of protobuf
@@ -194,4 +186,11 @@ func encodeState(m proto.Message) (b []byte, err error) {
 		}
 	}()
 	return proto.MarshalOptions{Deterministic: true}.Marshal(m)
+}
+
+// changesState reports whether a write stores another state than the latest one.
+func (d *durable) changesState(w *journal.Write) bool {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return !bytes.Equal(d.journal.StateAfter(w), d.journal.Latest())
 }

@@ -67,7 +67,7 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 	case !hasChanges:
 		c.runAfterCommit()
 	default:
-		err = a.durable.stageHook(c, e)
+		err = a.durable.submitHook(c, e)
 		isKept = err == nil
 	}
 	return err
@@ -114,25 +114,24 @@ func (d *durable) warnOfSplitHook() {
 	}
 }
 
-// stageHook hands over the effects of a hook as a turn of their own.
-func (d *durable) stageHook(c *call, e *effects) error {
-	turn := journal.Delta{State: d.latestState(), Changes: e.changes}
+// submitHook stores the effects of a hook as a write of their own.
+func (d *durable) submitHook(c *call, e *effects) error {
+	w := journal.Write{Cause: journal.ByHook, Changes: e.changes}
 	if e.stateOfHook != nil {
-		turn.State = e.stateOfHook
-		d.checkWaitsOfActivation(&turn) // its messages wake the background work
+		d.setActivatedState(&w, e.stateOfHook)
 	}
-	if unstorable := d.checkSize(turn); unstorable != nil {
+	if unstorable := d.checkSize(&w); unstorable != nil {
 		return unstorable.Cause
 	}
-	after := d.afterTurn(c, turn, e, true)
-	fail := d.stageDelta(turn, func(err error) {
-		if after(err); err != nil {
+	c.awaitCommit(&w, e, true)
+	w.Then(func(err error) {
+		if err != nil {
 			d.activation.rareFields().hasLostHook.Store(true)
 			d.activation.warnOfLoss("the commit with the messages and timers of a hook has failed; OnActivate runs again, "+
 				"but those of OnPassivate may be lost", "error", err)
 		}
 	})
-	if fail != nil {
+	if fail := d.submit(w); fail != nil {
 		return retryCause{fail}
 	}
 	return nil
@@ -176,7 +175,6 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 	}
 	if hasChanges && !needs.takesHook(mode) && a.durable != nil {
 		// The hook cannot run again, so no later turn may share its commit, and make it collide. The next call finds a failure.
-		a.shard.node.workers.Yield(a)
-		_ = a.durable.participant.Settle()
+		_ = a.durable.settle()
 	}
 }

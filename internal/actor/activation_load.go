@@ -32,7 +32,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
 	n.workers.Yield(a)
-	j, err := a.shard.stored.Load(ctx, a.self.key)
+	writer, err := a.shard.stored.Open(ctx, a.self.key)
 	if err != nil {
 		if fenced := new(state.FencedError); errors.As(err, &fenced) {
 			n.Fenced(a.shard.id, a.shard.epoch)
@@ -46,6 +46,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		}
 		return rpc.Unavailable("the actor's state cannot be read now: %v", err).WithCause(err)
 	}
+	j := writer.Actor()
 	if j.HasCallers() {
 		// Sessions that are not in the view yet would count as ended.
 		if err := n.refreshMembers(a.shard.ctx, a.shard.ownership); err != nil {
@@ -54,7 +55,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		}
 	}
 	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true, suspects: a.shard.findSuspects(j)}
-	d.participant = group.New(j, d)
+	d.participant = group.New(writer, d)
 	if a.shard.kind.newState != nil {
 		if d.state, err = a.shard.kind.decodeState(d.base); err != nil {
 			return rpc.Refuse(connect.CodeDataLoss, "the stored state of a %s cannot be read as a %s: %v", a.self.Kind(),

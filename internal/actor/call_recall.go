@@ -193,7 +193,7 @@ func (c *call) isRemembered() bool {
 }
 
 // addReply adds the result of a call to a turn that must be deduplicated. The reply is encoded.
-func (c *call) addReply(turn *journal.Delta, r rpc.Result) {
+func (c *call) addReply(turn *journal.Write, r rpc.Result) {
 	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.identity(), c.watermark, c.open
 	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, Payload: r.Payload}
 	if fail := r.Fail; fail != nil {

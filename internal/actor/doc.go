@@ -7,7 +7,7 @@
 //  2. activation.enqueue puts it into the mailbox (call_mailbox.go). activation.runTurns takes one call at a time (activation.go).
 //  3. call.runStages runs its turn (turn.go). A repeat gets the stored reply instead (call_recall.go).
 //  4. call.stage ends the turn, and durable.encodeTurn encodes its changes (turn_stage.go).
-//  5. durable.handOver passes them to package group (turn_handover.go). That launches them when the mailbox is empty
+//  5. durable.stage passes them to package group (write.go). That launches them when the mailbox is empty
 //     (durable.closeGroup in activation.go), and package journal writes them with Commit of the state store.
 //  6. durable.answerStored sends the reply after the commit (call_reply.go), with call.answer (call.go).
 //
@@ -48,7 +48,7 @@
 // A handler uses the collections of its actor through Collection (turn_rows.go). Their changes are effects of the turn, like its
 // messages. durable.keepUpRows removes deleted and old rows in the background (task_rows.go).
 //
-// The history of an actor is a collection, too. durable.recordTurn adds its entry after the handler (turn_history.go).
+// The history of an actor is a collection, too. durable.record adds its entry after the handler (turn_history.go).
 //
 // # A message
 //

@@ -148,12 +148,12 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 		"what it has changed at other actors stays", a.logFields("method", u.GetMethod(), "error", fail.Message)...)
 	answer := *fail
 	answer.Outcome = guarantee.Answered
-	turn := journal.Delta{State: d.latestState(), UseReserve: true, Changes: u.changes(d, c.storedTask, &answer)}
+	turn := journal.Write{Cause: journal.ByRefusal, Changes: u.changes(d, c.storedTask, &answer)}
 	if c.isRemembered() {
 		c.addReply(&turn, rpc.Failed(&answer))
 		turn.Method = u.GetMethod()
 	}
-	return d.stageDelta(turn, a.whenStored(nil)) == nil
+	return d.submit(turn) == nil
 }
 
 // earlierResult returns the result of a call that an unfinished turn has made before its node was killed. If known is false,

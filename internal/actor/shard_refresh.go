@@ -185,51 +185,41 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		return
 	}
 	d := a.durable
-	d.participant.Lock()
-	refreshed := d.base
-	if len(d.journal.Latest()) == 0 && !d.journal.Headers().AreLive() { // a read has activated it
-		refreshed = nil
+	w := journal.Write{Cause: journal.ByRefresh}
+	if w.SetState(d.base); p.renews {
+		w.Cause = journal.ByNewTTL
 	}
-	current := bytes.Equal(refreshed, d.journal.State()) && d.journal.IsIndexed()
-	plan := a.shard.kind.collections.PlanWithout(p.drops, d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
+	d.participant.Lock()
+	current := bytes.Equal(d.journal.StateAfter(&w), d.journal.State()) && d.journal.IsIndexed()
+	w.Rows = a.shard.kind.collections.PlanWithout(p.drops, d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
-	if current && plan == nil && !(p.renews && d.hasState()) {
+	if current && w.Rows == nil && !(p.renews && d.hasState()) {
 		end(false, nil)
 		return
 	}
-	turn := journal.Delta{State: refreshed, Rows: plan, UseReserve: true, Unused: !p.renews}
-	wakes := d.checkWaitsOfActivation(&turn) || plan != nil
-	ended := func(err error) {
-		if end(err == nil, err); err == nil && wakes {
-			a.wakeBackground()
-		}
-	}
+	w.Wakes = w.Rows != nil
+	d.setActivatedState(&w, d.base)
+	ended := func(err error) { end(err == nil, err) }
 	if a.shard.kind.unique > 0 {
-		ended(d.claimAll(turn))
+		ended(d.claimAll(w))
 		return
 	}
-	d.stageDelta(turn, func(err error) {
-		if ended(err); err != nil {
-			a.retryBackground()
-		}
-	})
+	w.Then(ended)
+	d.submit(w)
 }
 
-// claimAll stores a turn of the upkeep, which also claims the values of all unique fields. The earlier turns are
-// stored first. The error names the other actor if two have the same value.
-func (d *durable) claimAll(t journal.Delta) (err error) {
+// claimAll stores a write that also claims the values of all unique fields. The earlier ones are stored first. The error names the
+// other actor if two have the same value.
+func (d *durable) claimAll(w journal.Write) (err error) {
 	n := d.activation.shard.node
-	n.workers.Yield(d.activation)
-	_ = d.participant.Settle() // the hand-over returns the error
+	_ = d.settle() // the write gets the error
 	d.participant.Lock()
 	d.journal.ClaimAll()
 	d.participant.Unlock()
-	t.Alone = true
-	d.stageDelta(t, func(result error) { err = result })
+	w.Alone = true
+	w.Then(func(result error) { err = result })
+	d.submit(w)
 	_ = d.participant.Settle()
-	if err != nil {
-		d.activation.retryBackground()
-	}
 	taken := new(journal.TakenError)
 	if !errors.As(err, &taken) {
 		return err

@@ -9,7 +9,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
-	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
@@ -128,20 +127,20 @@ func (a *activation) keepUp() {
 		d.forgetPast()
 		return // further steps may follow
 	case lifetime == journal.Outdated:
-		a.stageUpdate(outbox.Update{Changes: old})
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: old})
 	case lifetime == journal.Removable:
 		if !d.dropBuiltIn() {
 			a.removeStored()
 		}
 	case lifetime == journal.Expired && !a.isUsed():
-		a.expire()
+		d.expire()
 	case d.sweepKeys():
 	case lifetime == journal.Lives && (d.hasState() || d.keepsValues()):
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()
 		d.journal.ReplaceAgenda()
 		d.participant.Unlock()
-		d.stageUpkeep(journal.Delta{}, a.whenStored(nil))
+		d.submit(journal.Write{Cause: journal.ByUpkeep})
 	}
 	if a.actor == nil {
 		a.leaveUnlessUsed()
@@ -156,28 +155,12 @@ func (a *activation) isUsed() bool {
 	return a.head != nil || len(a.streams) > 0
 }
 
-// expire deletes an actor that was not used for its ttl. It has no timers and messages, because these would have
-// kept it.
-func (a *activation) expire() {
-	turn, after := journal.Delta{Rows: a.durable.dropRows(), Deletes: true}, a.whenStored(nil)
-	a.durable.recordExpiry(&turn)
-	if turn.Rows != nil {
-		after = a.whenStored(a.wakeBackground)
-	}
-	a.endStamp()
-	if d := a.durable; d.stageDelta(turn, after) == nil {
-		a.undoReadsForHook()
-		d.base = nil
-		a.retire(nil)
-	}
-}
-
 // removeStored removes what the store has about an actor without a state.
 func (a *activation) removeStored() {
 	a.shard.node.workers.Yield(a)
 	d := a.durable
 	d.participant.Lock()
-	_, err := d.journal.Remove(a.shard.ctx)
+	_, err := d.participant.Journal.Remove(a.shard.ctx)
 	d.participant.Unlock()
 	if err != nil {
 		a.shard.noteFence(err)

@@ -20,7 +20,7 @@ import (
 
 // changeDead adds the changes and the reply to the turn of a request that resends or discards dead letters. after must get the result of
 // the commit.
-func (d *durable) changeDead(c *call, turn *journal.Delta) (after func(error), fail *rpc.Failure) {
+func (d *durable) changeDead(c *call, turn *journal.Write) (after func(error), fail *rpc.Failure) {
 	further := new(statev1.DeadNumbers)
 	request, _ := c.req.(*statev1.Message)
 	if err := proto.Unmarshal(request.GetPayload(), further); err != nil {
@@ -83,7 +83,7 @@ func (d *durable) archiveProcesses() {
 	changes := d.journal.ArchiveProcesses()
 	d.participant.Unlock()
 	if changes != nil {
-		d.stageUpkeep(journal.Delta{Changes: changes}, d.activation.whenStored(d.activation.wakeBackground))
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
 	}
 }
 
@@ -117,14 +117,12 @@ func (d *durable) fetchProcess(row *statev1.StoredTask, kind link.TaskKind) *rpc
 		fail.Retryable = true
 		return fail
 	}
-	turn := journal.Delta{State: d.latestState(), Changes: []journal.Change{change}, UseReserve: true, Unused: true}
-	return d.stageDelta(turn, a.whenStored(a.wakeBackground))
+	return d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{change}, Wakes: true})
 }
 
 // settleForRead stores all turns, so that a read of the store sees them.
 func (d *durable) settleForRead() *rpc.Failure {
-	d.activation.shard.node.workers.Yield(d.activation)
-	if err := d.participant.Settle(); err != nil {
+	if err := d.settle(); err != nil {
 		return undoneBy(err)
 	}
 	return nil
@@ -169,9 +167,8 @@ func (d *durable) forgetPast() (next int64) {
 	changes := d.journal.ForgetArchived(page, now)
 	d.participant.Unlock()
 	d.forgetsPast.Store(true)
-	d.stageUpkeep(journal.Delta{Changes: changes}, func(err error) {
-		d.forgetsPast.Store(false)
-		a.whenStored(a.wakeBackground)(err)
-	})
+	w := journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true}
+	w.Then(func(error) { d.forgetsPast.Store(false) })
+	d.submit(w)
 	return 0
 }

@@ -253,20 +253,6 @@ func (a *activation) retryBackground() {
 	})
 }
 
-// whenStored returns a function for the result of a commit. It calls f after a success, unless f is nil. After a failure, the
-// background work begins again later.
-func (a *activation) whenStored(f func()) func(error) {
-	return func(err error) {
-		if err != nil {
-			a.retryBackground()
-			return
-		}
-		if a.failures.Store(0); f != nil {
-			f()
-		}
-	}
-}
-
 // isRetryPlanned reports whether retryBackground has planned a retry.
 func (a *activation) isRetryPlanned() bool {
 	a.mu.Lock()

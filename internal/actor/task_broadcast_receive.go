@@ -225,17 +225,16 @@ func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 	if isKnown || !mustWait || d.isQueued(c.method) {
 		return r, isKnown
 	}
-	turn := journal.Delta{State: d.latestState()}
 	change, fail := d.acceptBroadcast(c)
 	if fail != nil {
 		return rpc.Failed(fail), true
 	}
-	c.addReply(&turn, r)
-	turn.Changes, turn.UseReserve = []journal.Change{change}, true
-	if fail := d.checkSize(turn); fail != nil {
+	w := &journal.Write{Cause: journal.ByRequest, Changes: []journal.Change{change}, UseReserve: true, Wakes: true}
+	c.addReply(w, r)
+	if fail := d.checkSize(w); fail != nil {
 		return rpc.Failed(fail), true
 	}
-	return d.stageResult(turn, r, d.activation.whenStored(d.activation.wakeBackground), nil, nil), true
+	return d.submitFor(w, r, nil, nil), true
 }
 
 // acceptBroadcast returns the change that stores the message of a broadcast with its receiver.

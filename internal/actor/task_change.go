@@ -29,49 +29,41 @@ func (d *durable) changeTasks(c *call) rpc.Result {
 	}
 	kind := c.task.Kind
 	isOfOperator := kind.IsAboutDeadLetters() || kind.ChangesTimer() || kind.ChangesProcess() || kind.IsAboutQueue()
-	turn := journal.Delta{State: d.latestState(), UseReserve: isOfOperator && !kind.ChangesTimer()}
+	w := &journal.Write{Cause: journal.ByRequest, Author: c, UseReserve: isOfOperator && !kind.ChangesTimer(), Wakes: true}
+	if isOfOperator || kind == link.TaskDelete {
+		w.Cause = journal.ByOperator
+	}
 	if c.isDeduplicated || kind != link.TaskCall { // nobody repeats a one-way call at AT_MOST_ONCE
-		c.addReply(&turn, rpc.Result{})
+		c.addReply(w, rpc.Result{})
 	}
 	if c.task.Kind == link.TaskDelete {
-		return d.deleteFor(c, turn)
+		return d.deleteForOperator(c, w)
 	}
 	var after func(error)
 	var fail *rpc.Failure
 	switch {
 	case kind.IsAboutDeadLetters():
-		after, fail = d.changeDead(c, &turn)
+		after, fail = d.changeDead(c, w)
 	case kind.IsAboutQueue():
-		after, fail = d.changeQueue(c, &turn)
+		after, fail = d.changeQueue(c, w)
 	case (kind.RunsMethod() || kind == link.TaskAccept) && d.isQueued(c.method):
-		fail = d.enqueueRequested(c, &turn)
+		fail = d.enqueueRequested(c, w)
 	default:
-		turn.Changes, after, fail = d.requestedChanges(c)
+		w.Changes, after, fail = d.requestedChanges(c)
 	}
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
-	if isOfOperator && !kind.IsAboutDeadLetters() {
-		turn.Reply.Payload = foundReply(len(turn.Changes) > 0)
+	if w.Then(after); isOfOperator && !kind.IsAboutDeadLetters() {
+		w.Reply.Payload = foundReply(len(w.Changes) > 0)
 	}
-	if len(turn.Changes) > 0 && isOfOperator {
-		d.recordRequest(&turn, c)
-	}
-	if fail := d.checkSize(turn); fail != nil {
-		if after != nil {
-			after(storedtask.ErrNotHandedOver)
-		}
-		return rpc.Failed(noRoomBeside(fail))
+	if fail := d.checkSize(w); fail != nil {
+		return rpc.Failed(notHandedOver(noRoomBeside(fail), w.Callback()))
 	}
 	if kind.NamesMethod() && !kind.SetsTimer() && c.method.process != nil {
 		defer a.wakeBackground() // the handler only stores the start, so both turns can share a commit
 	}
-	return d.stageResult(turn, storedResult(turn.Reply), func(err error) {
-		if after != nil {
-			after(err)
-		}
-		a.whenStored(a.wakeBackground)(err)
-	}, nil, nil)
+	return d.submitFor(w, storedResult(w.Reply), nil, nil)
 }
 
 // hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
@@ -128,7 +120,7 @@ func (d *durable) addRequested(c *call) ([]journal.Change, *rpc.Failure) {
 }
 
 // enqueueRequested adds the message of a call to the queue of its method.
-func (d *durable) enqueueRequested(c *call, turn *journal.Delta) *rpc.Failure {
+func (d *durable) enqueueRequested(c *call, turn *journal.Write) *rpc.Failure {
 	m, from, fail := c.ownMessage()
 	if fail != nil {
 		return fail

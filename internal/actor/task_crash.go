@@ -51,11 +51,6 @@ func (a *activation) suspectID(number uint64) outbox.SuspectID {
 	return outbox.SuspectID{Caller: a.shard.outbox.Caller, Key: a.self.key, Number: number}
 }
 
-// stageChange hands over one change of a stored task. It calls stored after the commit, unless that is nil.
-func (a *activation) stageChange(change journal.Change, stored func()) {
-	a.stageUpdate(outbox.Update{Changes: []journal.Change{change}, Stored: stored})
-}
-
 // taskResult is what has become of a stored task that was due.
 type taskResult uint8
 
@@ -79,13 +74,13 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 		return d.moveToQueue(c)
 	case out.HasCrashed(t):
 		a.logCrash(row)
-		a.stageUpdate(outbox.Update{Changes: d.changesAfterFailure(c, outbox.Crash(t))})
+		d.submitUpkeep(d.changesAfterFailure(c, outbox.Crash(t))...)
 		return d.settled()
 	case t.GetCrashes() > 0 || out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos())):
 		if t.GetCrashes() >= outbox.ApartCrashes && !awaited {
 			if !out.Line.Ask(a.suspect(0, row)) {
 				if outbox.IsMarked(t) {
-					a.stageChange(put(outbox.WithRetry(row, outbox.Unmarked(t))), nil)
+					d.submitUpkeep(put(outbox.WithRetry(row, outbox.Unmarked(t))))
 				}
 				return taskInTheLine
 			}
@@ -95,7 +90,7 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 			}()
 		}
 		if !outbox.IsMarked(t) {
-			a.stageChange(put(outbox.WithRetry(row, out.Marked(t))), nil)
+			d.submitUpkeep(put(outbox.WithRetry(row, out.Marked(t))))
 		}
 		if d.settled() == taskDelayed {
 			return taskDelayed
@@ -145,7 +140,7 @@ func (a *activation) markFirstMessages() {
 		if to := [2]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}; !seen[to] && !journal.IsBroadcast(m.Row.GetMessage()) {
 			seen[to] = true
 			if row := a.shard.outbox.MarkedForCall(m); row != nil {
-				a.stageChange(journal.PutOutbox(m.Sequence, row), nil)
+				d.submitUpkeep(journal.PutOutbox(m.Sequence, row))
 			}
 		}
 	}
@@ -201,7 +196,7 @@ func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 		if outbox.IsGivenUp(next.GetRetry()) {
 			changes = []journal.Change{journal.RemoveProcess(number), d.tasks().NewDeadLetter(number, next)}
 		}
-		a.stageUpdate(outbox.Update{Changes: changes, Stored: a.wakeBackground})
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
 		return
 	}
 	next := out.Marked(t)
@@ -215,7 +210,7 @@ func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 		}
 	}
 	if outbox.IsMarked(next) != outbox.IsMarked(t) {
-		a.stageChange(journal.PutProcess(number, outbox.WithRetry(row, next)), nil)
+		d.submitUpkeep(journal.PutProcess(number, outbox.WithRetry(row, next)))
 	}
 }
 
@@ -236,7 +231,9 @@ func (s *Shard) unmarkProcess(key string, number uint64) {
 			}
 			next := outbox.Unmarked(row.GetRetry())
 			next.Outlasted++
-			a.stageChange(journal.PutProcess(number, outbox.WithRetry(row, next)), leave)
+			w := journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutProcess(number, outbox.WithRetry(row, next))}}
+			w.OnStored(leave)
+			a.durable.submit(w)
 		})
 	})
 }

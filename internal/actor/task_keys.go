@@ -37,10 +37,9 @@ func (d *durable) sweepKeys() (wasDue bool) {
 	d.participant.Lock()
 	step := d.journal.NextSweep(page)
 	d.participant.Unlock()
-	d.stageUpkeep(journal.Delta{Sweep: step}, a.whenStored(func() {
-		d.restSweep(time.Since(began))
-		a.wakeBackground()
-	}))
+	w := journal.Write{Cause: journal.ByUpkeep, Sweep: step, Wakes: true}
+	w.OnStored(func() { d.restSweep(time.Since(began)) })
+	d.submit(w)
 	return true
 }
 

@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -25,7 +24,7 @@ type leftWaits struct {
 }
 
 // checkWaits adds the changes of the actor's processes that wait for its state to the turn of c, which stores a change of it.
-func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
+func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Failure {
 	a := d.activation
 	numbers := d.begunProcesses(turn)
 	var before leftWaits
@@ -39,7 +38,7 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues.Load() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
-	d.endWaits(turn.State, numbers, &ends)
+	d.endWaits(state, numbers, &ends)
 	if fail := c.keepLeftWaits(before, &ends); fail != nil {
 		return fail
 	}
@@ -51,23 +50,23 @@ func (d *durable) checkWaits(c *call, turn *journal.Delta) *rpc.Failure {
 	return nil
 }
 
-// checkWaitsOfActivation is checkWaits for a turn without a handler, which may store what the activation has changed. If it returns true,
-// the caller wakes the background work after the commit.
-func (d *durable) checkWaitsOfActivation(turn *journal.Delta) (wakes bool) {
-	if !d.hasProcesses.Load() || d.activation.actor == nil || bytes.Equal(turn.State, d.latestState()) {
-		return false
+// setActivatedState gives a write without a handler the state that the activation has left, and does checkWaits for it.
+func (d *durable) setActivatedState(w *journal.Write, state []byte) {
+	w.SetState(state)
+	if !d.hasProcesses.Load() || d.activation.actor == nil || !d.changesState(w) {
+		return
 	}
-	ends := process.Ends{Room: d.activation.shard.node.State.Limits().Rows/2 - len(turn.Changes)}
+	ends := process.Ends{Room: d.activation.shard.node.State.Limits().Rows/2 - len(w.Changes)}
 	if !d.areWaitsSettled { // the stored state may have ended some in time
 		ends.InTime = map[process.WaitID]uint32{}
-		d.endWaits(turn.State, d.dueProcesses(), &process.Ends{IsLate: true, Left: ends.InTime})
+		d.endWaits(state, d.dueProcesses(), &process.Ends{IsLate: true, Left: ends.InTime})
 	}
-	d.endWaits(turn.State, d.begunProcesses(turn), &ends)
-	return d.addEnds(turn, ends)
+	d.endWaits(state, d.begunProcesses(w), &ends)
+	w.Wakes = d.addEnds(w, ends) || w.Wakes
 }
 
 // begunProcesses returns the processes that may have waits after a turn. Unschedule may have removed one.
-func (d *durable) begunProcesses(turn *journal.Delta) []uint64 {
+func (d *durable) begunProcesses(turn *journal.Write) []uint64 {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	return slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool {
@@ -76,7 +75,7 @@ func (d *durable) begunProcesses(turn *journal.Delta) []uint64 {
 }
 
 // addEnds adds the ends of waits to a turn, and reports whether processes have to run after its commit.
-func (d *durable) addEnds(turn *journal.Delta, ends process.Ends) (wakes bool) {
+func (d *durable) addEnds(turn *journal.Write, ends process.Ends) (wakes bool) {
 	d.areWaitsSettled = d.areWaitsSettled && !ends.IsPartial
 	if len(ends.Changes) == 0 && !ends.Wakes {
 		return false
@@ -223,8 +222,8 @@ func (d *durable) stageLateWaits() (hasStaged bool, fail *rpc.Failure) {
 		if len(ends.Changes) == 0 {
 			return hasStaged, nil
 		}
-		turn := journal.Delta{State: d.latestState(), Changes: ends.Changes, UseReserve: true, Unused: true}
-		if hasStaged, fail = true, d.stageDelta(turn, a.whenStored(a.wakeBackground)); fail != nil || !ends.IsPartial {
+		w := journal.Write{Cause: journal.ByUpkeep, Changes: ends.Changes, Wakes: true}
+		if hasStaged, fail = true, d.submit(w); fail != nil || !ends.IsPartial {
 			return hasStaged, fail
 		}
 	}

@@ -87,7 +87,7 @@ func (d *durable) enqueue(t *storedtask.Turn, method *hostedMethod, m *statev1.M
 }
 
 // withRows calls f with a new turn for the elements of queues, and adds its changes to a delta.
-func (d *durable) withRows(delta *journal.Delta, f func(*storedtask.Turn) *rpc.Failure) *rpc.Failure {
+func (d *durable) withRows(delta *journal.Write, f func(*storedtask.Turn) *rpc.Failure) *rpc.Failure {
 	var rows *collection.Turn
 	t := &storedtask.Turn{Rows: func() *collection.Turn {
 		rows = d.journal.BeginRows(nil) // an addition reads nothing
@@ -123,8 +123,7 @@ func (c *call) enqueueInTransaction() *rpc.Failure {
 
 // moveToQueue puts a timer, an accepted message or a dead letter into the queue of its method.
 func (d *durable) moveToQueue(c *call) taskResult {
-	a := d.activation
-	var delta journal.Delta
+	delta := journal.Write{Cause: journal.ByUpkeep}
 	d.participant.Lock()
 	fail := d.withRows(&delta, func(t *storedtask.Turn) *rpc.Failure {
 		return d.tasks().MoveToQueue(t, c.method.queueRules, nameInUse(d.journal, c.method), c.storedTask)
@@ -133,7 +132,7 @@ func (d *durable) moveToQueue(c *call) taskResult {
 	if fail != nil {
 		return taskDelayed
 	}
-	d.stageUpkeep(delta, a.whenStored(nil))
+	d.submit(delta)
 	return taskChanged
 }
 
@@ -171,7 +170,7 @@ func (d *durable) readQueue(method string) rpc.Result {
 }
 
 // changeQueue adds what an operator asks for to a turn. after is nil, or gets the result of the commit.
-func (d *durable) changeQueue(c *call, turn *journal.Delta) (after func(error), fail *rpc.Failure) {
+func (d *durable) changeQueue(c *call, turn *journal.Write) (after func(error), fail *rpc.Failure) {
 	task := c.task
 	name, rules, fail := d.queueNamed(task.Name)
 	if fail != nil {

@@ -80,7 +80,7 @@ func (d *durable) keepUpQueues() (next int64) {
 		}
 		d.participant.Unlock()
 		if changes != nil {
-			d.stageUpkeep(journal.Delta{Changes: changes}, a.whenStored(a.wakeBackground))
+			d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
 		} else if row != nil && !d.refill(q.Method, row, wanted) {
 			next = qs.unreadUntil
 		}
@@ -105,7 +105,7 @@ func (d *durable) adoptProcesses() {
 	}
 	d.participant.Unlock()
 	if changes != nil {
-		d.stageUpkeep(journal.Delta{Changes: changes}, a.whenStored(nil))
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes})
 	}
 }
 
@@ -125,7 +125,7 @@ func (d *durable) refill(method string, row *statev1.Queue, elements int) bool {
 		return false
 	}
 	qs.taken = min(qs.taken+elements, maxReadAhead)
-	d.stageUpkeep(journal.Delta{Changes: changes, Rows: rows.Changes()}, a.whenStored(a.wakeBackground))
+	d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Rows: rows.Changes(), Wakes: true})
 	return true
 }
 
@@ -204,9 +204,9 @@ func (d *durable) grant(method string, meter *rate.Meter, due ...uint64) taskRes
 		}
 		d.participant.Unlock()
 		for _, change := range unmarked {
-			a.stageChange(change, nil)
+			d.submitUpkeep(change)
 		}
-		if d.stageUpkeep(journal.Delta{Changes: []journal.Change{journal.PutQueue(method, row)}}, a.whenStored(nil)); !isOpen {
+		if d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutQueue(method, row)}}); !isOpen {
 			return taskChanged
 		}
 	}

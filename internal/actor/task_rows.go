@@ -4,7 +4,6 @@ import (
 	"math"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
@@ -39,19 +38,10 @@ func (d *durable) keepUpRows() (next int64) {
 		return rest.Load()
 	}
 	rest.Store(math.MaxInt64)
-	a.endStamp() // rows may have expired
-	d.stageUpkeep(journal.Delta{Rows: changes}, func(err error) {
-		rest.Store(n.Clock.Now() + int64(time.Since(began)))
-		a.whenStored(a.wakeBackground)(err)
-	})
+	w := journal.Write{Cause: journal.ByRowUpkeep, Rows: changes, Wakes: true}
+	w.Then(func(error) { rest.Store(n.Clock.Now() + int64(time.Since(began))) })
+	d.submit(w)
 	return 0
-}
-
-// dropRows returns the changes that delete all collections of the actor, or nil.
-func (d *durable) dropRows() *collection.Changes {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	return collection.DropAll(d.journal.Headers(), nil)
 }
 
 // hasState reports whether the actor has a state before the present turn. Collections count as one.

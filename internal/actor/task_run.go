@@ -173,7 +173,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	}
 	attempt := storedFailure(fail, 0)
 	attempt.IsFinal = c.isElement && process.IsFinal(fail.Cause)
-	a.stageUpdate(outbox.Update{Changes: a.durable.changesAfterFailure(c, attempt)})
+	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, attempt)...)
 	return true
 }
 

@@ -308,6 +308,8 @@ func (a *activation) stageUpdate(u outbox.Update) {
 	}
 	d.participant.Unlock()
 	if !isGone {
-		d.stageUpkeep(journal.Delta{Changes: u.Changes}, a.whenStored(u.Stored))
+		w := journal.Write{Cause: journal.ByUpkeep, Changes: u.Changes}
+		w.OnStored(u.Stored)
+		d.submit(w)
 	}
 }

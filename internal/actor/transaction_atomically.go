@@ -282,9 +282,9 @@ func (c *call) storeTransaction() rpc.Result {
 	if a.lock != nil { // also without a change, because the hand-over ends the lock
 		parts = append(parts, transaction.Part{ID: own.ID, Local: newCalledActor(d)})
 	}
-	turn := journal.Delta{State: d.latestState(), Statements: c.stores.statements}
+	turn := &journal.Write{Cause: journal.ByRequest, Statements: c.stores.statements}
 	if c.isDeduplicated {
-		c.addReply(&turn, rpc.Result{})
+		c.addReply(turn, rpc.Result{})
 	}
 	s := newScope(c.stores.Info, a.shard.node, &c.turn, nil)
 	s.root = &rootTransaction{Info: c.stores.Info, began: time.Now(), view: new(transaction.View), complete: true}
@@ -292,5 +292,5 @@ func (c *call) storeTransaction() rpc.Result {
 	if unstorable := d.checkSize(turn); unstorable != nil {
 		return rpc.Failed(unstorable)
 	}
-	return d.stageResult(turn, rpc.Result{}, nil, s, parts)
+	return d.submitFor(turn, rpc.Result{}, s, parts)
 }

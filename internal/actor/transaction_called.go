@@ -133,23 +133,24 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 		}
 		return nil, nil
 	}
-	turn, unstorable := d.encodeTurn(c, r, e)
-	if unstorable != nil {
+	turn := new(encodedTurn)
+	if unstorable := d.encodeTurn(turn, c, r, e); unstorable != nil {
 		return nil, unstorable
 	}
 	if !turn.mustBeStored && !publishes && !isAwaited && (!c.isShown() || len(e.shown) == 0) {
 		return c.readParts(), nil
 	}
-	if fail := d.stopSharingIfCut(e.scope.Load(), turn.Delta); fail != nil {
+	if fail := d.stopSharingIfCut(e.scope.Load(), &turn.Write); fail != nil {
 		return nil, fail
 	}
 	return c.writeParts(turn, e)
 }
 
 // writeParts locks the called actor with the changes of a turn, and returns its part.
-func (c *call) writeParts(turn encodedTurn, e *effects) ([]transaction.Part, *rpc.Failure) {
+func (c *call) writeParts(turn *encodedTurn, e *effects) ([]transaction.Part, *rpc.Failure) {
 	d, publishes := c.activation.durable, len(c.turn.afterCommit) > 0
-	l, part, fail := d.lockWith(c.transaction.Info, c.transaction.Place, turn, e, d.afterTurn(c, turn.Delta, e, true))
+	c.awaitCommit(&turn.Write, e, true)
+	l, part, fail := d.lockWith(c.transaction.Info, c.transaction.Place, turn, e)
 	if fail != nil {
 		return nil, fail
 	}

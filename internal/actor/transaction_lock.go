@@ -142,21 +142,21 @@ func (a *activation) lockFor(info transaction.Info, place transaction.Place) *ac
 	return l
 }
 
-// lockWith locks the actor for a transaction that makes this change, and returns its part. after is for the result of the
-// commit.
-func (d *durable) lockWith(info transaction.Info, place transaction.Place, turn encodedTurn, e *effects, after func(error)) (
+// lockWith locks the actor for a transaction that makes this change, and returns its part.
+func (d *durable) lockWith(info transaction.Info, place transaction.Place, turn *encodedTurn, e *effects) (
 	*actorLock, transaction.Part, *rpc.Failure,
 ) {
-	after = d.recordOther(&turn.Delta, after)
+	after := d.finish(&turn.Write)
 	d.participant.Lock()
-	p, err := d.journal.Prepare(turn.Delta)
+	p, err := d.participant.Journal.Prepare(turn.Write)
+	state := d.journal.Latest()
 	d.participant.Unlock()
 	if err != nil {
 		return nil, transaction.Part{}, notCommitted(err)
 	}
 	l, id := d.activation.lockFor(info, place), transaction.CommitID(p.ID)
 	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, place: place, of: d, effect: e,
-		state: turn.State, base: turn.base, after: after})
+		state: state, base: turn.base, after: after})
 	l.present, d.base = len(l.writes), turn.base
 	l.hasWrites.Store(true)
 	return l, transaction.Part{ID: id, Commit: p.Commit}, nil

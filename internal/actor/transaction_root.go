@@ -146,8 +146,7 @@ func (c *call) checkReads() *rpc.Failure {
 	if a.durable == nil {
 		return nil
 	}
-	a.shard.node.workers.Yield(a)
-	switch err := a.durable.participant.Settle(); {
+	switch err := a.durable.settle(); {
 	case isOutdated(err):
 		return earlierTurnConflicted()
 	case err != nil:
@@ -170,7 +169,7 @@ func (c *call) handOverReads(s *Scope) *rpc.Failure {
 	}
 	d := a.durable
 	c.turn.effect.durable = d
-	fail := d.handOver(journal.Delta{State: d.latestState(), UseReserve: true}, nil, s, parts, nil)
+	fail := d.stage(&journal.Write{Cause: journal.ByRefusal}, s, parts, nil)
 	if fail == nil {
 		s.handedOver(parts)
 	}

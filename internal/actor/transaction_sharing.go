@@ -67,12 +67,12 @@ func (l *actorLock) earlierReceivers(place transaction.Place) (to []rpc.ActorID)
 }
 
 // stopSharingIfCut is stopSharing for a turn whose entry in the history may be cut for lack of room.
-func (d *durable) stopSharingIfCut(s *Scope, turn journal.Delta) *rpc.Failure {
+func (d *durable) stopSharingIfCut(s *Scope, turn *journal.Write) *rpc.Failure {
 	if d.activation.shard.kind.history == nil || !s.followsTurns() {
 		return nil
 	}
 	d.participant.Lock()
-	limit, free := d.journal.FreeBytes(turn)
+	limit, free := d.journal.FreeBytes(*turn)
 	d.participant.Unlock()
 	if historyentry.Room(limit, free) == historyentry.Room(limit, limit) {
 		return nil

@@ -113,17 +113,20 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	if r.Fail != nil || e.deletion.wanted || s.root.isTooOld() {
 		return undo(s.retryWithoutStorer("only the node of its first actor can store this result"))
 	}
-	turn, unstorable := d.encodeTurn(c, r, e)
+	turn := new(encodedTurn)
+	unstorable := d.encodeTurn(turn, c, r, e)
 	if unstorable == nil {
 		if d.flush() != nil { // the other node must not store turns that may still fail
 			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
 		}
-		unstorable = d.checkSize(turn.Delta)
+		unstorable = d.checkSize(&turn.Write)
 	}
 	if unstorable != nil {
 		return undo(s.retryWithoutStorer(unstorable.Message))
 	}
-	l, own, fail := d.lockWith(s.Info, s.place, turn, e, c.turn.span.Commit(d.afterTurn(c, turn.Delta, e, true)))
+	turn.Then(c.turn.span.Commit())
+	c.awaitCommit(&turn.Write, e, true)
+	l, own, fail := d.lockWith(s.Info, s.place, turn, e)
 	if fail != nil {
 		return undo(s.retryWithoutStorer(fail.Message))
 	}

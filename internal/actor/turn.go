@@ -22,7 +22,7 @@ func (c *call) runStages() rpc.Result {
 	a := c.activation
 
 	// 0. The watches of the actor learn that it may change.
-	if !c.method.spec.Options.NoSideEffects || c.skipsHandler {
+	if c.cause().WakesWatches() {
 		if c.isWatched() {
 			return rpc.Failed(notWatchable(c.method.spec))
 		}

@@ -123,8 +123,7 @@ func (t *Turn) BeforeQuery() *rpc.Failure {
 		_ = t.withEffects(func(e *effects) *rpc.Failure { e.hasQueried = true; return nil })
 	}
 	if t.scope().stopSharing() == nil && c.durable != nil && c.durable.participant.IsPending() {
-		c.activation.shard.node.workers.Yield(c.activation)
-		if c.durable.participant.Settle() != nil {
+		if c.durable.settle() != nil {
 			t.retry(retryTransaction("an earlier turn of %s could not be stored", c.activation.self.Kind()))
 		}
 	}

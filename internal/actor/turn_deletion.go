@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
-// This file deletes an actor for its handler or for an operator. storedtask.Rules.Clear decides which of its tasks stay.
+// This file deletes an actor for its handler, for an operator, or at the end of its ttl. storedtask.Rules.Clear decides which of its tasks stay.
 
 // deletion is what a turn does to delete its actor. The turn stores an empty state, and removes tasks in the same commit. Replies to
 // calls stay as long as a caller can repeat its call, see journal.Actor.Remove.
@@ -23,7 +23,6 @@ type deletion struct {
 	// wanted is true if the commit of the turn deletes the actor. state is the encoded state when the handler asked for that.
 	wanted bool
 	state  []byte
-	storedtask.Cleared
 }
 
 // errDeleted ends the processes of a deleted actor.
@@ -59,62 +58,75 @@ func afterDelete(what string) *rpc.Failure {
 	return rpc.FailedPrecondition("%s is not stored, because the handler has deleted its actor: to begin anew, send the actor a message", what)
 }
 
-// clearForHandler is clearActor for a handler that has asked for the deletion, and has returned nil.
-func (d *durable) clearForHandler(turn *journal.Delta, del *deletion) *rpc.Failure {
-	if now := d.presentState(); len(now) > 0 && !bytes.Equal(now, del.state) {
+// addDeletion makes a write remove what is stored for the actor. After the write is submitted, the instance has to retire.
+func (d *durable) addDeletion(w *journal.Write, keep storedtask.Keep) *rpc.Failure {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if w.Rows != nil && slices.ContainsFunc(w.Changes, journal.Change.IsBroadcast) {
+		w.Rows = w.Rows.ThenDropAll()
+	} else {
+		w.Rows = collection.DropAll(d.journal.Headers(), w.Rows)
+	}
+	cleared, fail := d.tasks().Clear(w, keep)
+	if w.ChangesItems() {
+		w.OnStored(func() { d.activation.endCleared(cleared) })
+	}
+	return fail
+}
+
+// deleteForHandler is addDeletion for a handler that has asked for it, and has returned nil.
+func (d *durable) deleteForHandler(w *journal.Write, asked deletion) *rpc.Failure {
+	if now := d.presentState(); len(now) > 0 && !bytes.Equal(now, asked.state) {
 		d.activation.warnOfLoss("a handler has changed the state after Self.Delete; the change is dropped: to begin anew, send the actor a message")
 	}
-	if fail := d.clearActor(turn, del, storedtask.KeepAccepted); fail != nil {
+	if fail := d.addDeletion(w, storedtask.KeepAccepted); fail != nil {
 		return rpc.Unstorable(fail.Code, "%s", fail.Message)
 	}
 	return nil
 }
 
-// clearActor makes a turn remove what is stored for the actor.
-func (d *durable) clearActor(turn *journal.Delta, del *deletion, keep storedtask.Keep) (fail *rpc.Failure) {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	if turn.Rows != nil && slices.ContainsFunc(turn.Changes, journal.Change.IsBroadcast) {
-		turn.Rows = turn.Rows.ThenDropAll()
-	} else {
-		turn.Rows = collection.DropAll(d.journal.Headers(), turn.Rows)
-	}
-	turn.State = nil
-	del.Cleared, fail = d.tasks().Clear(turn, keep)
-	return fail
-}
-
-// deleteFor deletes the actor for an operator. The turn contains the reply.
-func (d *durable) deleteFor(c *call, turn journal.Delta) rpc.Result {
-	e, keep := &effects{deletion: deletion{wanted: true}}, storedtask.KeepNothing
+// deleteForOperator answers a link.TaskDelete. The write contains the reply.
+func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
+	keep := storedtask.KeepNothing
 	if c.task.Name == DeleteAlone {
 		keep = storedtask.KeepSent
 	}
-	if fail := d.clearActor(&turn, &e.deletion, keep); fail != nil {
+	if fail := d.addDeletion(w, keep); fail != nil {
 		return rpc.Failed(fail)
 	}
-	turn.Reply.Payload = foundReply(d.hasStoredState() || len(turn.Changes) > 0 || turn.Clear || turn.Rows != nil || d.keepsValues())
-	d.recordDeletion(&turn, c.entryBy(requestName(c.task)))
-	if fail := d.checkSize(turn); fail != nil {
+	w.Reply.Payload = foundReply(d.hasStoredState() || w.ChangesItems() || w.Rows != nil || d.keepsValues())
+	if fail := d.checkSize(w); fail != nil {
 		return rpc.Failed(fail)
 	}
-	r := d.stageResult(turn, storedResult(turn.Reply), d.afterChanges(c, e), nil, nil)
+	r := d.submitFor(w, storedResult(w.Reply), nil, nil)
 	if r.Fail == nil {
-		d.activation.undoReadsForHook()
-		d.base = nil
 		if d.queueing != nil {
 			clear(d.queueing.meters) // their runs are deleted
 		}
-		d.activation.retire(nil)
+		d.retireBetweenTurns()
 	}
 	return r
+}
+
+// expire deletes an actor that was not used for its ttl.
+func (d *durable) expire() {
+	if w := (journal.Write{Cause: journal.ByExpiry}); d.addDeletion(&w, storedtask.KeepAll) == nil && d.submit(w) == nil {
+		d.retireBetweenTurns()
+	}
+}
+
+// retireBetweenTurns is retire for a deletion that no handler has asked for.
+func (d *durable) retireBetweenTurns() {
+	d.activation.undoReadsForHook()
+	d.base = nil
+	d.activation.retire(nil)
 }
 
 // DeleteAlone is the name of a link.TaskDelete for an actor whose home stays. The receivers of its messages then stay, too.
 const DeleteAlone = "alone"
 
-// stored releases the numbers of the deleted dead letters after the commit, and ends the processes.
-func (del *deletion) stored(a *activation) {
+// endCleared releases the numbers of the deleted dead letters after the commit, and ends the processes.
+func (a *activation) endCleared(del storedtask.Cleared) {
 	for _, r := range del.Numbers {
 		a.shard.outbox.Sequencer.Finish(r.To, r.Sequence)
 	}
@@ -153,7 +165,7 @@ func (c *call) retireJoined(own []transaction.Part) ([]transaction.Part, *rpc.Fa
 		return own, nil
 	}
 	e = cmp.Or(e, new(effects))
-	own, fail := hook.writeParts(encodedTurn{Delta: journal.Delta{Changes: e.changes}}, e)
+	own, fail := hook.writeParts(&encodedTurn{Write: journal.Write{Cause: journal.ByHook, Changes: e.changes}}, e)
 	if fail != nil {
 		e.cancel(a.shard.outbox)
 	}

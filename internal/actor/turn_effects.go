@@ -132,15 +132,6 @@ func (e *effects) cancel(out *outbox.Outbox) {
 	e.reserved, e.outbox, e.endless, e.changes, e.statements, e.rows, e.shownRows = nil, nil, nil, nil, nil, nil, nil
 }
 
-// lose releases the numbers of the messages after a commit that has failed with err.
-func (e *effects) lose(a *activation, err error) {
-	if out := a.shard.outbox; errors.Is(err, storedtask.ErrNotHandedOver) {
-		e.cancel(out)
-	} else if e != nil {
-		out.Unconfirmed(a.self.key, e.reserved)
-	}
-}
-
 // AfterCommit calls f after the changes of the handler that ctx belongs to are stored. f must
 // return quickly. If the handler fails, f is never called. Outside of handlers, AfterCommit calls f
 // at once. It returns an error if the handler has returned already.
@@ -160,14 +151,11 @@ func AfterCommit(ctx context.Context, f func()) error {
 }
 
 // takeAfterCommit removes the functions of AfterCommit from an ended turn. It returns a function for the result of the
-// commit that calls after and then them.
-func (t *Turn) takeAfterCommit(after func(error)) func(error) {
+// commit that calls them.
+func (t *Turn) takeAfterCommit() func(error) {
 	functions := t.afterCommit
 	t.afterCommit = nil
 	return func(err error) {
-		if after != nil {
-			after(err)
-		}
 		if err != nil {
 			return
 		}
@@ -179,7 +167,7 @@ func (t *Turn) takeAfterCommit(after func(error)) func(error) {
 
 // runAfterCommit calls the functions of AfterCommit after a turn without changes, when earlier turns are stored.
 func (c *call) runAfterCommit() {
-	run := c.turn.takeAfterCommit(nil)
+	run := c.turn.takeAfterCommit()
 	if d := c.activation.durable; d != nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()
@@ -188,4 +176,53 @@ func (c *call) runAfterCommit() {
 		}
 	}
 	run(nil)
+}
+
+// awaitCommit makes the effects of the turn, which may be nil, wait for the commit of its write. The functions of AfterCommit wait, too,
+// if the handler has succeeded.
+func (c *call) awaitCommit(w *journal.Write, e *effects, succeeded bool) {
+	if w.ChangesItems() || w.Rows.NeedsUpkeep() {
+		w.Wakes = w.Wakes || e.deletes() || e != nil && len(e.changes) > 0 || c.origin == originTimer
+		w.Then(func(err error) {
+			if err != nil {
+				c.loseEffects(e, err)
+			} else {
+				e.deliver(c.activation)
+			}
+		})
+	}
+	if succeeded && len(c.turn.afterCommit) > 0 {
+		w.Then(c.turn.takeAfterCommit())
+	}
+}
+
+// deliver passes the messages of a stored turn to the outbox. e may be nil.
+func (e *effects) deliver(a *activation) {
+	if e == nil {
+		return
+	}
+	if len(e.reserved) > 0 {
+		a.shard.outbox.Add(a.self.key, e.outbox, false)
+	}
+	a.shard.outbox.LogUnsent(e.endless)
+}
+
+// loseEffects is for a turn whose commit has failed with err. If its result is unknown, the outbox finds it out.
+func (c *call) loseEffects(e *effects, err error) {
+	a := c.activation
+	if out := a.shard.outbox; errors.Is(err, storedtask.ErrNotHandedOver) {
+		e.cancel(out)
+	} else if e != nil {
+		out.Unconfirmed(a.self.key, e.reserved)
+	}
+	if e != nil && e.hasActivated {
+		a.rareFields().hasLostHook.Store(true)
+	}
+	if fail := notCommitted(err); c.isStoredTask() && !fail.Retryable {
+		a.mu.Lock()
+		w := a.background.work()
+		w.failed = append(w.failed, failedTask{c, fail})
+		a.mu.Unlock()
+	}
+	c.noteUndone()
 }

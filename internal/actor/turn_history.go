@@ -24,78 +24,55 @@ import (
 // These take the place of a method in entries that no call has caused.
 const byActivation, byTTL = "(activation)", "(ttl)"
 
-// recordTurn adds the entry of a handler that has changed something. e may be nil.
-func (d *durable) recordTurn(turn *journal.Delta, c *call, e *effects, deletes bool) {
+// record adds the entries that the cause of a write asks for, unless it has them.
+func (d *durable) record(w *journal.Write) {
 	k := d.activation.shard.kind
-	if k.history == nil && !deletes {
-		return
+	switch recorded := w.Cause.Records(); {
+	case w.Rows.HasEntry():
+	case w.Deletes() && w.Author == nil:
+		d.recordDeletion(w, &historyv1.Entry{Method: byTTL})
+	case w.Deletes():
+		d.recordDeletion(w, w.Author.Entry())
+	case k.history == nil, recorded == journal.Nothing:
+	case recorded == journal.ItsRequest:
+		if len(w.Changes) > 0 {
+			d.appendEntry(w, w.Author.Entry(), collection.WithoutValues)
+		}
+	default:
+		d.participant.Lock()
+		after := d.journal.StateAfter(w)
+		d.participant.Unlock()
+		var changes []*historyv1.Change
+		if recorded == journal.ItsChanges {
+			changes = historyentry.Changes(k.stateType, d.base, after, k.collections, w.Rows)
+		}
+		if len(changes) == 0 {
+			d.recordActivation(w, after)
+			return
+		}
+		entry := w.Author.Entry()
+		entry.Changes = changes
+		d.recordActivation(w, d.base)
+		d.appendEntry(w, entry, collection.WithValues)
 	}
-	entry := c.entryBy(c.method.spec.Name)
-	if e != nil && e.scope.Load() != nil {
-		entry.Transaction = e.scope.Load().name()
-	}
-	if deletes {
-		d.recordDeletion(turn, entry)
-		return
-	}
-	if entry.Changes = historyentry.Changes(k.stateType, d.base, turn.State, k.collections, turn.Rows); len(entry.Changes) == 0 {
-		return
-	}
-	d.recordActivation(turn, d.base)
-	d.appendEntry(turn, entry, collection.WithValues)
-}
-
-// recordRequest adds the entry of an operator who has changed a timer, a process or a dead letter.
-func (d *durable) recordRequest(turn *journal.Delta, c *call) {
-	if d.activation.shard.kind.history == nil {
-		return
-	}
-	d.appendEntry(turn, c.entryBy(requestName(c.task)), collection.WithoutValues)
-}
-
-// recordExpiry is recordDeletion for the ttl of the kind.
-func (d *durable) recordExpiry(turn *journal.Delta) {
-	d.recordDeletion(turn, &historyv1.Entry{Method: byTTL})
 }
 
 // recordDeletion replaces the history by one entry without values. If there is nothing to delete, the entry of an earlier deletion
 // stays.
-func (d *durable) recordDeletion(turn *journal.Delta, entry *historyv1.Entry) {
+func (d *durable) recordDeletion(turn *journal.Write, entry *historyv1.Entry) {
 	d.participant.Lock()
 	headers, hasState := d.journal.Headers(), len(d.journal.Latest()) > 0
 	d.participant.Unlock()
 	switch entry.IsDeletion = true; {
 	case d.activation.shard.kind.history == nil: // an earlier program may have kept one
 		turn.Rows = turn.Rows.WithoutHistory(headers)
-	case hasState || turn.Clear || headers.AreLive() || headers.KeepValues():
+	case hasState || turn.Clears() || headers.AreLive() || headers.KeepValues():
 		d.appendEntry(turn, entry, collection.Deletion)
 	}
 }
 
-// recordOther completes each turn on its way to the journal. It returns the function for the result of the commit.
-func (d *durable) recordOther(turn *journal.Delta, after func(error)) func(error) {
-	a := d.activation
-	if a.shard.kind.history == nil {
-		return after
-	}
-	if !turn.Rows.HasEntry() {
-		d.recordActivation(turn, turn.State)
-	}
-	if !turn.Rows.HasEntry() || !turn.Rows.NeedsUpkeep() {
-		return after
-	}
-	return func(err error) {
-		if after != nil {
-			after(err)
-		}
-		if err == nil {
-			a.wakeBackground()
-		}
-	}
-}
-
 // recordActivation adds an entry if the activation has left this state, and the history has not reached it.
-func (d *durable) recordActivation(turn *journal.Delta, activated []byte) {
+func (d *durable) recordActivation(turn *journal.Write, activated []byte) {
 	k, latest := d.activation.shard.kind, d.latestState()
 	if bytes.Equal(latest, activated) {
 		return
@@ -107,7 +84,7 @@ func (d *durable) recordActivation(turn *journal.Delta, activated []byte) {
 	d.appendEntry(turn, &historyv1.Entry{Method: byActivation, Changes: changes}, collection.WithValues)
 }
 
-func (d *durable) appendEntry(turn *journal.Delta, entry *historyv1.Entry, sort collection.EntrySort) {
+func (d *durable) appendEntry(turn *journal.Write, entry *historyv1.Entry, sort collection.EntrySort) {
 	a := d.activation
 	now := time.Unix(0, a.shard.node.Clock.Now())
 	d.participant.Lock()
@@ -144,14 +121,21 @@ func (d *durable) dropBuiltIn() bool {
 	changes := (*collection.Changes)(nil).WithoutHistory(hs).Without(hs, collection.Header.IsBacklog)
 	d.participant.Unlock()
 	if changes != nil {
-		d.stageDelta(journal.Delta{Rows: changes, Unused: true}, d.activation.whenStored(d.activation.wakeBackground))
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Rows: changes, Wakes: true})
 	}
 	return changes != nil
 }
 
-// entryBy returns an entry that names the call.
-func (c *call) entryBy(method string) *historyv1.Entry {
-	return &historyv1.Entry{Principal: c.Headers[rpc.PrincipalHeader], Approver: c.Headers[rpc.ApproverHeader], Method: method, CallId: c.idString()}
+// Entry implements journal.Author.
+func (c *call) Entry() *historyv1.Entry {
+	entry := &historyv1.Entry{Principal: c.Headers[rpc.PrincipalHeader], Approver: c.Headers[rpc.ApproverHeader], Method: c.method.spec.Name,
+		CallId: c.idString()}
+	if c.skipsHandler {
+		entry.Method = requestName(c.task)
+	} else if s := c.turn.scope(); s != nil {
+		entry.Transaction = s.name()
+	}
+	return entry
 }
 
 // name returns a text that is equal for all handlers below one outermost handler. The ID is not enough, because several turns of a

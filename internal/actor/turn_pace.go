@@ -26,8 +26,7 @@ func (a *activation) awaitStatements() error {
 	if a.durable == nil || !a.durable.participant.IsPending() {
 		return nil
 	}
-	a.shard.node.workers.Yield(a)
-	return a.durable.participant.Settle()
+	return a.durable.settle()
 }
 
 // statements returns those of the write that is staged, and of the writes that it is based on.

@@ -96,19 +96,19 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 			return r
 		}
 	}
-	turn, unstorable := d.encodeTurn(c, r, e)
-	delta := turn.Delta
+	var turn encodedTurn
+	w, unstorable := &turn.Write, d.encodeTurn(&turn, c, r, e)
 	if unstorable == nil {
 		if e != nil {
-			delta.Statements = e.statements
+			w.Statements = e.statements
 		}
-		if !turn.mustBeStored && len(delta.Statements) == 0 && !mustStore(parts) && (len(parts) == 0 || !d.hasPending()) {
+		if !turn.mustBeStored && len(w.Statements) == 0 && !mustStore(parts) && (len(parts) == 0 || !d.hasPending()) {
 			return r
 		}
 		if s != nil {
-			delta.With = d.commitsWith(s, parts)
+			w.With = d.commitsWith(s, parts)
 		}
-		unstorable = d.checkSize(delta)
+		unstorable = d.checkSize(w)
 	}
 	if unstorable != nil {
 		switch a.undoTurn(e); {
@@ -119,78 +119,93 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		}
 		return d.stageTurn(c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
 	}
-	if delta.Reply != nil && fail != nil {
-		r = storedResult(delta.Reply) // the same error as for a repeat
+	if w.Reply != nil && fail != nil {
+		r = storedResult(w.Reply) // the same error as for a repeat
 	}
-	after := d.afterTurn(c, delta, e, fail == nil)
-	if c.turn.span != nil {
-		after = c.turn.span.Commit(after)
-	}
-	before := d.base
-	d.base = turn.base
-	c.entry.Stores(len(delta.State))
-	if r = d.stageResult(delta, r, after, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
-		d.base = before
+	w.Then(c.turn.span.Commit())
+	c.awaitCommit(w, e, fail == nil)
+	c.entry.Stores(len(turn.base))
+	if r = d.submitFor(w, r, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
 		a.undoTurn(nil)
+	} else {
+		d.base = turn.base
 	}
-	a.noteStatements(delta.Statements)
+	a.noteStatements(w.Statements)
 	return r
 }
 
 // encodedTurn is what a turn changes at its actor, with a reply that must be stored.
 type encodedTurn struct {
-	journal.Delta
+	journal.Write
 	// base is durable.base after the turn.
 	base []byte
 	// mustBeStored is false if the turn has changed nothing.
 	mustBeStored bool
 }
 
-// encodeTurn encodes a turn. The state and the effects of one that has failed are undone already.
-//
-// Only a handler that succeeds and may have effects stores what the activation has changed. Otherwise a read or a refused call would
-// create a deleted actor again, with the defaults of its constructor. The exception is durable.stateOfHook.
-func (d *durable) encodeTurn(c *call, r rpc.Result, e *effects) (turn encodedTurn, unstorable *rpc.Failure) {
-	fail := r.Fail
-	deletes, changes := fail == nil && e.deletes(), false
-	storesActivation := fail == nil && (!c.method.spec.Options.NoSideEffects && !c.isUpkeepOfProcess() || e != nil && e.stateOfHook != nil)
-	delta := journal.Delta{State: d.base, UseReserve: fail != nil || c.origin != originCaller && c.storedTask.Step == ""}
+// cause returns why the turn of the call writes, unless its handler fails.
+func (c *call) cause() journal.Cause {
+	switch {
+	case c.skipsHandler:
+		return journal.ByRequest
+	case c.method.spec.Options.NoSideEffects:
+		return journal.ByRead
+	case c.isUpkeepOfProcess():
+		return journal.ByProgress
+	}
+	return journal.ByHandler
+}
+
+// encodeTurn fills an empty turn. The state and the effects of one that has failed are undone already.
+func (d *durable) encodeTurn(turn *encodedTurn, c *call, r rpc.Result, e *effects) (unstorable *rpc.Failure) {
+	w, changes := &turn.Write, false
+	w.Cause, w.Author, w.UseReserve, turn.base = c.cause(), c, c.origin != originCaller && c.storedTask.Step == "", d.base
 	switch {
 	case c.unfinished != nil:
-		delta.Changes = c.unfinished.changes(d, c.storedTask, fail)
+		w.Changes = c.unfinished.changes(d, c.storedTask, r.Fail)
 	case c.isStoredTask():
-		delta.Changes = d.changesAfterSuccess(c)
+		w.Changes = d.changesAfterSuccess(c)
 	}
 	if e != nil {
-		delta.Changes, delta.Rows = append(delta.Changes, e.changes...), e.rows.Changes()
+		w.Changes, w.Rows = append(w.Changes, e.changes...), e.rows.Changes()
 	}
-	if deletes {
-		if unstorable = d.clearForHandler(&delta, &e.deletion); unstorable != nil {
-			return turn, unstorable
-		}
-		changes = len(d.base) > 0 || d.hasStoredState()
-	} else if fail == nil && d.state != nil {
-		if delta.State, changes, unstorable = d.stateAfter(c); unstorable != nil {
-			return turn, unstorable
-		}
-		if d.hasProcesses.Load() && (changes || storesActivation && d.isActivationUnstored()) {
-			if unstorable = d.checkWaits(c, &delta); unstorable != nil {
-				return turn, unstorable
-			}
-		}
+	switch {
+	case r.Fail != nil:
+		w.Cause = journal.ByRefusal
+	case e.deletes():
+		turn.base, changes, unstorable = nil, len(d.base) > 0 || d.hasStoredState(), d.deleteForHandler(w, e.deletion)
+	case d.state != nil:
+		changes, unstorable = d.encodeState(turn, c, e)
 	}
-	if turn.base = delta.State; d.activated != nil && !storesActivation {
-		delta.State = d.latestState()
+	if unstorable != nil {
+		return unstorable
 	}
 	if c.isRemembered() {
-		c.addReply(&delta, r)
+		c.addReply(w, r)
 	}
-	if changes || deletes || delta.Rows != nil {
-		d.recordTurn(&delta, c, e, deletes)
+	if changes || w.Deletes() || w.Rows != nil {
+		d.record(w)
 	}
-	turn.Delta = delta
-	turn.mustBeStored = c.isRemembered() || changes || len(delta.Changes) > 0 || delta.Rows != nil || delta.Clear || d.mustStoreUse(delta.State)
-	return turn, nil
+	turn.mustBeStored = w.Reply != nil || changes || w.ChangesItems() || w.Rows != nil || d.mustStoreUse(w)
+	return nil
+}
+
+// encodeState adds the state to a turn that has succeeded, with the ends of the waits for it.
+func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes bool, unstorable *rpc.Failure) {
+	w := &turn.Write
+	if turn.base, changes, unstorable = d.stateAfter(c); unstorable != nil {
+		return false, unstorable
+	}
+	switch w.SetState(turn.base); {
+	case changes:
+		w.Cause = journal.ByHandler
+	case !w.Cause.StoresState() && e != nil && e.stateOfHook != nil:
+		w.Cause = journal.ByHook
+	}
+	if d.hasProcesses.Load() && (changes || w.Cause.StoresState() && d.isActivationUnstored()) {
+		unstorable = d.checkWaits(c, w, turn.base)
+	}
+	return changes, unstorable
 }
 
 // stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must

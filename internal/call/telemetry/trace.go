@@ -224,11 +224,11 @@ func (s *Span) Event(name, text string) {
 	}
 }
 
-// Commit begins a span for the commit of a turn. The span ends when the returned function gets the result, which it
-// passes on. Without a span of the turn, it returns told, which may be nil.
-func (s *Span) Commit(told func(error)) func(error) {
+// Commit begins a span for the commit of a turn. The span ends when the returned function gets the result. Without a span of the
+// turn, it returns nil.
+func (s *Span) Commit() func(error) {
 	if s == nil {
-		return told
+		return nil
 	}
 	_, span := s.tracer.tracer.Start(trace.ContextWithSpan(context.Background(), s.span), "cajun.commit")
 	return func(err error) {
@@ -236,9 +236,6 @@ func (s *Span) Commit(told func(error)) func(error) {
 			span.SetStatus(otelcodes.Error, err.Error())
 		}
 		span.End()
-		if told != nil {
-			told(err)
-		}
 	}
 }
 

@@ -45,7 +45,7 @@ func (g *group) launch() *flight {
 	actors := make([]*journal.Actor, len(f.participants))
 	for i, m := range f.participants {
 		m.owner.Launched()
-		actors[i], f.waiting[i] = m.Journal, m.take()
+		actors[i], f.waiting[i] = m.Journal.Actor(), m.take()
 		m.flight = f
 		m.isOpen.Store(false)
 	}

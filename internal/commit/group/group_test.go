@@ -76,9 +76,9 @@ func TestLockedReadIsCompared(t *testing.T) {
 		earlier := w.next("a")
 		locked := read.sees()
 		locked.IsLocked = true
-		sent, err := read.Journal.Prepare(journal.Delta{State: []byte("1")})
+		sent, err := read.Journal.Prepare(change("1"))
 		result := root.hand("2", locked)
-		err = errors.Join(err, other.HandOver(journal.Delta{With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
+		err = errors.Join(err, other.HandOver(journal.Write{With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
 		other.Close()
 		w.next("bc").deliver()
 		if err = errors.Join(err, other.Settle()); err != nil {
@@ -121,7 +121,7 @@ func TestOutdatedReads(t *testing.T) {
 		c.Unlock()
 		d.Leave()
 		for what, p := range map[string]group.Called{"changed": read, "undone": changed, "gone": gone} {
-			if err := a.HandOver(journal.Delta{State: []byte("1")}, []group.Called{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+			if err := a.HandOver(change("1"), []group.Called{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
 				t.Errorf("after an actor was %s, the hand-over returned %v, want ErrOutdated", what, err)
 			}
 		}
@@ -266,7 +266,7 @@ func TestLeave(t *testing.T) {
 		commit.deliver()
 		w.wantResult(result, "stored")
 		<-left
-		if err := b.HandOver(journal.Delta{State: []byte("1")}, []group.Called{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+		if err := b.HandOver(change("1"), []group.Called{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
 			t.Errorf("the hand-over with an actor that has left returned %v", err)
 		}
 	})
@@ -353,7 +353,7 @@ func TestLostTurnsAreToldFirst(t *testing.T) {
 			}
 		}
 		hand := func(after func(error), called ...group.Called) {
-			if err := a.HandOver(journal.Delta{State: []byte("1")}, called, nil, after, nil); err != nil {
+			if err := a.HandOver(change("1"), called, nil, after, nil); err != nil {
 				t.Fatal(err)
 			}
 			a.Close()

@@ -26,7 +26,7 @@ type Called struct {
 
 // Joiner is a transaction that several turns of an actor share.
 type Joiner interface {
-	// Join returns the commits of other nodes for Delta.With. An error ends the hand-over.
+	// Join returns the commits of other nodes for Write.With. An error ends the hand-over.
 	Join() ([]state.Commit, error)
 	// Staged is called when the turn was staged.
 	Staged()
@@ -41,7 +41,7 @@ var ErrOutdated = errors.New("an actor was changed after the transaction had cal
 //
 // HandOver returns ErrOutdated, the error of Join, or that of Err if the actor must be loaded again. Then it has staged
 // nothing.
-func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
+func (m *Participant) HandOver(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
 	for {
 		groups := lockGroups(make([]*group, 0, 4), m, called)
 		ahead, err := m.handOver(t, called, shared, after, reply)
@@ -56,7 +56,7 @@ func (m *Participant) HandOver(t journal.Delta, called []Called, shared Joiner, 
 }
 
 // handOver is HandOver for a caller that has locked all groups. It returns the flight to wait for if there is no room.
-func (m *Participant) handOver(t journal.Delta, called []Called, shared Joiner, after func(error), reply *HeldReply) (
+func (m *Participant) handOver(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) (
 	ahead *flight, err error,
 ) {
 	if m.failed != nil {

@@ -12,7 +12,7 @@ import (
 // Participant is an actor in memory, until it leaves memory or a commit of it fails.
 type Participant struct {
 	// Journal is the stored part of the actor. Lock guards it.
-	Journal *journal.Actor
+	Journal journal.Writer
 	owner   Owner
 	// in is the group that the actor belongs to. Without others, that is home.
 	in   atomic.Pointer[group]
@@ -150,7 +150,7 @@ func (m *Participant) take() *waiting {
 var errGone = errors.New("the actor has left memory")
 
 // New returns a participant without unstored turns.
-func New(j *journal.Actor, owner Owner) *Participant {
+func New(j journal.Writer, owner Owner) *Participant {
 	m := &Participant{Journal: j, owner: owner}
 	m.home.order = j.Number()
 	m.in.Store(&m.home)

@@ -147,9 +147,9 @@ func (w *world) actor(key string) *actor {
 	return a
 }
 
-func (w *world) load(key string, shard uint32) *journal.Actor {
+func (w *world) load(key string, shard uint32) journal.Writer {
 	w.t.Helper()
-	j, err := w.journal.Load(w.t.Context(), state.Actor{Shard: state.Shard{Kind: "k", Number: shard}, Key: key}, fence, nil)
+	j, err := (&journal.Shard{Journal: w.journal, ID: state.Shard{Kind: "k", Number: shard}, Fence: fence}).Open(w.t.Context(), key)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -176,7 +176,7 @@ func (a *actor) becomes(content string) group.Called {
 	p := a.sees()
 	a.Lock()
 	defer a.Unlock()
-	prepared, err := a.Journal.Prepare(journal.Delta{State: []byte(content)})
+	prepared, err := a.Journal.Prepare(change(content))
 	if err != nil {
 		a.world.t.Fatal(err)
 	}
@@ -188,7 +188,7 @@ func (a *actor) becomes(content string) group.Called {
 func (a *actor) hand(content string, called ...group.Called) (result chan error) {
 	a.world.t.Helper()
 	result = make(chan error, 1)
-	if err := a.HandOver(journal.Delta{State: []byte(content)}, called, nil, func(err error) { result <- err }, nil); err != nil {
+	if err := a.HandOver(change(content), called, nil, func(err error) { result <- err }, nil); err != nil {
 		a.world.t.Fatalf("the hand-over of %s failed: %v", a.key, err)
 	}
 	return result
@@ -221,4 +221,11 @@ func (w *world) wantResult(result chan error, want string) {
 	if got != want {
 		w.t.Errorf("the transaction is %s, want %s", got, want)
 	}
+}
+
+// change returns the write of a handler that leaves this state.
+func change(content string) journal.Write {
+	w := journal.Write{Cause: journal.ByHandler}
+	w.SetState([]byte(content))
+	return w
 }

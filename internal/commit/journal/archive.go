@@ -78,7 +78,7 @@ func (it *items) summary() *statev1.ActorRecord {
 }
 
 // summaryBytes returns more than the summary takes in the record after a turn.
-func (it *items) summaryBytes(t Delta) int {
+func (it *items) summaryBytes(t Write) int {
 	const fixed, perNumber = 64, 10
 	if it.archived == 0 && it.ends.last == 0 && len(t.Changes) == 0 {
 		return 0

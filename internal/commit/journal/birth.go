@@ -38,15 +38,15 @@ func (a *Actor) Birth() uint32 {
 }
 
 // birthAfter returns the birth after one more turn of a stage. It is not random, because restore adds prepared turns again.
-func (a *Actor) birthAfter(s *stage, t Delta) uint32 {
+func (a *Actor) birthAfter(s *stage, t Write) uint32 {
 	birth := s.birth
 	if s.size.Turns == 0 {
 		birth = a.Birth()
 	}
 	switch {
-	case t.Deletes && len(t.State) == 0:
+	case t.deletes && len(t.state) == 0:
 		return NoBirth
-	case HasData(birth) == (len(t.State) > 0):
+	case HasData(birth) == (len(t.state) > 0):
 		return birth
 	case birth != NoBirth:
 		return birth&^emptyings | max((birth+1)&emptyings, UnknownBirth+1)

@@ -36,19 +36,19 @@ func bare(encoded []byte) []byte {
 	return encoded
 }
 
-// marked returns the state to store for a turn.
-func (a *Actor) marked(t Delta) []byte {
-	if len(t.State) > 0 {
-		return t.State
+// marked returns the form in which a state is stored together with these changes of rows, which may be nil.
+func (a *Actor) marked(encoded []byte, rows *collection.Changes) []byte {
+	if len(encoded) > 0 {
+		return encoded
 	}
 	hs := a.Headers()
-	if t.Rows != nil {
-		hs = t.Rows.Headers()
+	if rows != nil {
+		hs = rows.Headers()
 	}
 	if hs.AreLive() {
 		return []byte(onlyRows)
 	}
-	return t.State
+	return encoded
 }
 
 // HeadersIn returns the headers of the collections of a stored actor.
@@ -156,7 +156,7 @@ func (a *Actor) lastNumbers() []*statev1.LastNumber {
 }
 
 // lastNumbersBytes returns more than the numbers of the logs take in the record after a turn.
-func (a *Actor) lastNumbersBytes(t Delta) int {
+func (a *Actor) lastNumbersBytes(t Write) int {
 	const each = 32
 	if t.Rows != nil {
 		return each * len(t.Rows.Headers())

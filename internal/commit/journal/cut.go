@@ -10,7 +10,7 @@ import (
 
 // NumberStatements marks the statements of a turn as one transaction, which runs after all that were marked before. It returns
 // the number of this transaction, or 0 without statements.
-func (a *Actor) NumberStatements(t *Delta) uint64 {
+func (a *Actor) NumberStatements(t *Write) uint64 {
 	if len(t.Statements) == 0 {
 		return 0
 	}

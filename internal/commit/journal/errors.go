@@ -26,7 +26,7 @@ type Error struct {
 	Outcome guarantee.Outcome
 	// Fenced is set if another owner has the shard.
 	Fenced bool
-	// Outdated is set if the store has refused a commit in Delta.With, because its actor has changed or has another
+	// Outdated is set if the store has refused a commit in Write.With, because its actor has changed or has another
 	// owner. Prepare all of them again. Err names the actor or shard.
 	Outdated bool
 	// Crowded is set if the replies to other calls take the room in the commit. There is room again when their callers

@@ -4,11 +4,48 @@ import (
 	"context"
 	"reflect"
 	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/state"
 )
+
+// Delta is a Write whose state and rules a test can set in one literal.
+type Delta struct {
+	State                              []byte
+	Call                               guarantee.CallID
+	Method                             string
+	Watermark                          uint64
+	Open                               []uint64
+	Reply                              *statev1.Reply
+	With, Others, Reads                []state.Commit
+	Changes                            []Change
+	Sweep                              *Sweep
+	UseReserve, Unused, Clear, Deletes bool
+	Statements                         []state.Statement
+	Alone                              bool
+}
+
+// Write returns the same change as a Write.
+func (t Delta) Write() Write {
+	w := Write{Cause: ByHandler, Call: t.Call, Method: t.Method, Watermark: t.Watermark, Open: t.Open, Reply: t.Reply, With: t.With,
+		Others: t.Others, Reads: t.Reads, Changes: t.Changes, Sweep: t.Sweep, UseReserve: t.UseReserve, Alone: t.Alone,
+		Statements: t.Statements, clears: t.Clear, deletes: t.Deletes}
+	if w.SetState(t.State); t.Unused {
+		w.Cause = ByRefresh
+	}
+	return w
+}
+
+// These methods are those of a Writer.
+func (a *Actor) Remove(ctx context.Context) (bool, error) { return Writer{a}.Remove(ctx) }
+func (a *Actor) Stage(t Delta)                            { Writer{a}.Stage(t.Write()) }
+func (a *Actor) Prepare(t Delta) (Prepared, error)        { return Writer{a}.Prepare(t.Write()) }
+func (a *Actor) Adopt()                                   { Writer{a}.Adopt() }
 
 // Add stages a turn. It returns false if the next commit has no room for it.
 func (a *Actor) Add(t Delta) bool {
-	hasRoom := a.HasRoom(a.Size(t))
+	hasRoom := a.HasRoom(a.Size(t.Write()))
 	if hasRoom {
 		a.Stage(t)
 	}

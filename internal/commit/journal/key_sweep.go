@@ -59,7 +59,7 @@ func (p sweepPlan) appendTo(record []byte) ([]byte, error) {
 }
 
 // sweepBytes returns more than the plan takes in the record after a turn.
-func (a *Actor) sweepBytes(t Delta) int {
+func (a *Actor) sweepBytes(t Write) int {
 	switch {
 	case t.Sweep != nil:
 		return planBytes + len(t.Sweep.plan.from)
@@ -104,7 +104,7 @@ func (a *Actor) SweepDue() (at int64, needsWake bool) {
 // RestSweep delays the next step until a time in Unix nanoseconds. Call it after the commit of each step.
 func (a *Actor) RestSweep(until int64) { a.own().keys.rest = until }
 
-// Sweep is a step of a sweep, see Delta.
+// Sweep is a step of a sweep, see Write.
 type Sweep struct {
 	plan sweepPlan
 	// rows has the names of the rows to delete, and bytes is their size.

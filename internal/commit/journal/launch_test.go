@@ -217,7 +217,7 @@ func TestCheckedTurnFits(t *testing.T) {
 		t.Fatal(err)
 	}
 	size := journal.MaxTurn - 100_000
-	for ; a.CheckSize(journal.Delta{State: make([]byte, size)}) == nil; size += 1000 {
+	for ; a.CheckSize(journal.Delta{State: make([]byte, size)}.Write()) == nil; size += 1000 {
 		if err := a.Commit(t.Context(), journal.Delta{State: make([]byte, size)}); err != nil {
 			t.Fatalf("a state of %d bytes was accepted, but: %v", size, err)
 		}

@@ -149,7 +149,7 @@ func TestLifetimeWithTTL(t *testing.T) {
 		stored := 0
 		for range 100 {
 			time.Sleep(10 * time.Minute)
-			if a.MustStoreUse(a.State()) {
+			if a.MustStoreUse(journal.Write{Cause: journal.ByRead}) {
 				b.commit(a, journal.Delta{State: a.State()})
 				stored++
 			}

@@ -333,7 +333,7 @@ func TestLimitsTogether(t *testing.T) {
 		"too many bytes":  {with(1, strings.Repeat("x", 300<<10), large), false},
 		"alone it is all": {with(1, strings.Repeat("x", 300<<10)), true},
 	} {
-		if err := root.CheckSize(c.turn); (err == nil) != c.fits || err != nil && !errors.Is(err, state.ErrTooLarge) {
+		if err := root.CheckSize(c.turn.Write()); (err == nil) != c.fits || err != nil && !errors.Is(err, state.ErrTooLarge) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -23,31 +23,31 @@ func (stillWorld) Since(int64) time.Duration { return 0 }
 func (stillWorld) Generation() uint64        { return 0 }
 func (stillWorld) Over(string) bool          { return false }
 
-// newRules returns the rules of an actor without tasks.
-func newRules(t *testing.T) Rules {
+// newRules returns the rules of an actor without tasks, and its writer.
+func newRules(t *testing.T) (Rules, journal.Writer) {
 	store, shard, fence := memstate.New(), state.Shard{Kind: "test.v1.Kind"}, state.Fence{Epoch: 1, Session: "me"}
 	j := journal.New(store, stillWorld{}, stillWorld{}, slog.New(slog.DiscardHandler))
 	t.Cleanup(j.Close)
 	if err := store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})[0]; err != nil {
 		t.Fatal(err)
 	}
-	a, err := j.Load(t.Context(), state.Actor{Shard: shard, Key: "a"}, fence, nil)
+	a, err := (&journal.Shard{Journal: j, ID: shard, Fence: fence}).Open(t.Context(), "a")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Rules{Kind: shard.Kind, Key: "a", Journal: a, Outbox: outbox.New(outbox.Config{ID: shard, Clock: stillWorld{}})}
+	return Rules{Kind: shard.Kind, Key: "a", Journal: a.Actor(), Outbox: outbox.New(outbox.Config{ID: shard, Clock: stillWorld{}})}, a
 }
 
 // TestLimitsOfOwnTasks checks an actor with one timer and one message, whose turn has added as many as there is room for.
 func TestLimitsOfOwnTasks(t *testing.T) {
-	r := newRules(t)
+	r, writer := newRules(t)
 	add := func(task link.TaskKind, timer string, pending int) (journal.Change, bool) {
 		change, fail := r.AddOwn(task, &statev1.Message{Method: "M", Timer: timer, DueNanos: 5}, Origin{Pending: pending})
 		return change, fail == nil
 	}
 	timer, _ := add(link.TaskSchedule, "old", 0)
 	message, _ := add(link.TaskAccept, "", 0)
-	r.Journal.Stage(journal.Delta{Changes: []journal.Change{timer, message}})
+	writer.Stage(journal.Write{Changes: []journal.Change{timer, message}})
 
 	for _, test := range []struct {
 		name    string

@@ -25,6 +25,8 @@ const (
 	// KeepAccepted also leaves the actor's own messages that are retried, the elements of its queues that have not begun, and the processes that
 	// wait for an earlier one.
 	KeepAccepted
+	// KeepAll is for the ttl. It only ends an actor without work, and the records of its processes and queues end by their own rules.
+	KeepAll
 )
 
 // maxKept and maxKeptBytes bound the dead letters and processes that a deletion leaves. Its commit removes all, and puts these again.
@@ -47,12 +49,16 @@ func (r Rules) RoomToKeep(keep Keep) *rpc.Failure {
 }
 
 // Clear adds the removal of the tasks to the turn that deletes the actor.
-func (r Rules) Clear(turn *journal.Delta, keep Keep) (Cleared, *rpc.Failure) {
+func (r Rules) Clear(turn *journal.Write, keep Keep) (Cleared, *rpc.Failure) {
+	if keep == KeepAll {
+		turn.DeleteActor(false)
+		return Cleared{}, nil
+	}
 	kept, cleared, fail := r.divide(turn.Changes, keep)
 	if fail != nil {
 		return cleared, fail
 	}
-	turn.Clear, turn.Deletes = !r.Journal.IsClear(), true
+	turn.DeleteActor(!r.Journal.IsClear())
 	turn.Changes = append(slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared), kept...)
 	if keep == KeepAccepted {
 		turn.Changes, fail = r.cancelTicks(turn.Changes, allTimers, nil)

@@ -283,7 +283,7 @@ func (r Rules) Wake(changes journal.Pending, processes []uint64) journal.Pending
 
 // DropQueues adds the deletion of the waiting elements of some queues to a turn. change may modify the row of a queue. It returns false
 // for a queue that stays.
-func (r Rules) DropQueues(turn *journal.Delta, change func(method string, row *statev1.Queue) bool) {
+func (r Rules) DropQueues(turn *journal.Write, change func(method string, row *statev1.Queue) bool) {
 	changes := journal.Pending(turn.Changes)
 	methods := changes.Queues()
 	for _, q := range r.Journal.Queues() {

@@ -18,7 +18,7 @@ var errSkipped = errors.New("an operator has skipped the process")
 
 // ChangeQueue adds what an operator asks for to a turn. It adds nothing if there is nothing to change. then is nil, or gets the result of
 // the commit.
-func (r Rules) ChangeQueue(turn *journal.Delta, rules *statev1.QueueRules, task link.Task) (then func(error), fail *rpc.Failure) {
+func (r Rules) ChangeQueue(turn *journal.Write, rules *statev1.QueueRules, task link.Task) (then func(error), fail *rpc.Failure) {
 	q := r.QueueOrNew(task.Name, rules)
 	next := q.Edit()
 	switch pauses := task.Kind == link.TaskPauseQueue; task.Kind {
@@ -76,7 +76,7 @@ func (r Rules) QueueOrNew(method string, rules *statev1.QueueRules) *journal.Que
 }
 
 // skip makes a failing element a dead letter that is given up, and blocks nothing. It modifies the row.
-func (r Rules) skip(turn *journal.Delta, number uint64, row *statev1.StoredTask) {
+func (r Rules) skip(turn *journal.Write, number uint64, row *statev1.StoredTask) {
 	row.Retry.Blocks, row.Retry.RetryNanos, row.Retry.RunningEpoch = false, 0, 0
 	switch {
 	case r.Journal.Dead(number) != nil:

@@ -15,9 +15,10 @@ func TestStoredHashOfTimer(t *testing.T) {
 
 // TestUnscheduleReachesOlderBacklog has elements that v0.4.0 has added, which does not note their timers.
 func TestUnscheduleReachesOlderBacklog(t *testing.T) {
-	r, q := newRules(t), &statev1.Queue{Added: 5}
+	r, writer := newRules(t)
+	q := &statev1.Queue{Added: 5}
 	addToBacklog(q, new(statev1.StoredTask))
-	r.Journal.Stage(journal.Delta{Changes: []journal.Change{journal.PutQueue("M", q)}})
+	writer.Stage(journal.Write{Changes: []journal.Change{journal.PutQueue("M", q)}})
 	changes, fail := r.Unschedule(nil, "reminder")
 	tick := &statev1.StoredTask{Message: &statev1.Message{Timer: "reminder"}}
 	if q = changes.Queue("M"); fail != nil || !isRemovedTick(q, 5, tick) || isRemovedTick(q, 7, tick) {

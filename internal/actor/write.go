@@ -13,43 +13,34 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file passes the turns of an actor to its group, which stores them.
+// This file is the one path of writes. Each takes it to one of three places: submit and submitFor pass it to the actor's group, which
+// stores it, and lockWith keeps it for a transaction. journal.Cause has the rules that differ between writes.
 
-// stageDelta hands over a turn that answers no call. It returns a failure if the turn cannot be stored. after gets the result
-// of the commit, and may be nil.
-func (d *durable) stageDelta(t journal.Delta, after func(error)) *rpc.Failure {
-	return d.handOver(t, after, nil, nil, nil)
-}
+// submit passes a write that answers no call to the group. It returns a failure if the write cannot be stored.
+func (d *durable) submit(w journal.Write) *rpc.Failure { return d.stage(&w, nil, nil, nil) }
 
-// stageUpkeep is stageDelta for a turn that no handler and no use of the actor has caused. It keeps the latest state.
-func (d *durable) stageUpkeep(t journal.Delta, after func(error)) {
-	t.State, t.UseReserve, t.Unused = d.latestState(), true, true
-	d.stageDelta(t, after)
-}
-
-// stageResult is stageDelta for the turn of a call with result r, which waits for the commit. If s is not nil, it is the
+// submitFor is submit for the write of a call with result r, which waits for the commit. If s is not nil, it is the
 // transaction of the turn, and parts come from the calls of the handler. The called actors of this node are free then.
 //
-// If the store may refuse the turn because of its contents, stageResult also waits until it is stored or refused, and so do the
+// If the store may refuse the write because of its contents, submitFor also waits until it is stored or refused, and so do the
 // called actors. The earlier turns of the actors are stored first.
-func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), s *Scope, parts []transaction.Part) rpc.Result {
-	if t.Alone = d.mayBeRefused(t, parts); t.Alone {
-		d.activation.shard.node.workers.Yield(d.activation)
-		_ = d.participant.Settle() // the hand-over returns the error
+func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []transaction.Part) rpc.Result {
+	if w.Alone = d.mayBeRefused(w, parts); w.Alone {
+		_ = d.settle() // stage returns the error
 		for _, p := range parts {
 			if c, ok := p.Local.(*calledActor); ok {
 				_ = c.participant.Settle()
 			}
 		}
 	}
-	if s != nil && len(t.Statements) > 0 {
+	if s != nil && len(w.Statements) > 0 {
 		s.root.isNeeded.Store(true) // a later turn that shared the transaction would be refused with it
 	}
 	reply := new(group.HeldReply)
-	if fail := d.handOver(t, after, s, parts, reply); fail != nil {
+	if fail := d.stage(w, s, parts, reply); fail != nil {
 		return rpc.Failed(fail)
 	}
-	if d.reply = reply; t.Alone {
+	if d.reply = reply; w.Alone {
 		_ = d.participant.Settle() // the reply gets the error
 	}
 	if s != nil {
@@ -58,34 +49,79 @@ func (d *durable) stageResult(t journal.Delta, r rpc.Result, after func(error), 
 	return r
 }
 
-// handOver passes a turn to the group. Only its transaction may do that for a locked actor, because each turn contains the state, with
+// stage passes a write to the group. Only its transaction may do that for a locked actor, because each write contains the state, with
 // the changes that are only prepared.
-func (d *durable) handOver(t journal.Delta, after func(error), s *Scope, parts []transaction.Part,
-	reply *group.HeldReply) *rpc.Failure {
-	a := d.activation
+func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, reply *group.HeldReply) *rpc.Failure {
+	a, after := d.activation, d.finish(w)
 	if l := a.lock; l != nil && (s == nil || s.ID != l.ID) {
 		return notHandedOver(rpc.Unavailable("nothing was stored, because a transaction has locked the actor"), after)
 	}
-	a.shard.node.workers.Yield(a) // the hand-over may wait for the state store
-	after = d.recordOther(&t, after)
+	a.shard.node.workers.Yield(a) // the group may wait for the state store
 	var shared group.Joiner
 	var called []group.Called
 	if s != nil {
 		shared, called = &joining{durable: d, scope: s, parts: remoteParts(parts)}, calledParts(parts)
 	}
-	if err := d.participant.HandOver(t, called, shared, after, reply); err != nil {
+	if err := d.participant.HandOver(*w, called, shared, after, reply); err != nil {
 		fail := undoneBy(err)
 		if s != nil {
 			fail = retryTransaction("%v", err).WithCause(err)
 		}
 		return notHandedOver(fail, after)
 	}
-	if len(t.Changes) > 0 || t.Clear {
+	if w.ChangesItems() {
 		d.participant.Lock()
 		d.updateFlags()
 		d.participant.Unlock()
 	}
 	return nil
+}
+
+// finish does for each write what its cause and its contents ask for. It returns the function for the result of the commit, or nil if
+// nothing waits for that.
+func (d *durable) finish(w *journal.Write) func(error) {
+	a := d.activation
+	if d.record(w); w.Cause.WakesWatches() {
+		a.endStamp()
+	}
+	then, wakes := w.Callback(), w.Wakes || w.Rows.NeedsUpkeep()
+	if !wakes && !w.ChangesItems() && !w.Cause.IsBackground() {
+		return then
+	}
+	return func(err error) {
+		if then != nil {
+			then(err)
+		}
+		if err != nil {
+			a.retryBackground()
+		} else if a.failures.Store(0); wakes {
+			a.wakeBackground()
+		}
+	}
+}
+
+// checkSize returns a failure if a write is too large for any commit, and otherwise nil. Such a write must not be submitted, because
+// the others of its commit would fail, too. Those of the background need no check, because the reserve has room for them.
+func (d *durable) checkSize(w *journal.Write) *rpc.Failure {
+	d.record(w)
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if d.participant.Err() != nil {
+		return nil // stage returns the failure
+	}
+	err := d.journal.CheckSize(*w)
+	if err == nil {
+		return nil
+	}
+	f := notCommitted(err)
+	f.Final = !f.Retryable
+	return f
+}
+
+// settle frees the worker, and waits until the writes of the actor are stored. After an error, the actor must be loaded again.
+func (d *durable) settle() error {
+	d.activation.shard.node.workers.Yield(d.activation)
+	return d.participant.Settle()
 }
 
 // notHandedOver returns a failure, and tells it to after, which may be nil.
@@ -137,59 +173,12 @@ func (d *durable) Failed(err error) {
 	a.wake(false)
 }
 
-// afterChanges returns a function for the result of a commit. After a success it delivers the messages
-// of the turn. If the result is unknown, the outbox finds it out.
-func (d *durable) afterChanges(c *call, e *effects) func(error) {
-	a := d.activation
-	out, key := a.shard.outbox, a.self.key
-	return func(err error) {
-		if err != nil {
-			if e.lose(a, err); e != nil && e.hasActivated {
-				a.rareFields().hasLostHook.Store(true)
-			}
-			if fail := notCommitted(err); c.isStoredTask() && !fail.Retryable {
-				a.mu.Lock()
-				w := a.background.work()
-				w.failed = append(w.failed, failedTask{c, fail})
-				a.mu.Unlock()
-			}
-			c.noteUndone()
-			a.retryBackground()
-			return
-		}
-		a.failures.Store(0)
-		if e.deletes() {
-			e.deletion.stored(a)
-		}
-		if e.deletes() || e != nil && (len(e.changes) > 0 || e.rows.Changes().NeedsUpkeep()) || c.origin == originTimer {
-			if e != nil && len(e.reserved) > 0 {
-				out.Add(key, e.outbox, false)
-			}
-			if e != nil {
-				out.LogUnsent(e.endless)
-			}
-			a.wakeBackground()
-		}
-	}
-}
-
-// afterTurn returns a function for the result of the commit with this delta, or nil if nothing waits for it.
-func (d *durable) afterTurn(c *call, delta journal.Delta, e *effects, succeeded bool) (after func(error)) {
-	if len(delta.Changes) > 0 || delta.Clear || delta.Rows.NeedsUpkeep() {
-		after = d.afterChanges(c, e)
-	}
-	if succeeded && len(c.turn.afterCommit) > 0 {
-		after = c.turn.takeAfterCommit(after)
-	}
-	return after
-}
-
 // mayBeRefused reports whether the store may refuse a turn with these parts because of its contents. The store may
 // refuse new values of unique fields. It may also refuse a turn again after it has refused a shared commit. Statements count only
 // if the store cannot tell whose statement it has refused.
-func (d *durable) mayBeRefused(t journal.Delta, parts []transaction.Part) bool {
-	return len(t.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements ||
-		d.activation.unsharedTurns.Load() > 0 || d.takesUnique(t.State) ||
+func (d *durable) mayBeRefused(w *journal.Write, parts []transaction.Part) bool {
+	return len(w.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements ||
+		d.activation.unsharedTurns.Load() > 0 || d.takes(func(j *journal.Actor) bool { return j.Takes(j.StateAfter(w)) }) ||
 		slices.ContainsFunc(parts, func(p transaction.Part) bool {
 			if c, ok := p.Local.(*calledActor); ok {
 				return p.Writes() && c.durable.takes((*journal.Actor).TakesPrepared)
@@ -210,4 +199,11 @@ func (d *durable) takes(isTaken func(*journal.Actor) bool) bool {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	return isTaken(d.journal)
+}
+
+// submitUpkeep submits some changes of stored tasks, unless there are none.
+func (d *durable) submitUpkeep(changes ...journal.Change) {
+	if len(changes) > 0 {
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes})
+	}
 }

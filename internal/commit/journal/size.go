@@ -3,7 +3,6 @@ package journal
 import (
 	"fmt"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
@@ -21,56 +20,14 @@ const (
 	MaxChanges = 68
 )
 
-// Delta is what a turn changes, and a commit stores.
-type Delta struct {
-	// State is the actor's encoded state after the turn.
-	State []byte
-	// Call and Method identify the call, if its reply must be remembered. Watermark and Open tell which calls the
-	// caller will not repeat, see guarantee.Window.
-	Call      guarantee.CallID
-	Method    string
-	Watermark uint64
-	Open      []uint64
-	// UseReserve allows the commit to exceed MaxTurn. It is set for turns that store little besides the state: an
-	// error, or the begin or the end of a stored task.
-	UseReserve bool
-	// Reply is the answer to remember, or nil.
-	Reply *statev1.Reply
-	// Unused is true if the turn runs no handler. It does not count as a use of an actor with a ttl.
-	Unused bool
-	// Clear removes the actor's timers and dead letters, before Changes are applied. Messages stay.
-	Clear bool
-	// Deletes is true if the turn deletes the actor. See Actor.Birth.
-	Deletes bool
-	// With contains commits and checks of other actors. The store applies them together with the turn, or refuses all
-	// of them. With replaces the With of earlier turns in the same commit, so it must repeat their commits if they are
-	// still needed.
-	With []state.Commit
-	// Others is With for a turn whose transaction has nothing in common with those of earlier turns. Their commits stay.
-	Others []state.Commit
-	// Reads contains checks of unchanged actors of the same journal, from Check. The store applies the turn only if they
-	// have not changed. A turn that has read an actor comes before a later turn of this actor, also in the same commit.
-	Reads []state.Commit
-	// Statements run on the program's tables in the same transaction of the store. See NumberStatements.
-	Statements []state.Statement
-	// Alone is set for a turn that the store may refuse because of its contents. It should share its commit with no other one.
-	Alone bool
-	// Changes are the turn's changes to the actor's items: at most MaxChanges, and at most one change per item.
-	Changes []Change
-	// Rows has the turn's changes of collections, or is nil.
-	Rows *collection.Changes
-	// Sweep deletes expired idempotency keys, or is nil. See NextSweep.
-	Sweep *Sweep
-}
-
 // Size is an estimate of how much turns add to a store transaction.
 type Size struct {
 	// Turns is the number of turns, and Commits that of the commits and checks.
 	Turns, Commits int
 	Rows, Bytes    int
-	// Awaited is the number of turns with Delta.Others.
+	// Awaited is the number of turns with Write.Others.
 	Awaited int
-	// own is the part of Bytes without Delta.With and Delta.Rows.
+	// own is the part of Bytes without Write.With and Write.Rows.
 	own int
 	// collectionRows counts against state.Limits.CollectionRows.
 	collectionRows int

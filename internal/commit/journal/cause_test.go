@@ -1,0 +1,31 @@
+package journal_test
+
+import (
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+)
+
+// TestOnlyHandlersCreateActors offers a state with each cause: to an actor that is not stored, and to one that is.
+func TestOnlyHandlersCreateActors(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := newFixture(t)
+		missing, stored := b.load("missing", mine), b.load("stored", mine)
+		b.commit(stored, journal.Delta{State: []byte("old")})
+		for cause := journal.ByUpkeep; cause <= journal.ByOperator; cause++ {
+			w := journal.Write{Cause: cause}
+			if got := stored.StateAfter(&w); string(got) != "old" {
+				t.Errorf("cause %d without SetState leaves %q, want the latest state", cause, got)
+			}
+			w.SetState([]byte("new"))
+			if creates := missing.StateAfter(&w) != nil; creates != (cause == journal.ByHandler) {
+				t.Errorf("cause %d creates an actor: %v", cause, creates)
+			}
+			mayChange := cause == journal.ByHandler || cause == journal.ByHook || cause == journal.ByRefresh || cause == journal.ByNewTTL
+			if changes := string(stored.StateAfter(&w)) == "new"; changes != mayChange {
+				t.Errorf("cause %d changes the state: %v", cause, changes)
+			}
+		}
+	})
+}
