@@ -3,7 +3,6 @@ package cajun
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -29,7 +28,7 @@ func TestConstantsMatchEngine(t *testing.T) {
 		"MaxKey":                 {MaxKey, rpc.MaxKey},
 		"MaxOutbox":              {MaxOutbox, storedtask.MaxOutbox},
 		"MaxPending":             {MaxPending, storedtask.MaxPending},
-		"MaxProcesses":           {MaxProcesses, actor.MaxProcesses},
+		"MaxProcesses":           {MaxProcesses, storedtask.MaxProcesses},
 		"MaxSends":               {MaxSends, storedtask.MaxSends},
 		"MaxStepName":            {MaxStepName, process.MaxName},
 		"MaxStepResult":          {MaxStepResult, process.MaxResult},

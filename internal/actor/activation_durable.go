@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/queue"
 )
 
 // durable is the stored part of an actor in memory.
@@ -46,9 +47,9 @@ type durable struct {
 	hasProcesses atomic.Bool
 	// hasQueues is true if the actor has the row of a queue. queueing is nil until the actor has worked on one.
 	hasQueues atomic.Bool
-	queueing  *queueing
-	// forgetsPast is true while the commit of forgetPast is on its way.
-	forgetsPast atomic.Bool
+	queueing  *queue.Queues
+	// rests is nil until a job has had to rest. participant guards it.
+	rests *rests
 	// reservations counts the commits that have room in the node's memory. See reserveForCommit.
 	reservations atomic.Int32
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
@@ -136,14 +137,14 @@ func (d *durable) presentState() []byte {
 	return encoded
 }
 
-// updateFlags updates sends and accepted, which calls read without a lock, and the time of the next sweep. The caller must hold
+// updateFlags updates sends and accepted, which calls read without a lock, and the time of the lazy jobs. The caller must hold
 // d.participant, unless d is new.
 func (d *durable) updateFlags() {
 	d.sends.Store(d.journal.Counts().Outbox > 0)
 	d.accepted.Store(d.journal.Unhandled())
 	d.hasProcesses.Store(d.journal.Counts().Processes > 0)
 	d.hasQueues.Store(len(d.journal.Queues()) > 0)
-	d.planSweep()
+	d.planLazyJobs()
 }
 
 // hasPending reports whether replies have to wait for a commit.
@@ -194,3 +195,20 @@ func (d *durable) changesState(w *journal.Write) bool {
 	defer d.participant.Unlock()
 	return !bytes.Equal(d.journal.StateAfter(w), d.journal.Latest())
 }
+
+// keepsValues reports whether the history has old values, also if the actor has no state now.
+func (d *durable) keepsValues() bool {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return d.journal.Headers().KeepValues()
+}
+
+// hasState reports whether the actor has a state before the present turn. Collections count as one.
+func (d *durable) hasState() bool {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return len(d.base) > 0 || d.journal.Headers().AreLive()
+}
+
+// hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
+func (d *durable) hasStoredState() bool { return len(d.latestState()) > 0 }

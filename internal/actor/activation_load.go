@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/internal/feature"
 )
 
 // This file reads the stored data of an actor, and drops them when they may differ from the store.
@@ -34,9 +34,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	n.workers.Yield(a)
 	writer, err := a.shard.stored.Open(ctx, a.self.key)
 	if err != nil {
-		if fenced := new(state.FencedError); errors.As(err, &fenced) {
-			n.Fenced(a.shard.id, a.shard.epoch)
-		}
+		a.shard.noteFence(err)
 		if context.Cause(ctx) == errUnwanted {
 			return rpc.Interrupted(context.Canceled, guarantee.NotExecuted, "before the handler ran")
 		}
@@ -69,7 +67,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	}
 	a.shard.outbox.Load(a.self.key, j)
 	a.notifyLoaded(true)
-	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0 || a.shard.kind.collections.Due(j.Headers()) != 0) {
+	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0 || d.jobsDue(feature.Prompt) != 0) {
 		a.wakeBackground()
 	}
 	return nil

@@ -179,9 +179,7 @@ func (d *durable) reserveForCommit() {
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if !d.participant.After(stored) {
-		stored(nil)
-	}
+	d.afterCommit(stored)
 }
 
 func (a *activation) setAwaitsRoom(waits bool) {

@@ -56,7 +56,7 @@ func (a *activation) hasQueuedCalls() bool {
 // will not run.
 func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 	spec := c.method.spec
-	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams && !c.method.hasQueue() &&
+	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams && !c.method.queue.IsDeclared &&
 		(s.kind.newState == nil || spec.Options.NoSideEffects)
 	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once

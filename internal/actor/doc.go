@@ -46,15 +46,18 @@
 // # Rows
 //
 // A handler uses the collections of its actor through Collection (turn_rows.go). Their changes are effects of the turn, like its
-// messages. durable.keepUpRows removes deleted and old rows in the background (task_rows.go).
+// messages.
 //
-// The history of an actor is a collection, too. durable.record adds its entry after the handler (turn_history.go).
+// # Features
+//
+// History, queues, the archive and the removal of old rows and keys are packages of their own. features.go lists them, and shows them
+// an actor. durable.runJobs runs their background work (task_job.go), and durable.answerRequest their requests (task_request.go).
 //
 // # A message
 //
 //  1. Turn.Store adds it to the commit of its sender (task_send.go).
 //  2. Shard.Send delivers it after the commit, as a call (task_send.go). Package outbox decides when.
-//  3. A caller that is no actor has no commit, so durable.changeTasks stores its message with the receiver (task_change.go). The
+//  3. A caller that is no actor has no commit, so durable.answerRequest stores its message with the receiver (task_request.go). The
 //     message then runs like a timer that is due.
 //
 // Later calls follow it: at its sender (turn_order.go), and at its receiver (call_order.go).
@@ -67,18 +70,12 @@
 //
 // # A timer
 //
-//  1. Turn.Store or durable.changeTasks stores it, and the agenda of the shard gets its due time.
+//  1. Turn.Store or durable.answerRequest stores it, and the agenda of the shard gets its due time.
 //  2. Package agenda wakes the actor at that time. activation.runBackground runs between its calls (task_background.go).
 //  3. durable.nextTask makes a call of the timer (task_run.go). It passes stages 3 to 5 of a call.
 //  4. durable.changesAfterSuccess adds the next due time to the same commit, or durable.changesAfterFailure a retry.
 //
 // A task or process that may have killed a node stores a mark before it runs (task_crash.go).
-//
-// # An element of a queue
-//
-//  1. durable.enqueue adds a message to the queue of its method instead of running it (task_queue.go).
-//  2. durable.keepUpQueues moves it from the backlog to the front (task_queue_run.go).
-//  3. durable.nextInQueues makes its call, and durable.runElement runs it like an accepted message if the rate allows that.
 //
 // # A process
 //

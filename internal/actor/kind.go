@@ -37,15 +37,12 @@ type Hosted struct {
 	methods    map[string]*hostedMethod
 	declared   []*hostedMethod
 	identities map[string]string
-	queued     []*hostedMethod // the methods with a queue
 	spawn      func(self *Self, state proto.Message) (any, error)
 	newState   func() proto.Message // nil for kinds without state
 	index      journal.Index        // nil for kinds without state
 	// collections is empty for kinds without collections.
 	collections collection.Specs
-	// history is among them, or nil. stateType is nil for kinds without state.
-	history   *rowspec.Spec
-	stateType protoreflect.MessageType
+	featureSet
 	// aliases inspects the instances. It is nil for kinds without state.
 	aliases func() *alias.Finder
 	// rehearsal is nil unless a test runs the handlers twice.
@@ -183,13 +180,12 @@ func (k *Hosted) method(kind, name string, want rpc.Shape) (*hostedMethod, *rpc.
 // methodFor is method for a request with a task. It returns taskMethod if the task runs no method
 // of the kind.
 func (k *Hosted) methodFor(kind, name string, want rpc.Shape, task link.TaskKind) (*hostedMethod, *rpc.Failure) {
-	switch {
+	switch _, isRequest := k.requests[task]; {
 	case task == link.TaskCall:
 		return k.method(kind, name, want)
 	case task == link.TaskListDead:
 		return nil, rpc.Refuse(connect.CodeUnimplemented, "the actors of %s do not list their dead letters: read them from the state store", kind)
-	case task == link.TaskUnschedule, task == link.TaskStore, task == link.TaskDelete, task.IsAboutDeadLetters(),
-		task.ChangesTimer(), task.ChangesProcess(), task.IsAboutQueue():
+	case task == link.TaskUnschedule, task == link.TaskStore, task == link.TaskDelete, isRequest:
 		return k.taskMethod, nil
 	case !task.NamesMethod():
 		return nil, rpc.Refuse(connect.CodeUnimplemented,

@@ -21,13 +21,12 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
 // Host describes how a node hosts the actors of a kind.
@@ -96,7 +95,14 @@ func (h *Host) Check(hasState bool) error {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
 		}
 	}
-	if err := cmp.Or(checkAliases(h), h.checkQueues(hasState)); err != nil || hasState {
+	checkQueues := queue.Check(func(yield func(*rpc.Method, bool) bool) {
+		for _, handler := range h.Handlers {
+			if !yield(handler.spec, handler.code != nil) {
+				return
+			}
+		}
+	}, hasState)
+	if err := cmp.Or(checkAliases(h), checkQueues); err != nil || hasState {
 		return err
 	}
 	if h.State != nil {
@@ -159,6 +165,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		methods:    make(map[string]*hostedMethod, len(host.Handlers)),
 		taskMethod: &hostedMethod{Handler: Handler{spec: rpc.TaskMethod(host.Kind)}}, capacity: host.Kind.Mailbox(),
 		processes: host.Processes, shards: make([]atomic.Pointer[Shard], host.Kind.ShardCount())}
+	var stateType protoreflect.MessageType
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
 		k.aliases = func() *alias.Finder { return host.Aliases().(*alias.Finder) }
@@ -173,7 +180,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		for _, s := range specs {
 			k.collections[s.Number] = s
 		}
-		k.history, k.stateType = k.collections[rowspec.HistoryNumber], state()
+		stateType = state()
 		k.canNest = sync.OnceValue(func() bool {
 			return isRecursive(state().Descriptor(), make(map[protoreflect.FullName]bool))
 		})
@@ -183,13 +190,11 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		m := newHostedMethod(handler)
 		k.methods[handler.spec.Name], m.hasRows = m, len(k.collections) > 0
 		if m.spec.OneWay {
-			m.queueRules = storedtask.QueueRules(m.spec.Options.Queue, m.process != nil)
-		}
-		if m.hasQueue() {
-			k.queued = append(k.queued, m)
+			m.queue.Rules, m.queue.IsDeclared = queue.Rules(m.spec.Options.Queue, m.process != nil), m.spec.Options.Queue != nil
 		}
 	}
 	k.name(service)
+	k.addFeatures(stateType)
 	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
 		k.numberReads()
 	}
@@ -251,11 +256,8 @@ type hostedMethod struct {
 	// hasRows is true if the kind has collections.
 	hasRows bool
 	// read is the bit of a method whose turns need not compare a large state, or 0.
-	read methodSet
-	// queueRules is set for each one-way method, because an earlier program may have left a queue. queueRuns counts the runs that its
-	// queues have begun.
-	queueRules *statev1.QueueRules
-	queueRuns  atomic.Uint64
+	read  methodSet
+	queue queue.Method
 }
 
 func (m *hostedMethod) newRequest() proto.Message { return m.spec.Request().New().Interface() }

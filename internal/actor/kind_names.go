@@ -6,7 +6,6 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file has what a host declares, and the names of its methods. Package declared decides which names a method has.
@@ -57,6 +56,8 @@ func (k *Hosted) name(service *statev1.ServiceSchema) {
 	for _, d := range service.GetMethods() {
 		m := k.methods[d.GetName()]
 		m.names, k.declared = declared.NamesOf(d), append(k.declared, m)
+		m.queue.Names = m.names
+		k.queues.Add(&m.queue)
 		for _, name := range d.GetNames() {
 			if k.identities == nil {
 				k.identities = make(map[string]string)
@@ -76,22 +77,3 @@ func (m *hostedMethod) identity() string {
 
 // otherNames returns the further names under which earlier programs may have done that.
 func (m *hostedMethod) otherNames() []string { return m.names[min(1, len(m.names)):] }
-
-// nameInUse returns the name of the queue and the line of processes that new work of a method enters. A program that lacked an alias may have
-// left some under another name than the identity. New work follows that until it has ended.
-func nameInUse(j *journal.Actor, m *hostedMethod) string {
-	if len(m.names) > 1 {
-		for _, name := range m.names {
-			if isInUse(j, name) {
-				return name
-			}
-		}
-	}
-	return m.identity()
-}
-
-// isInUse reports whether an actor has processes under a name, or a queue that is not at rest.
-func isInUse(j *journal.Actor, name string) bool {
-	q := j.Queue(name)
-	return q != nil && !q.IsAtRest() || len(j.Line(name)) > 0
-}

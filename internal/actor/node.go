@@ -140,8 +140,8 @@ type node struct {
 	// room keeps the process below its memory limit.
 	room *memory.Keeper
 
-	// history is nil without metrics.
-	history *history
+	// recent is nil without metrics.
+	recent *recentCalls
 
 	// coarseClock is the cluster's time since the node has started, in nanoseconds. See System.advanceClock.
 	coarseClock atomic.Int64

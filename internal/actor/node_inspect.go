@@ -2,10 +2,7 @@ package actor
 
 import (
 	"context"
-	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -13,14 +10,12 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -106,8 +101,8 @@ func (in Inspector) Loads() map[string]Load {
 // Failures returns the latest failed call of each actor that the node remembers.
 func (in Inspector) Failures() map[state.Actor]PastCall {
 	found := make(map[state.Actor]PastCall)
-	if in.history != nil {
-		for c := range in.history.failures.newestFirst {
+	if in.recent != nil {
+		for c := range in.recent.failures.newestFirst {
 			id := state.Actor{Shard: c.Shard, Key: c.Key}
 			if _, known := found[id]; !known {
 				found[id] = *c
@@ -120,7 +115,7 @@ func (in Inspector) Failures() map[state.Actor]PastCall {
 // Calls returns the latest calls of an actor that the node remembers. The newest one is the first.
 func (in Inspector) Calls(id state.Actor) []PastCall {
 	if h := in.Kinds[id.Shard.Kind]; h != nil {
-		return in.history.calls(h, id)
+		return in.recent.calls(h, id)
 	}
 	return nil
 }
@@ -197,7 +192,7 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	if found.Stored, err = s.stored.Load(ctx, id.Key); err != nil {
 		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
 	}
-	if found.Queues = s.queuesOf(id.Key, found.Stored); s.kind.newState == nil {
+	if found.Queues = s.kind.queues.Describe(id.Key, found.Stored, &s.queues, in.Clock.Now()); s.kind.newState == nil {
 		return found, nil
 	}
 	m, err := s.kind.decodeState(found.Stored.State())
@@ -224,29 +219,6 @@ func (in Inspector) AwaitCommit(ctx context.Context, id state.Actor, known uint6
 		return 0, rpc.Refuse(connect.CodeResourceExhausted, "operators await the commits of too many actors of node %s: ask again later", in.Node)
 	}
 	return ticket, nil
-}
-
-// queuesOf describes the queues of a stored actor.
-func (s *Shard) queuesOf(key string, stored *journal.Actor) (all []*statev1.QueueStatus) {
-	now := s.node.Clock.Now()
-	for _, q := range stored.Queues() {
-		status, m := storedtask.StatusOf(stored, q, now), s.kind.methods[q.Method]
-		if m != nil && m.hasQueue() {
-			status.Rules = m.queueRules
-		}
-		if q.IsAtRest() && (m == nil || !m.hasQueue() || nameInUse(stored, m) != q.Method) { // an earlier program has left it
-			continue
-		}
-		status.RunsPerSecond = s.queues.RunsPerSecond(key, q.Method, now)
-		all = append(all, status)
-	}
-	for _, m := range s.kind.declared {
-		if name := nameInUse(stored, m); m.hasQueue() && stored.Queue(name) == nil {
-			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.queueRules, NowNanos: now})
-		}
-	}
-	slices.SortFunc(all, func(a, b *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), b.GetMethod()) })
-	return all
 }
 
 // Headers reads the stored headers of the collections of an actor whose shard this node serves. It does not activate the actor.
@@ -290,134 +262,3 @@ const (
 	// NoticeSuspended means that the node's lease was not confirmed in time, so all its actors wait.
 	NoticeSuspended
 )
-
-const (
-	// maxFailures is how many failed calls a node remembers.
-	maxFailures = 1024
-	// historyParts and partCalls are how many calls a node remembers. Calls of different shards seldom share a lock.
-	historyParts, partCalls = 16, 64
-	// maxPastError bounds the error of a past call in bytes.
-	maxPastError = 500
-)
-
-// PastCall is a call that was answered.
-type PastCall struct {
-	Shard       state.Shard
-	Key, Method string
-	Began       time.Time
-	// Waited is the time in the mailbox. Took is the time of the handler and its commit.
-	Waited, Took time.Duration
-	// Code is 0 for a success.
-	Code  connect.Code
-	Error string
-	// CallID is zero for a timer and for a delivered message.
-	CallID guarantee.CallID
-}
-
-// record is a PastCall in little memory, so that the records of a node fit into the cache of a processor.
-type record struct {
-	method *hostedMethod
-	key    string
-	// began is the time since the start of the history.
-	began, took time.Duration
-	waited      float32 // seconds
-	shard       uint32
-	code        connect.Code
-	text        string
-	id          guarantee.CallID
-}
-
-// turnTiming has the times of a turn for operators. It has 8 bytes, because a call fills a size class of the allocator.
-type turnTiming struct {
-	// waited is the time in the mailbox in seconds.
-	waited float32
-	// began is the start in ticks since the start of the history, or 0. Operators read it during the turn.
-	began atomic.Uint32
-}
-
-// tick is the precision of turnTiming.began.
-const tick = 10 * time.Millisecond
-
-func (t *turnTiming) begin(h *history, now time.Time) {
-	if h != nil {
-		t.began.Store(uint32(now.Sub(h.started)/tick) + 1)
-	}
-}
-
-// since returns the start of the turn, or the zero time if it is unknown.
-func (t *turnTiming) since(h *history) time.Time {
-	ticks := t.began.Load()
-	if h == nil || ticks == 0 {
-		return time.Time{}
-	}
-	return h.started.Add(time.Duration(ticks-1) * tick)
-}
-
-// history has the latest calls of a node. A nil history has none.
-type history struct {
-	started  time.Time
-	parts    [historyParts]ring[record]
-	failures ring[PastCall]
-}
-
-// ring has the latest elements.
-type ring[T any] struct {
-	mu   sync.Mutex
-	all  []T
-	next int
-}
-
-func (r *ring[T]) add(e *T, most int) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if len(r.all) < most {
-		r.all = append(r.all, *e)
-		return
-	}
-	r.all[r.next] = *e
-	r.next = (r.next + 1) % most
-}
-
-// newestFirst calls yield for each element until yield returns false.
-func (r *ring[T]) newestFirst(yield func(*T) bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for i := range r.all {
-		if !yield(&r.all[(r.next+len(r.all)-1-i)%len(r.all)]) {
-			return
-		}
-	}
-}
-
-// add records the answer to a call in a shard. It sets the other fields of r.
-func (h *history) add(id state.Shard, r *record, began time.Time, fail *rpc.Failure) {
-	if h == nil {
-		return
-	}
-	r.shard, r.began = id.Number, began.Sub(h.started)
-	if fail != nil {
-		r.code, r.text = fail.Code, strings.Clone(rpc.CutText(fail.Message, maxPastError))
-		past := h.pastCall(id, r)
-		h.failures.add(&past, maxFailures)
-	}
-	h.parts[id.Number%historyParts].add(r, partCalls)
-}
-
-// pastCall returns the call of a record.
-func (h *history) pastCall(id state.Shard, r *record) PastCall {
-	return PastCall{Shard: id, Key: r.key, Method: r.method.spec.Name, Began: h.started.Add(r.began),
-		Waited: time.Duration(float64(r.waited) * 1e9), Took: r.took, Code: r.code, Error: r.text, CallID: r.id}
-}
-
-// calls returns the latest calls of an actor. The newest one is the first.
-func (h *history) calls(kind *Hosted, id state.Actor) (found []PastCall) {
-	if h == nil {
-		return nil
-	}
-	for r := range h.parts[id.Shard.Number%historyParts].newestFirst {
-		if r.shard == id.Shard.Number && r.key == id.Key && r.method.spec.Kind == kind.spec {
-			found = append(found, h.pastCall(id.Shard, r))
-		}
-	}
-	return found
-}

@@ -88,7 +88,7 @@ func (a *activation) status() Status {
 	s := Status{Kind: a.shard.id.Kind, Key: a.self.key, Shard: a.shard.id.Number, Queued: int(a.queued),
 		Locked: a.lock != nil, Streams: len(a.streams)}
 	if c := a.current; c != nil && c.state.Load() == callStarted {
-		s.Running, s.RunningSince = c.method.spec.Name, c.turn.timing.since(a.shard.node.history)
+		s.Running, s.RunningSince = c.method.spec.Name, c.turn.timing.since(a.shard.node.recent)
 	}
 	if a.head != nil {
 		s.WaitingSince = a.head.began
@@ -183,7 +183,7 @@ func (c *call) measure(r rpc.Result, now time.Time) {
 	}
 	s, took := c.activation.shard, now.Sub(c.began)
 	m.End(s.id.Number, c.Level, code, took)
-	s.node.history.add(s.id, &record{method: c.method, key: c.activation.self.key, took: took, waited: c.turn.timing.waited,
+	s.node.recent.add(s.id, &record{method: c.method, key: c.activation.self.key, took: took, waited: c.turn.timing.waited,
 		id: c.CallID}, c.began, r.Fail)
 	c.began = time.Time{}
 }

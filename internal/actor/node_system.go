@@ -42,7 +42,7 @@ func New(c Config) *System {
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
 	if c.Metrics != nil {
-		n.history = &history{started: time.Now()}
+		n.recent = &recentCalls{started: time.Now()}
 	}
 	if c.State != nil && c.Clock != nil {
 		n.journal = journal.New(c.State, sessions{n}, c.Clock, c.Logger)

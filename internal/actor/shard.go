@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -57,7 +58,7 @@ type Shard struct {
 	outbox    *outbox.Outbox
 	agenda    *agenda.Agenda
 	failing   storedtask.Failing
-	queues    storedtask.Board
+	queues    queue.Board
 	processes *process.Processes
 
 	mu     sync.Mutex
@@ -179,11 +180,20 @@ func (s *Shard) checkOwner(c *call, now time.Time) *rpc.Failure {
 	return rpc.Lost("the actor's node has lost the actor's shard while the call ran")
 }
 
-// noteFence gives up the shard if a commit was rejected because another node owns the shard.
+// noteFence gives up the shard if the store has refused a commit or a read, because another node owns the shard.
 func (s *Shard) noteFence(err error) {
-	if e := new(journal.Error); errors.As(err, &e) && e.Fenced {
+	if isFenced(err) {
 		s.node.Fenced(s.id, s.epoch)
 	}
+}
+
+// isFenced reports whether the fence of the actor itself is the reason for an error. That of a commit can also be another actor's.
+func isFenced(err error) bool {
+	if e, ofCommit := errors.AsType[*journal.Error](err); ofCommit {
+		return e.Fenced
+	}
+	_, ofRead := errors.AsType[*state.FencedError](err)
+	return ofRead
 }
 
 // notify tells operators about an actor of the shard. The key can be empty.

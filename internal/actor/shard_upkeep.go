@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -124,7 +126,7 @@ func (a *activation) keepUp() {
 	d.participant.Unlock()
 	switch {
 	case lifetime == journal.Outdated && len(old) == 0:
-		d.forgetPast()
+		d.runJobs(feature.Lazy)
 		return // further steps may follow
 	case lifetime == journal.Outdated:
 		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: old})
@@ -134,7 +136,7 @@ func (a *activation) keepUp() {
 		}
 	case lifetime == journal.Expired && !a.isUsed():
 		d.expire()
-	case d.sweepKeys():
+	case d.runJobs(feature.Lazy):
 	case lifetime == journal.Lives && (d.hasState() || d.keepsValues()):
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()
@@ -168,4 +170,16 @@ func (a *activation) removeStored() {
 			a.logFields("error", err)...)
 		a.dropMemory()
 	}
+}
+
+// dropBuiltIn deletes the rest of the history and the empty backlogs of an actor that is to be removed. It returns false if there are none.
+func (d *durable) dropBuiltIn() bool {
+	d.participant.Lock()
+	hs := d.journal.Headers()
+	changes := (*collection.Changes)(nil).WithoutHistory(hs).Without(hs, collection.Header.IsBacklog)
+	d.participant.Unlock()
+	if changes != nil {
+		d.submit(journal.Write{Cause: journal.ByUpkeep, Rows: changes, Wakes: true})
+	}
+	return changes != nil
 }

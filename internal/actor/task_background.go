@@ -6,6 +6,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
@@ -138,11 +139,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
 		return
 	}
-	nextForRows := d.keepUpRows()
-	d.sweepKeys()
-	d.archiveProcesses()
-	nextForPast := d.forgetPast()
-	nextForQueues := d.keepUpQueues()
+	d.runJobs(feature.Urgent, feature.Prompt, feature.Lazy)
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {
@@ -179,12 +176,13 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	next = storedtask.Earliest(next, nextForRows, nextForPast, nextForQueues, d.startProcesses(now))
+	next = storedtask.Earliest(next, d.jobsDue(feature.Urgent, feature.Prompt, feature.Lazy), d.startProcesses(now))
 	if a.shard.agenda.Set(a.self.key, next); c == nil {
 		d.leaveRush(now, next)
 	}
-	d.postQueues(now, c != nil)
-	d.planSweep()
+	if d.hasQueues.Load() {
+		d.queues().Post(now, c != nil)
+	}
 }
 
 // endDueWork tells the agenda when the actor's turns are stored, unless the actor has further background work.

@@ -164,9 +164,7 @@ func (d *durable) screenProcesses(now int64) {
 	}
 	if s := d.suspects; s != nil && s.apart != 0 && !outbox.IsMarked(d.journal.Process(s.apart).GetRetry()) {
 		id := a.suspectID(s.apart)
-		if leave := func(error) { a.shard.outbox.Line.Leave(id) }; !d.participant.After(leave) {
-			leave(nil)
-		}
+		d.afterCommit(func(error) { a.shard.outbox.Line.Leave(id) })
 		s.apart = 0
 	}
 	d.participant.Unlock()

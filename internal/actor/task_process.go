@@ -26,9 +26,6 @@ import (
 
 // This file starts processes, and runs their steps as turns. Package process runs their code.
 
-// MaxProcesses limits the processes of one actor, including the dead letters in memory.
-const MaxProcesses = 1024
-
 // processCode is the function of a process.
 type processCode = func(b *process.Branch, req proto.Message) error
 
@@ -56,13 +53,13 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	e.durable.participant.Lock()
 	defer e.durable.participant.Unlock()
 	if !c.isElement { // an element starts in the line of its own queue
-		m.Method = nameInUse(e.durable.journal, c.method)
+		m.Method = c.method.queue.NameInUse(e.durable.journal)
 	}
 	have, stopped := e.durable.journal.Counts(), e.durable.journal.StoppedProcesses()
 	switch {
 	case c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()):
 		return nil
-	case have.Processes+stopped >= MaxProcesses:
+	case have.Processes+stopped >= storedtask.MaxProcesses:
 		// A stopped process can continue. Other dead letters do not count, because they may be starts that wait for this room.
 		return rpc.Refuse(connect.CodeResourceExhausted, "%s has %d processes, %d of them as dead letters, and no more are taken: "+
 			"use more actors, and see DeadLetters for what fails", a.self.Kind(), have.Processes+stopped, stopped)
@@ -176,8 +173,8 @@ func (d *durable) startProcesses(now int64) (next int64) {
 	}
 	d.mayFail = true
 	next, begin := d.activation.shard.processes.Start(d.activation.self.key, d.journal, now, d.admitProcess)
-	if begin != nil && !d.participant.After(begin) {
-		begin(nil)
+	if begin != nil {
+		d.afterCommit(begin)
 	}
 	return next
 }

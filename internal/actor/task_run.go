@@ -41,11 +41,11 @@ func (d *durable) nextTask() (c *call, next int64) {
 	name, tick, nextTimer := d.journal.Timer(now)
 	var nextQueued int64
 	if d.hasQueues.Load() {
-		qs := d.queues() // its queues and its other tasks take turns
-		if !qs.wasLatest || dead == nil && inbox == nil && tick == nil {
-			c, nextQueued = d.nextInQueues(now)
-		}
-		if qs.wasLatest = c != nil; c != nil {
+		var element *statev1.StoredTask
+		var position uint64
+		if position, element, nextQueued = d.queues().Next(now, dead != nil || inbox != nil || tick != nil); element != nil {
+			c = d.taskCall(originMessage, storedtask.RunOf(position, element), element)
+			c.isElement = true
 			return c, 0
 		}
 	}

@@ -56,7 +56,5 @@ func (d *durable) leaveRush(now, next int64) {
 			a.beginPassivation()
 		}
 	}
-	if !d.participant.After(leave) {
-		leave(nil)
-	}
+	d.afterCommit(leave)
 }

@@ -2,6 +2,9 @@ package actor
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
@@ -255,4 +258,11 @@ func (t *Turn) scope() *Scope {
 		return nil
 	}
 	return t.effect.scope.Load()
+}
+
+// name returns a text that is equal for all handlers below one outermost handler. The ID is not enough, because several turns of a
+// root can share it.
+func (s *Scope) name() string {
+	hash := sha256.Sum256(fmt.Appendf(nil, "%q %d %q", s.ID.Session, s.ID.Number, s.place.Root()))
+	return hex.EncodeToString(hash[:12])
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
@@ -68,13 +67,13 @@ func (l *actorLock) earlierReceivers(place transaction.Place) (to []rpc.ActorID)
 
 // stopSharingIfCut is stopSharing for a turn whose entry in the history may be cut for lack of room.
 func (d *durable) stopSharingIfCut(s *Scope, turn *journal.Write) *rpc.Failure {
-	if d.activation.shard.kind.history == nil || !s.followsTurns() {
+	if !s.followsTurns() {
 		return nil
 	}
 	d.participant.Lock()
-	limit, free := d.journal.FreeBytes(*turn)
+	isCramped := d.activation.shard.kind.recorder.IsCramped(d.journal, turn)
 	d.participant.Unlock()
-	if historyentry.Room(limit, free) == historyentry.Room(limit, limit) {
+	if !isCramped {
 		return nil
 	}
 	return s.stopSharing()

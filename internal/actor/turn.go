@@ -47,7 +47,7 @@ func (c *call) runStages() rpc.Result {
 	// 4. A request about messages, timers or processes needs no handler, nor does a message for a queue. A preview runs none that it
 	// cannot undo.
 	if c.skipsHandler || c.transaction == nil && c.entersQueue() || c.followsOwnMessage() {
-		return a.durable.changeTasks(c)
+		return a.durable.answerRequest(c)
 	}
 	if c.transaction != nil && c.cannotUndo() {
 		return rpc.Failed(c.refuseUnstored())
@@ -146,7 +146,7 @@ func (c *call) begin() time.Time {
 	if !c.inline {
 		c.began = time.Now()
 	}
-	c.turn.timing.begin(s.node.history, c.began)
+	c.turn.timing.begin(s.node.recent, c.began)
 	if !arrived.IsZero() { // no stored task
 		waited := c.began.Sub(arrived)
 		c.turn.timing.waited = float32(waited) / 1e9
@@ -201,7 +201,7 @@ func (c *call) loadActor() *rpc.Failure {
 // first.
 func (c *call) needsStore() bool {
 	a := c.activation
-	return c.isDeduplicated || c.skipsHandler || c.method.hasQueue() ||
+	return c.isDeduplicated || c.skipsHandler || c.method.queue.IsDeclared ||
 		a.shard.node.journal != nil && (a.shard.kind.newState != nil || a.needsLoad || !a.shard.outbox.Started())
 }
 

@@ -87,6 +87,7 @@ func (d *durable) deleteForHandler(w *journal.Write, asked deletion) *rpc.Failur
 
 // deleteForOperator answers a link.TaskDelete. The write contains the reply.
 func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
+	w.Cause = journal.ByOperator
 	keep := storedtask.KeepNothing
 	if c.task.Name == DeleteAlone {
 		keep = storedtask.KeepSent
@@ -101,7 +102,7 @@ func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
 	r := d.submitFor(w, storedResult(w.Reply), nil, nil)
 	if r.Fail == nil {
 		if d.queueing != nil {
-			clear(d.queueing.meters) // their runs are deleted
+			d.queueing.ForgetRuns()
 		}
 		d.retireBetweenTurns()
 	}

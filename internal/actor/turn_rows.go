@@ -118,20 +118,13 @@ func checkRows(c Collection, t *Turn, writes bool) *rpc.Failure {
 
 // collections returns the collections as the turn sees them. The caller holds e.mu, and the actor is loaded.
 func (e *effects) collections() *collection.Turn {
-	if e.rows == nil {
-		e.rows = e.durable.beginRows()
-		e.rows.Reserve(e.durable.entriesOfTurn())
+	if d := e.durable; e.rows == nil {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		e.rows = (*locked)(d).Rows()
+		e.rows.Reserve(d.activation.shard.kind.recorder.Entries(d.journal, d.base))
 	}
 	return e.rows
-}
-
-// beginRows returns the collections for a new turn.
-func (d *durable) beginRows() *collection.Turn {
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	rows := d.journal.BeginRows(func() { d.activation.shard.node.workers.Yield(d.activation) })
-	rows.IsKept = d.journal.KeepsRows(d.participant)
-	return rows
 }
 
 // rowsInterrupted returns the failure of an operation whose context has ended. If the turn's own context has ended, the turn fails
@@ -168,12 +161,16 @@ func (t *Turn) rowFailure(err error) *rpc.Failure {
 
 // unreadRows returns the failure of a turn for which the store has not read rows.
 func (a *activation) unreadRows(err error) *rpc.Failure {
-	if _, isFenced := errors.AsType[*state.FencedError](err); isFenced {
-		a.shard.node.Fenced(a.shard.id, a.shard.epoch)
-	} else if a.shard.ctx.Err() == nil {
-		a.shard.node.Logger.Warn("rows cannot be read from the state store; the turn runs again", a.logFields("error", err)...)
-	}
+	a.shard.noteFence(err)
+	a.warnOfRead(err, "rows cannot be read from the state store; the turn runs again")
 	return retryTransaction("the state store does not answer a read of rows now")
+}
+
+// warnOfRead logs a failed read, unless the actor has left the node.
+func (a *activation) warnOfRead(err error, text string, others ...any) {
+	if !isFenced(err) && a.shard.ctx.Err() == nil {
+		a.shard.node.Logger.Warn(text, a.logFields(append(others, "error", err)...)...)
+	}
 }
 
 // Get returns the encoded rows that exist of some keys. Nobody may modify them.

@@ -118,6 +118,14 @@ func (d *durable) checkSize(w *journal.Write) *rpc.Failure {
 	return f
 }
 
+// afterCommit passes the result of the unstored writes to f: at once if there are none, or if they have failed. The caller holds
+// d.participant.
+func (d *durable) afterCommit(f func(error)) {
+	if err := d.participant.Err(); err != nil || !d.participant.After(f) {
+		f(err)
+	}
+}
+
 // settle frees the worker, and waits until the writes of the actor are stored. After an error, the actor must be loaded again.
 func (d *durable) settle() error {
 	d.activation.shard.node.workers.Yield(d.activation)
@@ -153,7 +161,7 @@ func (d *durable) IsShared() bool { return d.root.inUse() && !d.root.isNeeded.Lo
 
 // Launched implements group.Owner.
 func (d *durable) Launched() {
-	d.planSweep()
+	d.planLazyJobs()
 	if d.root == nil {
 		return
 	}

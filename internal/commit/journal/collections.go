@@ -3,7 +3,6 @@ package journal
 import (
 	"context"
 	"fmt"
-	"sync/atomic"
 
 	"google.golang.org/protobuf/proto"
 
@@ -25,7 +24,6 @@ type collections struct {
 	rows *collection.Rows
 	// headers are those after the staged turns, and launched those of the latest commit.
 	headers, launched collection.Headers
-	rest              atomic.Int64 // see RowsRest
 }
 
 // bare returns a stored state without onlyRows.
@@ -164,15 +162,6 @@ func (a *Actor) lastNumbersBytes(t Write) int {
 	return each * len(a.Headers())
 }
 
-// RowsRest returns where the owner of the actor keeps the end of the rest after a step of the work on its collections. It is nil
-// without collections.
-func (a *Actor) RowsRest() *atomic.Int64 {
-	if a.collections == nil {
-		return nil
-	}
-	return &a.collections.rest
-}
-
 // encodeRows adds the collections to a commit that is complete otherwise. They have limits of their own.
 func (a *Actor) encodeRows(s *stage, c *state.Commit) (err error) {
 	if numbers := a.Headers().LastNumbers(); numbers != nil {
@@ -185,20 +174,6 @@ func (a *Actor) encodeRows(s *stage, c *state.Commit) (err error) {
 	}
 	collection.Encode(s.rows, c)
 	return checkTogether(a.shard.Journal.store.Limits(), c.Actor, sizeOf([]state.Commit{*c}, 1), nil)
-}
-
-// withUpkeep returns an agenda that also lists the work on the collections.
-func (a *Actor) withUpkeep(agenda state.Agenda) state.Agenda {
-	switch hs := a.Headers(); {
-	case hs.HaveGaps():
-		agenda.Due = AtOnce
-	case hs.Due() == 0 || agenda.Due != 0 && agenda.Due <= hs.Due():
-	case MayHavePaused(agenda):
-		agenda.Due = hs.Due() + 2
-	default:
-		agenda.Due = hs.Due()
-	}
-	return agenda
 }
 
 // errNoCollections is the error of a transaction whose parts of other nodes change collections that this node cannot store.

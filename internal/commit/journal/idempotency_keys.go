@@ -45,9 +45,8 @@ type keys struct {
 	absent    map[string]struct{}
 	// launched holds the names that the latest commit writes. It may be on its way.
 	launched []string
-	// plan and rest tell when expired keys are deleted, see key_sweep.go.
+	// plan tells when expired keys are deleted, see key_sweep.go.
 	plan sweepPlan
-	rest int64
 }
 
 // aged is a key with the expiry time of its row at the time when it was added.

@@ -1,8 +1,6 @@
 package journal
 
 import (
-	"math"
-
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -88,7 +86,7 @@ func (a *Actor) shrink() {
 		a.draft = nil
 	}
 	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && a.keys.plan.due == 0 &&
-		a.keys.rest != math.MaxInt64 && !a.apart && a.collections == nil {
+		!a.apart && a.collections == nil {
 		a.extras = &j.noExtras
 	}
 }

@@ -1,7 +1,6 @@
 package journal
 
 import (
-	"math"
 	"slices"
 	"time"
 
@@ -69,23 +68,6 @@ func (a *Actor) sweepBytes(t Write) int {
 	return 0
 }
 
-// withSweep returns an agenda that also lists the next step.
-func (a *Actor) withSweep(agenda state.Agenda) state.Agenda {
-	due := a.keys.plan.due
-	if due == 0 {
-		return agenda
-	}
-	if agenda.Due != 0 && !IsUpkeep(agenda) { // the next owner must still see the other work
-		if due = (due + 3) &^ 3; MayHavePaused(agenda) {
-			due += 2
-		}
-	}
-	if agenda.Due == 0 || due < agenda.Due {
-		agenda.Due = due
-	}
-	return agenda
-}
-
 // lacksSweep reports whether a stored actor has keys, and no plan to delete them.
 func lacksSweep(record *statev1.ActorRecord, rows []state.Row) bool {
 	return record.GetKeySweep() == nil && slices.ContainsFunc(rows, func(r state.Row) bool { return isKeyRow(r.Name) })
@@ -95,14 +77,11 @@ func lacksSweep(record *statev1.ActorRecord, rows []state.Row) bool {
 // start it. So most actors with keys take no memory until then.
 func (a *Actor) SweepDue() (at int64, needsWake bool) {
 	k := &a.keys
-	if k.plan.due == 0 || k.rest == math.MaxInt64 {
+	if k.plan.due == 0 {
 		return 0, false
 	}
-	return max(k.plan.due*int64(time.Millisecond), k.rest), k.isPartial || k.plan.due == sweepNow || !a.items.isEmpty() || a.collections != nil
+	return k.plan.due * int64(time.Millisecond), k.isPartial || k.plan.due == sweepNow || !a.items.isEmpty() || a.collections != nil
 }
-
-// RestSweep delays the next step until a time in Unix nanoseconds. Call it after the commit of each step.
-func (a *Actor) RestSweep(until int64) { a.own().keys.rest = until }
 
 // Sweep is a step of a sweep, see Write.
 type Sweep struct {
@@ -132,7 +111,6 @@ func (a *Actor) SweepQuery() (state.RowQuery, bool) {
 
 // NextSweep returns the next step for the result of SweepQuery. No turn may run from that call until the step is staged.
 func (a *Actor) NextSweep(page state.RowPage) *Sweep {
-	a.RestSweep(math.MaxInt64)
 	if a.keys.isPartial {
 		return a.sweepPage(page)
 	}
@@ -190,7 +168,7 @@ func (a *Actor) addSweep(s *stage, step *Sweep) {
 	k := &a.own().keys
 	s.sweep, k.plan = step, step.plan
 	if step.plan.due == 0 {
-		*k = keys{rest: k.rest} // the actor has no key left
+		*k = keys{} // the actor has no key left
 	}
 }
 

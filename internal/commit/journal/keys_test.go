@@ -107,7 +107,6 @@ func (b *fixture) step(a *journal.Actor) journal.Delta {
 			b.t.Fatal(err)
 		}
 	}
-	defer a.RestSweep(0)
 	return journal.Delta{State: a.State(), Sweep: a.NextSweep(page), Unused: true, UseReserve: true}
 }
 

@@ -4,8 +4,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/base/nanos"
-	"github.com/cajun-go/cajun/state"
 )
 
 // This file removes actors from the store that nobody needs any more.
@@ -98,16 +96,6 @@ func (l lifetime) due(encoded []byte, used int64) int64 {
 	}
 	return upkeepDue(l.clock.Now(), left)
 }
-
-// upkeepDue returns the due time in the agenda for upkeep at the time d after at. It is the next full second plus 1 ms, and so an
-// odd number. Like each due time, it can be written in nanoseconds.
-func upkeepDue(at int64, d time.Duration) int64 {
-	return nanos.Add(nanos.Add(at, d), time.Second)/int64(time.Second)*1000 + 1
-}
-
-// IsUpkeep reports whether an actor is due only because its lifetime ends, or that of its keys. Its due time is an odd number. The due times
-// of timers and retries are even.
-func IsUpkeep(a state.Agenda) bool { return a.Due > AtOnce && a.Due%2 == 1 }
 
 // End of a lifetime.
 const (

@@ -82,10 +82,18 @@ func (a *Actor) ForgetPast(now int64, most int) (changes []Change) {
 	return changes
 }
 
+// PastSearchDue returns when the first record in the archive is old, or 0.
+func (it *items) PastSearchDue() int64 {
+	if it.ends.last == 0 {
+		return 0
+	}
+	return nanos.Add(it.ends.first, it.keepsPast)
+}
+
 // PastSearch returns the read for the next step of the search for old records in the archive, if that is due. Give its result to
 // ForgetArchived before the next turn.
 func (it *items) PastSearch(now int64) (q state.RowQuery, isDue bool) {
-	if it.ends.last == 0 || nanos.Add(it.ends.first, it.keepsPast) > now {
+	if due := it.PastSearchDue(); due == 0 || due > now {
 		return q, false
 	}
 	return state.RowQuery{Spans: []state.Span{numbersAfter(pastRow, it.search.after)}, Limit: pastStep}, true

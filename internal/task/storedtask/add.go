@@ -38,7 +38,7 @@ func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none
 	if fail := r.roomInInbox(from.Pending); fail != nil {
 		return none, fail
 	}
-	number, row := r.nextNumber(), &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
+	number, row := r.NextNumber(), &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
 	if from.CallID == "" {
 		row.Sender, row.CallId = r.OwnSender(), guarantee.CallID{Session: r.Outbox.Caller, Sequence: number}.String()
 	}
@@ -54,12 +54,12 @@ func (r Rules) setTimer(m *statev1.Message, from Origin) (none journal.Change, _
 			return none, fail
 		}
 	} else if run := from.Run; run.Timer == name && run.Due == old.GetDueNanos() {
-		old = timer.After(old, run.Next, r.nextNumber()) // the turn is the call of this timer
+		old = timer.After(old, run.Next, r.NextNumber()) // the turn is the call of this timer
 	}
-	if name := old.GetMessage().GetMethod(); r.isSameMethod(name, m.GetMethod()) {
+	if name := old.GetMessage().GetMethod(); r.IsSameMethod(name, m.GetMethod()) {
 		m.Method = name // so that it counts as the same call
 	}
-	row, err := timer.New(m, old, r.now(), r.nextNumber())
+	row, err := timer.New(m, old, r.now(), r.NextNumber())
 	if err != nil {
 		return none, r.UnreadableTimer(name, err)
 	}

@@ -20,12 +20,12 @@ func (r Rules) AcceptBroadcast(row *statev1.StoredTask, failed *outbox.FailedAtt
 	if failed != nil {
 		row.Retry = outbox.AddFailure(r.Outbox.Clock, row.GetMessage(), nil, failed)
 		if outbox.IsGivenUp(row.GetRetry()) {
-			return r.NewDeadLetter(r.nextNumber(), row), nil
+			return r.NewDeadLetter(r.NextNumber(), row), nil
 		}
 	}
 	full := cmp.Or(r.roomInInbox(0), r.RoomFor(proto.Size(row.GetMessage())))
 	if full == nil {
-		return journal.PutInbox(r.nextNumber(), row), nil
+		return journal.PutInbox(r.NextNumber(), row), nil
 	}
 	have := r.Journal.Counts()
 	isStuck := failed != nil || have.DeadInInbox > 0 || have.Inbox == 0
@@ -37,7 +37,7 @@ func (r Rules) AcceptBroadcast(row *statev1.StoredTask, failed *outbox.FailedAtt
 	}
 	row.Retry = &statev1.RetryState{Attempts: row.GetRetry().GetAttempts(), FirstNanos: r.Outbox.Clock.Elapsed(),
 		Reason: "the message of SendAll is given up, so that its other receivers do not wait: " + full.Message}
-	return r.NewDeadLetter(r.nextNumber(), row), nil
+	return r.NewDeadLetter(r.NextNumber(), row), nil
 }
 
 // endBroadcast adds the end of the broadcast with this number to d, if the actor has one.

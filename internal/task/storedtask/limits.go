@@ -7,6 +7,8 @@ import (
 )
 
 const (
+	// MaxProcesses limits the processes of one actor, including the dead letters in memory.
+	MaxProcesses = 1024
 	// MaxSends limits the stored messages and timer changes of one turn.
 	MaxSends = 64
 	// MaxOutbox limits an actor's messages to others that are not delivered yet. MaxInbox limits the messages that the
@@ -23,7 +25,7 @@ const (
 
 // RoomFor refuses a row of this size that is too large, or would make too much of what the actor has to be loaded with.
 func (r Rules) RoomFor(size int) *rpc.Failure {
-	if fail := checkItem(size); fail != nil {
+	if fail := CheckItem(size); fail != nil {
 		return fail
 	}
 	if have := r.Journal.Counts().Bytes; have+size > MaxPending {
@@ -34,8 +36,8 @@ func (r Rules) RoomFor(size int) *rpc.Failure {
 	return nil
 }
 
-// checkItem refuses a row that is too large.
-func checkItem(size int) *rpc.Failure {
+// CheckItem refuses a row that is too large.
+func CheckItem(size int) *rpc.Failure {
 	if size <= journal.MaxItem {
 		return nil
 	}

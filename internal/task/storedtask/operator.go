@@ -36,7 +36,7 @@ func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rp
 		return nil, nil
 	}
 	if task.Kind != link.TaskRunTimer {
-		next, err := timer.Change(row, task.Kind, now, r.nextNumber())
+		next, err := timer.Change(row, task.Kind, now, r.NextNumber())
 		if err != nil {
 			return nil, r.UnreadableTimer(task.Name, err)
 		}
@@ -47,7 +47,7 @@ func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rp
 	if fail := cmp.Or(r.roomInInbox(0), r.RoomFor(proto.Size(m))); fail != nil {
 		return nil, fail
 	}
-	changes := []journal.Change{journal.PutInbox(r.nextNumber(),
+	changes := []journal.Change{journal.PutInbox(r.NextNumber(),
 		&statev1.StoredTask{Message: m, Sender: callID, CallId: callID, DueNanos: now, Ticks: 1})}
 	if row.GetEveryNanos() == 0 {
 		changes = append(changes, journal.RemoveTimer(task.Name))
@@ -84,4 +84,13 @@ func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then fun
 func (r Rules) cancelProcess(number uint64, row *statev1.StoredTask) (changes []journal.Change, then func(error)) {
 	changes, stored := r.Processes.Cancel(r.Key, number, row, r.Journal)
 	return changes, ifStored(stored)
+}
+
+// Reply encodes the reply to a request of an operator. It has no dead letters.
+func Reply(list *statev1.DeadList) []byte {
+	reply, err := proto.Marshal(list)
+	if err != nil {
+		panic(err) // the other fields are numbers
+	}
+	return reply
 }

@@ -4,7 +4,7 @@
 //   - add.go adds a message or a timer that is for the actor itself, within the limits of limits.go.
 //   - run.go removes a task after its run, plans a retry, or makes it a dead letter.
 //   - operator.go pauses and cancels, and dead.go resends and discards.
-//   - queue.go adds elements to queues and moves them to the front. queue_operator.go and queue_status.go are for operators.
+//   - queue.go and unschedule.go decide what failures, Unschedule and deletions do to the elements of queues.
 package storedtask
 
 import (
@@ -32,8 +32,8 @@ type Rules struct {
 
 func (r Rules) now() int64 { return r.Outbox.Clock.Now() }
 
-// nextNumber returns a number for a new row, which is higher than all earlier ones of the shard.
-func (r Rules) nextNumber() uint64 { return r.Outbox.Sequencer.Next() }
+// NextNumber returns a number for a new row, which is higher than all earlier ones of the shard.
+func (r Rules) NextNumber() uint64 { return r.Outbox.Sequencer.Next() }
 
 // UnreadableTimer returns the failure of a timer whose calendar this node cannot read.
 func (r Rules) UnreadableTimer(name string, err error) *rpc.Failure {
@@ -50,7 +50,7 @@ func Earliest(times ...int64) (first int64) {
 	return first
 }
 
-// isSameMethod reports whether two stored names belong to one method.
-func (r Rules) isSameMethod(a, b string) bool {
+// IsSameMethod reports whether two stored names belong to one method.
+func (r Rules) IsSameMethod(a, b string) bool {
 	return a == b || r.Identities[a] != "" && r.Identities[a] == r.Identities[b]
 }

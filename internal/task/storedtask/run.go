@@ -70,7 +70,7 @@ func (r Rules) AfterTick(run Run) []journal.Change {
 	if row == nil || row.GetDueNanos() != run.Due {
 		return nil
 	}
-	return []journal.Change{journal.PutTimer(run.Timer, timer.After(row, run.Next, r.nextNumber()))}
+	return []journal.Change{journal.PutTimer(run.Timer, timer.After(row, run.Next, r.NextNumber()))}
 }
 
 // AfterFailure returns the changes after a run has failed. The task is retried, or becomes a dead letter. A failure without a
@@ -111,7 +111,7 @@ func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Chang
 		return []journal.Change{journal.PutTimer(run.Timer, next)}
 	}
 	letter := &statev1.StoredTask{Message: m, Retry: t, Sender: run.CallID, CallId: run.CallID, DueNanos: run.Due, Ticks: run.Ticks}
-	return append(r.AfterTick(run), r.NewDeadLetter(r.nextNumber(), letter))
+	return append(r.AfterTick(run), r.NewDeadLetter(r.NextNumber(), letter))
 }
 
 // NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.

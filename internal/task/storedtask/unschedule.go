@@ -50,9 +50,9 @@ func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending,
 // cancelTicks lists a removed timer in the queues that may have calls of it. timer is its row, or nil.
 func (r Rules) cancelTicks(changes journal.Pending, hash uint64, timer *statev1.StoredTask) (journal.Pending, *rpc.Failure) {
 	for _, q := range r.Journal.Queues() {
-		removed := &statev1.RemovedTimer{Hash: hash, Below: r.nextNumber()}
+		removed := &statev1.RemovedTimer{Hash: hash, Below: r.NextNumber()}
 		last, filter := ticksIn(q.Queue)
-		isElsewhere := filter == anyTimer && timer != nil && !r.isSameMethod(timer.GetMessage().GetMethod(), q.Method)
+		isElsewhere := filter == anyTimer && timer != nil && !r.IsSameMethod(timer.GetMessage().GetMethod(), q.Method)
 		if hash == allTimers || filter&bitsOf(hash) == bitsOf(hash) && !isElsewhere {
 			removed.Position = last
 		}
@@ -61,7 +61,7 @@ func (r Rules) cancelTicks(changes journal.Pending, hash uint64, timer *statev1.
 				continue
 			}
 		}
-		next := r.editQueue(changes, q.Method)
+		next := r.EditQueue(changes, q.Method)
 		next.RemovedTimers = slices.DeleteFunc(next.RemovedTimers, func(t *statev1.RemovedTimer) bool {
 			return hash == allTimers || hash == t.GetHash() && t.GetPosition() <= removed.GetPosition() || isPast(t, next)
 		})
@@ -92,8 +92,8 @@ func ticksIn(q *statev1.Queue) (last, filter uint64) {
 	return last, filter
 }
 
-// addToBacklog counts a new element of the backlog in the row of its queue.
-func addToBacklog(q *statev1.Queue, element *statev1.StoredTask) {
+// AddToBacklog counts a new element of the backlog in the row of its queue.
+func AddToBacklog(q *statev1.Queue, element *statev1.StoredTask) {
 	q.LastTick, q.TickFilter = ticksIn(q)
 	q.Added++
 	if q.TicksKnown = q.Added; isOfTimer(element, allTimers) {
@@ -106,8 +106,8 @@ func isPast(t *statev1.RemovedTimer, q *statev1.Queue) bool {
 	return t.GetBelow() == 0 && t.GetPosition() <= q.GetTaken()
 }
 
-// isRemovedTick reports whether the element at a position of the backlog is the call of a removed timer.
-func isRemovedTick(q *statev1.Queue, position uint64, element *statev1.StoredTask) bool {
+// IsRemovedTick reports whether the element at a position of the backlog is the call of a removed timer.
+func IsRemovedTick(q *statev1.Queue, position uint64, element *statev1.StoredTask) bool {
 	if len(q.GetRemovedTimers()) == 0 || !isOfTimer(element, allTimers) {
 		return false
 	}
@@ -133,8 +133,8 @@ func (r Rules) dropTicks(q *journal.Queue, t *statev1.RemovedTimer) (changes []j
 	return changes[:min(len(changes), journal.FrontStep)]
 }
 
-// sweepTicks returns the changes of the next step that drops calls of removed timers from memory.
-func (r Rules) sweepTicks(q *journal.Queue) (changes []journal.Change) {
+// SweepTicks returns the changes of the next step that drops calls of removed timers from memory.
+func (r Rules) SweepTicks(q *journal.Queue) (changes []journal.Change) {
 	next := q.Edit()
 	for _, t := range next.GetRemovedTimers() {
 		if t.GetBelow() == 0 {
@@ -147,11 +147,11 @@ func (r Rules) sweepTicks(q *journal.Queue) (changes []journal.Change) {
 			break
 		}
 	}
-	forgetPastTimers(next)
+	ForgetPastTimers(next)
 	return append(changes, journal.PutQueue(q.Method, next))
 }
 
-// forgetPastTimers takes the removed timers from the row of a queue that has no calls of them any more.
-func forgetPastTimers(q *statev1.Queue) {
+// ForgetPastTimers takes the removed timers from the row of a queue that has no calls of them any more.
+func ForgetPastTimers(q *statev1.Queue) {
 	q.RemovedTimers = slices.DeleteFunc(q.RemovedTimers, func(t *statev1.RemovedTimer) bool { return isPast(t, q) })
 }

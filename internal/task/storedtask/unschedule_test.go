@@ -17,11 +17,11 @@ func TestStoredHashOfTimer(t *testing.T) {
 func TestUnscheduleReachesOlderBacklog(t *testing.T) {
 	r, writer := newRules(t)
 	q := &statev1.Queue{Added: 5}
-	addToBacklog(q, new(statev1.StoredTask))
+	AddToBacklog(q, new(statev1.StoredTask))
 	writer.Stage(journal.Write{Changes: []journal.Change{journal.PutQueue("M", q)}})
 	changes, fail := r.Unschedule(nil, "reminder")
 	tick := &statev1.StoredTask{Message: &statev1.Message{Timer: "reminder"}}
-	if q = changes.Queue("M"); fail != nil || !isRemovedTick(q, 5, tick) || isRemovedTick(q, 7, tick) {
+	if q = changes.Queue("M"); fail != nil || !IsRemovedTick(q, 5, tick) || IsRemovedTick(q, 7, tick) {
 		t.Errorf("the queue is %v (%v), want the calls up to position 5 removed", q, fail)
 	}
 }

@@ -56,9 +56,10 @@ var groups = []group{
 	{"cluster", []string{"internal/cluster", "placement", "leader"}, []string{"commit", "metadata", "state"}},
 	{"call", []string{"internal/call"}, []string{"cluster", "commit", "link", "state"}},
 	{"task", []string{"internal/task"}, []string{"call", "commit", "link", "state"}},
-	{"actor", []string{"internal/actor", "internal/refresh"}, []string{"task", "call", "cluster", "commit", "link", "state"}},
+	{"feature", []string{"internal/feature"}, []string{"task", "call", "commit", "link", "state"}},
+	{"actor", []string{"internal/actor", "internal/refresh"}, []string{"feature", "task", "call", "cluster", "commit", "link", "state"}},
 	{"dispatch", []string{"internal/dispatch"}, []string{"actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
-	{"view", []string{"internal/view"}, []string{"dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
+	{"view", []string{"internal/view"}, []string{"dispatch", "actor", "feature", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 	{"engine", []string{"runtime/engine"}, []string{"view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 
 	// What programs import.

@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/commit/historyentry"
+	"github.com/cajun-go/cajun/internal/feature/history"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
@@ -110,13 +110,13 @@ func (l *Local) schemasOf(ctx context.Context, kind string) (map[string]statesch
 }
 
 // historyHider returns what hides the fields that have got debug_redact after their entries were stored.
-func (l *Local) historyHider(ctx context.Context, kind string) (*historyentry.Hider, error) {
+func (l *Local) historyHider(ctx context.Context, kind string) (*history.Hider, error) {
 	known, err := l.schemasOf(ctx, kind)
 	if err != nil {
 		return nil, err
 	}
 	hosted := l.Actors.Kinds[kind]
-	return historyentry.NewHider(hosted.State(), hosted.Collections(), known[kind].Schemas, known[stateschema.RowsOf(kind)].Schemas), nil
+	return history.NewHider(hosted.State(), hosted.Collections(), known[kind].Schemas, known[stateschema.RowsOf(kind)].Schemas), nil
 }
 
 // namesOfField returns the names that a field such as address.city has had in the programs of a kind, because an entry keeps the name
@@ -187,7 +187,7 @@ func followPath(s *statev1.StateSchema, depth int, isNext func(level int, f *sta
 type historyPage struct {
 	// names are those of the wanted field. Without any, all changes are wanted.
 	names []string
-	hider *historyentry.Hider
+	hider *history.Hider
 	size  int
 	// before is the number of the latest entry that was read.
 	before                 int64
@@ -218,7 +218,7 @@ func (p *historyPage) add(encoded []byte) error {
 	p.hider.Hide(e) // first, so that no search finds a hidden key
 	if p.names != nil {
 		e.Changes = slices.DeleteFunc(e.Changes, func(c *historyv1.Change) bool {
-			return !slices.ContainsFunc(p.names, func(name string) bool { return historyentry.Concerns(c.GetField(), name) })
+			return !slices.ContainsFunc(p.names, func(name string) bool { return history.Concerns(c.GetField(), name) })
 		})
 	}
 	if p.names == nil || len(e.GetChanges()) > 0 || e.GetIsDeletion() {

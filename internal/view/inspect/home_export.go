@@ -25,8 +25,8 @@ import (
 	"github.com/cajun-go/cajun/internal/base/homeclient"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/history"
 	"github.com/cajun-go/cajun/internal/view/table"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/stateschema"
@@ -161,7 +161,7 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 // historyLine returns the line of an entry of a history.
 func (p *homePage) historyLine(ctx context.Context, kind string, encoded []byte) (line homeclient.Line, err error) {
 	if p.hiders == nil {
-		p.hiders = make(map[string]*historyentry.Hider)
+		p.hiders = make(map[string]*history.Hider)
 	}
 	line.Type = "history"
 	if p.Actors.Kinds[kind] == nil {

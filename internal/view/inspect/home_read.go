@@ -8,8 +8,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/historyentry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/history"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -74,7 +74,7 @@ type homePage struct {
 	began   time.Time
 	lines   []byte
 	// hiders has those of the histories on the page, by kind.
-	hiders map[string]*historyentry.Hider
+	hiders map[string]*history.Hider
 }
 
 // fill adds actors until the page is full. Then it sets the field Next.

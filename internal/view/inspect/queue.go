@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -144,7 +144,7 @@ func urgency(s adminv1.QueueStatus) adminv1.QueueStatus {
 	return s
 }
 
-func queueStatus(q storedtask.Posted) adminv1.QueueStatus {
+func queueStatus(q queue.Posted) adminv1.QueueStatus {
 	switch s := q.Latest; {
 	case s.GetBlocked():
 		return adminv1.QueueStatus_QUEUE_STATUS_BLOCKED
@@ -169,10 +169,10 @@ func durationOf(d time.Duration) *durationpb.Duration {
 }
 
 func describeQueue(kind, key, node string, s *statev1.QueueStatus) *adminv1.Queue {
-	return describePosted(kind, node, storedtask.Posted{Key: key, Latest: s, Now: s.GetNowNanos(), RunsPerSecond: s.GetRunsPerSecond()})
+	return describePosted(kind, node, queue.Posted{Key: key, Latest: s, Now: s.GetNowNanos(), RunsPerSecond: s.GetRunsPerSecond()})
 }
 
-func describePosted(kind, node string, q storedtask.Posted) *adminv1.Queue {
+func describePosted(kind, node string, q queue.Posted) *adminv1.Queue {
 	s, r := q.Latest, q.Latest.GetRules()
 	return &adminv1.Queue{Kind: kind, Key: q.Key, Method: s.GetMethod(), Node: node, Status: queueStatus(q), Paused: s.GetPaused(),
 		Length: s.GetLength(), Started: s.GetStarted(), Age: durationOf(q.Age()), RunsPerSecond: q.RunsPerSecond,

@@ -1,5 +1,4 @@
-// Package historyentry makes the entries of the history of an actor. Package actor adds them to the commits of its turns.
-package historyentry
+package history
 
 import (
 	"bytes"
@@ -19,9 +18,9 @@ import (
 // unknownFields is the field of a change that the program cannot name.
 const unknownFields = "(unknown fields)"
 
-// Changes returns the differences between two encoded states of a type, and then the changes of rows, which may be nil. It has no
+// differences returns the differences between two encoded states of a type, and then the changes of rows, which may be nil. It has no
 // values of fields with debug_redact.
-func Changes(t protoreflect.MessageType, before, after []byte, specs collection.Specs, rows *collection.Changes) (all []*historyv1.Change) {
+func differences(t protoreflect.MessageType, before, after []byte, specs collection.Specs, rows *collection.Changes) (all []*historyv1.Change) {
 	c := &difference.Comparison{Writer: &difference.Writer{Types: protoregistry.GlobalTypes, Hides: true}}
 	if !bytes.Equal(before, after) {
 		before, after = withoutCommonFields(before, after)

@@ -1,4 +1,4 @@
-package historyentry
+package history
 
 import (
 	"cmp"
@@ -23,12 +23,12 @@ const (
 	changeOverhead = 20
 )
 
-// Room returns the bytes for the changes of an entry, if a transaction of the store has this limit, and so many bytes are free. Most
+// roomFor returns the bytes for the changes of an entry, if a transaction of the store has this limit, and so many bytes are free. Most
 // of them are left to the other actors of the transaction.
-func Room(limit, free int) int { return max(min(limit/16, free/4, maxRoom), minRoom) }
+func roomFor(limit, free int) int { return max(min(limit/16, free/4, maxRoom), minRoom) }
 
-// Encode returns an entry as a row whose changes have about room bytes at most. It modifies the entry.
-func Encode(e *historyv1.Entry, room int) []byte {
+// encode returns an entry as a row whose changes have about room bytes at most. It modifies the entry.
+func encode(e *historyv1.Entry, room int) []byte {
 	for _, name := range []*string{&e.Principal, &e.Approver, &e.Method, &e.CallId} {
 		*name = cut(strings.ToValidUTF8(strings.ReplaceAll(*name, "\x00", "\uFFFD"), "\uFFFD"), longName) // SQL has no text with 00
 	}

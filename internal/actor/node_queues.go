@@ -5,11 +5,14 @@ import (
 
 	"go.opentelemetry.io/otel/attribute"
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/feature/queue"
+	"github.com/cajun-go/cajun/state"
 )
 
-// This file counts the queues of a node's actors by method. Keys are no attributes, because there may be millions.
+// This file shows the queues of a node's actors to operators. Metrics count them by method and not by key, because there may be millions.
 
 var (
 	queueLength = telemetry.Metric{Name: "cajun.queue.length", Unit: "{element}", Type: telemetry.Sum,
@@ -47,7 +50,7 @@ func (n *node) observeQueues() {
 				add(&queuesBlocked, float64(l.blocked))
 				add(&queuesPaused, float64(l.paused))
 				if m := h.methods[name]; m != nil {
-					add(&queueRuns, float64(m.queueRuns.Load()))
+					add(&queueRuns, float64(m.queue.Runs.Load()))
 				}
 			}
 		}
@@ -57,8 +60,10 @@ func (n *node) observeQueues() {
 // countQueues returns the load of each method that declares a queue, or for which an earlier program has left one.
 func (h *Hosted) countQueues() map[string]queueLoad {
 	loads := make(map[string]queueLoad)
-	for _, m := range h.queued {
-		loads[m.spec.Name] = queueLoad{}
+	for _, m := range h.declared {
+		if m.queue.IsDeclared {
+			loads[m.spec.Name] = queueLoad{}
+		}
 	}
 	for s := range h.served {
 		for _, q := range s.postedQueues() {
@@ -78,4 +83,46 @@ func (h *Hosted) countQueues() map[string]queueLoad {
 		}
 	}
 	return loads
+}
+
+// Queues calls yield for each queue of the node's actors that has elements, or is paused or blocked, in no particular order. kind is
+// the identity of the actor's kind.
+func (in Inspector) Queues(yield func(kind string, q queue.Posted) bool) {
+	for s := range in.shards {
+		for _, q := range s.postedQueues() {
+			if !yield(s.id.Kind, q) {
+				return
+			}
+		}
+	}
+}
+
+// postedQueues returns the queues on the board of the shard. One whose method no node has counts as blocked.
+func (s *Shard) postedQueues() []queue.Posted {
+	all := s.queues.All(s.node.Clock.Now())
+	for i, q := range all {
+		if method := q.Latest.GetMethod(); s.kind.methods[method] == nil && q.Latest.GetLength() > 0 && !s.node.hasMethod(s.id.Kind, method) {
+			status := proto.CloneOf(q.Latest)
+			status.Blocked, status.Failing, status.NextNanos = true, 0, 0
+			status.Reason = "no node has this method: start a program that has it, or clear the queue"
+			all[i].Latest = status
+		}
+	}
+	return all
+}
+
+// QueuesAtWork returns the actors with a process of a queue that runs now, for tests. The store does not show such a process as due while
+// its queue lets no further run begin.
+func (sys *System) QueuesAtWork() (actors []state.Actor) {
+	for _, k := range sys.Kinds {
+		if !k.HasQueues() {
+			continue
+		}
+		for s := range k.served {
+			for _, key := range s.processes.AtWork() {
+				actors = append(actors, state.Actor{Shard: s.id, Key: key})
+			}
+		}
+	}
+	return actors
 }

@@ -1,8 +1,10 @@
-package storedtask
+package queue
 
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -12,8 +14,8 @@ import (
 
 // This file describes queues to operators.
 
-// StatusOf describes a queue of an actor, without its runs per second.
-func StatusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
+// statusOf describes a queue of an actor, without its runs per second.
+func statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
 	line := j.Line(q.Method)
 	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(line)),
 		Started: uint32(min(len(line), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
@@ -41,6 +43,29 @@ func StatusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatu
 	return s
 }
 
+// Describe returns the status of the queues of a stored actor, and of the empty ones that its kind declares, ordered by method.
+func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) (all []*statev1.QueueStatus) {
+	for _, q := range stored.Queues() {
+		status, m := statusOf(stored, q, now), k.byName[q.Method]
+		isDeclared := m != nil && m.IsDeclared
+		if isDeclared {
+			status.Rules = m.Rules
+		}
+		if q.IsAtRest() && (!isDeclared || m.NameInUse(stored) != q.Method) { // an earlier program has left it
+			continue
+		}
+		status.RunsPerSecond = b.runsPerSecond(key, q.Method, now)
+		all = append(all, status)
+	}
+	for _, m := range k.declared {
+		if name := m.NameInUse(stored); stored.Queue(name) == nil {
+			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.Rules, NowNanos: now})
+		}
+	}
+	slices.SortFunc(all, func(a, b *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), b.GetMethod()) })
+	return all
+}
+
 // Board has the latest status of each queue of a shard that has elements, or is paused or blocked. It keeps them while their actors
 // are not in memory. A new owner loads all these actors.
 type Board struct {
@@ -66,8 +91,8 @@ type span struct {
 // rateSpan is the shortest time over which the runs per second are averaged, unless the queue is newer.
 const rateSpan = 10 * time.Second
 
-// Post replaces the status of a queue. runs is how many have begun since the call before.
-func (b *Board) Post(key string, s *statev1.QueueStatus, runs int) {
+// post replaces the status of a queue. runs is how many have begun since the call before.
+func (b *Board) post(key string, s *statev1.QueueStatus, runs int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	id, now := queueID{key, s.GetMethod()}, s.GetNowNanos()
@@ -101,8 +126,8 @@ func (p *posted) perSecond(now int64) float64 {
 	return float64(p.before.runs+p.latest.runs) / time.Duration(max(now-p.before.since, shortest)).Seconds()
 }
 
-// RunsPerSecond returns how many runs of a queue have begun per second lately.
-func (b *Board) RunsPerSecond(key, method string, now int64) float64 {
+// runsPerSecond returns how many runs of a queue have begun per second lately.
+func (b *Board) runsPerSecond(key, method string, now int64) float64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.queues[queueID{key, method}].perSecond(now)

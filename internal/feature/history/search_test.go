@@ -1,4 +1,4 @@
-package historyentry
+package history
 
 import "testing"
 

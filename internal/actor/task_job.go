@@ -1,0 +1,109 @@
+package actor
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+)
+
+// This file runs the jobs of an actor. It owns what they have in common: the rest between two steps, the pause after a failed one, and
+// the time at which the actor is woken for the next one.
+
+// rests has the end of the rest or the pause of each job in Unix nanoseconds. It is 0 if the latest step needs none.
+type rests [maxJobs]atomic.Int64
+
+// untilStored is the end of the rest while the commit of a step is on its way. That commit wakes the actor.
+const untilStored = math.MaxInt64
+
+// restOf returns the end of the rest of a job. The caller holds d.participant.
+func (d *durable) restOf(job int) int64 {
+	if d.rests == nil {
+		return 0
+	}
+	return d.rests[job].Load()
+}
+
+// setRest sets the end of the rest of a job. The caller holds d.participant.
+func (d *durable) setRest(job int, until int64) {
+	if d.rests == nil && until != 0 {
+		d.rests = new(rests)
+	}
+	if d.rests != nil {
+		d.rests[job].Store(until)
+	}
+}
+
+// runJobs makes one step of each job that is due and of one of these sorts. It reports whether any was.
+func (d *durable) runJobs(sorts ...feature.Sort) (wasDue bool) {
+	now := d.activation.shard.node.Clock.Now()
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	jobs := d.activation.shard.kind.jobs
+	for i := range jobs {
+		if job := &jobs[i]; slices.Contains(sorts, job.Sort) {
+			if from := job.Due(d.journal).From; from != 0 && max(from, d.restOf(i)) <= now {
+				wasDue = true
+				d.runStep(i, job)
+			}
+		}
+	}
+	return wasDue
+}
+
+// runStep makes one step of the i-th job. The caller holds d.participant.
+func (d *durable) runStep(i int, job *feature.Job) {
+	a, l := d.activation, (*locked)(d)
+	began := time.Now()
+	if job.Sort != feature.Urgent {
+		d.setRest(i, untilStored)
+	}
+	err := job.Step(l)
+	pause, isPause := errors.AsType[feature.Pause](err)
+	switch {
+	case isPause:
+		d.setRest(i, l.Now()+int64(pause))
+	case err != nil:
+		a.warnOfRead(err, "background work cannot read the state store; trying again later", "job", job.Name)
+		d.setRest(i, l.Now()+int64(recoveryBackoff.Pause(int(a.failures.Add(1)))))
+	case job.Sort == feature.Urgent:
+		d.setRest(i, 0)
+	default:
+		rest := &d.rests[i]
+		d.afterCommit(func(err error) {
+			if rest.Store(l.Now() + int64(time.Since(began))); err == nil {
+				a.wakeBackground()
+			}
+		})
+	}
+}
+
+// jobsDue returns when the actor has to be woken for a job of these sorts, or 0. The caller holds d.participant, unless d is new.
+func (d *durable) jobsDue(sorts ...feature.Sort) (next int64) {
+	jobs := d.activation.shard.kind.jobs
+	for i := range jobs {
+		rest := d.restOf(i)
+		if rest == untilStored || !slices.Contains(sorts, jobs[i].Sort) {
+			continue
+		}
+		switch due := jobs[i].Due(d.journal); {
+		case rest != 0 && due.From != 0 && due.From <= rest: // it has begun, and goes on
+			next = storedtask.Earliest(next, rest)
+		case due.Latest != 0:
+			next = storedtask.Earliest(next, max(due.Latest, rest))
+		}
+	}
+	return next
+}
+
+// planLazyJobs lets the shard's agenda wake the actor for them, because their times change without a wake-up. The caller holds
+// d.participant, unless d is new.
+func (d *durable) planLazyJobs() {
+	if at := d.jobsDue(feature.Lazy); at != 0 {
+		d.activation.shard.agenda.Advance(d.activation.self.key, at)
+	}
+}

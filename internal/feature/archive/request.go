@@ -1,0 +1,134 @@
+package archive
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file answers the requests of operators that may name something in the archive.
+
+// Requests returns the requests about dead letters and processes. An entry of a history names one dead letter, so a write of a kind
+// with a history changes only one.
+func Requests(hasHistory bool) feature.Requests {
+	most := storedtask.MaxDeadChanges
+	if hasHistory {
+		most = 1
+	}
+	changeSome := func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure { return changeDead(a, c, w, most) }
+	return feature.Requests{
+		link.TaskResend:        {Name: "resend dead letter", Change: changeSome},
+		link.TaskDiscard:       {Name: "discard dead letter", Change: changeSome},
+		link.TaskCancelProcess: {Name: "cancel process", Change: changeProcess},
+		link.TaskRetryProcess:  {Name: "retry process", Change: changeProcess},
+		link.TaskSkipWait:      {Name: "skip wait of process", Change: changeProcess},
+		link.TaskAllowSteps:    {Name: "allow steps of process", Change: changeProcess},
+	}
+}
+
+// changeDead resends or discards the first dead letters of a request, at most so many.
+func changeDead(a feature.Actor, c feature.Call, w *journal.Write, most int) *rpc.Failure {
+	further := new(statev1.DeadNumbers)
+	if err := proto.Unmarshal(c.Payload, further); err != nil {
+		return rpc.Unreadable(err)
+	}
+	numbers := append([]uint64{c.Sequence}, further.GetNumbers()...)
+	if numbers = numbers[:min(len(numbers), most)]; !isAscending(numbers) {
+		return rpc.Refuse(connect.CodeInvalidArgument, "the numbers of the dead letters do not ascend")
+	}
+	archived, fail := read(a, numbers)
+	if fail != nil {
+		return fail
+	}
+	// A process has a write of its own, because it may have many steps.
+	if i := slices.IndexFunc(numbers, func(n uint64) bool { return archived[n].GetIsArchived() }); i > 0 {
+		numbers = numbers[:i]
+	} else if i == 0 {
+		if fail := fetchProcess(a, archived[numbers[0]], c.Kind); fail != nil {
+			return fail
+		}
+		numbers, archived = numbers[:1], nil
+	}
+	result, fail := a.Tasks().ChangeDeadLetters(c.Kind, numbers, archived)
+	if fail != nil {
+		return fail
+	}
+	w.Changes, w.UseReserve = result.Changes, true
+	w.Reply.Payload = storedtask.Reply(&statev1.DeadList{Found: new(result.Found > 0), Done: uint32(result.Done), Changed: uint32(result.Found)})
+	w.Then(result.After)
+	return nil
+}
+
+func isAscending(numbers []uint64) bool {
+	return slices.IsSorted(numbers) && len(slices.Compact(slices.Clone(numbers))) == len(numbers)
+}
+
+func changeProcess(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
+	archived, fail := read(a, []uint64{c.Sequence})
+	if row := archived[c.Sequence]; row.GetIsArchived() {
+		fail = fetchProcess(a, row, c.Kind)
+	}
+	if fail != nil {
+		return fail
+	}
+	changes, then, fail := a.Tasks().ChangeProcess(c.Task)
+	w.Changes, w.UseReserve = changes, true
+	w.Then(then)
+	return fail
+}
+
+// read returns those of the dead letters with these numbers that are in the archive.
+func read(a feature.Actor, numbers []uint64) (found map[uint64]*statev1.StoredTask, _ *rpc.Failure) {
+	j := a.Journal()
+	others := slices.DeleteFunc(slices.Clone(numbers), func(n uint64) bool { return j.Dead(n) != nil })
+	if j.Counts().Archived == 0 || len(others) == 0 {
+		return nil, nil
+	}
+	if fail := a.Settle(); fail != nil { // so that the read sees all writes
+		return nil, fail
+	}
+	err := a.Read(func(ctx context.Context) (err error) { found, err = j.ReadArchived(ctx, others); return err })
+	return found, unread(err)
+}
+
+// fetchProcess brings a dead process from the archive into memory, for a request of this kind. An operator may resend millions at once, so
+// these leave room for new processes and their steps. The request is repeated meanwhile.
+func fetchProcess(a feature.Actor, row *statev1.StoredTask, kind link.TaskKind) *rpc.Failure {
+	j := a.Journal()
+	var change journal.Change
+	var bytes int
+	if err := a.Read(func(ctx context.Context) (err error) { change, bytes, err = j.FetchProcess(ctx, row); return err }); err != nil {
+		return unread(err)
+	}
+	have := j.Counts()
+	isFull := have.Processes >= storedtask.MaxProcesses-2*journal.HeldDeadProcesses || have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3
+	if isFull && kind != link.TaskDiscard && kind != link.TaskCancelProcess {
+		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process does not continue, because %s has %d other processes with %d bytes: "+
+			"try again when some have ended", a.Tasks().Kind, have.Processes, have.Bytes)
+		fail.Retryable = true
+		return fail
+	}
+	return a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{change}, Wakes: true})
+}
+
+// unread returns the failure of a request after a read of the archive, or nil. The failure is not stored.
+func unread(err error) *rpc.Failure {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, journal.ErrCorrupt):
+		return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
+	}
+	return rpc.Unavailable("the dead letters cannot be read now: %v", err).WithCause(err)
+}

@@ -1,0 +1,232 @@
+package queue
+
+import (
+	"sync/atomic"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/feature/queue/rate"
+	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+)
+
+// This file decides which element runs next, and whether the rate lets it begin.
+
+// postEvery is the number of runs after which a busy queue posts its status at the latest, and postAfter the time.
+const postEvery, postAfter = 64, 100 * time.Millisecond
+
+// Queues is what an actor in memory knows about its queues, besides their rows. Only the goroutine of its activation uses it.
+type Queues struct {
+	actor  feature.Actor
+	kind   *Kind
+	board  *Board
+	meters map[string]*rate.Meter
+	// latest is the method whose queue has had the latest turn. wasLatest is true if no other task has run since then.
+	latest    string
+	wasLatest bool
+	// stored is the number up to which the elements in the fronts are stored, and all that were added before storedAt are stored somewhere.
+	// isAwaited is true while a commit is to raise both.
+	stored    atomic.Uint64
+	storedAt  atomic.Int64
+	isAwaited atomic.Bool
+	// taken counts the elements that were taken from backlogs, up to maxReadAhead.
+	taken int
+	// runs counts the runs of each method since the time posted.
+	runs   map[string]int
+	posted int64
+}
+
+// New returns the queues of an actor of this kind. The board is that of its shard.
+func New(a feature.Actor, k *Kind, b *Board) *Queues {
+	return &Queues{actor: a, kind: k, board: b, meters: make(map[string]*rate.Meter), runs: make(map[string]int)}
+}
+
+// Next returns the next element that is due. The queues take turns with each other, and with the actor's other tasks if one of these is
+// due. Without an element, next is the time of one, or 0.
+func (qs *Queues) Next(now int64, isOtherDue bool) (number uint64, row *statev1.StoredTask, next int64) {
+	if !qs.wasLatest || !isOtherDue {
+		number, row, next = qs.next(now)
+	}
+	qs.wasLatest = row != nil
+	return number, row, next
+}
+
+func (qs *Queues) next(now int64) (_ uint64, _ *statev1.StoredTask, next int64) {
+	j := qs.actor.Journal()
+	all, first := j.Queues(), 0
+	for first < len(all) && all[first].Method <= qs.latest {
+		first++
+	}
+	for i := range all {
+		q := all[(first+i)%len(all)]
+		number, row, wait := j.NextInQueue(q, now)
+		switch rules := qs.kind.rulesOf(q.Method); {
+		case row == nil:
+			next = storedtask.Earliest(next, wait)
+		case rules == nil:
+			next = storedtask.Earliest(next, now+int64(process.LookAgain))
+		case rules.GetIsProcess() || qs.isStored(number, row): // the start of a process has no effect outside
+			return number, row, 0
+		}
+	}
+	return 0, nil, next
+}
+
+// isStored reports whether an element is stored. Otherwise the actor is woken when it is. After a crash, the element also has to be stored
+// in the front, or else the next crash of its handler would leave no trace.
+func (qs *Queues) isStored(number uint64, row *statev1.StoredTask) bool {
+	a := qs.actor
+	out := a.Tasks().Outbox
+	if qs.isAwaited.CompareAndSwap(false, true) {
+		last, now := out.Sequencer.Last(), a.Now()
+		raise := func(err error) {
+			if err == nil {
+				qs.stored.Store(last)
+				qs.storedAt.Store(now)
+			}
+			qs.isAwaited.Store(false)
+		}
+		if a.IsStored() {
+			raise(nil)
+		} else {
+			a.WakeWhenStored(raise)
+		}
+	}
+	return number <= qs.stored.Load() || row.GetAddedNanos() < qs.storedAt.Load() && !out.AfterCrash
+}
+
+// Begin reports whether the turn of an element from Next may run now. Then the caller has to call End after it. runsHandler is false if the
+// turn only starts a process, or fails at once. After a failure, the actor has to be loaded again.
+func (qs *Queues) Begin(run storedtask.Run, runsHandler bool) (mayRun bool, fail *rpc.Failure) {
+	if qs.latest = run.Method; !runsHandler {
+		return true, nil
+	}
+	if meter := qs.meter(run.Method); meter != nil && !meter.Begin(run.Inbox, qs.actor.Now()) {
+		if fail := qs.grant(run.Method, meter, run.Inbox); fail != nil || !meter.Begin(run.Inbox, qs.actor.Now()) {
+			return false, fail
+		}
+	}
+	qs.countRun(run.Method)
+	return true, nil
+}
+
+// End ends the run of a handler. It needs no lock.
+func (qs *Queues) End(run storedtask.Run) {
+	if meter := qs.meters[run.Method]; meter != nil {
+		meter.End(run.Inbox, qs.actor.Now())
+	}
+}
+
+// meter returns the meter of a queue, or nil if it has no rate.
+func (qs *Queues) meter(method string) *rate.Meter {
+	q, rules := qs.actor.Journal().Queue(method), qs.kind.rulesOf(method)
+	if q == nil || rules.GetRateCount() == 0 {
+		return nil
+	}
+	if qs.meters[method] == nil {
+		qs.meters[method] = rate.New(rules, q.GetRuns())
+	}
+	return qs.meters[method]
+}
+
+// ForgetRuns is for a deletion of the actor that has removed the counts of its rates. It needs no lock.
+func (qs *Queues) ForgetRuns() { clear(qs.meters) }
+
+// grant lets a meter allow the runs of some elements that are due, as far as the rate does, and waits until all writes are stored. If the
+// rate allows none, the queue closes until it does.
+func (qs *Queues) grant(method string, meter *rate.Meter, due ...uint64) *rpc.Failure {
+	a, j := qs.actor, qs.actor.Journal()
+	began, now := time.Now(), a.Now()
+	if meter.Granted(now) < len(due) {
+		q := j.Queue(method)
+		row := q.Edit()
+		isOpen := meter.Grant(row, now, len(due), q.Waiting()+uint64(len(j.Line(method))))
+		if !isOpen {
+			for _, change := range (tasks{a.Tasks()}).unmark(due) {
+				a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{change}})
+			}
+		}
+		if a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutQueue(method, row)}}); !isOpen {
+			return nil
+		}
+	}
+	fail := a.Settle()
+	meter.Stored(time.Since(began))
+	return fail
+}
+
+// GrantProcesses prepares the runs of the processes with a rate that are due. They can then begin without a wait for a commit. After a
+// failure, the actor has to be loaded again.
+func (qs *Queues) GrantProcesses(now int64) *rpc.Failure {
+	j, r := qs.actor.Journal(), qs.actor.Tasks()
+	runs := func(number uint64) bool { return r.Processes.Runs(r.Key, number) }
+	due := make(map[string][]uint64)
+	for _, q := range j.Queues() {
+		meter, line := qs.meter(q.Method), j.Line(q.Method)
+		if meter == nil {
+			continue
+		}
+		meter.EndUnless(runs, now)
+		for _, number := range line[:min(len(line), q.AtOnce())] {
+			if j.ProcessDue(j.Process(number)) <= now && !runs(number) {
+				due[q.Method] = append(due[q.Method], number)
+			}
+		}
+	}
+	for method, numbers := range due {
+		if fail := qs.grant(method, qs.meters[method], numbers...); fail != nil {
+			return fail
+		}
+	}
+	return nil
+}
+
+// BeginProcess counts the run of a process, and reports whether it may begin.
+func (qs *Queues) BeginProcess(method string, number uint64) bool {
+	if qs.actor.Journal().Queue(method) == nil {
+		return true
+	}
+	// A run begins when all writes are stored, and that could be after the end of its grant.
+	if meter := qs.meter(method); meter != nil && (!qs.actor.IsStored() || !meter.Begin(number, qs.actor.Now())) {
+		return false
+	}
+	qs.countRun(method)
+	return true
+}
+
+func (qs *Queues) countRun(method string) {
+	qs.kind.byName[method].Runs.Add(1)
+	qs.runs[method]++
+}
+
+// Post puts the status of the queues on the board. While the actor is busy, it does that only now and then.
+func (qs *Queues) Post(now int64, isBusy bool) {
+	if isBusy && qs.runs[qs.latest] < postEvery && now-qs.posted < int64(postAfter) {
+		return
+	}
+	j, key := qs.actor.Journal(), qs.actor.Tasks().Key
+	for _, q := range j.Queues() {
+		qs.board.post(key, statusOf(j, q, now), qs.runs[q.Method])
+	}
+	clear(qs.runs)
+	qs.posted = now
+}
+
+// unmark returns the changes that take back the marks of some elements and processes, because the rate lets them wait. Otherwise a crash
+// in that time would count as their failure.
+func (r tasks) unmark(numbers []uint64) (changes []journal.Change) {
+	for _, number := range numbers {
+		row, put := r.Journal.Front(number), journal.PutFront
+		if row == nil {
+			row, put = r.Journal.Process(number), journal.PutProcess
+		}
+		if t := row.GetRetry(); outbox.IsMarked(t) && !r.Outbox.HasCrashed(t) {
+			changes = append(changes, put(number, outbox.WithRetry(row, outbox.Unmarked(t))))
+		}
+	}
+	return changes
+}

@@ -1,0 +1,143 @@
+package queue
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+)
+
+// This file moves elements from the backlog to the front, and removes those that were deleted.
+
+// maxReadAhead is the number of elements that one read of a backlog returns at most. The first reads of an actor are shorter.
+const maxReadAhead = 512
+
+// Upkeep returns the job for the queues of the kind's actors. of returns the Queues of an actor.
+func (k *Kind) Upkeep(of func(feature.Actor) *Queues) feature.Job {
+	return feature.Job{Name: "upkeep of queues", Sort: feature.Urgent,
+		Due: func(j *journal.Actor) feature.Due {
+			return feature.DueIf(len(j.Queues()) > 0 || k.IsDeclared() && j.Counts().Processes > 0)
+		},
+		Step: func(a feature.Actor) error { return of(a).keepUp() }}
+}
+
+// keepUp makes one step for each queue that needs it. After a failed read, it reads no further backlog.
+func (qs *Queues) keepUp() (err error) {
+	a, j := qs.actor, qs.actor.Journal()
+	qs.adoptProcesses()
+	r := tasks{a.Tasks()}
+	for i := 0; i < len(j.Queues()); i++ {
+		q := j.Queues()[i]
+		if changes := r.keepUp(q, qs.kind.rulesOf(q.Method)); changes != nil {
+			a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
+		} else if wanted := q.Wants(r.Outbox.AfterCrash); wanted > 0 && err == nil { // see isStored
+			err = qs.refill(q, wanted)
+		}
+	}
+	return err
+}
+
+// adoptProcesses stores the queues of the methods that have got the option after their processes have started. So the rules apply to
+// these, too.
+func (qs *Queues) adoptProcesses() {
+	j, w := qs.actor.Journal(), journal.Write{Cause: journal.ByUpkeep}
+	for _, m := range qs.kind.declared {
+		for _, name := range m.Names {
+			if len(j.Line(name)) > 0 && j.Queue(name) == nil {
+				w.Change(journal.PutQueue(name, &statev1.Queue{Rules: m.Rules}))
+			}
+		}
+	}
+	if w.ChangesItems() {
+		qs.actor.Submit(w)
+	}
+}
+
+// refill moves some elements from a backlog to the front.
+func (qs *Queues) refill(q *journal.Queue, elements int) error {
+	a := qs.actor
+	method, row, rows := q.Method, q.Edit(), a.Rows()
+	step := collection.Step{Elements: elements, Bytes: journal.FrontStepBytes, Ahead: min(max(qs.taken, journal.FrontStep), maxReadAhead)}
+	var changes []journal.Change
+	if err := a.Read(func(ctx context.Context) (err error) {
+		changes, err = tasks{a.Tasks()}.refill(ctx, rows, method, row, step)
+		return err
+	}); err != nil {
+		return err
+	}
+	qs.taken = min(qs.taken+elements, maxReadAhead)
+	a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Rows: rows.Changes(), Wakes: true})
+	return nil
+}
+
+// keepUp returns the changes of the next step of the upkeep of a queue that need no read, or nil.
+func (r tasks) keepUp(q *journal.Queue, rules *statev1.QueueRules) (changes []journal.Change) {
+	if dropped := q.Dropped(); len(dropped) > 0 {
+		for _, number := range dropped[:min(len(dropped), journal.FrontStep)] {
+			changes = append(changes, journal.RemoveFront(number))
+		}
+		return changes
+	}
+	if q.HasRemovedTicks() {
+		return r.SweepTicks(q)
+	}
+	woken := q.GetWoken()
+	if len(woken) == 0 && q.GetDroppedBelow() == 0 && (rules == nil || q.GetRules() == rules || proto.Equal(q.GetRules(), rules)) {
+		return nil
+	}
+	next := q.Edit()
+	next.DroppedBelow = 0 // in a copy of the store, the actor may have a shard with lower numbers
+	if rules != nil && !proto.Equal(q.GetRules(), rules) {
+		next.Rules, next.RatedNanos = rules, 0
+	}
+	next.Woken = next.GetWoken()[min(len(woken), journal.FrontStep):]
+	for _, number := range woken[:min(len(woken), journal.FrontStep)] {
+		if row := proto.CloneOf(r.Journal.Process(number)); row != nil {
+			row.WaitsNanos = 0
+			changes = append(changes, journal.PutProcess(number, row))
+		}
+	}
+	return append(changes, journal.PutQueue(q.Method, next))
+}
+
+// refill returns the changes that move the first elements of a backlog to the front. It may read the store, so the journal must not
+// be locked. row is a copy of the queue's row.
+func (r tasks) refill(ctx context.Context, rows *collection.Turn, method string, row *statev1.Queue, step collection.Step) (changes []journal.Change, err error) {
+	values, last, err := rows.Take(ctx, collection.BacklogOf(method), row.GetTaken(), row.GetAdded(), step)
+	if err != nil {
+		return nil, err
+	}
+	if len(values) == 0 {
+		last = row.GetAdded()
+	}
+	if missing := last - row.GetTaken() - uint64(len(values)); missing > 0 {
+		changes = append(changes, r.damaged(method, row, fmt.Errorf("the state store lacks %d of them", missing)))
+	}
+	for i, value := range values {
+		element := new(statev1.StoredTask)
+		if err := proto.Unmarshal(value, element); err != nil || element.GetMessage().GetMethod() != method {
+			changes = append(changes, r.damaged(method, row, errors.Join(errors.New("one is damaged"), err)))
+			continue
+		}
+		if !storedtask.IsRemovedTick(row, last-uint64(len(values)-1-i), element) {
+			changes = append(changes, journal.PutFront(r.NextNumber(), element))
+		}
+	}
+	row.Taken = last
+	storedtask.ForgetPastTimers(row)
+	return append(changes, journal.PutQueue(method, row)), nil
+}
+
+// damaged returns the dead letter that stands for elements which cannot be read.
+func (r tasks) damaged(method string, q *statev1.Queue, reason error) journal.Change {
+	return r.NewDeadLetter(r.NextNumber(), &statev1.StoredTask{Message: &statev1.Message{Kind: r.Kind, Key: r.Key, Method: method, Payload: []byte{0xff}},
+		Retry: &statev1.RetryState{Reason: fmt.Sprintf("elements of the queue are lost, because %v: discard this dead letter", reason),
+			Blocks: q.GetRules().GetStrictOrder()}})
+}
