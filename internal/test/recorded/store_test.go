@@ -96,7 +96,8 @@ func (s *store) apply(ctx context.Context, commits []state.Commit) error {
 // note keeps a copy of an event, because the caller may use its memory again.
 func (s *store) note(e event) {
 	c := &e.Commit
-	c.Record, c.Put, c.Delete, c.DeletePrefixes = slices.Clone(c.Record), cloneRows(c.Put), slices.Clone(c.Delete), slices.Clone(c.DeletePrefixes)
+	c.Record, c.Put = slices.Clone(c.Record), cloneRows(c.Put)
+	c.Delete, c.DeletePrefixes = slices.Clone(c.Delete), slices.Clone(c.DeletePrefixes)
 	c.PutIndex, c.DeleteIndex = slices.Clone(c.PutIndex), slices.Clone(c.DeleteIndex)
 	c.Statements, c.Collections = slices.Clone(c.Statements), slices.Clone(c.Collections)
 	for i := range c.Collections {

@@ -158,3 +158,18 @@ func TestProcesses(t *testing.T) {
 		w.wait("its time ends", 110*time.Second)
 	})
 }
+
+func TestLateWaits(t *testing.T) {
+	p := plain()
+	p.flow = waitForOne(1500 * time.Millisecond)
+	record(t, ofProcesses, p, func(w *world) {
+		w.send("a process waits", w.cell("a").Flow, add(10))
+		w.step("its time ends in a slow handler, and the next handler comes too late", func() error {
+			if err := w.cell("a").Hint(w.ctx, w.script(pause(time.Second))); err != nil {
+				return err
+			}
+			time.Sleep(100 * time.Millisecond)
+			return errOf(w.cell("a").Do(w.ctx, w.script(add(1), pause(time.Second))))
+		})
+	})
+}
