@@ -15,7 +15,6 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
@@ -95,16 +94,6 @@ func TestViewOfRows(t *testing.T) {
 	s.changeRows(messages, "go", state.CollectionChange{SetsGaps: true, Gaps: []state.Span{state.AllKeys()}})
 	s.changeRows(messages, "go", state.CollectionChange{Collection: 1}, "number: 9") // the next generation
 	s.want(analyst, numbers, "9")
-}
-
-// TestViewOfHistory checks that a node recognizes this view, whose query has another form.
-func TestViewOfHistory(t *testing.T) {
-	s, spec := newSite(t), rowspec.History(&cajunv1.Actor{History: true})
-	table := state.Table{Kind: "chat.v1.Room", Name: "chat.v1.Room", State: spec.Row,
-		Collection: &state.CollectionTable{Number: spec.Number, Name: spec.Name, Key: spec.Key}}
-	s.wantRest(s.show(table), table)
-	s.putRows(table, "go", `number: 1 changes {field: "a" old: "1"} changes {field: "b" new: "2"}`, "number: 2")
-	s.want(s.analyst(), "select concat_ws(' ', key, number, field, old, new) from {v}.room_history order by 1", "go 1 a 1\ngo 1 b 2\ngo 2")
 }
 
 // TestViewOfRowsHasKeysOfActors joins the views of a kind and of its collection.

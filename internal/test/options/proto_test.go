@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
@@ -23,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // declared returns counters whose service has these options in its proto file.
@@ -100,6 +102,29 @@ func TestTablesOfCollections(t *testing.T) {
 			"secrets: Booking by text, true", "history: Entry by number, false"}
 		if !slices.Equal(got, want) {
 			t.Errorf("the store gets the collections %q, want %q", got, want)
+		}
+	})
+}
+
+// TestTableOfHistory checks that the store learns what a history records, with the names that an earlier program had for the fields.
+func TestTableOfHistory(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		rows := new(auditv1.AccountRows).ProtoReflect().Descriptor()
+		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: string(rows.FullName()), History: true})
+		store, earlier := &viewer{Store: memstate.New()}, stateschema.Describe(rows)
+		earlier.GetMessages()[1].GetFields()[3].Name = "code"
+		schemas := map[string]*statev1.StateSchema{stateschema.RowsOf(k.kind.Name): earlier}
+		if err := stateschema.RememberSchemas(t.Context(), store, schemas, ""); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		history := store.tables[len(store.tables)-1].Collection
+		if len(history.Recorded) != 2 || history.Recorded[0] != store.tables[0].State || history.Recorded[1] != rows ||
+			fmt.Sprint(history.EarlierNames) != "map[audit.v1.Booking.token:[code]]" {
+			t.Errorf("the history records %d messages, with the earlier names %v", len(history.Recorded), history.EarlierNames)
 		}
 	})
 }

@@ -32,6 +32,8 @@ type generator struct {
 	nested map[protoreflect.FullName]string
 	// shown and hidden are those of the Definition.
 	shown, hidden []string
+	// paths replaces ownPaths.
+	paths string
 }
 
 func (g *generator) newName() string {

@@ -1,0 +1,145 @@
+package view
+
+import (
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file hides the values that a history has from the time before their fields got debug_redact. It is the SQL counterpart of
+// historyentry.Hider.
+
+//go:embed hide.sql
+var hideFunctions string
+
+// ownPaths stands for the paths until the ID is known. They have earlier names, which grow with each deployment. With these in its ID,
+// a node of an older program would count as a new program, and show the values again.
+const ownPaths = "{paths}"
+
+// paths has the ways to the hidden fields, in the form that hide.sql describes.
+type paths map[string]string
+
+// toHidden is where a hidden field leads.
+const toHidden = "-"
+
+// add notes where a name leads. If several fields have had the name, a hidden one wins, and otherwise the first one.
+func (p paths) add(from protoreflect.FullName, name, to string) {
+	if key := string(from) + " " + name; p[key] == "" || to == toHidden {
+		p[key] = to
+	}
+}
+
+// step is a field of the state or of the rows, at any depth.
+type step struct {
+	field            protoreflect.FieldDescriptor
+	isRoot, isHidden bool
+}
+
+// hideInChange returns a change of a history without hidden values, and a text that identifies the fields that the history records.
+func (g *generator) hideInChange(change string, history *state.CollectionTable) (shown, fields string) {
+	steps := g.stepsIn(history.Recorded)
+	for _, s := range steps {
+		fields += fmt.Sprintln(s.field.FullName(), s.field.Number(), s.isHidden)
+	}
+	p := pathsOf(steps, history)
+	if len(p) == 0 {
+		return change, fields
+	}
+	text, _ := json.Marshal(p) // it has only texts
+	g.paths = Literal(string(text))
+	_, functions, _ := strings.Cut(hideFunctions, "\n\n")
+	quoted, cut := `(?:[^"\\]|\\.)*`, "…"
+	if !g.isUTF8 { // the texts then have each backslash twice, and escapes for the bytes outside of ASCII
+		quoted, cut = `(?:[^"\\]|\\[0-7]|\\\\(?:[^\\]|\\[0-7\\]))*`, `\342\200\246`
+	}
+	g.out.WriteString(strings.NewReplacer("{f}", function(""), "{quoted}", quoted, "{cut}", Literal(cut)).Replace(functions))
+	return function("hide_change") + "(" + change + ")", fields
+}
+
+// stepsIn returns the fields that the roots lead to, and notes which of them the view shows.
+func (g *generator) stepsIn(roots []protoreflect.MessageDescriptor) (steps []step) {
+	for messages, i := slices.Clone(roots), 0; i < len(messages); i++ {
+		for _, f := range append(column.AllFields(messages[i]), extensionsOf(messages[i])...) {
+			name := fmt.Sprintf("in %s:%d", messages[i].Name(), f.Number()) // apart from the fields of the entry itself
+			s := step{f, i < len(roots), !column.IsShown(f) || slices.Contains(g.alsoHidden, name)}
+			if steps = append(steps, s); s.isHidden {
+				g.hidden = append(g.hidden, name)
+				continue
+			}
+			g.shown = append(g.shown, name)
+			if f.Message() != nil && !slices.Contains(messages, f.Message()) {
+				messages = append(messages, f.Message())
+			}
+		}
+	}
+	return steps
+}
+
+// extensionsOf returns the extensions of a message that the program has, ordered by number.
+func extensionsOf(m protoreflect.MessageDescriptor) (all []protoreflect.FieldDescriptor) {
+	protoregistry.GlobalTypes.RangeExtensionsByMessage(m.FullName(), func(t protoreflect.ExtensionType) bool {
+		all = append(all, t.TypeDescriptor())
+		return true
+	})
+	slices.SortFunc(all, func(a, b protoreflect.FieldDescriptor) int { return int(a.Number() - b.Number()) })
+	return all
+}
+
+// leadingToHidden returns the steps that are hidden or lead to a hidden one. SQL leaves all other texts unread.
+func leadingToHidden(steps []step) (found []step) {
+	hasHidden := make(map[protoreflect.FullName]bool)
+	for before := -1; len(found) > before; {
+		before = len(found)
+		found = slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return !s.isHidden && !hasHidden[column.MessageName(s.field)] })
+		for _, s := range found {
+			hasHidden[s.field.ContainingMessage().FullName()] = true
+		}
+	}
+	return found
+}
+
+func pathsOf(all []step, history *state.CollectionTable) paths {
+	p, steps := make(paths), leadingToHidden(all)
+	add := func(s step, name string) {
+		in, to := s.field.ContainingMessage(), string(column.MessageName(s.field))
+		if s.isHidden {
+			to = toHidden
+		}
+		if in.IsMapEntry() {
+			name = "*"
+		}
+		if p.add(in.FullName(), name, to); !s.isRoot {
+			return
+		}
+		p.add("", name, to)
+		if spec, err := rowspec.Of(s.field); err == nil {
+			var marks string
+			for _, key := range spec.Key {
+				if s.isHidden || slices.ContainsFunc(steps, func(other step) bool { return other.field == key && other.isHidden }) {
+					marks += toHidden
+				} else {
+					marks += "+"
+				}
+			}
+			p.add("[]", name, marks)
+		}
+	}
+	for _, s := range steps {
+		add(s, s.field.TextName())
+	}
+	for _, s := range steps {
+		for _, name := range history.EarlierNames[s.field.FullName()] {
+			add(s, name)
+		}
+	}
+	return p
+}

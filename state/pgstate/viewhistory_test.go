@@ -1,0 +1,131 @@
+//go:build slow
+
+package pgstate
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/state"
+)
+
+// declareHistory returns the table of the history of a kind. Its proto file has the message State, and then perhaps one for rows.
+func declareHistory(t testing.TB, messages string) state.Table {
+	t.Helper()
+	spec := rowspec.History(&cajunv1.Actor{History: true})
+	history := &state.CollectionTable{Number: spec.Number, Name: spec.Name, Key: spec.Key}
+	const head = `syntax = "proto3"; import "google/protobuf/any.proto"; import "cajun/v1/options.proto"; `
+	all := protosource.Compile(t, head+messages).Messages()
+	for _, name := range []protoreflect.Name{"State", "Rows"} {
+		if m := all.ByName(name); m != nil {
+			history.Recorded = append(history.Recorded, m)
+		}
+	}
+	return state.Table{Kind: "chat.v1.Room", Name: "chat.v1.Room", State: spec.Row, Collection: history}
+}
+
+// TestViewOfHistory checks that a node recognizes this view, whose query has another form. It follows the programs of a kind.
+func TestViewOfHistory(t *testing.T) {
+	s := newSite(t)
+	show := func(fields, want string, earlierNames ...string) {
+		t.Helper()
+		table := declareHistory(t, "message State { Entry in = 9; "+fields+" } message Entry { int32 n = 1 [debug_redact = true]; }")
+		table.Collection.EarlierNames = map[protoreflect.FullName][]string{"State.a": earlierNames, "State.c": earlierNames}
+		s.wantRest(s.show(table), table)
+		s.putRows(table, "go", `number: 1 changes {field: "a" old: "1"} changes {field: "b" new: "2"}`, "number: 2")
+		s.want(s.analyst(), "select concat_ws(' ', key, number, field, old, new) from {v}.room_history order by 1", want)
+	}
+	const shown, hidden = "go 1 a 1\ngo 1 b 2\ngo 2", "go 1 a (hidden)\ngo 1 b 2\ngo 2"
+	show("int32 a = 1;", shown)
+	show("int32 c = 1 [debug_redact = true];", hidden, "a")
+	s.db.exec("drop view " + s.views + ".room_history")
+	show("int32 a = 1;", hidden, "c") // a node of the first program repairs the view
+	show("int32 a = 1; int32 d = 4;", shown, "c")
+}
+
+// hiddenChanges has stored changes, and how the view shows them if that differs. Each secret has a $.
+func hiddenChanges() map[string]string {
+	return map[string]string{
+		`name = "a \"pin\": b"`:                    "",
+		`gone = {"pin":"a"}`:                       "",
+		`plain = {"pin":"a"}`:                      "",
+		`in = {"plain":{"pin":"a"},"name":"\\\\"}`: "",
+		`in = {}`:                                         "",
+		`(unknown fields) = (not listed)`:                 "",
+		`cards[all] = {"name":"a"}`:                       "",
+		`secrets = (changes not listed: 3)`:               "",
+		`pin = "$"`:                                       `pin = (hidden)`,
+		`inner.code = "$"`:                                `inner.code = (hidden)`,
+		`list[2].in.pin = "$"`:                            `list[2].in.pin = (hidden)`,
+		`more["a\"].b"].pin = "$"`:                        `more["a\"].b"].pin = (hidden)`,
+		`vault["$"].name = "$"`:                           `vault = (hidden)`,
+		`more["pin"] = {"code":"$"}`:                      `more["pin"] = {"code":(hidden)}`,
+		`secrets["$"] = {"name":"$"}`:                     `secrets[(hidden)] = (hidden)`,
+		`cards[from "a, b", "$" up to "c"] = {"pin":"$"}`: `cards[from "a, b", (hidden) up to "c"] = {"pin":(hidden)}`,
+		`any = {"@type":"x/A","value":{"pin":"$"}}`:       `any = {"@type":"x/A","value":(hidden)}`,
+
+		`list = {"pin":"$\"}$ü\\","list":[{},{"pin":"$"}],"name":"ü"}`: `list = {"pin":(hidden),"list":[{},{"pin":(hidden)}],"name":"ü"}`,
+		`in = {"vault":{"$":{"name":"$"}},"more":{"pin":{"pin":"$"}}}`: `in = {"vault":(hidden),"more":{"pin":{"pin":(hidden)}}}`,
+	}
+}
+
+// TestViewOfHistoryHidesEarlierValues has changes from the time before their fields got debug_redact, also cut at each place.
+func TestViewOfHistoryHidesEarlierValues(t *testing.T) {
+	table := declareHistory(t, `
+message State { string name = 1; string pin = 2 [debug_redact = true]; State in = 3; repeated State list = 4; map<string, State> more = 5;
+  map<string, State> vault = 6 [debug_redact = true]; google.protobuf.Any any = 7; Plain plain = 8; }
+message Plain { string pin = 1; }
+message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"];
+  repeated State secrets = 2 [debug_redact = true, (cajun.v1.rows).key = "name"]; }`)
+	table.Collection.EarlierNames = map[protoreflect.FullName][]string{"State.pin": {"code"}, "State.in": {"inner"}}
+	change := func(field, value string) string {
+		return fmt.Sprintf(" changes {field: %q old: %q new: %[2]q}", field, value)
+	}
+	for options, escape := range map[string]*strings.Replacer{
+		"": strings.NewReplacer(), "encoding 'LATIN1' locale 'C' template template0": strings.NewReplacer(`\`, `\\`, "ü", `\303\274`),
+	} {
+		other := database(t, options)
+		s, cfg := &site{T: t, store: open(t, "cajun", other)}, config(t, "analyst")
+		var entries, wants []string
+		for stored, want := range hiddenChanges() {
+			field, value, _ := strings.Cut(stored, " = ")
+			entries = append(entries, "number: "+strconv.Itoa(len(entries)+1)+change(field, value))
+			cuts := `method: "cut" number: ` + strconv.Itoa(len(entries)+1)
+			for n := range value {
+				cuts += change(field, value[:n]+"…")
+			}
+			for n := range field {
+				cuts += change(field[:n]+"…", value)
+			}
+			if entries = append(entries, cuts); want == "" {
+				want = stored
+			}
+			wants = append(wants, escape.Replace(want))
+		}
+		s.putRows(table, "go", entries...)
+		if _, err := s.keeper().check(deadline(t), []state.Table{table}); err != nil {
+			t.Fatal(err)
+		}
+		other(cfg)
+		analyst, err := pgx.ConnectConfig(deadline(t), cfg.ConnConfig)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer analyst.Close(deadline(t))
+		const query = `select array_agg(field || ' = ' || new order by number) filter (where method = '' and old = new),
+  array_agg(field || ' = ' || new) filter (where strpos(field || old || new, '$') > 0) from actors.room_history`
+		var got, leaks []string
+		if err := analyst.QueryRow(deadline(t), query).Scan(&got, &leaks); err != nil || !slices.Equal(got, wants) || len(leaks) > 0 {
+			t.Errorf("the view has\n%s\nwant\n%s\nsecrets: %q, error: %v", strings.Join(got, "\n"), strings.Join(wants, "\n"), leaks, err)
+		}
+	}
+}
