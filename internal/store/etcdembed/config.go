@@ -25,8 +25,11 @@ type Config struct {
 	// Quota is the maximum size of the database in bytes, or 0 for none.
 	Quota int64
 	// Tick is the period of raft's clock, which wakes an idle process. The shortest lease lasts 7 ticks, rounded up to seconds.
-	Tick   time.Duration
-	Logger *slog.Logger
+	Tick time.Duration
+	// IsPrivate is true if all clients run in this process. A start then ends all leases. The log gets the errors of etcd and the
+	// warnings of the upkeep, but not the warnings of etcd, which each pause of the process causes.
+	IsPrivate bool
+	Logger    *slog.Logger
 }
 
 const (

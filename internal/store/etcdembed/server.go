@@ -68,9 +68,8 @@ func (s *Server) start(ctx context.Context, c Config) (err error) {
 			return err
 		}
 	}
-	data := filepath.Join(c.Dir, dataFolder)
 	logs := newLogCore(c.Logger)
-	cfg := c.forEtcd(data, zap.New(logs, endProcess(c.Dir)...))
+	cfg := c.forEtcd(filepath.Join(c.Dir, dataFolder), zap.New(logs, endProcess(c.Dir)...))
 	cfg.UnsafeNoFsync = s.scratch != "" // Close removes the data, and a crash of the machine loses it as well
 	if s.etcd, err = embed.StartEtcd(cfg); err != nil {
 		return err
@@ -78,15 +77,17 @@ func (s *Server) start(ctx context.Context, c Config) (err error) {
 	if err := elect(ctx, s.etcd); err != nil {
 		return err
 	}
-	u := &upkeep{server: s.etcd.Server, dir: c.Dir, data: data, history: c.History, log: logs.logger, written: sleep.NewBell()}
-	if err := u.atStart(ctx); err != nil {
+	u := &upkeep{server: s.etcd.Server, dir: c.Dir, history: c.History, log: logs.logger, written: sleep.NewBell()}
+	if err := errors.Join(u.endLeases(ctx, c.IsPrivate), u.atStart(ctx)); err != nil {
 		return err
 	}
 	listener, err := c.Listen()
 	if err != nil {
 		return err
 	}
-	logs.serving()
+	if !c.IsPrivate {
+		logs.serving()
+	}
 	s.upkeep = u
 	s.serve(listener, logs.logger)
 	return nil

@@ -16,6 +16,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
 	"go.etcd.io/etcd/server/v3/etcdserver"
+	etcdlease "go.etcd.io/etcd/server/v3/lease"
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"google.golang.org/grpc"
 
@@ -40,9 +41,9 @@ const (
 //
 // A compaction and a defragmentation each read the whole database. So each waits for waste in proportion to the data.
 type upkeep struct {
-	server    *etcdserver.EtcdServer
-	dir, data string
-	history   time.Duration
+	server  *etcdserver.EtcdServer
+	dir     string
+	history time.Duration
 	// readsPast is set by each read of a certain revision. Such a read begins again after a compaction.
 	readsPast atomic.Bool
 	log       *slog.Logger
@@ -52,6 +53,8 @@ type upkeep struct {
 	// keepsSize is true after a defragmentation has failed. Each attempt stops all requests, so the next one waits for the next start.
 	keepsSize bool
 }
+
+func (u *upkeep) data() string { return filepath.Join(u.dir, dataFolder) }
 
 // intercept wakes the upkeep after each request that may have written. So an idle server needs no timer.
 func (u *upkeep) intercept(ctx context.Context, request any, _ *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (any, error) {
@@ -78,7 +81,7 @@ func hasRevision(request any) bool {
 func (u *upkeep) atStart(ctx context.Context) error {
 	u.removeOldFiles()
 	// etcd keeps a copy of a file of the log whose torn end it has cut off.
-	if err := errors.Join(removeUnlocked(logFolder(u.data), ".broken", 0), u.revokeEndless(ctx)); err != nil {
+	if err := removeUnlocked(logFolder(u.data()), ".broken", 0); err != nil {
 		return err
 	}
 	var full []*pb.AlarmMember
@@ -109,13 +112,17 @@ func (u *upkeep) atStart(ctx context.Context) error {
 	return nil
 }
 
-// revokeEndless ends the lease of a node with this folder that was killed. That node cannot be alive, because this server has the lock.
-func (u *upkeep) revokeEndless(ctx context.Context) error {
+// endLeases removes a node that has run inside of the process of a server with this folder, and was killed. It cannot be alive, because
+// this server has the lock. It ends the endless leases. With all, it also ends the others, which nodes of release v0.4.0 have,
+// and which each start of etcd renews.
+func (u *upkeep) endLeases(ctx context.Context, all bool) error {
 	list, err := u.server.LeaseLeases(ctx, new(pb.LeaseLeasesRequest))
 	for _, l := range list.GetLeases() {
 		lease, failure := u.server.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: l.GetID()})
-		if failure == nil && lease.GetGrantedTTL() == int64(protocol.EndlessLease/time.Second) { // another one may have expired
+		if failure == nil && (all || lease.GetGrantedTTL() == int64(protocol.EndlessLease/time.Second)) {
 			_, failure = u.server.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: l.GetID()})
+		}
+		if !errors.Is(failure, etcdlease.ErrLeaseNotFound) { // it may have expired meanwhile
 			err = errors.Join(err, failure)
 		}
 	}
@@ -125,7 +132,7 @@ func (u *upkeep) revokeEndless(ctx context.Context) error {
 // outdatedRevision returns a revision that is older than the history, or 0. An earlier start has written it to a file, whose time tells
 // its age. If that file has done its job, the present revision replaces it.
 func (u *upkeep) outdatedRevision() (int64, error) {
-	name, now := filepath.Join(u.data, "revision"), u.server.KV().Rev()
+	name, now := filepath.Join(u.data(), "revision"), u.server.KV().Rev()
 	if info, err := os.Stat(name); err == nil && time.Since(info.ModTime()) < u.history {
 		return 0, nil
 	}
@@ -182,7 +189,7 @@ func (u *upkeep) defragment() {
 		return
 	}
 	// etcd does not wait until the name of the new file is on the disk. The old file would need parts of the log that go next.
-	if err := errors.Join(u.server.Defragment(), syncNames(filepath.Dir(databaseFile(u.data)))); err != nil {
+	if err := errors.Join(u.server.Defragment(), syncNames(filepath.Dir(databaseFile(u.data())))); err != nil {
 		u.keepsSize = true
 		u.log.Warn("the database of the folder keeps its size until the next start", "error", err)
 	}
@@ -190,7 +197,8 @@ func (u *upkeep) defragment() {
 
 // removeOldFiles removes the files of the log whose entries are in the database. etcd holds a lock on each file that it still needs.
 func (u *upkeep) removeOldFiles() {
-	err := errors.Join(removeUnlocked(logFolder(u.data), ".wal", 1), removeUnlocked(filepath.Dir(databaseFile(u.data)), ".snap", keptSnapshots))
+	data := u.data()
+	err := errors.Join(removeUnlocked(logFolder(data), ".wal", 1), removeUnlocked(filepath.Dir(databaseFile(data)), ".snap", keptSnapshots))
 	if err != nil {
 		u.log.Warn("old files stay in the folder until the next attempt", "error", err)
 	}

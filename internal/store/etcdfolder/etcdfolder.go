@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/test/bufconn"
@@ -48,11 +47,12 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Folder, error) {
 	if dir == "" { // the server would use a temporary folder
 		return nil, errors.New(`the name of the folder is empty: pass a name such as "data"`)
 	}
-	if etcdembed.HasOnlyLock(dir) && wasUsed(dir) {
-		return nil, fmt.Errorf("the folder %s is incomplete: a node has run on it, but its data in %s are missing. Restore the whole "+
-			"folder, or delete its file lock to begin without data", dir, filepath.Join(dir, "etcd"))
-	}
-	if !HasData(dir) && wasUsed(dir) { // somebody has emptied the folder, and a start that fails must not make it look incomplete
+	if !HasData(dir) && wasUsed(dir) {
+		if etcdembed.HasOnlyLock(dir) {
+			return nil, fmt.Errorf("the folder %s is incomplete: a node has run on it, but its data in %s are missing. Restore the whole "+
+				"folder, or delete its file lock to begin without data", dir, filepath.Join(dir, "etcd"))
+		}
+		// Somebody has emptied the folder, and a start that fails must not make it look incomplete.
 		_ = os.Remove(filepath.Join(dir, ".gitignore"))
 	}
 	path, err := filepath.Abs(dir) // the program may change its working directory
@@ -61,7 +61,7 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Folder, error) {
 	}
 	listener := bufconn.Listen(bufferSize)
 	server, err := etcdembed.Start(ctx, etcdembed.Config{
-		Dir: path, Listen: func() (net.Listener, error) { return listener, nil }, Tick: tick, Logger: slog.New(slog.DiscardHandler),
+		Dir: path, Listen: func() (net.Listener, error) { return listener, nil }, Tick: tick, IsPrivate: true, Logger: log,
 	})
 	if errors.Is(err, etcdembed.ErrInUse) {
 		return nil, fmt.Errorf("another program uses the folder %s: stop that program first. A folder has one node, and "+
@@ -81,7 +81,7 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Folder, error) {
 		return nil, errors.Join(err, server.Close())
 	}
 	f := &Folder{client, server}
-	if err := errors.Join(hideFromGit(dir), f.endLeases(ctx)); err != nil {
+	if err := hideFromGit(dir); err != nil {
 		return nil, errors.Join(fmt.Errorf("cannot open the folder %s: %w", dir, err), f.Close())
 	}
 	return f, nil
@@ -89,21 +89,6 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Folder, error) {
 
 // Close stops the server. Then another program can open the folder.
 func (f *Folder) Close() error { return errors.Join(f.Client.Close(), f.server.Close()) }
-
-// endLeases removes the node that has used the folder before, if it was killed. etcd renews all leases when it starts, so that node
-// would own its actors for a whole lease. It cannot be alive, because this process has the lock of the folder.
-func (f *Folder) endLeases(ctx context.Context) error {
-	list, err := f.Client.Leases(ctx)
-	if err != nil {
-		return err
-	}
-	for _, lease := range list.Leases {
-		if _, err := f.Client.Revoke(ctx, lease.ID); err != nil && !errors.Is(err, rpctypes.ErrLeaseNotFound) {
-			return err
-		}
-	}
-	return nil
-}
 
 // hideFromGit writes a .gitignore into the folder, unless it has one.
 func hideFromGit(dir string) error {
