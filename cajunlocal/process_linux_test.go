@@ -17,6 +17,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunlocal"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
@@ -117,8 +118,15 @@ func TestFullDisk(t *testing.T) {
 	if text, _ := os.ReadFile(log.Name()); !strings.Contains(string(text), `level=ERROR msg="the folder refuses changes"`) {
 		t.Errorf("the log does not tell the reason:\n%s", text)
 	}
+	status := func() string {
+		cluster, _ := node.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+		return cluster.GetMembers()[0].GetLoad().GetFullStore()
+	}
+	if got := status(); !strings.Contains(got, "remove other files from that disk") {
+		t.Errorf("the status has the reason %q", got)
+	}
 	leave(24)
-	if got, err := visit(t.Context(), node); got != "2" || node.Close() != nil {
+	if got, err := visit(t.Context(), node); got != "2" || status() != "" || node.Close() != nil {
 		t.Errorf("with room, this is visit %s: %v", got, err)
 	}
 	leave(1)

@@ -111,6 +111,10 @@ func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
 			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(),
 				Why: "its lease has expired, so its actors wait: check its connection to the metadata store"})
 		}
+		if reason := m.GetLoad().GetFullStore(); reason != "" {
+			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(),
+				Why: "its latest change was refused: " + reason})
+		}
 	}
 	for _, m := range c.GetMembers() {
 		for _, peer := range m.GetLoad().GetUnreachable() {

@@ -67,7 +67,7 @@ func TestWaitingReasons(t *testing.T) {
 	start(t, &replies{
 		cluster: &adminv1.GetClusterResponse{
 			Members: []*adminv1.Member{
-				{Session: "s1", Name: "n1", Load: lease(time.Second)},
+				{Session: "s1", Name: "n1", Load: &adminv1.NodeLoad{LeaseLeft: durationpb.New(time.Second), FullStore: "the store is full"}},
 				{Session: "s2", Name: "n2", Load: lease(0)},
 				{Session: "s3", Name: "n3", State: adminv1.MemberState_MEMBER_STATE_UNREACHABLE, Reason: "broken cable"},
 			},
@@ -90,11 +90,11 @@ func TestWaitingReasons(t *testing.T) {
 	})
 	code, stdout, stderr := cajun(t, "waiting")
 	want := []string{
-		"WHAT ", "node n4 ", "node n2 ", "node n3 ", "2 shards of a.Cart ", "a.Cart/(hidden) ", "a.Cart/locked ",
+		"WHAT ", "node n4 ", "node n1 ", "node n2 ", "node n3 ", "2 shards of a.Cart ", "a.Cart/(hidden) ", "a.Cart/locked ",
 		`a.Cart:lost%1B%5B2J `, "a.Cart/moving ", "a.Cart/loading ", "a.Cart/slow Fulfil ", "a.Cart Remind ",
 	}
 	why := []string{
-		"WHY", "does not answer", "its lease has expired", "broken cable", "moving to n3", "Pay has run for 1h",
+		"WHY", "does not answer", "the store is full", "its lease has expired", "broken cable", "moving to n3", "Pay has run for 1h",
 		"a transaction", "lease of its node", "its shard moves to n3", "no handler runs",
 		`the step "charge" runs`, "an operator has paused the timer",
 	}
@@ -114,7 +114,7 @@ func TestWaitingReasons(t *testing.T) {
 		}
 	}
 	if _, stdout, _ := cajun(t, "waiting -o json"); json.Unmarshal([]byte(stdout), &report) != nil ||
-		len(report.Findings) != len(want)-1 || report.Findings[4].Type != "actor" || report.Findings[4].Since == nil {
+		len(report.Findings) != len(want)-1 || report.Findings[5].Type != "actor" || report.Findings[5].Since == nil {
 		t.Errorf("in JSON:\n%s", stdout)
 	}
 }

@@ -687,7 +687,10 @@ type NodeLoad struct {
 	// The methods whose new work waits for room on the node, or is refused. The worst one is the first. Nodes before v0.4.0 send none.
 	Lanes []*Lane `protobuf:"bytes,11,rep,name=lanes,proto3" json:"lanes,omitempty"`
 	// The homes with the most calls on the node, at most 10. The busiest one is the first. Nodes before v0.4.0 send none.
-	BusiestHomes  []*BusyHome `protobuf:"bytes,12,rep,name=busiest_homes,json=busiestHomes,proto3" json:"busiest_homes,omitempty"`
+	BusiestHomes []*BusyHome `protobuf:"bytes,12,rep,name=busiest_homes,json=busiestHomes,proto3" json:"busiest_homes,omitempty"`
+	// The error of the node's latest commit, if the state store has refused it because it is full. Nodes without metrics, and those up to
+	// v0.4.0, send none.
+	FullStore     string `protobuf:"bytes,13,opt,name=full_store,json=fullStore,proto3" json:"full_store,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -804,6 +807,13 @@ func (x *NodeLoad) GetBusiestHomes() []*BusyHome {
 		return x.BusiestHomes
 	}
 	return nil
+}
+
+func (x *NodeLoad) GetFullStore() string {
+	if x != nil {
+		return x.FullStore
+	}
+	return ""
 }
 
 // BusyHome is a home with its calls on one node.
@@ -6995,7 +7005,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06leader\x18\b \x01(\bR\x06leader\x12\x16\n" +
 	"\x06reason\x18\t \x01(\tR\x06reason\x12,\n" +
 	"\x04load\x18\n" +
-	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\xe3\x03\n" +
+	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\x82\x04\n" +
 	"\bNodeLoad\x124\n" +
 	"\astarted\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x16\n" +
@@ -7013,7 +7023,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	" \x01(\rR\n" +
 	"goroutines\x12*\n" +
 	"\x05lanes\x18\v \x03(\v2\x14.cajun.admin.v1.LaneR\x05lanes\x12=\n" +
-	"\rbusiest_homes\x18\f \x03(\v2\x18.cajun.admin.v1.BusyHomeR\fbusiestHomes\"e\n" +
+	"\rbusiest_homes\x18\f \x03(\v2\x18.cajun.admin.v1.BusyHomeR\fbusiestHomes\x12\x1d\n" +
+	"\n" +
+	"full_store\x18\r \x01(\tR\tfullStore\"e\n" +
 	"\bBusyHome\x12\x16\n" +
 	"\x06option\x18\x01 \x01(\tR\x06option\x12\x17\n" +
 	"\x04home\x18\x02 \x01(\tB\x03\x80\x01\x01R\x04home\x12(\n" +
