@@ -20,8 +20,8 @@ import (
 type Queue struct{ queue dispatch.Queue }
 
 // QueueOf returns the queue of a method with the option queue. Pass the method of a Pid, such as endpoint.Deliver.
-// With any other function, also one that calls such a method, all methods of the queue return an error. If it is written inside of a
-// generic function, QueueOf may run it once with an empty request. Its calls with the given context are not made.
+// With any other function, also one that calls such a method, all methods of the queue return an error. If it is a method or has type
+// parameters, QueueOf runs it once with an empty request. Its calls with the given context are not made.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
 	return Queue{dispatch.QueueOf(method)}
 }

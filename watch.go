@@ -19,7 +19,7 @@ var ErrLogRestarted = dispatch.ErrLogRestarted
 //
 //	for reply, err := range cajun.Watch(ctx, alice.Balance, req) {
 //
-// If that function is written inside of a generic one, Watch may run it once before the refusal. Its calls with the given context fail.
+// If that function is a method or has type parameters, it runs once before the refusal. Its calls with the given context fail.
 //
 // A watch also follows the actors that the handler calls. Each result shows one moment, and no result is older than the one before.
 // A slow loop skips results, and gets the last one. An error is a result, too, so the loop may continue after it. The watch survives

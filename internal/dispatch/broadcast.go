@@ -3,10 +3,9 @@ package dispatch
 import (
 	"cmp"
 	"context"
+	"errors"
 	"reflect"
-	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -28,21 +27,18 @@ import (
 
 // SendAll stores a broadcast. method is a one-way method of the generated Pid type P.
 func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, context.Context, Req) error, req Req, to *actor.Audience) error {
-	c, capturing := newCapture(ctx, "")
-	if method != nil && isMethodOf(reflect.TypeFor[P](), reflect.ValueOf(method)) {
-		var none P
-		if err := method(none, capturing, req); err != nil {
-			return err
-		}
-	}
-	return sendAll(ctx, c, req, to)
+	c, err := captureExpression(ctx, reflect.TypeFor[P](), method, func(ctx context.Context) error { return method(*new(P), ctx, req) })
+	return sendAll(ctx, c, err, req, to)
 }
 
-// sendAll stores the captured call as a broadcast.
-func sendAll(ctx context.Context, c *capture, req proto.Message, to *actor.Audience) error {
-	if c.end() != 1 || c.spec == nil || !c.spec.OneWay || c.req != req {
+// sendAll stores the result of a capture as a broadcast.
+func sendAll(ctx context.Context, c captured, err error, req proto.Message, to *actor.Audience) error {
+	switch {
+	case errors.Is(err, errNoMethod) || errors.Is(err, errSeveralCalls) || err == nil && (!c.spec.OneWay || c.req != req):
 		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+
 			"pass a one-way method of a generated Pid type, such as chatv1cajun.UserPid.Notify").Err()
+	case err != nil:
+		return err
 	}
 	if callOptionsFrom(ctx).isCaptured {
 		return take(ctx, Pid{}, c.spec, req, link.TaskBroadcast)
@@ -57,16 +53,8 @@ func sendAll(ctx context.Context, c *capture, req proto.Message, to *actor.Audie
 	defer d.recycle(o)
 	o.Method, o.Request, o.options, o.audience = c.spec, c.asSent, c.options(ctx), to
 	o.Task.Kind = link.TaskAccept
-	_, err := d.call(ctx, o)
+	_, err = d.call(ctx, o)
 	return err
-}
-
-// isMethodOf reports whether a function is a method expression of a type. Go has no type for that, so only the name tells it.
-func isMethodOf(t reflect.Type, f reflect.Value) bool {
-	name := runtime.FuncForPC(f.Pointer()).Name()
-	name = name[strings.LastIndexByte(name, '/')+1:]
-	parts := strings.Split(name, ".") // the package, the type and the method
-	return len(parts) == 3 && parts[1] == t.Name()
 }
 
 // checkKey refuses a call whose key is invalid, or differs from the key field of its request.

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"reflect"
-	"runtime"
-	"strings"
 	"sync"
 
 	"connectrpc.com/connect/v2"
@@ -15,48 +13,111 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file finds out which method of which actor a Go function stands for.
+// This file finds out which method of which actor a Go function stands for. The function runs once, with a context that records calls
+// and makes none, and it must make exactly one call.
+//
+// Schedule takes each such function, because the timer needs only the call. Watch, QueueOf and SendAll would leave out the other code of a
+// function, so they take only the method itself. capture_fallback.go has the checks that need Go's runtime.
 
-// capture records the call that a function makes.
-type capture struct {
-	// mu guards the fields until end, because the function may make its calls from several goroutines.
-	mu sync.Mutex
-	// calls counts the calls. The other fields describe the first one.
-	calls    int
-	hasEnded bool
-	headers  map[string]string
-	pid      Pid
-	spec     *rpc.Method
-	// asSent is a copy of req, because the function may use that again after a one-way call.
-	req, asSent proto.Message
-	// isDirect is true if the function named caller has called a method of a Pid, with no other function between them.
-	caller   string
-	isDirect bool
+// captured is the call that a function has made.
+type captured struct {
+	pid  Pid
+	spec *rpc.Method
+	req  proto.Message
+	// asSent and headers are set for a one-way call. asSent is a copy of req, because the function may use that again.
+	asSent  proto.Message
+	headers map[string]string
 }
 
-type captureKey struct{}
+// options returns the options of ctx, with the headers of the call.
+func (c captured) options(ctx context.Context) callOptions {
+	options := callOptionsFrom(ctx)
+	options.headers, options.isSet = c.headers, true
+	return options
+}
 
-// newCapture returns a context with which a call is recorded, and not made. caller names the generic function of this package that
-// needs isDirect, or is empty.
-func newCapture(ctx context.Context, caller string) (*capture, context.Context) {
-	c, options := &capture{caller: caller}, callOptionsFrom(ctx)
+// The callers of capture replace these errors by their own advice.
+var (
+	errNoMethod     = errors.New("dispatch: the function stands for no method")
+	errSeveralCalls = errors.New("dispatch: the function makes several calls")
+)
+
+// capture runs f, and returns its only call. The error is errNoMethod, errSeveralCalls, or one that f has returned for its own reasons.
+// If methodValue is not 0, it is the address of the function that f calls, which must be the method of a Pid itself.
+func capture(ctx context.Context, f func(context.Context) error, methodValue uintptr) (captured, error) {
+	r, options := &recorder{methodValue: methodValue}, callOptionsFrom(ctx)
 	options.isCaptured = true
-	return c, context.WithValue(options.in(ctx), captureKey{}, c)
+	err := f(context.WithValue(options.in(ctx), recorderKey{}, r))
+	switch call, count := r.end(); {
+	case count > 1:
+		return captured{}, errSeveralCalls
+	case err != nil && (count == 0 || call.spec != nil && call.spec.OneWay): // other calls have got their error from take
+		return captured{}, err
+	case call.spec == nil:
+		return captured{}, errNoMethod
+	default:
+		return call, nil
+	}
 }
+
+// captureValue is capture for a method value, such as pid.Balance. f only calls method. It does not run for a closure.
+func captureValue(ctx context.Context, method any, f func(context.Context) error) (captured, error) {
+	code := codeOf(method)
+	if code == 0 || !mayBeMethodValue(code) {
+		return captured{}, errNoMethod
+	}
+	return capture(ctx, f, code)
+}
+
+// captureExpression is capture for a method expression of the type pid, such as UserPid.Notify. f only calls method. It does not run for
+// other functions.
+func captureExpression(ctx context.Context, pid reflect.Type, method any, f func(context.Context) error) (captured, error) {
+	code := codeOf(method)
+	if code == 0 || !hasMethod(pid, code) && !isNamedAsMethod(pid, code) {
+		return captured{}, errNoMethod
+	}
+	return capture(ctx, f, 0)
+}
+
+// codeOf returns the address of the code of a function, or 0 for nil. The values of one method have the same address for all receivers.
+func codeOf(function any) uintptr { return reflect.ValueOf(function).Pointer() }
+
+// hasMethod reports whether code is that of an exported method of a type.
+func hasMethod(t reflect.Type, code uintptr) bool {
+	for m := range t.Methods() {
+		if m.Func.Pointer() == code {
+			return true
+		}
+	}
+	return false
+}
+
+// recorder takes the calls of one capture.
+type recorder struct {
+	methodValue uintptr
+	// mu guards the other fields, because the function may make its calls from several goroutines.
+	mu       sync.Mutex
+	first    captured
+	count    int
+	hasEnded bool
+}
+
+type recorderKey struct{}
 
 // errCaptured is no failure: a one-way call was recorded, and its caller goes on as after a success. Otherwise a function that
 // checks its errors would never show that it has a second call.
 var errCaptured = errors.New("dispatch: the call was captured")
 
-// take records a call instead of making it. ctx derives from that of newCapture.
+// take records a call instead of making it. ctx derives from the one that capture has passed to its function.
 func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task link.TaskKind) error {
-	c := ctx.Value(captureKey{}).(*capture)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.calls++; c.calls == 1 && !c.hasEnded && task == link.TaskCall {
-		c.pid, c.spec, c.req, c.isDirect = p, spec, req, c.caller != "" && isCalledBy(c.caller)
-		if spec.OneWay && (c.caller == "" || c.isDirect) {
-			c.asSent, c.headers = proto.Clone(req), callOptionsFrom(ctx).headers
+	r := ctx.Value(recorderKey{}).(*recorder)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.count++
+	isFirst := r.count == 1 && !r.hasEnded && task == link.TaskCall
+	if isFirst && (r.methodValue == 0 || isCalledDirectly()) {
+		if r.first = (captured{pid: p, spec: spec, req: req}); spec.OneWay {
+			r.first.asSent, r.first.headers = proto.Clone(req), callOptionsFrom(ctx).headers
 			return errCaptured
 		}
 	}
@@ -64,63 +125,25 @@ func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task 
 		"only names one method: make other calls outside of it").Err()
 }
 
-// end returns the number of the calls of a function that has returned. Later calls are refused.
-func (c *capture) end() int {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.hasEnded = true
-	return c.calls
+// end returns the first call of a function that has returned, and the number of its calls. Later calls are refused.
+func (r *recorder) end() (first captured, count int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.hasEnded = true
+	return r.first, r.count
 }
 
-// options returns the options of ctx, with the headers that the function has given to its one-way call.
-func (c *capture) options(ctx context.Context) callOptions {
-	options := callOptionsFrom(ctx)
-	options.headers, options.isSet = c.headers, true
-	return options
-}
-
-// mayBeMethodValue reports whether a function may be one such as pid.Balance. It spares the others a run, and isCalledBy decides. If the
-// type of pid is a type parameter, the compiler makes a closure of the generic function. Stacks show neither sort.
-func mayBeMethodValue(f any) bool {
-	v := reflect.ValueOf(f)
-	if v.IsNil() {
-		return false
-	}
-	name := runtime.FuncForPC(v.Pointer()).Name()
-	return strings.HasSuffix(name, "-fm") || strings.Contains(name, "[")
-}
-
-// isCalledBy reports whether caller has called a function that has itself called cajun.Method.Call or cajun.OneWay.Send, as generated code
-// does. A method of the program that wraps a Pid has one more function on the stack.
-func isCalledBy(caller string) bool {
-	var callers [16]uintptr
-	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers[:])])
-	for {
-		frame, more := frames.Next()
-		if strings.HasSuffix(frame.Function, "cajun.(*Method[...]).Call") || strings.HasSuffix(frame.Function, "cajun.(*OneWay[...]).Send") {
-			frames.Next() // the method of the Pid
-			frame, _ = frames.Next()
-			return strings.HasSuffix(frame.Function, "dispatch."+caller+"[...]")
-		}
-		if !more {
-			return false
-		}
-	}
-}
-
-// CaptureRead returns the call that a method of a generated Pid would make. It refuses other functions, because a watch would
-// leave out all that they do besides this call. It runs a closure of a generic function before it can refuse it.
+// CaptureRead returns the call that a method of a generated Pid would make. It refuses other functions.
 func CaptureRead[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) (Read, error) {
-	c, capturing := newCapture(ctx, "CaptureRead")
-	if mayBeMethodValue(method) {
-		_, _ = method(capturing, req)
-	}
-	return c.read()
+	return captureRead(ctx, method, func(ctx context.Context) error {
+		_, err := method(ctx, req)
+		return err
+	})
 }
 
-// read returns the captured call for a watch.
-func (c *capture) read() (Read, error) {
-	if c.end() != 1 || !c.isDirect || c.spec.OneWay {
+func captureRead(ctx context.Context, method any, f func(context.Context) error) (Read, error) {
+	c, err := captureValue(ctx, method, f)
+	if err != nil || c.spec.OneWay {
 		return Read{}, rpc.Refuse(connect.CodeInvalidArgument, "Watch got a function that is no method of a Pid, and would leave out its "+
 			"code: pass the method itself, such as pid.Balance, and do the rest in the loop").Err()
 	}

@@ -24,17 +24,19 @@ func QueueNamed(from Caller, kind, key, method string) Queue {
 }
 
 // QueueOf returns the queue of a method of a generated Pid. For other functions, it returns a queue that refuses all requests.
-// It runs a closure of a generic function before it can tell.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
-	c, capturing := newCapture(context.Background(), "QueueOf")
-	if mayBeMethodValue(method) {
+	return queueOf(method, func(ctx context.Context) error {
 		var empty Req
-		if reflect.TypeFor[Req]().Kind() == reflect.Pointer { // a function of the program may read its fields
+		if reflect.TypeFor[Req]().Kind() == reflect.Pointer { // a method of the program may read its fields
 			empty = reflect.New(reflect.TypeFor[Req]().Elem()).Interface().(Req)
 		}
-		_ = method(capturing, empty) // a method of a Pid has no error here
-	}
-	if c.end() != 1 || !c.isDirect {
+		return method(ctx, empty)
+	})
+}
+
+func queueOf(method any, f func(context.Context) error) Queue {
+	c, err := captureValue(context.Background(), method, f)
+	if err != nil {
 		return Queue{}
 	}
 	return Queue{c.pid, c.spec}
