@@ -36,6 +36,7 @@ const GeneratedV1 = true
 //	Schema          *protoreflect.FileDescriptor // the file of the service; without it, only generated code can call the kind
 //	Indexes         []Index                      // the indexes over fields of the state
 //	Comments        map[string]string            // the comments of the service, its methods and their requests' fields, by full name
+//	PidMethods      interface{ List() []any }    // the method values of the Pid that Watch and QueueOf can take; may be nil
 //
 // The methods of a *Kind are:
 //

@@ -17,7 +17,7 @@ import (
 // and makes none, and it must make exactly one call.
 //
 // Schedule takes each such function, because the timer needs only the call. Watch, QueueOf and SendAll would leave out the other code of a
-// function, so they take only the method itself. capture_fallback.go has the checks that need Go's runtime.
+// function, so they take only the method itself. The address of its code tells that. If it does not, capture_fallback.go decides.
 
 // captured is the call that a function has made.
 type captured struct {
@@ -92,6 +92,19 @@ func hasMethod(t reflect.Type, code uintptr) bool {
 	return false
 }
 
+// isListed reports whether code is that of a method value which the generated code of a kind lists.
+func isListed(kind *rpc.Kind, code uintptr) bool {
+	if kind == nil || kind.PidMethods == nil {
+		return false
+	}
+	for _, method := range kind.PidMethods.List() {
+		if codeOf(method) == code {
+			return true
+		}
+	}
+	return false
+}
+
 // recorder takes the calls of one capture.
 type recorder struct {
 	methodValue uintptr
@@ -115,7 +128,7 @@ func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task 
 	defer r.mu.Unlock()
 	r.count++
 	isFirst := r.count == 1 && !r.hasEnded && task == link.TaskCall
-	if isFirst && (r.methodValue == 0 || isCalledDirectly()) {
+	if isFirst && (r.methodValue == 0 || isListed(spec.Kind, r.methodValue) || isCalledDirectly()) {
 		if r.first = (captured{pid: p, spec: spec, req: req}); spec.OneWay {
 			r.first.asSent, r.first.headers = proto.Clone(req), callOptionsFrom(ctx).headers
 			return errCaptured

@@ -53,6 +53,9 @@ type Kind struct {
 	// Comments has the comments of the service, its methods, and the fields of their requests, by full names. Descriptors of
 	// generated code have none.
 	Comments map[string]string
+	// PidMethods lists the method values of the generated Pid that Watch and QueueOf can take. It may be nil. A list or a function in
+	// this place would be a cycle of initialization, because these methods refer to the Kind.
+	PidMethods interface{ List() []any }
 }
 
 // Index is an index over fields of the state.

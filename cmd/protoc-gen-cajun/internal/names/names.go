@@ -82,6 +82,9 @@ func (a Actor) KindVar() string { return a.unexported() + "Kind" }
 // PidAlias returns the name of the embedded cajun.Pid if the actor has a method Pid.
 func (a Actor) PidAlias() string { return a.unexported() + "Pid" }
 
+// PidMethods returns the name of the type that lists the methods of the Pid for the runtime.
+func (a Actor) PidMethods() string { return a.unexported() + "PidMethods" }
+
 // MethodVar returns the name of the variable that describes a method. A single underscore separates
 // the actor's name from the method's. So the method C of A_B and the method B_C of A have different
 // variables.
@@ -97,7 +100,7 @@ func (a Actor) unexported() string {
 func (a Actor) All(methods []string, hasState, hasProcesses, hasRows bool, indexes []string) []string {
 	all := []string{
 		a.Interface(), a.KindConst(), a.Host(), a.Pid(), a.NewPid(), a.Unimplemented(),
-		a.KindVar(), a.PidAlias(),
+		a.KindVar(), a.PidAlias(), a.PidMethods(),
 	}
 	if hasState {
 		all = append(all, a.List(), a.KeyQuery(indexes))

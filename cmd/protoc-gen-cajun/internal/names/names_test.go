@@ -32,6 +32,7 @@ func TestAllNamesAreDistinct(t *testing.T) {
 		a := Actor(service)
 		claim(a.KindVar(), "the kind of "+service)
 		claim(a.PidAlias(), "the Pid of "+service)
+		claim(a.PidMethods(), "the list of methods of "+service)
 		for _, method := range words {
 			if method[0] != '_' {
 				claim(a.MethodVar(method), "method "+method+" of "+service)

@@ -256,6 +256,7 @@ var (
 		Schema:          &bankv1.File_golden_bank_v1_bank_proto,
 		Aliases:         []string{"golden.bank.v0.Account", "golden.bank.v0.Konto"},
 		MethodAliases:   map[string][]string{"Balance": {"GetBalance"}},
+		PidMethods:      accountPidMethods{},
 		Home:            "branch",
 		Delivery:        guarantee.AtLeastOnce,
 		IdleTimeout:     90 * time.Second,
@@ -301,6 +302,16 @@ var (
 	})
 	account_Debit = cajun.NewMethod[*bankv1.DepositRequest, *bankv1.DepositResponse](accountKind, "Debit", cajun.MethodOptions{KeyField: 1})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Balance,
+	}
+}
 
 // VaultKind is the full name of the service Vault.
 const VaultKind = "golden.bank.v1.Vault"
@@ -438,10 +449,11 @@ func (UnimplementedVault) Knock(context.Context, *bankv1.BalanceRequest) error {
 // declared in golden/bank/v1/bank.proto.
 var (
 	vaultKind = &cajun.Kind{
-		Name:     VaultKind,
-		Schema:   &bankv1.File_golden_bank_v1_bank_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"golden.bank.v1.Vault.Peek": "go:generate is no directive here, though it looks like one."},
+		Name:       VaultKind,
+		Schema:     &bankv1.File_golden_bank_v1_bank_proto,
+		PidMethods: vaultPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"golden.bank.v1.Vault.Peek": "go:generate is no directive here, though it looks like one."},
 	}
 	vault_Open = cajun.NewMethod[*bankv1.BalanceRequest, *bankv1.BalanceResponse](vaultKind, "Open", cajun.MethodOptions{KeyField: 4})
 	vault_Peek = cajun.NewMethod[*bankv1.BalanceRequest, *bankv1.BalanceResponse](vaultKind, "Peek", cajun.MethodOptions{
@@ -454,3 +466,13 @@ var (
 		KeyField: 4,
 	})
 )
+
+// vaultPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// VaultPid.
+type vaultPidMethods struct{}
+
+func (vaultPidMethods) List() []any {
+	return []any{
+		VaultPid{}.Peek,
+	}
+}

@@ -122,9 +122,10 @@ func (UnimplementedCounter) Total(context.Context, *opaquev1.TotalRequest) (*opa
 // as declared in golden/edition2024/v1/opaque.proto.
 var (
 	counterKind = &cajun.Kind{
-		Name:     CounterKind,
-		Schema:   &opaquev1.File_golden_edition2024_v1_opaque_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       CounterKind,
+		Schema:     &opaquev1.File_golden_edition2024_v1_opaque_proto,
+		PidMethods: counterPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"golden.edition2024.v1.Counter":       "Counter counts.",
 			"golden.edition2024.v1.Counter.Add":   "Add counts on.",
@@ -134,3 +135,13 @@ var (
 	counter_Add   = cajun.NewMethod[*opaquev1.AddRequest, *opaquev1.AddResponse](counterKind, "Add", cajun.MethodOptions{KeyField: 1})
 	counter_Total = cajun.NewMethod[*opaquev1.TotalRequest, *opaquev1.TotalResponse](counterKind, "Total", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// counterPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of CounterPid.
+type counterPidMethods struct{}
+
+func (counterPidMethods) List() []any {
+	return []any{
+		CounterPid{}.Total,
+	}
+}

@@ -151,8 +151,9 @@ func (UnimplementedOrder) Remind(context.Context, *processv1.FulfilRequest) erro
 // declared in golden/process/v1/process.proto.
 var (
 	orderKind = &cajun.Kind{
-		Name:   OrderKind,
-		Schema: &processv1.File_golden_process_v1_process_proto,
+		Name:       OrderKind,
+		Schema:     &processv1.File_golden_process_v1_process_proto,
+		PidMethods: orderPidMethods{},
 		Comments: map[string]string{
 			"process.v1.Order":        "Order is an order of a shop.",
 			"process.v1.Order.Fulfil": "Fulfil charges the card and sends the goods.",
@@ -166,6 +167,16 @@ var (
 	order_Status = cajun.NewMethod[*processv1.StatusRequest, *processv1.OrderState](orderKind, "Status", cajun.MethodOptions{NoSideEffects: true})
 	order_Remind = cajun.NewOneWay[*processv1.FulfilRequest](orderKind, "Remind", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// orderPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// OrderPid.
+type orderPidMethods struct{}
+
+func (orderPidMethods) List() []any {
+	return []any{
+		OrderPid{}.Status,
+	}
+}
 
 // ReportKind is the full name of the service Report.
 const ReportKind = "process.v1.Report"
