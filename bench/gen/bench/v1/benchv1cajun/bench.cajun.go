@@ -432,13 +432,24 @@ func (UnimplementedTrip) Show(context.Context, *benchv1.ShowRequest) (*benchv1.T
 // declared in bench/v1/bench.proto.
 var (
 	tripKind = &cajun.Kind{
-		Name:     TripKind,
-		Schema:   &benchv1.File_bench_v1_bench_proto,
-		Comments: map[string]string{"bench.v1.Trip": "Trip is booked in steps."},
+		Name:       TripKind,
+		Schema:     &benchv1.File_bench_v1_bench_proto,
+		PidMethods: tripPidMethods{},
+		Comments:   map[string]string{"bench.v1.Trip": "Trip is booked in steps."},
 	}
 	trip_Book = cajun.NewOneWay[*benchv1.BookRequest](tripKind, "Book", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	trip_Show = cajun.NewMethod[*benchv1.ShowRequest, *benchv1.TripState](tripKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// tripPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// TripPid.
+type tripPidMethods struct{}
+
+func (tripPidMethods) List() []any {
+	return []any{
+		TripPid{}.Show,
+	}
+}
 
 // VisitKind is the full name of the service Visit.
 const VisitKind = "bench.v1.Visit"

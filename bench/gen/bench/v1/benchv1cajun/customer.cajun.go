@@ -140,9 +140,10 @@ func (UnimplementedCustomer) Show(context.Context, *emptypb.Empty) (*benchv1.Cus
 // as declared in bench/v1/customer.proto.
 var (
 	customerKind = &cajun.Kind{
-		Name:     CustomerKind,
-		Schema:   &benchv1.File_bench_v1_customer_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       CustomerKind,
+		Schema:     &benchv1.File_bench_v1_customer_proto,
+		PidMethods: customerPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"bench.v1.Customer":        "Customer is one of many actors that are rarely used.",
 			"bench.v1.Customer.Charge": "Charge counts an order, takes its price from the balance, and returns the rest.",
@@ -152,3 +153,13 @@ var (
 	customer_Charge = cajun.NewMethod[*benchv1.Amount, *benchv1.Amount](customerKind, "Charge", cajun.MethodOptions{})
 	customer_Show   = cajun.NewMethod[*emptypb.Empty, *benchv1.CustomerState](customerKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// customerPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of CustomerPid.
+type customerPidMethods struct{}
+
+func (customerPidMethods) List() []any {
+	return []any{
+		CustomerPid{}.Show,
+	}
+}

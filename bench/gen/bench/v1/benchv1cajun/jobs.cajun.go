@@ -170,6 +170,7 @@ var (
 	jobsKind = &cajun.Kind{
 		Name:        JobsKind,
 		Schema:      &benchv1.File_bench_v1_jobs_proto,
+		PidMethods:  jobsPidMethods{},
 		Delivery:    guarantee.ExactlyOnce,
 		IdleTimeout: time.Hour,
 		Comments: map[string]string{
@@ -194,3 +195,16 @@ var (
 	jobs_Add    = cajun.NewMethod[*benchv1.AddJobsRequest, *emptypb.Empty](jobsKind, "Add", cajun.MethodOptions{})
 	jobs_Unload = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](jobsKind, "Unload", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// jobsPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// JobsPid.
+type jobsPidMethods struct{}
+
+func (jobsPidMethods) List() []any {
+	return []any{
+		JobsPid{}.Handle,
+		JobsPid{}.Work,
+		JobsPid{}.WorkAlone,
+		JobsPid{}.Unload,
+	}
+}

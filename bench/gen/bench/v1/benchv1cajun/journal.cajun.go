@@ -191,6 +191,7 @@ var (
 	journalKind = &cajun.Kind{
 		Name:        JournalKind,
 		Schema:      &benchv1.File_bench_v1_journal_proto,
+		PidMethods:  journalPidMethods{},
 		Delivery:    guarantee.AtLeastOnce,
 		IdleTimeout: time.Hour,
 		Comments: map[string]string{
@@ -208,3 +209,14 @@ var (
 	journal_Page       = cajun.NewMethod[*benchv1.PageRequest, *benchv1.Lines](journalKind, "Page", cajun.MethodOptions{NoSideEffects: true})
 	journal_Loop       = cajun.NewMethod[*emptypb.Empty, *benchv1.Line](journalKind, "Loop", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// journalPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of JournalPid.
+type journalPidMethods struct{}
+
+func (journalPidMethods) List() []any {
+	return []any{
+		JournalPid{}.Page,
+		JournalPid{}.Loop,
+	}
+}

@@ -175,9 +175,10 @@ func (UnimplementedRoom) Events(context.Context, *benchv1.Look) (iter.Seq2[*benc
 // declared in bench/v1/room.proto.
 var (
 	roomKind = &cajun.Kind{
-		Name:     RoomKind,
-		Schema:   &benchv1.File_bench_v1_room_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       RoomKind,
+		Schema:     &benchv1.File_bench_v1_room_proto,
+		PidMethods: roomPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"bench.v1.Look.viewer":               "Calls with different viewers share neither runs nor replies.",
 			"bench.v1.Room":                      "Room numbers its posts, and keeps the last one.",
@@ -196,3 +197,14 @@ var (
 	room_Sum    = cajun.NewMethod[*benchv1.SumRequest, *benchv1.Post](roomKind, "Sum", cajun.MethodOptions{NoSideEffects: true})
 	room_Events = cajun.NewStream[*benchv1.Look, *benchv1.Post](roomKind, "Events", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// roomPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// RoomPid.
+type roomPidMethods struct{}
+
+func (roomPidMethods) List() []any {
+	return []any{
+		RoomPid{}.Last,
+		RoomPid{}.Sum,
+	}
+}

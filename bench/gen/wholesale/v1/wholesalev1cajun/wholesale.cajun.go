@@ -157,10 +157,11 @@ func (UnimplementedWarehouse) Export(context.Context, *emptypb.Empty) (*wholesal
 // as declared in wholesale/v1/wholesale.proto.
 var (
 	warehouseKind = &cajun.Kind{
-		Name:     WarehouseKind,
-		Schema:   &wholesalev1.File_wholesale_v1_wholesale_proto,
-		Home:     "warehouse",
-		Delivery: guarantee.ExactlyOnce,
+		Name:       WarehouseKind,
+		Schema:     &wholesalev1.File_wholesale_v1_wholesale_proto,
+		PidMethods: warehousePidMethods{},
+		Home:       "warehouse",
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"wholesale.v1.Warehouse":         "Warehouse has a key like \"3\".",
 			"wholesale.v1.Warehouse.Deliver": "Deliver is the transaction Delivery.",
@@ -172,6 +173,16 @@ var (
 	warehouse_Import  = cajun.NewMethod[*wholesalev1.WarehouseState, *emptypb.Empty](warehouseKind, "Import", cajun.MethodOptions{})
 	warehouse_Export  = cajun.NewMethod[*emptypb.Empty, *wholesalev1.WarehouseState](warehouseKind, "Export", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// warehousePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of WarehousePid.
+type warehousePidMethods struct{}
+
+func (warehousePidMethods) List() []any {
+	return []any{
+		WarehousePid{}.Export,
+	}
+}
 
 // DistrictKind is the full name of the service District.
 const DistrictKind = "wholesale.v1.District"
@@ -408,10 +419,11 @@ func (UnimplementedDistrict) Export(context.Context, *wholesalev1.PageRequest) (
 // as declared in wholesale/v1/wholesale.proto.
 var (
 	districtKind = &cajun.Kind{
-		Name:     DistrictKind,
-		Schema:   &wholesalev1.File_wholesale_v1_wholesale_proto,
-		Home:     "warehouse",
-		Delivery: guarantee.ExactlyOnce,
+		Name:       DistrictKind,
+		Schema:     &wholesalev1.File_wholesale_v1_wholesale_proto,
+		PidMethods: districtPidMethods{},
+		Home:       "warehouse",
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"wholesale.v1.District":                     "District has a key like \"3/10\". It owns its customers and their orders.",
 			"wholesale.v1.District.Charge":              "Charge books a payment of a customer of this district.",
@@ -435,6 +447,18 @@ var (
 	district_Import      = cajun.NewMethod[*wholesalev1.DistrictData, *emptypb.Empty](districtKind, "Import", cajun.MethodOptions{})
 	district_Export      = cajun.NewMethod[*wholesalev1.PageRequest, *wholesalev1.DistrictData](districtKind, "Export", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// districtPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of DistrictPid.
+type districtPidMethods struct{}
+
+func (districtPidMethods) List() []any {
+	return []any{
+		DistrictPid{}.OrderStatus,
+		DistrictPid{}.StockLevel,
+		DistrictPid{}.Export,
+	}
+}
 
 // StockKind is the full name of the service Stock.
 const StockKind = "wholesale.v1.Stock"
@@ -586,10 +610,11 @@ func (UnimplementedStock) Export(context.Context, *wholesalev1.PageRequest) (*wh
 // declared in wholesale/v1/wholesale.proto.
 var (
 	stockKind = &cajun.Kind{
-		Name:     StockKind,
-		Schema:   &wholesalev1.File_wholesale_v1_wholesale_proto,
-		Home:     "warehouse",
-		Delivery: guarantee.ExactlyOnce,
+		Name:       StockKind,
+		Schema:     &wholesalev1.File_wholesale_v1_wholesale_proto,
+		PidMethods: stockPidMethods{},
+		Home:       "warehouse",
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"wholesale.v1.Line.supply":            "The warehouse that supplies the item.",
 			"wholesale.v1.PageRequest.collection": "The name of a collection.",
@@ -605,6 +630,17 @@ var (
 	stock_Import   = cajun.NewMethod[*wholesalev1.StockRows, *emptypb.Empty](stockKind, "Import", cajun.MethodOptions{})
 	stock_Export   = cajun.NewMethod[*wholesalev1.PageRequest, *wholesalev1.StockData](stockKind, "Export", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// stockPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// StockPid.
+type stockPidMethods struct{}
+
+func (stockPidMethods) List() []any {
+	return []any{
+		StockPid{}.CountLow,
+		StockPid{}.Export,
+	}
+}
 
 // CatalogKind is the full name of the service Catalog.
 const CatalogKind = "wholesale.v1.Catalog"
@@ -709,9 +745,10 @@ func (UnimplementedCatalog) Get(context.Context, *emptypb.Empty) (*wholesalev1.C
 // as declared in wholesale/v1/wholesale.proto.
 var (
 	catalogKind = &cajun.Kind{
-		Name:     CatalogKind,
-		Schema:   &wholesalev1.File_wholesale_v1_wholesale_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       CatalogKind,
+		Schema:     &wholesalev1.File_wholesale_v1_wholesale_proto,
+		PidMethods: catalogPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"wholesale.v1.Catalog":         "Catalog is one page of the items, which all warehouses read and nobody changes. So it has no home.",
 			"wholesale.v1.Catalog.Get":     "Get fails while the page is empty.",
@@ -721,3 +758,13 @@ var (
 	catalog_Publish = cajun.NewMethod[*wholesalev1.CatalogPage, *emptypb.Empty](catalogKind, "Publish", cajun.MethodOptions{})
 	catalog_Get     = cajun.NewMethod[*emptypb.Empty, *wholesalev1.CatalogPage](catalogKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// catalogPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of CatalogPid.
+type catalogPidMethods struct{}
+
+func (catalogPidMethods) List() []any {
+	return []any{
+		CatalogPid{}.Get,
+	}
+}

@@ -277,8 +277,9 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "2:int", Fields: "cents"},
 		},
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		PidMethods: accountPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"bank.v1.Account":                       "Account holds the money of one customer.",
 			"bank.v1.Account.AccrueInterest":        "AccrueInterest is called by the account's timer. It asks the treasury for the interest on the money in the account.",
@@ -304,6 +305,16 @@ var (
 	account_StopInterest    = cajun.NewMethod[*bankv1.StopInterestRequest, *bankv1.StopInterestResponse](accountKind, "StopInterest", cajun.MethodOptions{})
 	account_Statement       = cajun.NewMethod[*bankv1.StatementRequest, *bankv1.StatementResponse](accountKind, "Statement", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Statement,
+	}
+}
 
 // MailboxKind is the full name of the service Mailbox.
 const MailboxKind = "bank.v1.Mailbox"
@@ -412,10 +423,11 @@ func (UnimplementedMailbox) Inbox(context.Context, *bankv1.InboxRequest) (*bankv
 // as declared in bank/v1/bank.proto.
 var (
 	mailboxKind = &cajun.Kind{
-		Name:     MailboxKind,
-		Schema:   &bankv1.File_bank_v1_bank_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		Name:       MailboxKind,
+		Schema:     &bankv1.File_bank_v1_bank_proto,
+		PidMethods: mailboxPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"bank.v1.Mailbox":        "Mailbox stores the notifications for one customer. Its key is the key of the account.",
 			"bank.v1.Mailbox.Inbox":  "Inbox returns all notifications.",
@@ -425,3 +437,13 @@ var (
 	mailbox_Notify = cajun.NewOneWay[*bankv1.NotifyRequest](mailboxKind, "Notify", cajun.MethodOptions{})
 	mailbox_Inbox  = cajun.NewMethod[*bankv1.InboxRequest, *bankv1.InboxResponse](mailboxKind, "Inbox", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// mailboxPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of MailboxPid.
+type mailboxPidMethods struct{}
+
+func (mailboxPidMethods) List() []any {
+	return []any{
+		MailboxPid{}.Inbox,
+	}
+}

@@ -226,10 +226,11 @@ func (UnimplementedChannel) CheckMember(context.Context, *emptypb.Empty) (*empty
 // as declared in chat/v1/chat.proto.
 var (
 	channelKind = &cajun.Kind{
-		Name:     ChannelKind,
-		Schema:   &chatv1.File_chat_v1_chat_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   16,
+		Name:       ChannelKind,
+		Schema:     &chatv1.File_chat_v1_chat_proto,
+		PidMethods: channelPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     16,
 		Comments: map[string]string{
 			"chat.v1.Channel":               "Channel has the messages and the members of one channel. Its key is its name.",
 			"chat.v1.Channel.Add":           "Add is a part of User.Join.",
@@ -250,6 +251,19 @@ var (
 	channel_Summarize   = cajun.NewMethod[*emptypb.Empty, *chatv1.Summary](channelKind, "Summarize", cajun.MethodOptions{NoSideEffects: true})
 	channel_CheckMember = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](channelKind, "CheckMember", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// channelPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of ChannelPid.
+type channelPidMethods struct{}
+
+func (channelPidMethods) List() []any {
+	return []any{
+		ChannelPid{}.Messages,
+		ChannelPid{}.History,
+		ChannelPid{}.Summarize,
+		ChannelPid{}.CheckMember,
+	}
+}
 
 // UserKind is the full name of the service User.
 const UserKind = "chat.v1.User"
@@ -386,10 +400,11 @@ func (UnimplementedUser) Unread(context.Context, *emptypb.Empty) (*chatv1.Unread
 // declared in chat/v1/chat.proto.
 var (
 	userKind = &cajun.Kind{
-		Name:     UserKind,
-		Schema:   &chatv1.File_chat_v1_chat_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   16,
+		Name:       UserKind,
+		Schema:     &chatv1.File_chat_v1_chat_proto,
+		PidMethods: userPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     16,
 		Comments: map[string]string{
 			"chat.v1.JoinRequest.topic": "Only a new channel takes the topic.",
 			"chat.v1.User":              "User knows the channels of one person, and what the person has read. Its key is the person's name.",
@@ -404,6 +419,16 @@ var (
 	user_MarkRead = cajun.NewMethod[*chatv1.MarkReadRequest, *emptypb.Empty](userKind, "MarkRead", cajun.MethodOptions{Delivery: guarantee.AtLeastOnce})
 	user_Unread   = cajun.NewMethod[*emptypb.Empty, *chatv1.UnreadResponse](userKind, "Unread", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// userPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// UserPid.
+type userPidMethods struct{}
+
+func (userPidMethods) List() []any {
+	return []any{
+		UserPid{}.Unread,
+	}
+}
 
 // DirectoryKind is the full name of the service Directory.
 const DirectoryKind = "chat.v1.Directory"
@@ -508,10 +533,11 @@ func (UnimplementedDirectory) List(context.Context, *emptypb.Empty) (*chatv1.Lis
 // as declared in chat/v1/chat.proto.
 var (
 	directoryKind = &cajun.Kind{
-		Name:     DirectoryKind,
-		Schema:   &chatv1.File_chat_v1_chat_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   1,
+		Name:       DirectoryKind,
+		Schema:     &chatv1.File_chat_v1_chat_proto,
+		PidMethods: directoryPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     1,
 		Comments: map[string]string{
 			"chat.v1.Directory":         "Directory lists all channels. There is one, with the key \"all\".",
 			"chat.v1.Directory.Add":     "Add is a part of User.Join. It changes nothing if the channel exists.",
@@ -522,6 +548,16 @@ var (
 	directory_Add  = cajun.NewMethod[*chatv1.JoinRequest, *emptypb.Empty](directoryKind, "Add", cajun.MethodOptions{})
 	directory_List = cajun.NewMethod[*emptypb.Empty, *chatv1.ListResponse](directoryKind, "List", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// directoryPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of DirectoryPid.
+type directoryPidMethods struct{}
+
+func (directoryPidMethods) List() []any {
+	return []any{
+		DirectoryPid{}.List,
+	}
+}
 
 // TypingKind is the full name of the service Typing.
 const TypingKind = "chat.v1.Typing"
@@ -625,10 +661,11 @@ func (UnimplementedTyping) Who(context.Context, *emptypb.Empty) (*chatv1.WhoResp
 // declared in chat/v1/chat.proto.
 var (
 	typingKind = &cajun.Kind{
-		Name:     TypingKind,
-		Schema:   &chatv1.File_chat_v1_chat_proto,
-		Delivery: guarantee.AtMostOnce,
-		Shards:   16,
+		Name:       TypingKind,
+		Schema:     &chatv1.File_chat_v1_chat_proto,
+		PidMethods: typingPidMethods{},
+		Delivery:   guarantee.AtMostOnce,
+		Shards:     16,
 		Comments: map[string]string{
 			"chat.v1.Typing":       "Typing knows who is typing in the channel with the same key. It has no state, and its calls may get lost, because the answer is of no use a few seconds later.",
 			"chat.v1.Typing.Start": "Start shows the caller as typing for the next five seconds.",
@@ -640,3 +677,13 @@ var (
 	typing_Stop  = cajun.NewOneWay[*emptypb.Empty](typingKind, "Stop", cajun.MethodOptions{})
 	typing_Who   = cajun.NewMethod[*emptypb.Empty, *chatv1.WhoResponse](typingKind, "Who", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// typingPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// TypingPid.
+type typingPidMethods struct{}
+
+func (typingPidMethods) List() []any {
+	return []any{
+		TypingPid{}.Who,
+	}
+}

@@ -158,9 +158,10 @@ func (UnimplementedGreeter) Wave(context.Context, *greeterv1.WaveRequest) error 
 // as declared in greeter/v1/greeter.proto.
 var (
 	greeterKind = &cajun.Kind{
-		Name:     GreeterKind,
-		Schema:   &greeterv1.File_greeter_v1_greeter_proto,
-		Delivery: guarantee.AtMostOnce,
+		Name:       GreeterKind,
+		Schema:     &greeterv1.File_greeter_v1_greeter_proto,
+		PidMethods: greeterPidMethods{},
+		Delivery:   guarantee.AtMostOnce,
 		Comments: map[string]string{
 			"greeter.v1.GreetRequest.name": "The name of the person to greet.",
 			"greeter.v1.Greeter":           "Greeter greets people and counts its greetings. Each key has its own greeter.",
@@ -175,3 +176,13 @@ var (
 	greeter_Watch = cajun.NewStream[*greeterv1.WatchRequest, *greeterv1.WatchResponse](greeterKind, "Watch", cajun.MethodOptions{NoSideEffects: true})
 	greeter_Wave  = cajun.NewOneWay[*greeterv1.WaveRequest](greeterKind, "Wave", cajun.MethodOptions{})
 )
+
+// greeterPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of GreeterPid.
+type greeterPidMethods struct{}
+
+func (greeterPidMethods) List() []any {
+	return []any{
+		GreeterPid{}.Tally,
+	}
+}

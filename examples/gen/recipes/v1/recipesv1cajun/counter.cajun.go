@@ -123,11 +123,22 @@ func (UnimplementedCounterPart) Get(context.Context, *emptypb.Empty) (*recipesv1
 // runtime, as declared in recipes/v1/counter.proto.
 var (
 	counterPartKind = &cajun.Kind{
-		Name:     CounterPartKind,
-		Schema:   &recipesv1.File_recipes_v1_counter_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"recipes.v1.CounterPart": "CounterPart has a part of a sum. Its key is the name of the counter, \"#\" and the number of the part."},
+		Name:       CounterPartKind,
+		Schema:     &recipesv1.File_recipes_v1_counter_proto,
+		PidMethods: counterPartPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"recipes.v1.CounterPart": "CounterPart has a part of a sum. Its key is the name of the counter, \"#\" and the number of the part."},
 	}
 	counterPart_Add = cajun.NewMethod[*recipesv1.Count, *emptypb.Empty](counterPartKind, "Add", cajun.MethodOptions{})
 	counterPart_Get = cajun.NewMethod[*emptypb.Empty, *recipesv1.Count](counterPartKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// counterPartPidMethods lets cajun.Watch and cajun.QueueOf recognize the
+// methods of CounterPartPid.
+type counterPartPidMethods struct{}
+
+func (counterPartPidMethods) List() []any {
+	return []any{
+		CounterPartPid{}.Get,
+	}
+}

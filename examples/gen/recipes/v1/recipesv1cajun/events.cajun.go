@@ -136,9 +136,10 @@ func (UnimplementedMeter) Usage(context.Context, *emptypb.Empty) (*recipesv1.Met
 // declared in recipes/v1/events.proto.
 var (
 	meterKind = &cajun.Kind{
-		Name:     MeterKind,
-		Schema:   &recipesv1.File_recipes_v1_events_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       MeterKind,
+		Schema:     &recipesv1.File_recipes_v1_events_proto,
+		PidMethods: meterPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"recipes.v1.Event.at": "when it has happened, and not when it is sent",
 			"recipes.v1.Meter":    "Meter adds up what one customer has used.",
@@ -147,3 +148,13 @@ var (
 	meter_Record = cajun.NewMethod[*recipesv1.Event, *recipesv1.RecordResponse](meterKind, "Record", cajun.MethodOptions{})
 	meter_Usage  = cajun.NewMethod[*emptypb.Empty, *recipesv1.MeterState](meterKind, "Usage", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// meterPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// MeterPid.
+type meterPidMethods struct{}
+
+func (meterPidMethods) List() []any {
+	return []any{
+		MeterPid{}.Usage,
+	}
+}

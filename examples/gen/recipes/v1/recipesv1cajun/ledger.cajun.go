@@ -197,9 +197,10 @@ func (UnimplementedLedger) BalanceAt(context.Context, *timestamppb.Timestamp) (*
 // declared in recipes/v1/ledger.proto.
 var (
 	ledgerKind = &cajun.Kind{
-		Name:     LedgerKind,
-		Schema:   &recipesv1.File_recipes_v1_ledger_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       LedgerKind,
+		Schema:     &recipesv1.File_recipes_v1_ledger_proto,
+		PidMethods: ledgerPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"recipes.v1.Entry.balance": "after this entry",
 			"recipes.v1.Entry.cents":   "is negative for the payer",
@@ -212,3 +213,14 @@ var (
 	ledger_Statement = cajun.NewMethod[*recipesv1.StatementRequest, *recipesv1.StatementResponse](ledgerKind, "Statement", cajun.MethodOptions{NoSideEffects: true})
 	ledger_BalanceAt = cajun.NewMethod[*timestamppb.Timestamp, *recipesv1.Balance](ledgerKind, "BalanceAt", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// ledgerPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// LedgerPid.
+type ledgerPidMethods struct{}
+
+func (ledgerPidMethods) List() []any {
+	return []any{
+		LedgerPid{}.Statement,
+		LedgerPid{}.BalanceAt,
+	}
+}

@@ -153,13 +153,24 @@ func (UnimplementedReport) Result(context.Context, *emptypb.Empty) (*recipesv1.R
 // declared in recipes/v1/result.proto.
 var (
 	reportKind = &cajun.Kind{
-		Name:     ReportKind,
-		Schema:   &recipesv1.File_recipes_v1_result_proto,
-		Delivery: guarantee.ExactlyOnce,
-		TTL:      168 * time.Hour,
-		Comments: map[string]string{"recipes.v1.Report": "Report is one report that somebody has ordered. The caller chooses its key."},
+		Name:       ReportKind,
+		Schema:     &recipesv1.File_recipes_v1_result_proto,
+		PidMethods: reportPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		TTL:        168 * time.Hour,
+		Comments:   map[string]string{"recipes.v1.Report": "Report is one report that somebody has ordered. The caller chooses its key."},
 	}
 	report_Order   = cajun.NewMethod[*recipesv1.ReportRequest, *emptypb.Empty](reportKind, "Order", cajun.MethodOptions{})
 	report_Produce = cajun.NewOneWay[*recipesv1.ReportRequest](reportKind, "Produce", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	report_Result  = cajun.NewMethod[*emptypb.Empty, *recipesv1.ReportState](reportKind, "Result", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// reportPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ReportPid.
+type reportPidMethods struct{}
+
+func (reportPidMethods) List() []any {
+	return []any{
+		ReportPid{}.Result,
+	}
+}

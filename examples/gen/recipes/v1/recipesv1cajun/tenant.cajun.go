@@ -124,15 +124,26 @@ func (UnimplementedTenant) Get(context.Context, *emptypb.Empty) (*recipesv1.Tena
 // declared in recipes/v1/tenant.proto.
 var (
 	tenantKind = &cajun.Kind{
-		Name:     TenantKind,
-		Schema:   &recipesv1.File_recipes_v1_tenant_proto,
-		Home:     "tenant",
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"recipes.v1.Tenant": "Tenant decides whether the actors of its home may work. Its key is an ID that is never used again."},
+		Name:       TenantKind,
+		Schema:     &recipesv1.File_recipes_v1_tenant_proto,
+		PidMethods: tenantPidMethods{},
+		Home:       "tenant",
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"recipes.v1.Tenant": "Tenant decides whether the actors of its home may work. Its key is an ID that is never used again."},
 	}
 	tenant_Set = cajun.NewMethod[*recipesv1.TenantState, *emptypb.Empty](tenantKind, "Set", cajun.MethodOptions{})
 	tenant_Get = cajun.NewMethod[*emptypb.Empty, *recipesv1.TenantState](tenantKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// tenantPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// TenantPid.
+type tenantPidMethods struct{}
+
+func (tenantPidMethods) List() []any {
+	return []any{
+		TenantPid{}.Get,
+	}
+}
 
 // DepartureKind is the full name of the service Departure.
 const DepartureKind = "recipes.v1.Departure"
@@ -249,10 +260,11 @@ func (UnimplementedDeparture) Progress(context.Context, *emptypb.Empty) (*recipe
 // as declared in recipes/v1/tenant.proto.
 var (
 	departureKind = &cajun.Kind{
-		Name:     DepartureKind,
-		Schema:   &recipesv1.File_recipes_v1_tenant_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"recipes.v1.Departure": "Departure exports and deletes the tenant with its key. It has no home, so that it does not delete itself."},
+		Name:       DepartureKind,
+		Schema:     &recipesv1.File_recipes_v1_tenant_proto,
+		PidMethods: departurePidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"recipes.v1.Departure": "Departure exports and deletes the tenant with its key. It has no home, so that it does not delete itself."},
 	}
 	departure_Run = cajun.NewOneWay[*emptypb.Empty](departureKind, "Run", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
@@ -260,6 +272,16 @@ var (
 	})
 	departure_Progress = cajun.NewMethod[*emptypb.Empty, *recipesv1.DepartureState](departureKind, "Progress", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// departurePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of DeparturePid.
+type departurePidMethods struct{}
+
+func (departurePidMethods) List() []any {
+	return []any{
+		DeparturePid{}.Progress,
+	}
+}
 
 // ProjectKind is the full name of the service Project.
 const ProjectKind = "recipes.v1.Project"
@@ -410,11 +432,12 @@ func (UnimplementedProject) Mail(context.Context, *recipesv1.Task) error {
 // as declared in recipes/v1/tenant.proto.
 var (
 	projectKind = &cajun.Kind{
-		Name:     ProjectKind,
-		Schema:   &recipesv1.File_recipes_v1_tenant_proto,
-		Home:     "tenant",
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"recipes.v1.Project": "Project stands for the other kinds of a tenant. It has rows, a history, timers, a queue and processes. Its key is the tenant, a slash and a name."},
+		Name:       ProjectKind,
+		Schema:     &recipesv1.File_recipes_v1_tenant_proto,
+		PidMethods: projectPidMethods{},
+		Home:       "tenant",
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"recipes.v1.Project": "Project stands for the other kinds of a tenant. It has rows, a history, timers, a queue and processes. Its key is the tenant, a slash and a name."},
 	}
 	project_AddTask = cajun.NewMethod[*recipesv1.Task, *recipesv1.Task](projectKind, "AddTask", cajun.MethodOptions{})
 	project_Remind  = cajun.NewOneWay[*recipesv1.Task](projectKind, "Remind", cajun.MethodOptions{})
@@ -423,3 +446,13 @@ var (
 		Queue:    &cajun.QueueOptions{},
 	})
 )
+
+// projectPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of ProjectPid.
+type projectPidMethods struct{}
+
+func (projectPidMethods) List() []any {
+	return []any{
+		ProjectPid{}.Mail,
+	}
+}

@@ -154,9 +154,10 @@ func (UnimplementedSubscriber) Deliver(context.Context, *recipesv1.Webhook) erro
 // runtime, as declared in recipes/v1/webhook.proto.
 var (
 	subscriberKind = &cajun.Kind{
-		Name:     SubscriberKind,
-		Schema:   &recipesv1.File_recipes_v1_webhook_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       SubscriberKind,
+		Schema:     &recipesv1.File_recipes_v1_webhook_proto,
+		PidMethods: subscriberPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"recipes.v1.Subscriber": "Subscriber gets the webhooks of one customer.",
 			"recipes.v1.Target.url": "is empty if the customer wants no webhooks",
@@ -170,3 +171,14 @@ var (
 		Queue:    &cajun.QueueOptions{StrictOrder: true},
 	})
 )
+
+// subscriberPidMethods lets cajun.Watch and cajun.QueueOf recognize the
+// methods of SubscriberPid.
+type subscriberPidMethods struct{}
+
+func (subscriberPidMethods) List() []any {
+	return []any{
+		SubscriberPid{}.GetTarget,
+		SubscriberPid{}.Deliver,
+	}
+}

@@ -152,10 +152,11 @@ func (UnimplementedOrder) Show(context.Context, *shopv1.ShowRequest) (*shopv1.Or
 // declared in shop/v1/shop.proto.
 var (
 	orderKind = &cajun.Kind{
-		Name:     OrderKind,
-		Schema:   &shopv1.File_shop_v1_shop_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		Name:       OrderKind,
+		Schema:     &shopv1.File_shop_v1_shop_proto,
+		PidMethods: orderPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"shop.v1.FulfilRequest.return_period": "How long the customer may return the order.",
 			"shop.v1.Order":                       "Order is an order of a customer. Its key is the number of the order.",
@@ -171,6 +172,16 @@ var (
 	order_DecideRefund = cajun.NewMethod[*shopv1.DecideRefundRequest, *shopv1.DecideRefundResponse](orderKind, "DecideRefund", cajun.MethodOptions{})
 	order_Show         = cajun.NewMethod[*shopv1.ShowRequest, *shopv1.OrderState](orderKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// orderPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// OrderPid.
+type orderPidMethods struct{}
+
+func (orderPidMethods) List() []any {
+	return []any{
+		OrderPid{}.Show,
+	}
+}
 
 // SalesKind is the full name of the service Sales.
 const SalesKind = "shop.v1.Sales"
@@ -386,10 +397,11 @@ func (UnimplementedEndpoint) Deliver(context.Context, *shopv1.Webhook) error {
 // as declared in shop/v1/shop.proto.
 var (
 	endpointKind = &cajun.Kind{
-		Name:     EndpointKind,
-		Schema:   &shopv1.File_shop_v1_shop_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		Name:       EndpointKind,
+		Schema:     &shopv1.File_shop_v1_shop_proto,
+		PidMethods: endpointPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"shop.v1.Endpoint":         "Endpoint receives webhooks. Its key is the name of their receiver, so each receiver has its own order and rate.",
 			"shop.v1.Endpoint.Deliver": "Deliver posts a webhook until the endpoint accepts it. Later ones wait for that.",
@@ -405,3 +417,13 @@ var (
 		},
 	})
 )
+
+// endpointPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of EndpointPid.
+type endpointPidMethods struct{}
+
+func (endpointPidMethods) List() []any {
+	return []any{
+		EndpointPid{}.Deliver,
+	}
+}

@@ -139,9 +139,10 @@ func (UnimplementedAccount) Deposit(context.Context, *travelv1.DepositRequest) (
 // as declared in travel/v1/travel.proto.
 var (
 	accountKind = &cajun.Kind{
-		Name:     AccountKind,
-		Schema:   &travelv1.File_travel_v1_travel_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       AccountKind,
+		Schema:     &travelv1.File_travel_v1_travel_proto,
+		PidMethods: accountPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"travel.v1.Account":            "Account has the money of a person or a hotel. Its key is their name.",
 			"travel.v1.Account.GetBalance": "GetBalance returns the money in the account.",
@@ -154,6 +155,16 @@ var (
 	account_GetBalance = cajun.NewMethod[*travelv1.GetBalanceRequest, *travelv1.Balance](accountKind, "GetBalance", cajun.MethodOptions{NoSideEffects: true})
 	account_Deposit    = cajun.NewMethod[*travelv1.DepositRequest, *travelv1.Balance](accountKind, "Deposit", cajun.MethodOptions{})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.GetBalance,
+	}
+}
 
 // HotelKind is the full name of the service Hotel.
 const HotelKind = "travel.v1.Hotel"

@@ -200,8 +200,9 @@ var (
 			{Name: "2:time?", Fields: "asked"},
 			{Name: "1:int,2:time?", Fields: "status, asked"},
 		},
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   16,
+		PidMethods: approvalPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     16,
 		Comments: map[string]string{
 			"cajun.approval.v1.Approval.Ask":        "Ask stores a question, unless the actor has one.",
 			"cajun.approval.v1.Approval.Decide":     "Decide sets the status, the decision and the effect of a question that waits.",
@@ -233,3 +234,13 @@ var (
 	approval_Erase  = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](approvalKind, "Erase", cajun.MethodOptions{})
 	approval_Review = cajun.NewOneWay[*emptypb.Empty](approvalKind, "Review", cajun.MethodOptions{})
 )
+
+// approvalPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of ApprovalPid.
+type approvalPidMethods struct{}
+
+func (approvalPidMethods) List() []any {
+	return []any{
+		ApprovalPid{}.Get,
+	}
+}

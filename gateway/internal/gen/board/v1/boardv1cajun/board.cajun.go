@@ -152,9 +152,10 @@ func (UnimplementedBoard) Secret(context.Context, *boardv1.CountRequest) (*board
 // declared in board/v1/board.proto.
 var (
 	boardKind = &cajun.Kind{
-		Name:   BoardKind,
-		Schema: &boardv1.File_board_v1_board_proto,
-		Shards: 16,
+		Name:       BoardKind,
+		Schema:     &boardv1.File_board_v1_board_proto,
+		PidMethods: boardPidMethods{},
+		Shards:     16,
 		Comments: map[string]string{
 			"board.v1.Board":                    "Board keeps notes in order.",
 			"board.v1.Board.Count":              "Count fails while the last note is \"fail\" or \"break\".",
@@ -172,3 +173,15 @@ var (
 	})
 	board_Secret = cajun.NewMethod[*boardv1.CountRequest, *boardv1.CountResponse](boardKind, "Secret", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// boardPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// BoardPid.
+type boardPidMethods struct{}
+
+func (boardPidMethods) List() []any {
+	return []any{
+		BoardPid{}.Count,
+		BoardPid{}.Notes,
+		BoardPid{}.Secret,
+	}
+}

@@ -197,6 +197,7 @@ var (
 		Schema:        &deskv1.File_desk_v1_desk_proto,
 		Aliases:       []string{"desk.v0.Desk"},
 		MethodAliases: map[string][]string{"Add": {"Increase"}},
+		PidMethods:    deskPidMethods{},
 		Shards:        16,
 		Comments: map[string]string{
 			"desk.v1.Desk":              "Desk counts.",
@@ -228,3 +229,13 @@ var (
 		KeyField: 1,
 	})
 )
+
+// deskPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// DeskPid.
+type deskPidMethods struct{}
+
+func (deskPidMethods) List() []any {
+	return []any{
+		DeskPid{}.Look,
+	}
+}

@@ -169,7 +169,8 @@ var (
 			{Name: "18:bytes", Fields: "pin"},
 			{Name: "16:bytes,17:int", Fields: "owner, floor"},
 		},
-		Shards: 16,
+		PidMethods: vaultPidMethods{},
+		Shards:     16,
 		Comments: map[string]string{
 			"vault.v1.Vault":       "Vault stores values.",
 			"vault.v1.Vault.Empty": "Empty is hidden from gateways.",
@@ -181,6 +182,16 @@ var (
 	vault_Get   = cajun.NewMethod[*vaultv1.GetRequest, *vaultv1.Values](vaultKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 	vault_Empty = cajun.NewMethod[*vaultv1.GetRequest, *vaultv1.Values](vaultKind, "Empty", cajun.MethodOptions{})
 )
+
+// vaultPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// VaultPid.
+type vaultPidMethods struct{}
+
+func (vaultPidMethods) List() []any {
+	return []any{
+		VaultPid{}.Get,
+	}
+}
 
 // GuardKind is the full name of the service Guard.
 const GuardKind = "vault.v1.Guard"

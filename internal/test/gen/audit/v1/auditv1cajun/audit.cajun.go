@@ -234,10 +234,11 @@ func (UnimplementedAccount) Work(context.Context, *auditv1.Request) error {
 // as declared in audit/v1/audit.proto.
 var (
 	accountKind = &cajun.Kind{
-		Name:     AccountKind,
-		Schema:   &auditv1.File_audit_v1_audit_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		Name:       AccountKind,
+		Schema:     &auditv1.File_audit_v1_audit_proto,
+		PidMethods: accountPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"audit.v1.Account":          "Account keeps its history as long as it exists. Package audit has its handlers.",
 			"audit.v1.Account.Book":     "Book and SetLimit are other names of Change, for the picture in the manual.",
@@ -252,6 +253,16 @@ var (
 	account_Tell     = cajun.NewOneWay[*auditv1.Request](accountKind, "Tell", cajun.MethodOptions{})
 	account_Work     = cajun.NewOneWay[*auditv1.Request](accountKind, "Work", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Get,
+	}
+}
 
 // CardKind is the full name of the service Card.
 const CardKind = "audit.v1.Card"

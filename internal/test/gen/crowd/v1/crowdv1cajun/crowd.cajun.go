@@ -183,10 +183,11 @@ func (UnimplementedStage) Work(context.Context, *crowdv1.RunRequest) error {
 // declared in crowd/v1/crowd.proto.
 var (
 	stageKind = &cajun.Kind{
-		Name:     StageKind,
-		Schema:   &crowdv1.File_crowd_v1_crowd_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		Name:       StageKind,
+		Schema:     &crowdv1.File_crowd_v1_crowd_proto,
+		PidMethods: stagePidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"crowd.v1.Stage":     "Stage sends messages to many fans.",
 			"crowd.v1.Stage.Run": "Run runs a function of the test.",
@@ -200,6 +201,17 @@ var (
 		MaxLength:   1,
 	}})
 )
+
+// stagePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// StagePid.
+type stagePidMethods struct{}
+
+func (stagePidMethods) List() []any {
+	return []any{
+		StagePid{}.Read,
+		StagePid{}.Work,
+	}
+}
 
 // FanKind is the full name of the service Fan.
 const FanKind = "crowd.v1.Fan"
@@ -341,11 +353,12 @@ func (UnimplementedFan) Get(context.Context, *emptypb.Empty) (*crowdv1.FanState,
 // declared in crowd/v1/crowd.proto.
 var (
 	fanKind = &cajun.Kind{
-		Name:     FanKind,
-		Schema:   &crowdv1.File_crowd_v1_crowd_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   16,
-		Comments: map[string]string{"crowd.v1.Fan": "Fan notes what it hears."},
+		Name:       FanKind,
+		Schema:     &crowdv1.File_crowd_v1_crowd_proto,
+		PidMethods: fanPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     16,
+		Comments:   map[string]string{"crowd.v1.Fan": "Fan notes what it hears."},
 	}
 	fan_Hear   = cajun.NewOneWay[*crowdv1.Song](fanKind, "Hear", cajun.MethodOptions{})
 	fan_Glance = cajun.NewOneWay[*crowdv1.Song](fanKind, "Glance", cajun.MethodOptions{
@@ -358,3 +371,14 @@ var (
 	}})
 	fan_Get = cajun.NewMethod[*emptypb.Empty, *crowdv1.FanState](fanKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// fanPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// FanPid.
+type fanPidMethods struct{}
+
+func (fanPidMethods) List() []any {
+	return []any{
+		FanPid{}.Learn,
+		FanPid{}.Get,
+	}
+}

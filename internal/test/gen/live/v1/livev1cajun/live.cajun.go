@@ -140,9 +140,10 @@ func (UnimplementedAccount) Read(context.Context, *livev1.Keys) (*livev1.States,
 // as declared in live/v1/live.proto.
 var (
 	accountKind = &cajun.Kind{
-		Name:   AccountKind,
-		Schema: &livev1.File_live_v1_live_proto,
-		Shards: 16,
+		Name:       AccountKind,
+		Schema:     &livev1.File_live_v1_live_proto,
+		PidMethods: accountPidMethods{},
+		Shards:     16,
 		Comments: map[string]string{
 			"live.v1.Account.Read": "Read returns the states of the actor and of others. It is AT_MOST_ONCE.",
 			"live.v1.Amount.fails": "The handler returns an error after it has changed both accounts.",
@@ -154,6 +155,16 @@ var (
 	account_Pay  = cajun.NewMethod[*livev1.Amount, *livev1.Amount](accountKind, "Pay", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	account_Read = cajun.NewMethod[*livev1.Keys, *livev1.States](accountKind, "Read", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Read,
+	}
+}
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "live.v1.Room"
@@ -390,6 +401,7 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "2:int", Fields: "number"},
 		},
+		PidMethods:      roomPidMethods{},
 		IdleTimeout:     90 * time.Second,
 		TTL:             24 * time.Hour,
 		MailboxCapacity: 200,
@@ -414,6 +426,19 @@ var (
 	room_Messages = cajun.NewMethod[*livev1.After, *livev1.Page](roomKind, "Messages", cajun.MethodOptions{NoSideEffects: true})
 	room_Indexed  = cajun.NewMethod[*livev1.After, *livev1.Page](roomKind, "Indexed", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// roomPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// RoomPid.
+type roomPidMethods struct{}
+
+func (roomPidMethods) List() []any {
+	return []any{
+		RoomPid{}.Enqueue,
+		RoomPid{}.Get,
+		RoomPid{}.Messages,
+		RoomPid{}.Indexed,
+	}
+}
 
 // DraftKind is the full name of the service Draft.
 const DraftKind = "live.v1.Draft"
@@ -498,9 +523,10 @@ func (UnimplementedDraft) Get(context.Context, *livev1.Text) (*livev1.Text, erro
 // declared in live/v1/live.proto.
 var (
 	draftKind = &cajun.Kind{
-		Name:   DraftKind,
-		Schema: &livev1.File_live_v1_live_proto,
-		Shards: 16,
+		Name:       DraftKind,
+		Schema:     &livev1.File_live_v1_live_proto,
+		PidMethods: draftPidMethods{},
+		Shards:     16,
 		Comments: map[string]string{
 			"live.v1.Draft":     "Draft has no state.",
 			"live.v1.Text.code": "The name of the code that the room runs.",
@@ -509,3 +535,13 @@ var (
 	draft_Append = cajun.NewMethod[*livev1.Text, *livev1.Text](draftKind, "Append", cajun.MethodOptions{})
 	draft_Get    = cajun.NewMethod[*livev1.Text, *livev1.Text](draftKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// draftPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// DraftPid.
+type draftPidMethods struct{}
+
+func (draftPidMethods) List() []any {
+	return []any{
+		DraftPid{}.Get,
+	}
+}

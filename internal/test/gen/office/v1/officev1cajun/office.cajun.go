@@ -156,8 +156,9 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "n"},
 		},
-		Home:     "tenant",
-		Delivery: guarantee.ExactlyOnce,
+		PidMethods: officePidMethods{},
+		Home:       "tenant",
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"office.v1.AddRequest.other": "The key of the other actor. Default for Add: the office of the desk's home.",
 			"office.v1.Office":           "Office has the sum of its desks.",
@@ -168,6 +169,16 @@ var (
 	office_Get  = cajun.NewMethod[*emptypb.Empty, *officev1.Count](officeKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 	office_Tell = cajun.NewOneWay[*officev1.AddRequest](officeKind, "Tell", cajun.MethodOptions{})
 )
+
+// officePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// OfficePid.
+type officePidMethods struct{}
+
+func (officePidMethods) List() []any {
+	return []any{
+		OfficePid{}.Get,
+	}
+}
 
 // DeskKind is the full name of the service Desk.
 const DeskKind = "office.v1.Desk"
@@ -365,8 +376,9 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "n"},
 		},
-		Home:     "tenant",
-		Delivery: guarantee.ExactlyOnce,
+		PidMethods: deskPidMethods{},
+		Home:       "tenant",
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"office.v1.AddRequest.other": "The key of the other actor. Default for Add: the office of the desk's home.",
 			"office.v1.Desk":             "Desk adds each number to itself and to an office.",
@@ -382,6 +394,16 @@ var (
 	desk_Forward = cajun.NewMethod[*officev1.AddRequest, *emptypb.Empty](deskKind, "Forward", cajun.MethodOptions{})
 	desk_Work    = cajun.NewOneWay[*officev1.AddRequest](deskKind, "Work", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// deskPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// DeskPid.
+type deskPidMethods struct{}
+
+func (deskPidMethods) List() []any {
+	return []any{
+		DeskPid{}.Get,
+	}
+}
 
 // BoardKind is the full name of the service Board.
 const BoardKind = "office.v1.Board"

@@ -139,6 +139,7 @@ var (
 	noteKind = &cajun.Kind{
 		Name:        NoteKind,
 		Schema:      &probev1.File_probe_v1_note_proto,
+		PidMethods:  notePidMethods{},
 		IdleTimeout: time.Hour,
 		Shards:      16,
 		Comments:    map[string]string{"probe.v1.Note": "Note has a text, and stays in memory."},
@@ -147,6 +148,16 @@ var (
 	note_Edit     = cajun.NewMethod[*probev1.NoteRequest, *probev1.NoteReply](noteKind, "Edit", cajun.MethodOptions{Delivery: guarantee.AtLeastOnce})
 	note_EditOnce = cajun.NewMethod[*probev1.NoteRequest, *probev1.NoteReply](noteKind, "EditOnce", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// notePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// NotePid.
+type notePidMethods struct{}
+
+func (notePidMethods) List() []any {
+	return []any{
+		NotePid{}.Read,
+	}
+}
 
 // ListedNoteKind is the full name of the service ListedNote.
 const ListedNoteKind = "probe.v1.ListedNote"

@@ -252,6 +252,7 @@ var (
 	counterKind = &cajun.Kind{
 		Name:            CounterKind,
 		Schema:          &probev1.File_probe_v1_probe_proto,
+		PidMethods:      counterPidMethods{},
 		IdleTimeout:     2 * time.Second,
 		MailboxCapacity: 4,
 		Shards:          64,
@@ -281,6 +282,16 @@ var (
 		MaxBackoff:     200 * time.Second,
 	}})
 )
+
+// counterPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of CounterPid.
+type counterPidMethods struct{}
+
+func (counterPidMethods) List() []any {
+	return []any{
+		CounterPid{}.Get,
+	}
+}
 
 // EchoKind is the full name of the service Echo.
 const EchoKind = "probe.v1.Echo"

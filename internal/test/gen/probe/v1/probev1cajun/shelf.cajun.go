@@ -197,10 +197,11 @@ func (UnimplementedShelf) Work(context.Context, *probev1.ShelfRequest) error {
 // declared in probe/v1/shelf.proto.
 var (
 	shelfKind = &cajun.Kind{
-		Name:     ShelfKind,
-		Schema:   &probev1.File_probe_v1_shelf_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		Name:       ShelfKind,
+		Schema:     &probev1.File_probe_v1_shelf_proto,
+		PidMethods: shelfPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"probe.v1.Shelf":                 "Shelf has collections of each form. Its handlers run functions of the test.",
 			"probe.v1.ShelfRequest.function": "The number of the test's function.",
@@ -211,6 +212,16 @@ var (
 	shelf_Tell  = cajun.NewOneWay[*probev1.ShelfRequest](shelfKind, "Tell", cajun.MethodOptions{})
 	shelf_Work  = cajun.NewOneWay[*probev1.ShelfRequest](shelfKind, "Work", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// shelfPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ShelfPid.
+type shelfPidMethods struct{}
+
+func (shelfPidMethods) List() []any {
+	return []any{
+		ShelfPid{}.Read,
+	}
+}
 
 // TrayKind is the full name of the service Tray.
 const TrayKind = "probe.v1.Tray"

@@ -321,8 +321,9 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "last"},
 		},
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		PidMethods: cellPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"promises.v1.Cell":           "Cell has all features. Its handlers run the plan that their request names. The test changes the options of the kind for each history.",
 			"promises.v1.Cell.Do":        "The methods with an alias store their work and their replies under another name than their own.",
@@ -356,6 +357,20 @@ var (
 		Queue:    &cajun.QueueOptions{AtOnce: 2},
 	})
 )
+
+// cellPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// CellPid.
+type cellPidMethods struct{}
+
+func (cellPidMethods) List() []any {
+	return []any{
+		CellPid{}.Get,
+		CellPid{}.Entries,
+		CellPid{}.Work,
+		CellPid{}.Line,
+		CellPid{}.Job,
+	}
+}
 
 // DeskKind is the full name of the service Desk.
 const DeskKind = "promises.v1.Desk"

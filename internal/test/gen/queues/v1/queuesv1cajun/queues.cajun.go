@@ -305,10 +305,11 @@ func (UnimplementedWorker) Get(context.Context, *emptypb.Empty) (*queuesv1.Done,
 // declared in queues/v1/queues.proto.
 var (
 	workerKind = &cajun.Kind{
-		Name:     WorkerKind,
-		Schema:   &queuesv1.File_queues_v1_queues_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		Name:       WorkerKind,
+		Schema:     &queuesv1.File_queues_v1_queues_proto,
+		PidMethods: workerPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"queues.v1.Worker":     "Worker has a queue for each combination of rules. Its state lists the jobs that are done.",
 			"queues.v1.Worker.Run": "Run runs code that the test has chosen.",
@@ -355,6 +356,24 @@ var (
 	worker_Run   = cajun.NewMethod[*queuesv1.Job, *queuesv1.Done](workerKind, "Run", cajun.MethodOptions{})
 	worker_Get   = cajun.NewMethod[*emptypb.Empty, *queuesv1.Done](workerKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// workerPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// WorkerPid.
+type workerPidMethods struct{}
+
+func (workerPidMethods) List() []any {
+	return []any{
+		WorkerPid{}.Loose,
+		WorkerPid{}.Strict,
+		WorkerPid{}.Limited,
+		WorkerPid{}.Rated,
+		WorkerPid{}.StrictProcess,
+		WorkerPid{}.Parallel,
+		WorkerPid{}.Wide,
+		WorkerPid{}.RatedProcess,
+		WorkerPid{}.Get,
+	}
+}
 
 // RelayKind is the full name of the service Relay.
 const RelayKind = "queues.v1.Relay"
@@ -425,10 +444,11 @@ func (UnimplementedRelay) Pass(context.Context, *queuesv1.Job) error {
 // declared in queues/v1/queues.proto.
 var (
 	relayKind = &cajun.Kind{
-		Name:     RelayKind,
-		Schema:   &queuesv1.File_queues_v1_queues_proto,
-		Shards:   8,
-		Comments: map[string]string{"queues.v1.Relay": "Relay has a queue, and neither a state nor a delivery level."},
+		Name:       RelayKind,
+		Schema:     &queuesv1.File_queues_v1_queues_proto,
+		PidMethods: relayPidMethods{},
+		Shards:     8,
+		Comments:   map[string]string{"queues.v1.Relay": "Relay has a queue, and neither a state nor a delivery level."},
 	}
 	relay_Pass = cajun.NewOneWay[*queuesv1.Job](relayKind, "Pass", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
@@ -438,3 +458,13 @@ var (
 		},
 	})
 )
+
+// relayPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// RelayPid.
+type relayPidMethods struct{}
+
+func (relayPidMethods) List() []any {
+	return []any{
+		RelayPid{}.Pass,
+	}
+}

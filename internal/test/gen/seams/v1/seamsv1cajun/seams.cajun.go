@@ -307,10 +307,11 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "value"},
 		},
-		Home:     "tenant",
-		Delivery: guarantee.ExactlyOnce,
-		TTL:      2400 * time.Hour,
-		Shards:   8,
+		PidMethods: cellPidMethods{},
+		Home:       "tenant",
+		Delivery:   guarantee.ExactlyOnce,
+		TTL:        2400 * time.Hour,
+		Shards:     8,
 		Comments: map[string]string{
 			"seams.v1.Cell":       "Cell runs functions of a test as its handlers.",
 			"seams.v1.Cell.Await": "Await waits for the value 1, and then runs its function in a turn. Its condition panics at -1.",
@@ -339,6 +340,20 @@ var (
 		},
 	})
 )
+
+// cellPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// CellPid.
+type cellPidMethods struct{}
+
+func (cellPidMethods) List() []any {
+	return []any{
+		CellPid{}.Get,
+		CellPid{}.Work,
+		CellPid{}.Single,
+		CellPid{}.Await,
+		CellPid{}.Run,
+	}
+}
 
 // DeskKind is the full name of the service Desk.
 const DeskKind = "seams.v1.Desk"

@@ -189,6 +189,7 @@ var (
 	chainKind = &cajun.Kind{
 		Name:        ChainKind,
 		Schema:      &historiesv1.File_histories_v1_histories_proto,
+		PidMethods:  chainPidMethods{},
 		Delivery:    guarantee.ExactlyOnce,
 		IdleTimeout: 2 * time.Second,
 		Shards:      8,
@@ -207,6 +208,16 @@ var (
 	chain_Look     = cajun.NewMethod[*historiesv1.Request, *historiesv1.Reply](chainKind, "Look", cajun.MethodOptions{NoSideEffects: true})
 	chain_Tell     = cajun.NewOneWay[*historiesv1.Request](chainKind, "Tell", cajun.MethodOptions{})
 )
+
+// chainPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ChainPid.
+type chainPidMethods struct{}
+
+func (chainPidMethods) List() []any {
+	return []any{
+		ChainPid{}.Look,
+	}
+}
 
 // MirrorKind is the full name of the service Mirror.
 const MirrorKind = "histories.v1.Mirror"
@@ -399,6 +410,7 @@ var (
 	bossKind = &cajun.Kind{
 		Name:        BossKind,
 		Schema:      &historiesv1.File_histories_v1_histories_proto,
+		PidMethods:  bossPidMethods{},
 		Delivery:    guarantee.ExactlyOnce,
 		IdleTimeout: 2 * time.Second,
 		Shards:      4,
@@ -413,3 +425,13 @@ var (
 	boss_Run  = cajun.NewMethod[*historiesv1.Request, *historiesv1.Reply](bossKind, "Run", cajun.MethodOptions{})
 	boss_Look = cajun.NewMethod[*historiesv1.Request, *historiesv1.Reply](bossKind, "Look", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// bossPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// BossPid.
+type bossPidMethods struct{}
+
+func (bossPidMethods) List() []any {
+	return []any{
+		BossPid{}.Look,
+	}
+}

@@ -243,9 +243,10 @@ func (UnimplementedAccount) Watch(context.Context, *emptypb.Empty) (iter.Seq2[*l
 // as declared in lab/v1/lab.proto.
 var (
 	accountKind = &cajun.Kind{
-		Name:   AccountKind,
-		Schema: &labv1.File_lab_v1_lab_proto,
-		Shards: 8,
+		Name:       AccountKind,
+		Schema:     &labv1.File_lab_v1_lab_proto,
+		PidMethods: accountPidMethods{},
+		Shards:     8,
 		Comments: map[string]string{
 			"lab.v1.Account":       "Account has money. Its calls are AT_MOST_ONCE.",
 			"lab.v1.Account.Pay":   "Pay moves money to another account.",
@@ -263,6 +264,16 @@ var (
 	account_Ship    = cajun.NewOneWay[*labv1.Script](accountKind, "Ship", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	account_Watch   = cajun.NewStream[*emptypb.Empty, *labv1.State](accountKind, "Watch", cajun.MethodOptions{})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Get,
+	}
+}
 
 // PrinterKind is the full name of the service Printer.
 const PrinterKind = "lab.v1.Printer"

@@ -161,9 +161,10 @@ func (UnimplementedAccount) Statement(context.Context, *ledgerv1.StatementReques
 // as declared in ledger/v1/ledger.proto.
 var (
 	accountKind = &cajun.Kind{
-		Name:     AccountKind,
-		Schema:   &ledgerv1.File_ledger_v1_ledger_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       AccountKind,
+		Schema:     &ledgerv1.File_ledger_v1_ledger_proto,
+		PidMethods: accountPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"ledger.v1.Account":               "Account books events of other systems, each one once.",
 			"ledger.v1.StatementRequest.page": "The token of the page, from the response before.",
@@ -173,3 +174,13 @@ var (
 	account_Transfer  = cajun.NewMethod[*ledgerv1.TransferRequest, *ledgerv1.Entry](accountKind, "Transfer", cajun.MethodOptions{})
 	account_Statement = cajun.NewMethod[*ledgerv1.StatementRequest, *ledgerv1.StatementResponse](accountKind, "Statement", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Statement,
+	}
+}

@@ -226,9 +226,10 @@ func (UnimplementedRoom) Watch(context.Context, *roomv1.WatchRequest) (iter.Seq2
 // declared in room/v1/room.proto.
 var (
 	roomKind = &cajun.Kind{
-		Name:     RoomKind,
-		Schema:   &roomv1.File_room_v1_room_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       RoomKind,
+		Schema:     &roomv1.File_room_v1_room_proto,
+		PidMethods: roomPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"room.v1.HistoryRequest.before": "The page ends before this message. 0 is the latest page.",
 			"room.v1.Room":                  "Room is a chat with any number of members and messages.",
@@ -243,3 +244,13 @@ var (
 	room_History  = cajun.NewMethod[*roomv1.HistoryRequest, *roomv1.HistoryResponse](roomKind, "History", cajun.MethodOptions{NoSideEffects: true})
 	room_Watch    = cajun.NewStream[*roomv1.WatchRequest, *roomv1.Message](roomKind, "Watch", cajun.MethodOptions{})
 )
+
+// roomPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// RoomPid.
+type roomPidMethods struct{}
+
+func (roomPidMethods) List() []any {
+	return []any{
+		RoomPid{}.History,
+	}
+}

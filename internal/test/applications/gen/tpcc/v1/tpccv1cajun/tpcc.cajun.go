@@ -184,16 +184,28 @@ func (UnimplementedDistrict) StockLevel(context.Context, *tpccv1.StockLevelReque
 // as declared in tpcc/v1/tpcc.proto.
 var (
 	districtKind = &cajun.Kind{
-		Name:     DistrictKind,
-		Schema:   &tpccv1.File_tpcc_v1_tpcc_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"tpcc.v1.District": "District has the orders of its customers, and a queue of those that are not delivered."},
+		Name:       DistrictKind,
+		Schema:     &tpccv1.File_tpcc_v1_tpcc_proto,
+		PidMethods: districtPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"tpcc.v1.District": "District has the orders of its customers, and a queue of those that are not delivered."},
 	}
 	district_NewOrder    = cajun.NewMethod[*tpccv1.NewOrderRequest, *tpccv1.Order](districtKind, "NewOrder", cajun.MethodOptions{})
 	district_Deliver     = cajun.NewMethod[*tpccv1.DeliverRequest, *tpccv1.Order](districtKind, "Deliver", cajun.MethodOptions{})
 	district_OrderStatus = cajun.NewMethod[*tpccv1.OrderStatusRequest, *tpccv1.OrderStatusResponse](districtKind, "OrderStatus", cajun.MethodOptions{NoSideEffects: true})
 	district_StockLevel  = cajun.NewMethod[*tpccv1.StockLevelRequest, *tpccv1.StockLevelResponse](districtKind, "StockLevel", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// districtPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of DistrictPid.
+type districtPidMethods struct{}
+
+func (districtPidMethods) List() []any {
+	return []any{
+		DistrictPid{}.OrderStatus,
+		DistrictPid{}.StockLevel,
+	}
+}
 
 // WarehouseKind is the full name of the service Warehouse.
 const WarehouseKind = "tpcc.v1.Warehouse"
@@ -328,12 +340,23 @@ func (UnimplementedWarehouse) CountLow(context.Context, *tpccv1.CountLowRequest)
 // as declared in tpcc/v1/tpcc.proto.
 var (
 	warehouseKind = &cajun.Kind{
-		Name:     WarehouseKind,
-		Schema:   &tpccv1.File_tpcc_v1_tpcc_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Comments: map[string]string{"tpcc.v1.Warehouse": "Warehouse has the stock of all items."},
+		Name:       WarehouseKind,
+		Schema:     &tpccv1.File_tpcc_v1_tpcc_proto,
+		PidMethods: warehousePidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"tpcc.v1.Warehouse": "Warehouse has the stock of all items."},
 	}
 	warehouse_Fill     = cajun.NewMethod[*tpccv1.FillRequest, *emptypb.Empty](warehouseKind, "Fill", cajun.MethodOptions{})
 	warehouse_Take     = cajun.NewMethod[*tpccv1.Lines, *tpccv1.Lines](warehouseKind, "Take", cajun.MethodOptions{})
 	warehouse_CountLow = cajun.NewMethod[*tpccv1.CountLowRequest, *tpccv1.StockLevelResponse](warehouseKind, "CountLow", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// warehousePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of WarehousePid.
+type warehousePidMethods struct{}
+
+func (warehousePidMethods) List() []any {
+	return []any{
+		WarehousePid{}.CountLow,
+	}
+}

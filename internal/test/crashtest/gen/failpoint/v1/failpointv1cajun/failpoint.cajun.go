@@ -198,6 +198,7 @@ var (
 	scribeKind = &cajun.Kind{
 		Name:        ScribeKind,
 		Schema:      &failpointv1.File_failpoint_v1_failpoint_proto,
+		PidMethods:  scribePidMethods{},
 		IdleTimeout: time.Second,
 		Shards:      16,
 		Comments: map[string]string{
@@ -226,3 +227,13 @@ var (
 	scribe_Ring  = cajun.NewOneWay[*failpointv1.RingRequest](scribeKind, "Ring", cajun.MethodOptions{})
 	scribe_Read  = cajun.NewMethod[*failpointv1.ReadRequest, *failpointv1.ScribeState](scribeKind, "Read", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// scribePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ScribePid.
+type scribePidMethods struct{}
+
+func (scribePidMethods) List() []any {
+	return []any{
+		ScribePid{}.Read,
+	}
+}

@@ -229,7 +229,8 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "sum"},
 		},
-		Shards: 8,
+		PidMethods: keeperPidMethods{},
+		Shards:     8,
 		Comments: map[string]string{
 			"keep.v1.Keeper":          "Keeper stores everything that an actor can store.",
 			"keep.v1.Keeper.Add":      "Add adds a number to the sum.",
@@ -251,6 +252,16 @@ var (
 		Retry:    guarantee.RetryPolicy{MaxAttempts: 1},
 	})
 )
+
+// keeperPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// KeeperPid.
+type keeperPidMethods struct{}
+
+func (keeperPidMethods) List() []any {
+	return []any{
+		KeeperPid{}.Get,
+	}
+}
 
 // GuestKind is the full name of the service Guest.
 const GuestKind = "keep.v1.Guest"
@@ -531,8 +542,9 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "!1:bytes", Fields: "name"},
 		},
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   2,
+		PidMethods: clerkPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     2,
 		Comments: map[string]string{
 			"keep.v1.Clerk":        "Clerk stores what release v0.3.0 has added: processes, a unique field, and timers with calendars.",
 			"keep.v1.Clerk.Order":  "Order adds a number in a process, which then waits for Approve. It fails for good with a negative number.",
@@ -546,3 +558,13 @@ var (
 	clerk_Ring    = cajun.NewOneWay[*keepv1.AddRequest](clerkKind, "Ring", cajun.MethodOptions{})
 	clerk_Get     = cajun.NewMethod[*keepv1.GetRequest, *keepv1.ClerkState](clerkKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// clerkPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ClerkPid.
+type clerkPidMethods struct{}
+
+func (clerkPidMethods) List() []any {
+	return []any{
+		ClerkPid{}.Get,
+	}
+}
