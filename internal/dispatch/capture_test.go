@@ -143,3 +143,23 @@ func TestCaptureExpression(t *testing.T) {
 		t.Errorf("an unexported method: %v", err)
 	}
 }
+
+func TestCaptureNeedsNoStack(t *testing.T) {
+	read := func(method get[*queuesv1.Done]) bool {
+		return dispatch.IsCapturedWithoutStack(method, func(ctx context.Context) error { _, err := method(ctx, new(empty)); return err })
+	}
+	send := func(method func(context.Context, *queuesv1.Job) error) bool {
+		return dispatch.IsCapturedWithoutStack(method, func(ctx context.Context) error { return method(ctx, new(queuesv1.Job)) })
+	}
+	n := queuesv1cajun.NewWorkerPid(nil, "a")
+	for name, isCaptured := range map[string]bool{
+		"itself": read(n.Get), "pointer": read((&n).Get), "embedded": read(embedsNew{n}.Get), "queue": send(n.Loose), "process": send(n.Wide),
+	} {
+		if !isCaptured {
+			t.Errorf("%s: the capture needs the stack", name)
+		}
+	}
+	if read(queuesv1cajun.Worker(n).Get) {
+		t.Error("the test does not hide the stack from the fallback")
+	}
+}
