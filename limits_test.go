@@ -5,7 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -37,7 +37,7 @@ func TestConstantsMatchEngine(t *testing.T) {
 		"MaxTimers":              {MaxTimers, storedtask.MaxTimers},
 		"MinEvery":               {MinEvery, dispatch.MinEvery},
 		"ReplayedHeader":         {ReplayedHeader, dispatch.ReplayedHeader},
-		"RetryPeriod":            {RetryPeriod, outbox.RetryPeriod},
+		"RetryPeriod":            {RetryPeriod, attempt.RetryPeriod},
 	} {
 		if c.public != c.engine {
 			t.Errorf("%s is the %[2]T %[2]v, but the engine uses the %[3]T %[3]v", name, c.public, c.engine)

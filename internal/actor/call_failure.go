@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -13,7 +12,6 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
 )
@@ -34,9 +32,7 @@ func turnIsRetried() *rpc.Failure {
 
 // retryTransaction returns the failure of a call whose transaction must be retried.
 func retryTransaction(format string, args ...any) *rpc.Failure {
-	f := rpc.Refuse(connect.CodeAborted, "the transaction is retried: "+format, args...)
-	f.RetryTransaction = true
-	return f
+	return rpc.Because(rpc.Conflict, "the transaction is retried: "+format, args...)
 }
 
 // earlierTurnFailed returns the failure of a turn that is undone because an earlier one could not
@@ -116,23 +112,6 @@ func isContextError(err error) bool {
 	}
 	code := connect.CodeOf(err)
 	return code == connect.CodeCanceled || code == connect.CodeDeadlineExceeded
-}
-
-// isTransient reports whether an attempt has failed for a reason that does not depend on the message. Such
-// an attempt is repeated as long as the reason lasts.
-func isTransient(f *rpc.Failure) bool {
-	noRoom := f.Code == connect.CodeResourceExhausted && !f.Final
-	mayNotHaveRun := f.Outcome == guarantee.NotExecuted || f.Outcome == guarantee.MaybeExecuted
-	// A handler may also return that an actor which it has called got no room in memory.
-	return f.Retryable || f.RetryTransaction || f.IsMemoryFull() || mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom)
-}
-
-// storedFailure returns the part of a failure that is stored with a message. timeout is the longest time that the
-// handler can have run.
-func storedFailure(f *rpc.Failure, timeout time.Duration) *outbox.FailedAttempt {
-	attempt := &outbox.FailedAttempt{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout, Waits: f.IsQueueFull()}
-	attempt.Pause, attempt.PausesQueue = f.NamedPause()
-	return attempt
 }
 
 // noRoomBeside refuses a stored task if the actor's state leaves no room for it in a commit. There may be

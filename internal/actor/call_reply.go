@@ -214,10 +214,9 @@ func (c *call) runAgain(next *call) {
 }
 
 // endWaitForUpdate returns the answer to a call whose turn would have to run again because of retry, or nil if it runs again. Without
-// this answer, the caller would only see its deadline. The sender of a message repeats it, and shows the reason to operators. A node
-// of v0.4.0 asks for such a retry while it cannot store the first rows of a kind.
+// this answer, the caller would only see its deadline. The sender of a message repeats it, and shows the reason to operators.
 func (c *call) endWaitForUpdate(retry *rpc.Failure) *rpc.Failure {
-	if retry.Code != connect.CodeUnavailable || !c.isMessage && time.Until(c.turn.deadline) > lastTry {
+	if retry.Rerun() != rpc.OlderNode || !c.isMessage && time.Until(c.turn.deadline) > lastTry {
 		return nil
 	}
 	f := rpc.Unavailable("%s", retry.Message).WithOutcome(guarantee.NotCommitted)

@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
@@ -86,7 +86,7 @@ func (u *unfinishedTurn) isRemembered() bool {
 // waitsFor reports whether the turn must run again because a call has failed in this way. Its handler would take the
 // failure for an answer, although other calls had their effect.
 func (u *unfinishedTurn) waitsFor(fail *rpc.Failure) bool {
-	return u != nil && isTransient(fail)
+	return u != nil && fail.IsTransient()
 }
 
 // unfinishedFirst is the failure of a call that arrives while an unfinished turn waits for its next run.
@@ -114,7 +114,7 @@ func (u *unfinishedTurn) changes(d *durable, task storedtask.Run, fail *rpc.Fail
 		return changes
 	}
 	if fail != nil {
-		dead = outbox.AddTaskFailure(d.activation.shard.node.Clock, dead, storedFailure(fail, time.Nanosecond))
+		dead, _ = attempt.After(d.activation.shard.node.Clock, dead, attempt.FailureOf(fail, time.Nanosecond))
 		dead.Retry.RetryNanos = 0
 		changes = append(changes, d.tasks().NewDeadLetter(sequence, dead))
 	}
@@ -134,7 +134,7 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	if ended { // the handler has returned the failure, which is stored
 		return true
 	}
-	if c.loadFailure == nil && (isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted) {
+	if c.loadFailure == nil && (fail.IsTransient() || fail.Outcome == guarantee.MaybeExecuted) {
 		return false
 	}
 	limit := int32(maxUnfinishedRuns)

@@ -27,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
@@ -123,7 +124,7 @@ type node struct {
 
 	workers      workers.Pool
 	outboxes     *outbox.Workers
-	suspects     outbox.Line
+	suspects     attempt.Line
 	transactions registry.Registry[Scope, actorLock]
 	waits        waits
 	marks        maphash.Seed // see durable.mark

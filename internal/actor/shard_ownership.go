@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/state"
 )
@@ -22,7 +23,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 		idle: sleep.NewBell(), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
 	s.stored = journal.Shard{Journal: n.journal, ID: id, Fence: s.fence(), Index: k.index, TTL: k.ttl, KeepsPast: k.processes.KeepsPast}
-	takeover := outbox.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
+	takeover := attempt.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
 	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Context: s.ctx, Takeover: takeover, Line: &n.suspects,
 		Clock: n.Clock, Workers: n.outboxes,
 		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(m *statev1.Message, reason string) {

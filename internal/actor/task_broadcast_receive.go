@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
@@ -118,7 +118,7 @@ func (b *broadcast) run(ctx context.Context, ws *waits) *linkv1.BroadcastRespons
 	for i, fail := range b.results {
 		if fail != nil {
 			response.Failures = append(response.Failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: rpc.CutText(fail.Message, maxBroadcastReason),
-				IsFinal:    !isTransient(fail) && fail.Outcome != guarantee.MaybeExecuted,
+				IsFinal:    !fail.IsTransient() && fail.Outcome != guarantee.MaybeExecuted,
 				MayHaveRun: fail.Outcome == guarantee.MaybeExecuted || b.failed[i] != nil})
 		}
 	}
@@ -191,7 +191,7 @@ func (b *broadcast) end(i int, fail *rpc.Failure) {
 
 // Respond implements Peer.
 func (b *broadcast) Respond(id uint64, r rpc.Result) {
-	if r.Fail != nil && !isTransient(r.Fail) && !b.Accepts {
+	if r.Fail != nil && !r.Fail.IsTransient() && !b.Accepts {
 		b.mu.Lock()
 		isFirst := b.failed[id] == nil
 		b.failed[id] = cmp.Or(b.failed[id], r.Fail)
@@ -242,14 +242,14 @@ func (d *durable) acceptBroadcast(c *call) (journal.Change, *rpc.Failure) {
 	a, b := d.activation, c.broadcast
 	row := &statev1.StoredTask{Message: proto.CloneOf(b.Message), Sender: b.sender, CallId: c.idString()}
 	row.Message.Key = a.self.key
-	var attempt *outbox.FailedAttempt
+	var failed *attempt.Failure
 	b.mu.Lock()
 	if fail := b.failed[c.requestID]; fail != nil {
-		attempt = storedFailure(fail, time.Duration(b.TimeoutNanos))
+		failed = attempt.FailureOf(fail, time.Duration(b.TimeoutNanos))
 	}
 	b.mu.Unlock()
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = true
-	return d.tasks().AcceptBroadcast(row, attempt)
+	return d.tasks().AcceptBroadcast(row, failed)
 }

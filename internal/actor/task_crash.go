@@ -4,17 +4,15 @@ import (
 	"cmp"
 	"time"
 
-	"connectrpc.com/connect/v2"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
 
-// This file keeps the stored tasks and processes of an actor from killing nodes again and again. Package outbox has the rules,
-// in crash.go. Marks need no instance of the actor, so they also cover its constructor and OnActivate.
+// This file keeps the stored tasks and processes of an actor from killing nodes again and again. Package attempt has the rules
+// for these poison messages. Marks need no instance of the actor, so they also cover its constructor and OnActivate.
 
 // suspects is what an actor in memory knows about its work that may kill the node.
 type suspects struct {
@@ -41,14 +39,14 @@ func (s *Shard) findSuspects(j *journal.Actor) *suspects {
 }
 
 // suspect describes work of an actor for the node's line. The number is that of a process, or 0.
-func (a *activation) suspect(number uint64, row *statev1.StoredTask) *outbox.Suspect {
+func (a *activation) suspect(number uint64, row *statev1.StoredTask) *attempt.Suspect {
 	s, key := a.shard, a.self.key
-	return &outbox.Suspect{ID: a.suspectID(number), Context: s.ctx, Retry: row.GetRetry(),
+	return &attempt.Suspect{ID: a.suspectID(number), Context: s.ctx, Retry: row.GetRetry(),
 		Timeout: storedtask.Timeout(row.GetMessage(), s.node.CallTimeout), Wake: func() { s.addWork(key, func(*activation) {}) }}
 }
 
-func (a *activation) suspectID(number uint64) outbox.SuspectID {
-	return outbox.SuspectID{Caller: a.shard.outbox.Caller, Key: a.self.key, Number: number}
+func (a *activation) suspectID(number uint64) attempt.SuspectID {
+	return attempt.SuspectID{Caller: a.shard.outbox.Caller, Key: a.self.key, Number: number}
 }
 
 // taskResult is what has become of a stored task that was due.
@@ -68,29 +66,24 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	row, number, put := d.tasks().Row(c.storedTask)
 	d.participant.Unlock()
 	t := row.GetRetry()
-	switch {
+	switch verdict := out.Before(t, out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos()))); {
 	case c.unfinished != nil || c.loadFailure != nil:
 	case !c.isElement && d.isQueued(c.method):
 		return d.moveToQueue(c)
-	case out.HasCrashed(t):
+	case verdict == attempt.CountCrash:
 		a.logCrash(row)
-		d.submitUpkeep(d.changesAfterFailure(c, outbox.Crash(t))...)
+		d.submitUpkeep(d.changesAfterFailure(c, attempt.Crash(t))...)
 		return d.settled()
-	case t.GetCrashes() > 0 || out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos())):
-		if t.GetCrashes() >= outbox.ApartCrashes && !awaited {
-			if !out.Line.Ask(a.suspect(0, row)) {
-				if outbox.IsMarked(t) {
-					d.submitUpkeep(put(outbox.WithRetry(row, outbox.Unmarked(t))))
-				}
-				return taskInTheLine
-			}
+	case verdict != attempt.Run:
+		isApart := verdict != attempt.Mark && !awaited
+		if !d.markOrQueue(row, put, isApart, a.suspect(0, row)) {
+			return taskInTheLine
+		}
+		if isApart {
 			defer func() {
 				_ = a.durable.flush() // the next suspect may crash the node, so the mark must be gone
 				out.Line.Leave(a.suspectID(0))
 			}()
-		}
-		if !outbox.IsMarked(t) {
-			d.submitUpkeep(put(outbox.WithRetry(row, out.Marked(t))))
 		}
 		if d.settled() == taskDelayed {
 			return taskDelayed
@@ -105,6 +98,20 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 		return taskChanged
 	}
 	return taskDelayed
+}
+
+// markOrQueue reports whether a suspect may run, and then submits its mark. One that runs apart may have to wait in the line, without a
+// mark. put returns the change that replaces its row.
+func (d *durable) markOrQueue(row *statev1.StoredTask, put func(*statev1.StoredTask) journal.Change, isApart bool, s *attempt.Suspect) bool {
+	out, t := d.activation.shard.outbox, row.GetRetry()
+	mayRun := !isApart || out.Line.Ask(s)
+	switch {
+	case mayRun && !attempt.IsMarked(t):
+		d.submitUpkeep(put(attempt.WithRetry(row, out.Marked(t))))
+	case !mayRun && attempt.IsMarked(t):
+		d.submitUpkeep(put(attempt.WithRetry(row, attempt.Unmarked(t))))
+	}
+	return mayRun
 }
 
 // settled waits until the turns of an actor are stored.
@@ -157,12 +164,12 @@ func (d *durable) screenProcesses(now int64) {
 	due := make(map[uint64]*statev1.StoredTask)
 	d.participant.Lock()
 	for number, row := range d.journal.NextProcesses {
-		isSuspect := row.GetRetry().GetCrashes() > 0 || d.suspects != nil && d.suspects.processes[number]
+		isSuspect := attempt.Suspicion(row.GetRetry(), d.suspects != nil && d.suspects.processes[number]) != attempt.Run
 		if isSuspect && d.journal.ProcessDue(row) <= now && a.shard.kind.process(row.GetMessage().GetMethod()) != nil {
 			due[number] = row
 		}
 	}
-	if s := d.suspects; s != nil && s.apart != 0 && !outbox.IsMarked(d.journal.Process(s.apart).GetRetry()) {
+	if s := d.suspects; s != nil && s.apart != 0 && !attempt.IsMarked(d.journal.Process(s.apart).GetRetry()) {
 		id := a.suspectID(s.apart)
 		d.afterCommit(func(error) { a.shard.outbox.Line.Leave(id) })
 		s.apart = 0
@@ -184,31 +191,24 @@ func (d *durable) screenProcesses(now int64) {
 // screenProcess is screenProcesses for one suspect that does not run.
 func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 	a, t := d.activation, row.GetRetry()
-	out := a.shard.outbox
-	if out.HasCrashed(t) {
+	verdict := a.shard.outbox.Before(t, true)
+	if verdict == attempt.CountCrash {
 		a.logCrash(row)
 		a.shard.kind.process(row.GetMessage().GetMethod()).Metrics.Failed()
-		next, _ := (&processActor{durable: d}).AddFailure(row, outbox.Crash(t))
+		next, _ := (&processActor{durable: d}).AddFailure(row, attempt.Crash(t))
 		next.WaitsNanos = 0
 		changes := []journal.Change{journal.PutProcess(number, next)}
-		if outbox.IsGivenUp(next.GetRetry()) {
+		if attempt.FateOf(next.GetRetry()) == attempt.GiveUp {
 			changes = []journal.Change{journal.RemoveProcess(number), d.tasks().NewDeadLetter(number, next)}
 		}
 		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
 		return
 	}
-	next := out.Marked(t)
-	if t.GetCrashes() >= outbox.ApartCrashes {
-		s, shard, key := a.suspect(number, row), a.shard, a.self.key
-		s.Unmark = func() { shard.unmarkProcess(key, number) }
-		if out.Line.Ask(s) {
-			d.suspects.apart = number
-		} else {
-			next = outbox.Unmarked(t)
-		}
-	}
-	if outbox.IsMarked(next) != outbox.IsMarked(t) {
-		d.submitUpkeep(journal.PutProcess(number, outbox.WithRetry(row, next)))
+	s, shard, key, isApart := a.suspect(number, row), a.shard, a.self.key, verdict != attempt.Mark
+	s.Unmark = func() { shard.unmarkProcess(key, number) }
+	put := func(next *statev1.StoredTask) journal.Change { return journal.PutProcess(number, next) }
+	if d.markOrQueue(row, put, isApart, s) && isApart {
+		d.suspects.apart = number
 	}
 }
 
@@ -223,38 +223,31 @@ func (s *Shard) unmarkProcess(key string, number uint64) {
 				return
 			}
 			row := (&processActor{durable: a.durable}).Process(number)
-			if !outbox.IsMarked(row.GetRetry()) {
+			if !attempt.IsMarked(row.GetRetry()) {
 				leave()
 				return
 			}
-			next := outbox.Unmarked(row.GetRetry())
+			next := attempt.Unmarked(row.GetRetry())
 			next.Outlasted++
-			w := journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutProcess(number, outbox.WithRetry(row, next))}}
+			w := journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutProcess(number, attempt.WithRetry(row, next))}}
 			w.OnStored(leave)
 			a.durable.submit(w)
 		})
 	})
 }
 
-// These codes of failures tell a sender that its message does not run: because another suspect is at the front of the line, and
-// because it has just got there itself.
-const codeBehind, codeAtFront = connect.CodeResourceExhausted, connect.CodeAlreadyExists
-
 // acceptApart lets the message of another node run alone. It returns the peer that gets the result, or a failure after which the
 // sender tries again. The first attempt at the front of the line fails, too. Otherwise the sender could not know after a crash
 // whether the message ran or waited.
 func (s *Shard) acceptApart(from Peer, c *call) (Peer, *rpc.Failure) {
-	line, id := s.outbox.Line, outbox.SuspectID{Caller: c.CallID.Session, Number: c.CallID.Sequence}
+	line, id := s.outbox.Line, attempt.SuspectID{Caller: c.CallID.Session, Number: c.CallID.Sequence}
 	known := line.IsFront(id)
-	waits := rpc.Unavailable("the message ran at several crashes of nodes, and waits until it can run alone")
-	if !line.Ask(&outbox.Suspect{ID: id, Context: s.ctx, Retry: &statev1.RetryState{Crashes: outbox.AloneCrashes},
-		Timeout: cmp.Or(c.method.spec.Options.Timeout, deliveryTimeout)}) {
-		waits.Code = codeBehind
-		return nil, waits
+	const waits = "the message ran at several crashes of nodes, and waits until it can run alone"
+	if !line.Ask(&attempt.Suspect{ID: id, Context: s.ctx, Retry: attempt.Alone(), Timeout: cmp.Or(c.method.spec.Options.Timeout, deliveryTimeout)}) {
+		return nil, rpc.Because(rpc.NoRoom, waits)
 	}
 	if !known {
-		waits.Code = codeAtFront
-		return nil, waits
+		return nil, rpc.Because(rpc.FirstInLine, waits)
 	}
 	return leavingPeer{from, func() { line.Leave(id) }}, nil
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
@@ -142,7 +142,7 @@ func (a *processActor) Room(size int) error {
 }
 
 // AddFailure implements process.Actor.
-func (a *processActor) AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (*statev1.StoredTask, []journal.Change) {
+func (a *processActor) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (*statev1.StoredTask, []journal.Change) {
 	a.participant.Lock()
 	defer a.participant.Unlock()
 	return a.tasks().AddFailure(row, fail)

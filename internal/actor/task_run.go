@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
@@ -122,7 +122,7 @@ func (d *durable) changesAfterSuccess(c *call) []journal.Change {
 }
 
 // changesAfterFailure returns the changes after the turn of a stored task has failed: a retry, or a dead letter.
-func (d *durable) changesAfterFailure(c *call, fail *outbox.FailedAttempt) []journal.Change {
+func (d *durable) changesAfterFailure(c *call, fail *attempt.Failure) []journal.Change {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = true
@@ -164,16 +164,16 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if c.unfinished != nil {
 		return c.unfinished.failed(c, fail)
 	}
-	if isTransient(fail) || fail.Outcome == guarantee.MaybeExecuted {
+	if fail.IsTransient() || fail.Outcome == guarantee.MaybeExecuted {
 		c.noteUndone()
 		return false
 	}
 	if a.loadAgain() != nil {
 		return false
 	}
-	attempt := storedFailure(fail, 0)
-	attempt.IsFinal = c.isElement && process.IsFinal(fail.Cause)
-	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, attempt)...)
+	failed := attempt.FailureOf(fail, 0)
+	failed.IsFinal = c.isElement && process.IsFinal(fail.Cause)
+	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, failed)...)
 	return true
 }
 

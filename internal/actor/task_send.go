@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
@@ -148,15 +149,15 @@ const (
 var _ outbox.Shard = (*Shard)(nil)
 
 // Send implements outbox.Shard. It retries as far as the message's delivery level allows.
-func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
+func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	n, m := s.node, d.Message
 	kind, ok := n.Table.Kind(m.GetKind())
 	if !ok {
 		reason, isFinal := n.Table.WhyUnknown(s.ctx, m.GetKind())
-		return &outbox.FailedAttempt{Reason: reason, Outcome: guarantee.NotExecuted, IsFinal: isFinal}
+		return &attempt.Failure{Reason: reason, Outcome: guarantee.NotExecuted, IsFinal: isFinal}
 	}
 	if fail := rpc.CheckHome(m.GetKind(), kind.Home, m.GetKey()); fail != nil { // the message is older than the homes
-		return storedFailure(fail, 0)
+		return attempt.FailureOf(fail, 0)
 	}
 	o := &rpc.Call{
 		Envelope: storedtask.Envelope(m), ActorID: rpc.ActorID{Kind: kind.Identity, Key: m.GetKey()},
@@ -164,7 +165,7 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 		Shard:  kind.ShardOf(m.GetKey()),
 		Task: link.Task{
 			Kind: link.TaskKind(m.GetTask()), Name: m.GetTimer(), Every: time.Duration(m.GetEveryNanos()), Due: m.GetDueNanos(),
-			Calendar: m.GetCalendar(), Apart: d.Retry.GetCrashes() >= outbox.AloneCrashes, HoldsMany: d.HoldsMany,
+			Calendar: m.GetCalendar(), Apart: attempt.IsAlone(d.Retry), HoldsMany: d.HoldsMany,
 		},
 		Payload: m.GetPayload(), Repeat: d.Repeat, IsOwn: d.IsOwn,
 	}
@@ -187,10 +188,10 @@ func (s *Shard) Send(d *outbox.Delivery) *outbox.FailedAttempt {
 	}
 	latest := *fail
 	latest.Outcome = outcome // without the outcomes of earlier attempts
-	if isTransient(&latest) {
+	if latest.IsTransient() {
 		timeout = 0
 	}
-	return storedFailure(fail, timeout)
+	return attempt.FailureOf(fail, timeout)
 }
 
 // Timeout implements outbox.Shard.
@@ -205,7 +206,7 @@ type attempts struct {
 	// at is the session of the node that the present attempt goes to, or empty.
 	at string
 	// stopped is the reason why no further attempt was made, or nil.
-	stopped *outbox.FailedAttempt
+	stopped *attempt.Failure
 }
 
 // Begin implements Attempts.
@@ -217,11 +218,11 @@ func (w *attempts) Begin(ctx context.Context, session string) *rpc.Failure {
 			return rpc.Unavailable("it is unknown whether the node of the attempt before has crashed: %v", err)
 		}
 		if d.RunsOn = ""; crashed {
-			w.stopped = outbox.Crash(d.Retry)
+			w.stopped = attempt.Crash(d.Retry)
 		}
 	}
 	if w.stopped == nil && d.NeedsMark && session == w.node.id {
-		w.stopped = &outbox.FailedAttempt{Unmarked: true, Outcome: guarantee.NotExecuted}
+		w.stopped = &attempt.Failure{Unmarked: true, Outcome: guarantee.NotExecuted}
 	}
 	if w.stopped != nil {
 		return rpc.FailedPrecondition("the sender of the message has to store something before the next attempt")
@@ -241,13 +242,13 @@ func (w *attempts) Failed(f *rpc.Failure) {
 	d := w.delivery
 	switch {
 	case w.at == "" || w.at == w.node.id:
-	case f.Outcome == guarantee.NotExecuted && f.Code == codeAtFront && f.Retryable:
+	case f.Rerun() == rpc.FirstInLine:
 		*d.Whereabouts = outbox.Whereabouts{FrontOn: w.at}
-		w.stopped = &outbox.FailedAttempt{AtFront: true}
-	case f.Outcome == guarantee.NotExecuted && f.Code != codeBehind: // for example, because the node has crashed
+		w.stopped = &attempt.Failure{AtFront: true}
+	case f.Outcome == guarantee.NotExecuted && f.Rerun() != rpc.NoRoom: // for example, because the node has crashed
 	case f.Outcome != guarantee.MaybeExecuted:
 		*d.Whereabouts = outbox.Whereabouts{} // the node has answered
-	case d.Retry.GetCrashes() < outbox.AloneCrashes || d.FrontOn == w.at:
+	case !attempt.IsAlone(d.Retry) || d.FrontOn == w.at:
 		d.RunsOn = w.at
 	}
 	w.at = ""

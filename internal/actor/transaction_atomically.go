@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -77,7 +76,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 		if retry == nil {
 			return err
 		}
-		if isNotShown(retry) {
+		if retry.Rerun() == rpc.NoPreview {
 			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNotShown).WithOutcome(guarantee.NotCommitted).Err()
 		}
 		age, refusesStorer = s.nextAge(), refusesStorer || s.refusesStorer()
@@ -164,7 +163,7 @@ func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ 
 	switch fail := s.storeParts(ctx, guarantee.ExactlyOnce, parts, statements...); {
 	case fail == nil:
 		f.decision = decisionOf(parts)
-	case fail.Code == connect.CodeAborted && fail.Outcome != guarantee.MaybeExecuted:
+	case fail.Rerun() == rpc.Conflict && fail.Outcome != guarantee.MaybeExecuted:
 		return fail, nil
 	default:
 		f.decision.Unknown = fail.Outcome == guarantee.MaybeExecuted

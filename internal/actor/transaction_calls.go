@@ -293,5 +293,5 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 
 // mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed run of a message's handler.
 func (t *Turn) mustNotSee(fail *rpc.Failure) bool {
-	return t.call.unfinished.waitsFor(fail) || t.call.durableOneWay() && isTransient(fail) && t.interruption() != nil
+	return t.call.unfinished.waitsFor(fail) || t.call.durableOneWay() && fail.IsTransient() && t.interruption() != nil
 }

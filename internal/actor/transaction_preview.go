@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/emptypb"
 
@@ -64,7 +63,7 @@ func (f *function) checkShown(ctx context.Context, reads []transaction.Part, err
 	switch {
 	case fail == nil:
 		return nil, err
-	case fail.Code == connect.CodeAborted:
+	case fail.Rerun() == rpc.Conflict:
 		return fail, nil
 	}
 	fail = rpc.Unavailable("nothing was stored, and there is no preview, because what it has read cannot be checked now: %s: try again",
@@ -107,15 +106,10 @@ func checkVersions(ctx context.Context, store state.Store, reads []transaction.P
 // ErrNotShown is the cause of the error of Show for a transaction that cannot be undone.
 var ErrNotShown = errors.New("cajun: the call has no preview")
 
-// notShown returns a failure that ends the whole transaction, even if a handler ignores it. It travels like a retry.
+// notShown returns a failure that ends the whole transaction, even if a handler ignores it.
 func notShown(format string, args ...any) *rpc.Failure {
-	f := rpc.FailedPrecondition("the call has no preview, and nothing was stored: "+format, args...)
-	f.RetryTransaction = true
-	return f
+	return rpc.Because(rpc.NoPreview, "the call has no preview, and nothing was stored: "+format, args...)
 }
-
-// isNotShown reports whether a reason for a retry is a failure of notShown.
-func isNotShown(retry *rpc.Failure) bool { return retry.Code == connect.CodeFailedPrecondition }
 
 // isShown reports whether a call belongs to a transaction that is shown.
 func (c *call) isShown() bool { return c.transaction != nil && c.transaction.IsShown() }

@@ -30,7 +30,7 @@ type WatchRun struct {
 // WatchResult describes a run that has ended.
 type WatchResult struct {
 	transaction.Seen
-	// Fail is the reason why the run does not count, or nil. Its code is Aborted if a writer or another run was in the way.
+	// Fail is the reason why the run does not count, or nil. Its Rerun is rpc.Conflict if a writer or another run was in the way.
 	Fail *rpc.Failure
 	// Waited is how long the calls have waited for their actors, and NodeWait how long work waits on the busiest of their nodes.
 	Waited, NodeWait time.Duration
@@ -153,7 +153,7 @@ func (s *Scope) addSeen(seen *transaction.Seen, fail *rpc.Failure) *rpc.Failure 
 // call works again. So a failure that can pass ends the run, and after another one the watch polls.
 func (s *Scope) noteFailure(fail *rpc.Failure) *rpc.Failure {
 	isRefusal := fail.Outcome == guarantee.NotExecuted && fail.Code != connect.CodeUnavailable
-	if !isTransient(fail) && (isRefusal || fail.Code == connect.CodeInternal) {
+	if !fail.IsTransient() && (isRefusal || fail.Code == connect.CodeInternal) {
 		s.See(transaction.Seen{IsPolled: true})
 		return fail
 	}

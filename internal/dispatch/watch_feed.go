@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
@@ -221,7 +220,7 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		switch {
 		case r.Fail == nil:
 			return u, r.Seen
-		case r.Fail.Code == connect.CodeAborted:
+		case r.Fail.Rerun() == rpc.Conflict:
 			spoiled++
 			sleep.For(ctx, r.Fail.Pause())
 		case run.Locks && time.Since(began) >= lockLimit && lockLimit < maxLock:

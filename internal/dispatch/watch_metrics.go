@@ -3,10 +3,10 @@ package dispatch
 import (
 	"sync/atomic"
 
-	"connectrpc.com/connect/v2"
 	"go.opentelemetry.io/otel/attribute"
 
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
 
@@ -41,7 +41,7 @@ func (c *watchCounts) add(run actor.WatchRun, r actor.WatchResult) {
 	switch {
 	case r.Fail == nil:
 		c.counted.Add(1)
-	case r.Fail.Code == connect.CodeAborted:
+	case r.Fail.Rerun() == rpc.Conflict:
 		c.spoiled.Add(1)
 	default:
 		c.failed.Add(1)

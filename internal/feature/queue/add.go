@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
@@ -159,7 +159,7 @@ func (r tasks) move(t *Turn, rules *statev1.QueueRules, method string, run store
 		return r.push(t, rules, element)
 	}
 	if fail := r.roomInQueue(nil, rules, method); fail != nil {
-		t.Changes = r.AfterFailure(run, &outbox.FailedAttempt{Reason: fail.Message, Waits: true, Pause: fullPause})
+		t.Changes = r.AfterFailure(run, &attempt.Failure{Reason: fail.Message, Waits: true, Pause: fullPause})
 		return nil
 	}
 	t.Changes = append(t.Changes, r.AfterTick(run)...)

@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/feature/queue/rate"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
@@ -224,8 +224,8 @@ func (r tasks) unmark(numbers []uint64) (changes []journal.Change) {
 		if row == nil {
 			row, put = r.Journal.Process(number), journal.PutProcess
 		}
-		if t := row.GetRetry(); outbox.IsMarked(t) && !r.Outbox.HasCrashed(t) {
-			changes = append(changes, put(number, outbox.WithRetry(row, outbox.Unmarked(t))))
+		if t := row.GetRetry(); attempt.IsMarked(t) && !r.Outbox.HasCrashed(t) {
+			changes = append(changes, put(number, attempt.WithRetry(row, attempt.Unmarked(t))))
 		}
 	}
 	return changes

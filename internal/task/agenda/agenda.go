@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // An Agenda has the next due time of each actor. It needs one entry per actor, and one time.Timer per shard.
 type Agenda struct {
-	clock  outbox.Clock
+	clock  attempt.Clock
 	loader Loader
 	mu     sync.Mutex
 	queue  queue
@@ -36,7 +36,7 @@ const (
 )
 
 // New returns an empty agenda. If isLimited is true, at most MaxWorking of its actors work at the same time.
-func New(clock outbox.Clock, loader Loader, isLimited bool) *Agenda {
+func New(clock attempt.Clock, loader Loader, isLimited bool) *Agenda {
 	return &Agenda{clock: clock, loader: loader, isLimited: isLimited}
 }
 

@@ -15,6 +15,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // This file delivers broadcasts, which are messages to many actors of one kind.
@@ -170,11 +171,11 @@ const quietFailures = 8
 func (q *queue) storeRefused(e *entry) {
 	o, p := q.outbox, e.page
 	refused := slices.Sorted(maps.Keys(p.refused))
-	refused = refused[:min(len(refused), maxRefused, max(1, journal.MaxItem/(proto.Size(single(p.of, ""))+2*maxReason)))]
+	refused = refused[:min(len(refused), maxRefused, max(1, journal.MaxItem/(proto.Size(single(p.of, ""))+2*attempt.MaxReason)))]
 	u := progressTo(e.sequence, p.behind(refused[len(refused)-1]+1))
 	for _, at := range refused {
 		row := NewDeadLetter(o.Clock, single(p.of, strings.ToValidUTF8(p.keys[at], "\uFFFD")),
-			&statev1.RetryState{Attempts: 1, Reason: shortened(p.refused[at]), FirstNanos: o.Clock.Elapsed()})
+			&statev1.RetryState{Attempts: 1, Reason: attempt.Shortened(p.refused[at]), FirstNanos: o.Clock.Elapsed()})
 		number := o.Sequencer.Next()
 		o.logDeadLetter(row, o.callID(number), 1)
 		u.Changes = append(u.Changes, journal.PutDead(number, row))

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // maxRetrying bounds how many dead letters of one actor are sent again at the same time. More of them
@@ -45,7 +46,7 @@ func (o *Outbox) CanRetry(sender string) bool {
 }
 
 // finishRetry stores the result of an attempt to send a dead letter again.
-func (q *queue) finishRetry(e *entry, failure *FailedAttempt) {
+func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 	o, sender := q.outbox, q.id.sender
 	o.mu.Lock()
 	delete(o.queues, q.id)
@@ -56,7 +57,7 @@ func (q *queue) finishRetry(e *entry, failure *FailedAttempt) {
 	change := journal.RemoveDead(e.sequence)
 	var row *statev1.StoredTask
 	if failure != nil {
-		row = AddTaskFailure(o.Clock, e.deadLetter, failure)
+		row, _ = attempt.After(o.Clock, e.deadLetter, failure)
 		row.Retry.Maybe = e.repeat
 		o.logDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
 		change = journal.PutDead(e.sequence, row)
@@ -112,7 +113,7 @@ func (o *Outbox) logDeadLetter(row *statev1.StoredTask, callID string, failures 
 		}
 	}
 	text := "the handler of a message fails again and again; the message is listed as a dead letter and retried"
-	if IsGivenUp(t) {
+	if attempt.FateOf(t) == attempt.GiveUp {
 		level = slog.LevelError
 		text = "a message is given up; it stays a dead letter until it is sent again or discarded"
 	}
@@ -127,4 +128,9 @@ func logLevel(n int) slog.Level {
 		return slog.LevelWarn
 	}
 	return slog.LevelDebug
+}
+
+// NewDeadLetter returns the row of a message that leaves its queue.
+func NewDeadLetter(clock attempt.Clock, m *statev1.Message, t *statev1.RetryState) *statev1.StoredTask {
+	return &statev1.StoredTask{Message: m, Retry: t, Since: clock.Now() / 1e6}
 }

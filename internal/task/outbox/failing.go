@@ -4,6 +4,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // Failing describes the messages for one method of an actor whose latest attempt has failed. They are tried again.
@@ -20,7 +21,7 @@ type Failing struct {
 }
 
 // FailingTask returns the description of one message or timer.
-func FailingTask(clock Clock, m *statev1.Message, t *statev1.RetryState) Failing {
+func FailingTask(clock attempt.Clock, m *statev1.Message, t *statev1.RetryState) Failing {
 	f := Failing{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Count: 1, Attempts: int(t.GetAttempts()),
 		Reason: t.GetReason(), Since: time.Now().Add(-clock.Since(t.GetFirstNanos()))}
 	if next := t.GetRetryNanos(); next != 0 {
@@ -43,7 +44,7 @@ func (f *Failing) Join(other Failing) {
 
 // failingFirst returns the description of the first message in a queue, if its latest attempt has failed. Messages behind
 // it wait, and do not count. The caller holds the outbox's lock.
-func failingFirst(clock Clock, q *queue) (f Failing, fails bool) {
+func failingFirst(clock attempt.Clock, q *queue) (f Failing, fails bool) {
 	if q.id.deadLetter != 0 || len(q.waiting) == 0 {
 		return f, false
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -36,7 +37,7 @@ type Shard interface {
 	// IsGone reports whether the node has lost or released the shard. The next owner delivers its messages.
 	IsGone() bool
 	// Send makes one attempt to deliver a message. It returns nil after the receiver has handled the message.
-	Send(d *Delivery) *FailedAttempt
+	Send(d *Delivery) *attempt.Failure
 	// Broadcast makes one attempt to bring a message to many actors, and returns the failures.
 	Broadcast(r *linkv1.BroadcastRequest) []*linkv1.BroadcastFailure
 	// ReadRows reads stored rows of an actor.
@@ -98,12 +99,12 @@ type Update struct {
 type Config struct {
 	Shard Shard
 	ID    state.Shard
-	Takeover
+	attempt.Takeover
 	// Context ends with the ownership.
 	Context context.Context
 	// Line is shared by all shards of the node.
-	Line    *Line
-	Clock   Clock
+	Line    *attempt.Line
+	Clock   attempt.Clock
 	Workers *Workers
 	// Metrics counts the dead letters. It is nil without metrics.
 	Metrics *telemetry.KindCounters

@@ -14,13 +14,14 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/state"
 )
 
 // fakeShard is a shard whose receivers run the function handle. Its store takes every update at once.
 type fakeShard struct {
-	handle func(d *Delivery) *FailedAttempt
+	handle func(d *Delivery) *attempt.Failure
 }
 
 func (s *fakeShard) Receiver(m *statev1.Message) (rpc.ActorID, bool) {
@@ -29,7 +30,7 @@ func (s *fakeShard) Receiver(m *statev1.Message) (rpc.ActorID, bool) {
 func (s *fakeShard) Delivers(bool) bool                     { return true }
 func (s *fakeShard) IsPaused() bool                         { return false }
 func (s *fakeShard) IsGone() bool                           { return false }
-func (s *fakeShard) Send(d *Delivery) *FailedAttempt        { return s.handle(d) }
+func (s *fakeShard) Send(d *Delivery) *attempt.Failure      { return s.handle(d) }
 func (s *fakeShard) Timeout(*statev1.Message) time.Duration { return time.Second }
 func (s *fakeShard) Store(_ string, u Update) {
 	if u.Stored != nil {
@@ -46,13 +47,13 @@ func (c fakeClock) Elapsed() int64              { return c.Now() }
 func (c fakeClock) Since(t int64) time.Duration { return -c.Until(t) }
 
 // test runs f in a bubble with an outbox whose messages go to handle.
-func test(t *testing.T, handle func(d *Delivery) *FailedAttempt, f func(o *Outbox)) {
+func test(t *testing.T, handle func(d *Delivery) *attempt.Failure, f func(o *Outbox)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		var workers sync.WaitGroup
 		defer workers.Wait()
 		o := New(Config{
-			Shard: &fakeShard{handle}, ID: state.Shard{Kind: "sender"}, Takeover: Takeover{Epoch: 1},
+			Shard: &fakeShard{handle}, ID: state.Shard{Kind: "sender"}, Takeover: attempt.Takeover{Epoch: 1},
 			Clock: fakeClock{}, Workers: NewWorkers(workers.Go), Logger: slog.New(slog.DiscardHandler),
 		})
 		o.Start()
@@ -81,9 +82,9 @@ func send(o *Outbox, key string, n int) (sequences []uint64) {
 func TestMessagesArriveInOrder(t *testing.T) {
 	var got []uint64 // no mutex: the race detector finds messages that are sent at the same time
 	attempts := 0
-	test(t, func(d *Delivery) *FailedAttempt {
+	test(t, func(d *Delivery) *attempt.Failure {
 		if attempts++; attempts%3 != 0 {
-			return &FailedAttempt{Reason: "no route", Outcome: guarantee.NotExecuted}
+			return &attempt.Failure{Reason: "no route", Outcome: guarantee.NotExecuted}
 		}
 		time.Sleep(time.Second)
 		got = append(got, d.ID.Sequence)
@@ -104,9 +105,9 @@ func TestMessagesArriveInOrder(t *testing.T) {
 func TestDeadLetterBlocksNoMessages(t *testing.T) {
 	var got []uint64
 	var poisoned uint64
-	test(t, func(d *Delivery) *FailedAttempt {
+	test(t, func(d *Delivery) *attempt.Failure {
 		if d.ID.Sequence == poisoned {
-			return &FailedAttempt{Reason: "no such account", Outcome: guarantee.Answered, Timeout: time.Second}
+			return &attempt.Failure{Reason: "no such account", Outcome: guarantee.Answered, Timeout: time.Second}
 		}
 		got = append(got, d.ID.Sequence)
 		return nil
@@ -131,7 +132,7 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 	var mu sync.Mutex
 	attempts := make(map[string]int)
 	var recovered chan struct{}
-	test(t, func(d *Delivery) *FailedAttempt {
+	test(t, func(d *Delivery) *attempt.Failure {
 		key := d.Message.GetKey()
 		mu.Lock()
 		attempts[key]++
@@ -141,7 +142,7 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 		case key == "healthy":
 			return nil
 		case first:
-			return &FailedAttempt{Reason: "no answer", Outcome: guarantee.MaybeExecuted}
+			return &attempt.Failure{Reason: "no answer", Outcome: guarantee.MaybeExecuted}
 		}
 		<-recovered
 		return nil
@@ -164,10 +165,10 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 // TestHeldBroadcastKeepsPauses checks that a message keeps its backoff while a broadcast waits for it.
 func TestHeldBroadcastKeepsPauses(t *testing.T) {
 	var attempts []time.Time
-	test(t, func(*Delivery) *FailedAttempt {
+	test(t, func(*Delivery) *attempt.Failure {
 		if attempts = append(attempts, time.Now()); len(attempts) < 6 {
 			time.Sleep(time.Nanosecond) // until the broadcast is there
-			return &FailedAttempt{Reason: "no route", Outcome: guarantee.NotExecuted}
+			return &attempt.Failure{Reason: "no route", Outcome: guarantee.NotExecuted}
 		}
 		return nil
 	}, func(o *Outbox) {
@@ -188,7 +189,7 @@ func TestFirstBackoff(t *testing.T) {
 		var longest time.Duration
 		for range 1000 {
 			clock := fakeClock{}
-			next := AddFailure(clock, new(statev1.Message), nil, &FailedAttempt{Timeout: time.Second})
+			next := attempt.AddFailure(clock, new(statev1.Message), nil, &attempt.Failure{Timeout: time.Second})
 			longest = max(longest, clock.Until(next.GetRetryNanos()))
 		}
 		if limit := guarantee.DefaultOneWayInitialBackoff; longest > limit || longest < limit*9/10 {

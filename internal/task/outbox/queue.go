@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // fullBackoff is the backoff of a message that its receiver has no room to remember. This state
@@ -145,7 +146,7 @@ func (q *queue) deliver() {
 		return
 	}
 	if o.HasCrashed(first.retry) {
-		q.conclude(first, Crash(first.retry))
+		q.conclude(first, attempt.Crash(first.retry))
 		return
 	}
 	if !o.Sequencer.hasRoom(q.id.receiver, first.sequence) {
@@ -186,7 +187,7 @@ func (q *queue) deliver() {
 }
 
 // conclude stores the result of an attempt, and ends the work of the worker. failure is nil if the message was handled.
-func (q *queue) conclude(first *entry, failure *FailedAttempt) {
+func (q *queue) conclude(first *entry, failure *attempt.Failure) {
 	o := q.outbox
 	q.failures++
 	first.marking = false
@@ -235,18 +236,18 @@ func (e *entry) noteOutcome(outcome guarantee.Outcome) {
 }
 
 // handlerFailed plans the next run of a failed handler, or makes the message a dead letter.
-func (q *queue) handlerFailed(first *entry, failure *FailedAttempt) {
+func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	o := q.outbox
-	t := AddFailure(o.Clock, first.message, first.retry, failure)
+	t := attempt.AddFailure(o.Clock, first.message, first.retry, failure)
 	t.Maybe = first.repeat
 	if failure.Crashed {
 		o.Logger.Warn("a node crashed while it may have run a message",
 			o.about(first.message, o.callID(first.sequence), "crashes", t.GetCrashes())...)
 	}
-	if t.GetCrashes() >= AloneCrashes {
+	if attempt.IsAlone(t) {
 		q.skipSuspects()
 	}
-	if IsGivenUp(t) || LeavesQueue(t) && o.Sequencer.canExcept(q.id.receiver) {
+	if fate := attempt.FateOf(t); fate == attempt.GiveUp || fate == attempt.StepAside && o.Sequencer.canExcept(q.id.receiver) {
 		dead := NewDeadLetter(o.Clock, first.message, t)
 		o.logDeadLetter(dead, o.callID(first.sequence), 1)
 		q.finish(first, dead)

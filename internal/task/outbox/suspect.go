@@ -6,9 +6,10 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
-// This file applies the rules of crash.go to the messages in a queue. A message needs a mark only for a receiver on the same
+// This file applies the rules for poison messages to the messages in a queue. A message needs a mark only for a receiver on the same
 // node, because otherwise the sender's node survives, and sees the crash itself.
 
 // markTime is how long a queue waits for its mark, or for the Line, before it looks again.
@@ -19,8 +20,8 @@ const markTime = 5 * time.Second
 func (q *queue) needsMark(e *entry, awaited bool) bool {
 	q.outbox.mu.Lock()
 	defer q.outbox.mu.Unlock()
-	crashes := e.retry.GetCrashes()
-	return (e.mayHaveRun || crashes > 0) && !e.ready && (!awaited || crashes >= AloneCrashes)
+	verdict := attempt.Suspicion(e.retry, e.mayHaveRun)
+	return verdict != attempt.Run && !e.ready && (!awaited || verdict == attempt.RunAlone)
 }
 
 // MarkedForCall returns the row of a queue's first message with a mark, if a call would wait for this message and it is a
@@ -28,23 +29,23 @@ func (q *queue) needsMark(e *entry, awaited bool) bool {
 func (o *Outbox) MarkedForCall(m journal.Outgoing) *statev1.StoredTask {
 	t := m.Row.GetRetry()
 	if o.HasCrashed(t) {
-		t = AddFailure(o.Clock, m.Row.GetMessage(), t, Crash(t))
+		t = attempt.AddFailure(o.Clock, m.Row.GetMessage(), t, attempt.Crash(t))
 	}
-	if journal.HasFailed(t) || IsMarked(t) || t.GetCrashes() == 0 && !o.MayHaveRun(m.Sequence, 0) {
+	if journal.HasFailed(t) || attempt.IsMarked(t) || attempt.Suspicion(t, o.MayHaveRun(m.Sequence, 0)) == attempt.Run {
 		return nil
 	}
-	return WithRetry(m.Row, o.Marked(t))
+	return attempt.WithRetry(m.Row, o.Marked(t))
 }
 
 // prepare stores the mark of the first message, when the Line lets it run. It ends the work of the worker.
 func (q *queue) prepare(e *entry) {
 	o := q.outbox
 	if e.marking && e.deadLetter != nil { // it may have been discarded, and then its updates are dropped
-		q.finishRetry(e, &FailedAttempt{Reason: e.retry.GetReason(), Outcome: guarantee.NotExecuted})
+		q.finishRetry(e, &attempt.Failure{Reason: e.retry.GetReason(), Outcome: guarantee.NotExecuted})
 		return
 	}
-	s := &Suspect{ID: q.suspectID(e), Context: o.Context, Retry: e.retry, Timeout: o.Shard.Timeout(e.message), Wake: q.resume}
-	if e.retry.GetCrashes() >= AloneCrashes && !o.Line.Ask(s) {
+	s := &attempt.Suspect{ID: q.suspectID(e), Context: o.Context, Retry: e.retry, Timeout: o.Shard.Timeout(e.message), Wake: q.resume}
+	if attempt.IsAlone(e.retry) && !o.Line.Ask(s) {
 		q.unmark(e)
 		q.release(markTime)
 		return
@@ -70,8 +71,8 @@ func (q *queue) awaitUpdate() {
 
 // unmark removes the mark of a message that does not run.
 func (q *queue) unmark(e *entry) {
-	if IsMarked(e.retry) {
-		q.storeRetry(e, Unmarked(e.retry), q.leaveLine(e, nil))
+	if attempt.IsMarked(e.retry) {
+		q.storeRetry(e, attempt.Unmarked(e.retry), q.leaveLine(e, nil))
 	}
 }
 
@@ -83,7 +84,7 @@ func (q *queue) storeRetry(e *entry, t *statev1.RetryState, stored func()) {
 	o.mu.Unlock()
 	change := journal.PutOutbox(e.sequence, &statev1.StoredTask{Message: e.message, Retry: t})
 	if e.deadLetter != nil {
-		e.deadLetter = WithRetry(e.deadLetter, t)
+		e.deadLetter = attempt.WithRetry(e.deadLetter, t)
 		change = journal.PutDead(e.sequence, e.deadLetter)
 	}
 	o.Shard.Store(q.id.sender, Update{Changes: []journal.Change{change}, DeadLetter: q.id.deadLetter, Stored: stored})
@@ -91,7 +92,7 @@ func (q *queue) storeRetry(e *entry, t *statev1.RetryState, stored func()) {
 
 // leaveLine returns the function for the commit that ends the present run of a message. That calls then, which may be nil.
 func (q *queue) leaveLine(e *entry, then func()) func() {
-	if !IsMarked(e.retry) {
+	if !attempt.IsMarked(e.retry) {
 		return then
 	}
 	return func() {
@@ -101,8 +102,8 @@ func (q *queue) leaveLine(e *entry, then func()) func() {
 	}
 }
 
-func (q *queue) suspectID(e *entry) SuspectID {
-	return SuspectID{Caller: q.outbox.Caller, Key: q.id.sender, Number: e.sequence}
+func (q *queue) suspectID(e *entry) attempt.SuspectID {
+	return attempt.SuspectID{Caller: q.outbox.Caller, Key: q.id.sender, Number: e.sequence}
 }
 
 // resume ends the pause of a queue that waits for its mark or for the Line.

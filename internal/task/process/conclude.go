@@ -9,7 +9,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // runAndConclude runs the process until it ends, fails, or only waits, and stores which of them.
@@ -151,7 +151,7 @@ const roomPause = 5 * time.Second
 func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
 	p := r.process
 	r.method.Metrics.Failed()
-	fail := &outbox.FailedAttempt{Reason: cause.Error(), Timeout: time.Second}
+	fail := &attempt.Failure{Reason: cause.Error(), Timeout: time.Second}
 	fail.Pause, fail.PausesQueue = rpc.HandlerError(cause).NamedPause()
 	next, changes := a.AddFailure(row, fail)
 	next.WaitsNanos = 0
@@ -159,10 +159,10 @@ func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (cha
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step
 	} else if errors.Is(cause, rpc.ErrMemoryFull) { // the run does not count, because the process is not the reason
 		reason := next.GetRetry().GetReason()
-		next.Retry = outbox.Unmarked(row.GetRetry())
+		next.Retry = attempt.Unmarked(row.GetRetry())
 		next.Retry.Reason, next.Retry.RetryNanos = reason, p.Clock.Now()+int64(roomPause)
 	}
-	if !outbox.IsGivenUp(next.GetRetry()) {
+	if attempt.FateOf(next.GetRetry()) != attempt.GiveUp {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		if due := r.nextDue(); due > p.Clock.Now() { // a wait beside the step that fails must end in time

@@ -10,7 +10,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // Config describes a shard to its processes.
@@ -20,7 +20,7 @@ type Config struct {
 	Method func(name string) *Method
 	// Context ends when the node loses the shard.
 	Context context.Context
-	Clock   outbox.Clock
+	Clock   attempt.Clock
 	// Go runs a goroutine that the node waits for.
 	Go func(func())
 	// Places is shared by all shards of the node.
@@ -103,7 +103,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 				ready = append(ready, func(error) { run.wakeWaits() })
 			}
 		case s.isDraining():
-		case at <= now && outbox.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
+		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && running[method] >= j.Queue(method).AtOnce(): // a dead letter has come back, and the end of a run wakes the actor
 		case at <= now && s.Method(method) != nil && !s.queued[key] && !admit(method, number):
 			next = now

@@ -6,7 +6,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // Shard is the shard whose actors have the processes. Package actor implements it.
@@ -46,7 +46,7 @@ type Actor interface {
 	// Room returns an error if the actor has no room for another result with this size.
 	Room(size int) error
 	// AddFailure returns the row of a process after one more failure, and the change of its queue if there is one.
-	AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (next *statev1.StoredTask, changes []journal.Change)
+	AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next *statev1.StoredTask, changes []journal.Change)
 	// Store adds changes to the commit of the turn.
 	Store(changes ...journal.Change) error
 }

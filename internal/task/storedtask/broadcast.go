@@ -8,7 +8,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // AcceptBroadcast returns the change that stores the message of a broadcast with its receiver. failed is the first run of its handler, or
@@ -16,10 +16,10 @@ import (
 //
 // An actor without room lets the broadcast wait while it works its messages off. If they fail, that may take a day, and all other
 // receivers would wait, too. So this message is given up at once then.
-func (r Rules) AcceptBroadcast(row *statev1.StoredTask, failed *outbox.FailedAttempt) (none journal.Change, _ *rpc.Failure) {
+func (r Rules) AcceptBroadcast(row *statev1.StoredTask, failed *attempt.Failure) (none journal.Change, _ *rpc.Failure) {
 	if failed != nil {
-		row.Retry = outbox.AddFailure(r.Outbox.Clock, row.GetMessage(), nil, failed)
-		if outbox.IsGivenUp(row.GetRetry()) {
+		row.Retry = attempt.AddFailure(r.Outbox.Clock, row.GetMessage(), nil, failed)
+		if attempt.FateOf(row.GetRetry()) == attempt.GiveUp {
 			return r.NewDeadLetter(r.NextNumber(), row), nil
 		}
 	}

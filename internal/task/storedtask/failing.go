@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
@@ -19,7 +20,7 @@ type Failing struct {
 }
 
 // Set replaces the failing tasks of an actor by those in its journal. It returns false if there are none.
-func (f *Failing) Set(key string, j *journal.Actor, clock outbox.Clock) (fails bool) {
+func (f *Failing) Set(key string, j *journal.Actor, clock attempt.Clock) (fails bool) {
 	tasks := failingTasks(j, clock)
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -47,7 +48,7 @@ func (f *Failing) All() (list []outbox.Failing) {
 }
 
 // failingTasks returns the accepted messages and the timers whose handlers have failed, by method.
-func failingTasks(j *journal.Actor, clock outbox.Clock) (tasks []outbox.Failing) {
+func failingTasks(j *journal.Actor, clock attempt.Clock) (tasks []outbox.Failing) {
 	for row := range j.Failing {
 		f := outbox.FailingTask(clock, row.GetMessage(), row.GetRetry())
 		if i := slices.IndexFunc(tasks, func(known outbox.Failing) bool { return known.Method == f.Method }); i >= 0 {

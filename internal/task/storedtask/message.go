@@ -8,7 +8,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -24,7 +24,7 @@ func NewMessage(to rpc.ActorID, m *rpc.Method, name string, task link.TaskKind, 
 		Kind: to.Kind, Key: to.Key, Method: name, Task: uint32(task), TimeoutNanos: int64(m.Options.Timeout),
 		Level: uint32(e.Level), Hops: e.Hops, Headers: e.Headers,
 	}
-	outbox.SetRetryPolicy(row, m.Options.Retry)
+	attempt.SetRetryPolicy(row, m.Options.Retry)
 	if req == nil {
 		return row, nil
 	}

@@ -9,7 +9,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // This file decides what failures, waits and deletions do to the elements of queues. Package queue adds and runs them.
@@ -23,7 +23,7 @@ func (r Rules) EditQueue(changes journal.Pending, method string) *statev1.Queue 
 }
 
 // AddFailure returns the row of a task after one more failure, and the change of its queue if there is one.
-func (r Rules) AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (next *statev1.StoredTask, changes []journal.Change) {
+func (r Rules) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next *statev1.StoredTask, changes []journal.Change) {
 	method := row.GetMessage().GetMethod()
 	if q := r.Journal.Queue(method); q != nil {
 		fail.Blocks, fail.Resumed = q.GetRules().GetStrictOrder(), q.GetResumedNanos()
@@ -34,18 +34,19 @@ func (r Rules) AddFailure(row *statev1.StoredTask, fail *outbox.FailedAttempt) (
 			changes = append(changes, journal.PutQueue(method, held))
 		}
 	}
-	return outbox.AddTaskFailure(r.Outbox.Clock, row, fail), changes
+	next, _ = attempt.After(r.Outbox.Clock, row, fail)
+	return next, changes
 }
 
 // afterFailureInFront is AfterFailure for an element of a queue. Its retried dead letters leave half of their room to other methods.
 // Further ones stay in the front.
-func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail *outbox.FailedAttempt) []journal.Change {
+func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail *attempt.Failure) []journal.Change {
 	next, changes := r.AddFailure(row, fail)
 	t, have := next.GetRetry(), r.Journal.Counts()
-	switch isPassed := row.GetSince() != 0; {
-	case !outbox.IsGivenUp(t) && !outbox.LeavesQueue(t):
+	switch fate, isPassed := attempt.FateOf(t), row.GetSince() != 0; {
+	case fate == attempt.Retry:
 		next.Since = 0
-	case !outbox.IsGivenUp(t) && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
+	case fate == attempt.StepAside && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
 		next.Since = cmp.Or(next.GetSince(), r.now()/1e6)
 	case isPassed && row.GetInbox(): // it was a dead letter before this run
 		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))

@@ -7,7 +7,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/timer"
 )
 
@@ -75,7 +75,7 @@ func (r Rules) AfterTick(run Run) []journal.Change {
 
 // AfterFailure returns the changes after a run has failed. The task is retried, or becomes a dead letter. A failure without a
 // timeout gets that of the task.
-func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Change {
+func (r Rules) AfterFailure(run Run, fail *attempt.Failure) []journal.Change {
 	j := r.Journal
 	dead, inbox, tick := j.Dead(run.Inbox), j.InboxRow(run.Inbox), j.TimerNamed(run.Timer)
 	front := j.Front(run.Inbox)
@@ -88,26 +88,27 @@ func (r Rules) AfterFailure(run Run, fail *outbox.FailedAttempt) []journal.Chang
 	if row == front {
 		return r.afterFailureInFront(run.Inbox, row, fail)
 	}
-	next := outbox.AddTaskFailure(r.Outbox.Clock, row, fail)
+	next, fate := attempt.After(r.Outbox.Clock, row, fail)
 	t := next.GetRetry()
 	switch row {
 	case dead:
 		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
 		return []journal.Change{journal.PutDead(run.Inbox, next)}
 	case inbox:
-		if outbox.LeavesQueue(t) && hasRoom || outbox.IsGivenUp(t) {
+		if fate == attempt.StepAside && hasRoom || fate == attempt.GiveUp {
 			return []journal.Change{journal.RemoveInbox(run.Inbox), r.NewDeadLetter(run.Inbox, next)}
 		}
 		return []journal.Change{journal.PutInbox(run.Inbox, next)}
 	}
 	hasRoom = j.HasArchive() || hasRoom && r.RoomFor(proto.Size(tick)) == nil
-	if outbox.IsGivenUp(t) && (run.Next == timer.Unknown || !hasRoom) {
-		t.RetryNanos = r.now() + int64(outbox.RetryPolicy(m).MaxBackoff) // until there is room for a dead letter
+	if fate == attempt.GiveUp && (run.Next == timer.Unknown || !hasRoom) {
+		fate = attempt.Retry
+		t.RetryNanos = r.now() + int64(attempt.RetryPolicy(m).MaxBackoff) // until there is room for a dead letter
 		if fail.Crashed {
-			t.RetryNanos = max(t.RetryNanos, r.now()+int64(outbox.RetryPeriod))
+			t.RetryNanos = max(t.RetryNanos, r.now()+int64(attempt.RetryPeriod))
 		}
 	}
-	if !outbox.IsGivenUp(t) {
+	if fate != attempt.GiveUp {
 		return []journal.Change{journal.PutTimer(run.Timer, next)}
 	}
 	letter := &statev1.StoredTask{Message: m, Retry: t, Sender: run.CallID, CallId: run.CallID, DueNanos: run.Due, Ticks: run.Ticks}

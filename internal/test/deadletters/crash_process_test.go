@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 func TestPoisonedProcessIsGivenUp(t *testing.T) { forEach(t, processSorts(), testPoisonIsGivenUp) }
@@ -26,7 +26,7 @@ func TestFinishedStepResetsCrashes(t *testing.T) {
 	forEach(t, []string{step}, func(t *testing.T, sort string) {
 		w := newWorld(t, 0, 1)
 		w.work = func(ctx context.Context, name string) error {
-			if w.count(&w.begun, name) < outbox.MinCrashes {
+			if w.count(&w.begun, name) < attempt.MinCrashes {
 				return w.kill(ctx)
 			}
 			return nil
@@ -40,7 +40,7 @@ func TestFinishedStepResetsCrashes(t *testing.T) {
 func TestInnocentSteps(t *testing.T) {
 	const slowStep = "slow step"
 	forEach(t, []string{step, slowStep, timer, message}, func(t *testing.T, sort string) {
-		maxAttempts, delay, crashes := 1, time.Duration(0), outbox.MinCrashes
+		maxAttempts, delay, crashes := 1, time.Duration(0), attempt.MinCrashes
 		if sort == slowStep {
 			sort, maxAttempts, delay, crashes = step, 0, 5*time.Second, 0
 		}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -38,7 +38,7 @@ func TestPoisonIsGivenUp(t *testing.T) { forEach(t, handlerSorts(), testPoisonIs
 
 // testPoisonIsGivenUp also checks that a dead letter that is sent again starts anew.
 func testPoisonIsGivenUp(t *testing.T, sort string) {
-	for maxAttempts, crashes := range map[int]int{0: outbox.MaxCrashes, 1: outbox.MinCrashes, 4: 5} {
+	for maxAttempts, crashes := range map[int]int{0: attempt.MaxCrashes, 1: attempt.MinCrashes, 4: 5} {
 		w := newWorld(t, 1, maxAttempts)
 		w.work = func(ctx context.Context, _ string) error { return w.kill(ctx) }
 		w.begin(sort, "a", "poison", 0)
@@ -67,7 +67,7 @@ func TestPoisonedRetryOfDeadLetter(t *testing.T) {
 			return w.kill(ctx)
 		}
 		w.begin(sort, "a", "poison", 0)
-		wantGivenUp(w, outbox.MaxCrashes)
+		wantGivenUp(w, attempt.MaxCrashes)
 	})
 }
 
@@ -77,7 +77,7 @@ func testPoisonedActivation(t *testing.T, sort string) {
 	w := newWorld(t, 1, 1)
 	w.activate = func(ctx context.Context, _ string) error { return w.kill(ctx) }
 	w.begin(sort, "a", "poison", 0)
-	wantGivenUp(w, outbox.MinCrashes)
+	wantGivenUp(w, attempt.MinCrashes)
 }
 
 func TestOrdinaryCrashes(t *testing.T) { forEach(t, handlerSorts(), testOrdinaryCrashes) }
@@ -85,7 +85,7 @@ func TestOrdinaryCrashes(t *testing.T) { forEach(t, handlerSorts(), testOrdinary
 // testOrdinaryCrashes: work with one attempt survives three crashes, and any number of closed nodes between them.
 func testOrdinaryCrashes(t *testing.T, sort string) {
 	w := newWorld(t, 1, 1)
-	const runs = 4 * (outbox.MinCrashes - 1)
+	const runs = 4 * (attempt.MinCrashes - 1)
 	w.work = func(ctx context.Context, name string) error {
 		if w.count(&w.begun, name) > runs {
 			return nil
@@ -111,7 +111,7 @@ func TestRepeatingTimerGoesOn(t *testing.T) {
 	forEach(t, []string{timer}, func(t *testing.T, _ string) {
 		w := newWorld(t, 0, 1)
 		w.work = func(ctx context.Context, name string) error {
-			if w.count(&w.begun, name) > outbox.MinCrashes {
+			if w.count(&w.begun, name) > attempt.MinCrashes {
 				return nil
 			}
 			return w.kill(ctx)
@@ -119,7 +119,7 @@ func TestRepeatingTimerGoesOn(t *testing.T) {
 		if err := w.schedule(cajun.NewPid(w.Client(), w.workers, "a"), "poison", cajun.Timer{Name: "t", After: time.Second, Every: time.Minute}); err != nil {
 			t.Fatal(err)
 		}
-		wantGivenUp(w, outbox.MinCrashes)
+		wantGivenUp(w, attempt.MinCrashes)
 		w.untilDone("poison")
 	})
 }
@@ -160,7 +160,7 @@ func TestInnocentHandlers(t *testing.T) {
 		for _, name := range names {
 			w.untilDone(name)
 		}
-		wantGivenUp(w, outbox.MinCrashes)
+		wantGivenUp(w, attempt.MinCrashes)
 	})
 }
 
@@ -186,7 +186,7 @@ func TestManyDueTimers(t *testing.T) {
 			}
 		}
 		w.until("all timers have run", func() bool { return w.count(&w.done, "innocent") >= timers })
-		if wantGivenUp(w, outbox.MinCrashes); time.Since(due) > timers*each/4 {
+		if wantGivenUp(w, attempt.MinCrashes); time.Since(due) > timers*each/4 {
 			t.Errorf("the timers took %v", time.Since(due))
 		}
 	})
@@ -243,7 +243,7 @@ func TestPoisonThatCallsWaitFor(t *testing.T) {
 			for call(w, sort) != nil && t.Context().Err() == nil {
 			}
 		}()
-		wantGivenUp(w, outbox.MinCrashes)
+		wantGivenUp(w, attempt.MinCrashes)
 		<-answered
 	})
 }
@@ -261,7 +261,7 @@ func (s *counting) Commit(ctx context.Context, commits []state.Commit) error {
 		}
 		for _, row := range c.Put {
 			task := new(statev1.StoredTask)
-			if strings.ContainsAny(row.Name[:1], "oidtp") && proto.Unmarshal(row.Value, task) == nil && outbox.IsMarked(task.GetRetry()) {
+			if strings.ContainsAny(row.Name[:1], "oidtp") && proto.Unmarshal(row.Value, task) == nil && attempt.IsMarked(task.GetRetry()) {
 				s.marks.Add(1)
 			}
 		}

@@ -1,4 +1,4 @@
-package outbox
+package attempt
 
 import (
 	"fmt"
@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// This file has the rules for stored work that may kill its node: messages, timers and processes.
+// This file has the rules for poison messages: stored work that kills its node. That can also be a timer or a process.
 //
 //  1. Healthy work stores nothing before it runs. So after a crash, all work that was due is a suspect.
 //  2. A suspect stores a mark before each run. The result of the run replaces the mark.
@@ -17,10 +17,10 @@ import (
 //  4. From then on the suspect runs apart from others like it, see Line. So crashes tell it from innocent work.
 
 const (
-	// ApartCrashes is the number of crashes after which a suspect waits in the Line.
-	ApartCrashes = 2
-	// AloneCrashes is the number of crashes after which a handler runs alone. Calls do not wait for its message any more.
-	AloneCrashes = 3
+	// apartCrashes is the number of crashes after which a suspect waits in the Line.
+	apartCrashes = 2
+	// aloneCrashes is the number of crashes after which a handler runs alone. Calls do not wait for its message any more.
+	aloneCrashes = 3
 	// MinCrashes is the number of crashes before which no crash gives work up, whatever its retry policy says. The
 	// earlier ones also hit innocent work. After MaxCrashes, work is given up in any case.
 	MinCrashes, MaxCrashes = 4, 6
@@ -44,6 +44,49 @@ func (o Takeover) MayHaveRun(number uint64, due int64) bool {
 func (o Takeover) HasCrashed(t *statev1.RetryState) bool {
 	return o.AfterCrash && IsMarked(t) && t.GetRunningEpoch() != o.Epoch
 }
+
+// Verdict is what has to happen before an attempt. RunApart includes Mark, and RunAlone includes both.
+type Verdict uint8
+
+const (
+	// Run is for work that is no suspect.
+	Run Verdict = iota
+	// Mark means that the work stores a mark first, unless it has one.
+	Mark
+	// RunApart means that it also waits in the Line, unless a call waits for it. A message at its sender does so from RunAlone on.
+	RunApart
+	// RunAlone means that calls do not wait for it any more.
+	RunAlone
+	// CountCrash means that it does not run now. The failure of Crash is stored instead.
+	CountCrash
+)
+
+// Before returns the verdict about the next attempt of work with this record, which may be nil.
+func (o Takeover) Before(t *statev1.RetryState, mayHaveRun bool) Verdict {
+	if o.HasCrashed(t) {
+		return CountCrash
+	}
+	return Suspicion(t, mayHaveRun)
+}
+
+// Suspicion is Before for work whose crashes are all counted.
+func Suspicion(t *statev1.RetryState, mayHaveRun bool) Verdict {
+	switch crashes := t.GetCrashes(); {
+	case crashes >= aloneCrashes:
+		return RunAlone
+	case crashes >= apartCrashes:
+		return RunApart
+	case crashes > 0 || mayHaveRun:
+		return Mark
+	}
+	return Run
+}
+
+// IsAlone reports whether work with this record gets RunAlone.
+func IsAlone(t *statev1.RetryState) bool { return Suspicion(t, false) == RunAlone }
+
+// Alone returns a record for which IsAlone is true. It stands for a message whose record is at another node.
+func Alone() *statev1.RetryState { return &statev1.RetryState{Crashes: aloneCrashes} }
 
 // Marked returns a copy of the record with the mark of this owner. The record may be nil.
 func (o Takeover) Marked(t *statev1.RetryState) *statev1.RetryState {
@@ -74,8 +117,8 @@ func WithRetry(row *statev1.StoredTask, t *statev1.RetryState) *statev1.StoredTa
 }
 
 // Crash returns the failure of a run whose node has crashed. t is the record before that run.
-func Crash(t *statev1.RetryState) *FailedAttempt {
-	return &FailedAttempt{Crashed: true, Outcome: guarantee.MaybeExecuted, Timeout: 1, Reason: fmt.Sprintf(
+func Crash(t *statev1.RetryState) *Failure {
+	return &Failure{Crashed: true, Outcome: guarantee.MaybeExecuted, Timeout: 1, Reason: fmt.Sprintf(
 		"its node crashed while it ran (crash %d): it may kill its node, for example because it needs too much memory or "+
 			"calls os.Exit; look for the cause in the logs of the crashed nodes", t.GetCrashes()+1)}
 }

@@ -1,4 +1,9 @@
-package outbox
+// Package attempt has the rules for stored work that fails: messages at their sender or receiver, timers, elements of queues and
+// processes. It keeps no work. Rows go in, and a decision comes out.
+//
+//   - Takeover.Before decides what happens before an attempt, because the work may be a poison message (crash.go, line.go).
+//   - After decides what follows a failed one (retry.go).
+package attempt
 
 import (
 	"cmp"
@@ -6,14 +11,12 @@ import (
 	"strings"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// This file plans the retries of stored messages whose handlers fail. The receiving side uses the same rules
-// for messages that an actor has accepted, and for timers.
+// This file plans what follows a failed attempt.
 
 // RetryPeriod is how long a stored message is retried while its handler fails. A limit of attempts in the
 // message's retry policy replaces the period.
@@ -25,8 +28,8 @@ const (
 	// the first run. Time in which the receiver could not handle messages does not count.
 	maxQueuedRuns = 10
 	maxQueuedTime = time.Minute
-	// maxReason bounds the stored text of a failure, in bytes.
-	maxReason = 1 << 10
+	// MaxReason bounds the stored text of a failure, in bytes.
+	MaxReason = 1 << 10
 )
 
 // Clock is the time on which all nodes of the cluster agree.
@@ -40,8 +43,8 @@ type Clock interface {
 	Since(elapsed int64) time.Duration
 }
 
-// FailedAttempt describes a failed attempt to deliver or to handle a message.
-type FailedAttempt struct {
+// Failure describes a failed attempt to deliver or to handle a message.
+type Failure struct {
 	Reason  string
 	Outcome guarantee.Outcome
 	// Timeout is the longest time that the handler can have run. It is 0 if the failure does not depend on the
@@ -83,10 +86,10 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
-func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *FailedAttempt) *statev1.RetryState {
+func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failure) *statev1.RetryState {
 	if f.Waits {
 		next := Unmarked(t)
-		next.Reason, next.RetryNanos, next.Blocks = shortened(f.Reason), clock.Now()+int64(f.Pause), f.Blocks
+		next.Reason, next.RetryNanos, next.Blocks = Shortened(f.Reason), clock.Now()+int64(f.Pause), f.Blocks
 		if next.GetFirstNanos() != 0 {
 			next.FirstNanos += int64(f.Pause) // the wait is no part of the RetryPeriod
 		}
@@ -98,7 +101,7 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 		return next
 	}
 	next := &statev1.RetryState{
-		Attempts: t.GetAttempts(), Reason: shortened(f.Reason), Maybe: t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted,
+		Attempts: t.GetAttempts(), Reason: Shortened(f.Reason), Maybe: t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted,
 		FirstNanos: cmp.Or(t.GetFirstNanos(), clock.Elapsed()), HeldNanos: t.GetHeldNanos(),
 		Crashes: t.GetCrashes(), Outlasted: t.GetOutlasted(), Blocks: f.Blocks,
 	}
@@ -130,29 +133,46 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Faile
 	return next
 }
 
-func shortened(reason string) string {
-	if reason = strings.ToValidUTF8(reason, "\uFFFD"); len(reason) <= maxReason {
+// Shortened returns a reason as it is stored.
+func Shortened(reason string) string {
+	if reason = strings.ToValidUTF8(reason, "\uFFFD"); len(reason) <= MaxReason {
 		return reason
 	}
-	return strings.ToValidUTF8(reason[:maxReason], "") + "…"
+	return strings.ToValidUTF8(reason[:MaxReason], "") + "…"
 }
 
-// IsGivenUp reports whether a message is not retried any more.
-func IsGivenUp(t *statev1.RetryState) bool { return t.GetRetryNanos() == 0 }
+// Fate is what becomes of work after a failed attempt.
+type Fate uint8
 
-// LeavesQueue reports whether a failing message stops blocking the messages behind it.
-func LeavesQueue(t *statev1.RetryState) bool {
-	return !t.GetBlocks() && (t.GetAttempts() >= maxQueuedRuns || time.Duration(t.GetHeldNanos()) > maxQueuedTime)
+const (
+	// Retry means that it runs again, and the work behind it waits.
+	Retry Fate = iota
+	// StepAside means that it runs again as a dead letter, so that the work behind it goes on. Without room for that, it is a Retry.
+	StepAside
+	// GiveUp means that it is a dead letter which does not run again.
+	GiveUp
+)
+
+// FateOf returns the fate of work with this record of failed attempts.
+func FateOf(t *statev1.RetryState) Fate {
+	switch {
+	case t.GetRetryNanos() == 0:
+		return GiveUp
+	case !t.GetBlocks() && (t.GetAttempts() >= maxQueuedRuns || time.Duration(t.GetHeldNanos()) > maxQueuedTime):
+		return StepAside
+	}
+	return Retry
 }
 
-// NewDeadLetter returns the row of a message that leaves its queue.
-func NewDeadLetter(clock Clock, m *statev1.Message, t *statev1.RetryState) *statev1.StoredTask {
-	return &statev1.StoredTask{Message: m, Retry: t, Since: clock.Now() / 1e6}
+// After returns a copy of the row of a stored task with one more failure, and its fate.
+func After(clock Clock, row *statev1.StoredTask, f *Failure) (*statev1.StoredTask, Fate) {
+	next := WithRetry(row, AddFailure(clock, row.GetMessage(), row.GetRetry(), f))
+	return next, FateOf(next.GetRetry())
 }
 
-// AddTaskFailure returns the row of a stored task after one more failure.
-func AddTaskFailure(clock Clock, row *statev1.StoredTask, f *FailedAttempt) *statev1.StoredTask {
-	next := proto.CloneOf(row)
-	next.Retry = AddFailure(clock, row.GetMessage(), row.GetRetry(), f)
-	return next
+// FailureOf returns the part of a call's failure that is stored with its message. timeout is Failure.Timeout.
+func FailureOf(f *rpc.Failure, timeout time.Duration) *Failure {
+	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout, Waits: f.IsQueueFull()}
+	failed.Pause, failed.PausesQueue = f.NamedPause()
+	return failed
 }

@@ -1,4 +1,4 @@
-package outbox
+package attempt
 
 import (
 	"context"
@@ -111,7 +111,7 @@ func (l *Line) Leave(id SuspectID) {
 
 // leadTime returns how long a suspect stays at the front.
 func (l *Line) leadTime(s *Suspect) time.Duration {
-	if s.Unmark == nil && s.Retry.GetCrashes() >= AloneCrashes {
+	if s.Unmark == nil && IsAlone(s.Retry) {
 		return min(s.Timeout, maxLead) + arriveTime
 	}
 	d := min(shortLead, lineTime/time.Duration(len(l.waiting)+1))

@@ -1,0 +1,69 @@
+package rpc
+
+import (
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/guarantee"
+)
+
+// Rerun is the reason why a call has to be made again. The link has no field for it, so this file maps it to the codes and flags
+// that all releases send.
+type Rerun uint8
+
+const (
+	// NoRerun is the Rerun of all other failures.
+	NoRerun Rerun = iota
+	// Conflict means that other work was in the way of the transaction, or that what it has read is outdated.
+	Conflict
+	// NoPreview ends a whole preview, because it cannot be undone. It travels like a Conflict, so that no handler can ignore it.
+	NoPreview
+	// OlderNode comes from a node of v0.4.0 that cannot store the first rows of a kind until all nodes are updated.
+	OlderNode
+	// NoRoom means that the node has not run the call, for example because another poison message runs alone.
+	NoRoom
+	// FirstInLine means that a suspected poison message has got to the front of the node's line, and runs at the next attempt.
+	FirstInLine
+)
+
+// Because returns the failure for a reason. Only older releases send OlderNode.
+func Because(r Rerun, format string, args ...any) *Failure {
+	f := Refuse(connect.CodeAborted, format, args...)
+	switch r {
+	case Conflict:
+		f.RetryTransaction = true
+	case NoPreview:
+		f.Code, f.RetryTransaction = connect.CodeFailedPrecondition, true
+	case NoRoom:
+		f.Code, f.Retryable = connect.CodeResourceExhausted, true
+	case FirstInLine:
+		f.Code, f.Retryable = connect.CodeAlreadyExists, true
+	}
+	return f
+}
+
+// Rerun returns the reason that a failure stands for. No error of a handler has one. f may be nil.
+func (f *Failure) Rerun() Rerun {
+	switch {
+	case f == nil || f.Outcome == guarantee.Answered:
+	case f.Code == connect.CodeAborted: // the reply to a request to store a transaction does not carry RetryTransaction
+		return Conflict
+	case f.RetryTransaction && f.Code == connect.CodeFailedPrecondition:
+		return NoPreview
+	case f.RetryTransaction && f.Code == connect.CodeUnavailable:
+		return OlderNode
+	case f.Outcome == guarantee.NotExecuted && f.Code == connect.CodeResourceExhausted:
+		return NoRoom
+	case f.Outcome == guarantee.NotExecuted && f.Code == connect.CodeAlreadyExists && f.Retryable:
+		return FirstInLine
+	}
+	return NoRerun
+}
+
+// IsTransient reports whether an attempt has failed for a reason that does not depend on its message. Such an attempt is repeated as
+// long as the reason lasts.
+func (f *Failure) IsTransient() bool {
+	noRoom := f.Code == connect.CodeResourceExhausted && !f.Final
+	mayNotHaveRun := f.Outcome == guarantee.NotExecuted || f.Outcome == guarantee.MaybeExecuted
+	// A handler may also return that an actor which it has called got no room in memory.
+	return f.Retryable || f.RetryTransaction || f.IsMemoryFull() || mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom)
+}
