@@ -113,7 +113,7 @@ type callExtras struct {
 	// skipsHandler is true if the task runs no handler. isMessage is true if it is a stored message of another actor.
 	skipsHandler, isMessage bool
 	// broadcast is set if that message is for many actors. Their calls share these extras.
-	broadcast *broadcast
+	broadcast *receivers
 
 	// awaited is true if a turn waits until this message is handled. A draining shard then admits the
 	// message like a nested call.

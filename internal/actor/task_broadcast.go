@@ -8,19 +8,17 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/broadcast"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file adds a broadcast to the commit of its sender. Package outbox delivers it.
+// This file connects package broadcast to the turn of a sender.
 
 // Audience names the receivers of a broadcast: a list of keys, or a span of rows.
 type Audience struct {
@@ -43,20 +41,27 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
-	if fail := t.checkBroadcast(o, to); fail != nil {
+	if fail := cmp.Or(broadcast.Check(o, t.call.Hops), t.checkAudience(o, to)); fail != nil {
 		return fail
 	}
 	return t.change("SendAll", func(e *effects) (fail *rpc.Failure) {
 		if !state.HasCollections(a.shard.node.State) {
 			return rpc.FailedPrecondition("nothing is sent, because SendAll needs a state store with collections: implement state.RowStore")
 		}
-		if m.Audience, fail = e.audience(to); fail != nil || len(m.Audience.Keys)+len(m.Audience.Spans) == 0 {
+		if m.Audience = broadcast.ToKeys(to.Keys); to.Rows != nil {
+			m.Audience, fail = broadcast.ToRows(e.collections(), to.Rows.spec, to.Span, to.Prefix, to.Field)
+		}
+		if fail != nil || len(m.Audience.Keys)+len(m.Audience.Spans) == 0 {
 			return fail
 		}
-		if fail := e.addBroadcast(a, o.Kind, m); fail != nil {
+		d := e.durable
+		d.participant.Lock()
+		fail = cmp.Or(broadcast.CheckSize(m), e.roomToSend(), d.tasks().RoomFor(proto.Size(m)), d.tasks().RoomInOutbox(len(e.reserved)))
+		d.participant.Unlock()
+		if fail != nil {
 			return fail
 		}
-		if to.Rows != nil {
+		if e.send(a.shard.outbox, rpc.ActorID{Kind: o.Kind, Key: outbox.Everybody}, m); to.Rows != nil {
 			e.rows.Keep(m.Audience.Collection, to.Span)
 		}
 		t.call.noteTask(e, m, link.Task{})
@@ -64,72 +69,48 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 	})
 }
 
-// checkBroadcast refuses a broadcast that the receivers cannot get.
-func (t *Turn) checkBroadcast(o *rpc.Call, to *Audience) *rpc.Failure {
-	if t.call.Hops >= storedtask.MaxHops {
-		return rpc.FailedPrecondition("nothing is sent, because the handler runs for the latest of a chain of %d messages: %s",
-			storedtask.MaxHops, chainAdvice)
-	}
-	if number := o.Method.Options.KeyField; number != 0 {
-		if request := o.Request.ProtoReflect(); request.Has(request.Descriptor().Fields().ByNumber(number)) {
-			return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because the field %s of the request names one actor: "+
-				"leave it empty, and each receiver finds its own key there", request.Descriptor().Fields().ByNumber(number).Name())
-		}
-	}
+// checkAudience refuses receivers that the turn cannot name.
+func (t *Turn) checkAudience(o *rpc.Call, to *Audience) *rpc.Failure {
 	if to.Rows != nil {
 		return checkRows(*to.Rows, t, false)
 	}
 	kind, _ := t.call.activation.shard.node.Table.Kind(o.Kind)
-	for _, key := range to.Keys {
-		if fail := cmp.Or(rpc.CheckKey(o.Method.Kind.Name, key), rpc.CheckHome(o.Method.Kind.Name, kind.Home, key)); fail != nil {
-			return fail
-		}
-		if fail := rpc.CheckKeyField(o.Method, key, o.Request); fail != nil {
-			return fail
-		}
+	return broadcast.CheckKeys(o, kind.Home, to.Keys)
+}
+
+// keepReceivers calls change, which puts or deletes a row, and corrects the broadcasts of the transaction.
+func (a access) keepReceivers(key string, isPut bool, change func() error) error {
+	e := a.effects
+	corrected, err := broadcastsOf(append(a.call.activation.lock.presentEffects(), e)).Correct(a.reading, a.Turn, a.spec.Number, key, isPut)
+	if err == nil {
+		err = change()
 	}
+	if err != nil || corrected == nil {
+		return err
+	}
+	for _, b := range corrected {
+		put := journal.PutOutbox(b.Sequence, b.Row)
+		e.changes = append(slices.DeleteFunc(e.changes, put.IsAboutSame), put)
+	}
+	deliverLatest([]*effects{e})
 	return nil
 }
 
-// audience returns receivers in the form that is stored. It leaves out the rows that are deleted now. e.mu is held.
-func (e *effects) audience(to *Audience) (*statev1.Audience, *rpc.Failure) {
-	if to.Rows == nil {
-		return &statev1.Audience{Keys: slices.Compact(slices.Sorted(slices.Values(to.Keys)))}, nil
+// broadcastsOf returns the broadcasts after some turns.
+func broadcastsOf(turns []*effects) (latest broadcast.Latest) {
+	for _, e := range turns {
+		latest = latest.With(e.changes)
 	}
-	spec := to.Rows.spec
-	h := e.collections().Header(spec.Number)
-	stored := &statev1.Audience{Collection: h.ID, Spans: collection.EncodeSpans(h.Visible(to.Span)), Offset: uint32(len(to.Prefix)), Name: spec.Name}
-	if to.Span != state.AllKeys() {
-		stored.Name = "a range of " + spec.Name
-	}
-	switch to.Field.(type) {
-	case string:
-		stored.Encoding = statev1.Audience_ENCODING_STRING
-	case int32, int64, uint32:
-		stored.Encoding = statev1.Audience_ENCODING_SIGNED
-	case uint64:
-		stored.Encoding = statev1.Audience_ENCODING_UNSIGNED
-	default:
-		return nil, rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because the field that orders these rows of %s is a %T: "+
-			"the key of an actor must be a string or an integer", spec.Name, to.Field)
-	}
-	return stored, nil
+	return latest
 }
 
-// addBroadcast puts a broadcast to the kind with this identity among what the turn's commit stores. e.mu is held.
-func (e *effects) addBroadcast(a *activation, kind string, m *statev1.Message) *rpc.Failure {
-	d, size := e.durable, proto.Size(m)
-	if size > journal.MaxItem && len(m.GetAudience().GetKeys()) > 0 && len(m.GetPayload()) < journal.MaxItem/2 {
-		return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "nothing is sent, because the message has %d bytes with its keys, and at most %d are "+
-			"taken: keep the keys in a collection", size, journal.MaxItem)
+// deliverLatest makes some turns deliver their broadcasts as the last of them stores these. For several turns, call it only after the
+// decision, because a later one may be undone alone.
+func deliverLatest(turns []*effects) {
+	latest := broadcastsOf(turns)
+	for _, e := range turns {
+		latest.Update(e.outbox)
 	}
-	d.participant.Lock()
-	fail := cmp.Or(e.roomToSend(), d.tasks().RoomFor(size), d.tasks().RoomInOutbox(len(e.reserved)))
-	d.participant.Unlock()
-	if fail == nil {
-		e.send(a.shard.outbox, rpc.ActorID{Kind: kind, Key: outbox.Everybody}, m)
-	}
-	return fail
 }
 
 // ReadRows implements outbox.Shard.

@@ -1,58 +1,41 @@
 package actor
 
 import (
-	"cmp"
 	"context"
-	"encoding/hex"
-	"sync"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/attempt"
+	"github.com/cajun-go/cajun/internal/feature/broadcast"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 )
 
-// This file brings a broadcast to the receivers on this node. Each gets a call like that of any other message. If its handler fails, it
-// gets a second call, which stores the message with the receiver.
+// This file makes the calls of a broadcast for its receivers on this node. Package broadcast collects their results.
 
 const (
 	// maxReceiving bounds the calls of broadcasts that a node works on. It takes one request above that.
 	maxReceiving = 16 << 10
-	// maxBroadcastReason bounds the text of a failure in a response, in bytes.
-	maxBroadcastReason = 240
 	// BroadcastGrace is how much longer than the timeout of its handlers a request waits. In this time, an actor whose handler has timed
 	// out stores the message. Otherwise the sender would ask again, and might have to wait for the next run of this handler, too.
 	BroadcastGrace = 500 * time.Millisecond
 )
 
-// broadcast is a request for some actors of this node. It is the Peer of their calls, whose IDs are the positions of the keys.
-type broadcast struct {
-	*linkv1.BroadcastRequest
+// receivers are the actors of this node that get a broadcast. They are the Peer of their calls.
+type receivers struct {
+	*broadcast.Request
 	host   *Hosted
 	kind   placement.KindInfo
 	method *hostedMethod
-	// from is the session of the sender's node, and sender names the sending actor in accepted messages.
-	from, sender string
-	deadline     time.Time
+	// from is the session of the sender's node.
+	from     string
+	deadline time.Time
 	// running and accepting are shared by the calls with these tasks.
 	running, accepting callExtras
-
-	mu sync.Mutex
-	// results has the failure of each call, which is unanswered until the call has ended. failed has that of its handler.
-	results, failed []*rpc.Failure
-	unanswered      *rpc.Failure
-	// open counts the calls that have not ended. done gets a value after the last one.
-	open int
-	done chan struct{}
 }
 
 // Receive takes a broadcast from the node with this session. It does not block. Call run once, which delivers the message, and returns a
@@ -60,8 +43,7 @@ type broadcast struct {
 func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(context.Context) rpc.Result, fail *rpc.Failure) {
 	m := r.GetMessage()
 	kind, _ := sys.Table.Kind(m.GetKind())
-	b := &broadcast{BroadcastRequest: r, host: sys.Kinds[kind.Identity], kind: kind, from: from, done: make(chan struct{}, 1),
-		sender: r.GetCallSession() + "/" + hex.EncodeToString(r.GetSender()), deadline: time.Now().Add(time.Duration(r.GetTimeoutNanos()))}
+	b := &receivers{host: sys.Kinds[kind.Identity], kind: kind, from: from, deadline: time.Now().Add(time.Duration(r.GetTimeoutNanos()))}
 	if b.host == nil {
 		return nil, rpc.Unavailable("node %s does not host %s", sys.Node, m.GetKind())
 	}
@@ -81,7 +63,9 @@ func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(co
 		defer sys.receiving.Add(-n)
 		ctx, cancel := context.WithDeadline(ctx, b.deadline.Add(BroadcastGrace))
 		defer cancel()
-		return rpc.Result{Message: b.run(ctx, &sys.waits)}
+		b.Request = broadcast.NewRequest(r, b.call)
+		defer sys.waits.beginBroadcast(b)()
+		return rpc.Result{Message: b.Run(ctx)}
 	}, nil
 }
 
@@ -95,56 +79,13 @@ func (n *node) hasMethod(kind, method string) bool {
 	return false
 }
 
-// run makes the calls, and waits for them until ctx ends.
-func (b *broadcast) run(ctx context.Context, ws *waits) *linkv1.BroadcastResponse {
-	response := new(linkv1.BroadcastResponse)
-	b.results, b.failed = make([]*rpc.Failure, len(b.Keys)), make([]*rpc.Failure, len(b.Keys))
-	b.unanswered, b.open = rpc.Lost("the actor has not handled the message in time"), len(b.Keys)+1
-	for i := range b.results {
-		b.results[i] = b.unanswered
-	}
-	defer ws.beginBroadcast(b)()
-	now := time.Now()
-	for i := range b.Keys {
-		b.call(i, b.Accepts, now)
-	}
-	b.end(-1, nil)
-	select {
-	case <-b.done:
-	case <-ctx.Done():
-	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for i, fail := range b.results {
-		if fail != nil {
-			response.Failures = append(response.Failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: rpc.CutText(fail.Message, maxBroadcastReason),
-				IsFinal:    !fail.IsTransient() && fail.Outcome != guarantee.MaybeExecuted,
-				MayHaveRun: fail.Outcome == guarantee.MaybeExecuted || b.failed[i] != nil})
-		}
-	}
-	return response
-}
-
-// openKeys returns the receivers whose calls have not ended.
-func (b *broadcast) openKeys() (keys []string) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for i, fail := range b.results {
-		if fail == b.unanswered {
-			keys = append(keys, b.Keys[i])
-		}
-	}
-	return keys
-}
-
 // call puts the call for the key at a position into its mailbox. If accepts is true, the actor only stores the message.
-func (b *broadcast) call(i int, accepts bool, now time.Time) {
+func (b *receivers) call(i int, accepts bool, now time.Time) *rpc.Failure {
 	key := b.Keys[i]
 	number := b.kind.ShardOf(key)
 	s := b.host.Shard(number)
 	if s == nil {
-		b.end(i, rpc.Unavailable("the shard %d of %s has moved, or its new owner does not serve it yet", number, b.kind.Identity))
-		return
+		return rpc.Unavailable("the shard %d of %s has moved, or its new owner does not serve it yet", number, b.kind.Identity)
 	}
 	c := &call{method: b.method, Envelope: storedtask.Envelope(b.Message), repeat: b.Repeat && !accepts, began: now, callExtras: &b.running,
 		replyTo: replyTo{peer: b, requestID: uint64(i)}}
@@ -156,17 +97,14 @@ func (b *broadcast) call(i int, accepts bool, now time.Time) {
 		extras := *c.callExtras
 		c.callExtras, extras.awaited = &extras, true
 	}
-	fail := rpc.CheckKey(b.kind.Identity, key)
-	if fail == nil {
-		fail = s.deliver(key, c)
+	if fail := rpc.CheckKey(b.kind.Identity, key); fail != nil {
+		return fail
 	}
-	if fail != nil {
-		b.end(i, fail)
-	}
+	return s.deliver(key, c)
 }
 
 // decode gives a call a request of its own. A repeated turn decodes it again, so it needs no copy.
-func (b *broadcast) decode(key string, c *call) *rpc.Failure {
+func (b *receivers) decode(key string, c *call) *rpc.Failure {
 	spec := b.method.spec
 	c.req = b.method.newRequest()
 	if fail := rpc.DecodeStoredRequest(spec, b.Message.GetPayload(), c.req); fail != nil {
@@ -177,55 +115,29 @@ func (b *broadcast) decode(key string, c *call) *rpc.Failure {
 	return fail
 }
 
-// end notes the result for the key at a position. The position -1 ends the making of calls.
-func (b *broadcast) end(i int, fail *rpc.Failure) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if i >= 0 {
-		b.results[i] = fail
-	}
-	if b.open--; b.open == 0 {
-		b.done <- struct{}{}
-	}
-}
-
-// Respond implements Peer.
-func (b *broadcast) Respond(id uint64, r rpc.Result) {
-	if r.Fail != nil && !r.Fail.IsTransient() && !b.Accepts {
-		b.mu.Lock()
-		isFirst := b.failed[id] == nil
-		b.failed[id] = cmp.Or(b.failed[id], r.Fail)
-		if b.mu.Unlock(); isFirst {
-			b.call(int(id), true, time.Now())
-			return
-		}
-	}
-	b.end(int(id), r.Fail)
-}
-
 // Session implements Peer.
-func (b *broadcast) Session() string { return b.from }
+func (b *receivers) Session() string { return b.from }
 
 // Register implements Peer. Nobody cancels a message.
-func (b *broadcast) Register(uint64, interface{ Cancel() }) {}
+func (b *receivers) Register(uint64, interface{ Cancel() }) {}
 
 // Streams implements Peer. A one-way method opens no stream.
-func (b *broadcast) Streams() *stream.Set { return nil }
+func (b *receivers) Streams() *stream.Set { return nil }
 
 // recallBroadcast is recall for the call of a broadcast. The actor stores the message instead of running it, if the call asks for that or
 // if an earlier message of the sender waits. A method with a queue stores each message anyway.
 func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 	b := c.broadcast
 	d.participant.Lock()
-	isKnown, mustWait := d.journal.HasReceived(c.CallID, c.hash, c.watermark), c.skipsHandler
-	for _, row := range d.journal.Received {
-		mustWait = mustWait || row.GetSender() == b.sender
-	}
+	isKnown, mustWait := d.journal.HasReceived(c.CallID, c.hash, c.watermark), c.skipsHandler || b.FollowsAccepted(d.journal)
 	d.participant.Unlock()
 	if isKnown || !mustWait || d.isQueued(c.method) {
 		return r, isKnown
 	}
-	change, fail := d.acceptBroadcast(c)
+	d.participant.Lock()
+	d.mayFail = true
+	change, fail := b.Accept((*locked)(d), c.requestID, c.idString())
+	d.participant.Unlock()
 	if fail != nil {
 		return rpc.Failed(fail), true
 	}
@@ -235,21 +147,4 @@ func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 		return rpc.Failed(fail), true
 	}
 	return d.submitFor(w, r, nil, nil), true
-}
-
-// acceptBroadcast returns the change that stores the message of a broadcast with its receiver.
-func (d *durable) acceptBroadcast(c *call) (journal.Change, *rpc.Failure) {
-	a, b := d.activation, c.broadcast
-	row := &statev1.StoredTask{Message: proto.CloneOf(b.Message), Sender: b.sender, CallId: c.idString()}
-	row.Message.Key = a.self.key
-	var failed *attempt.Failure
-	b.mu.Lock()
-	if fail := b.failed[c.requestID]; fail != nil {
-		failed = attempt.FailureOf(fail, time.Duration(b.TimeoutNanos))
-	}
-	b.mu.Unlock()
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	d.mayFail = true
-	return d.tasks().AcceptBroadcast(row, failed)
 }

@@ -56,10 +56,6 @@ func (e *effects) roomToSend() *rpc.Failure {
 		"the turn has sent %d messages, and no more are taken: use cajun.SendAll, or let an actor send the rest", storedtask.MaxSends)
 }
 
-// chainAdvice ends the texts about a chain of messages that has reached storedtask.MaxHops.
-const chainAdvice = "does it run in a circle? If it is meant to be so long, use a timer or a method with the option queue, " +
-	"which begin a new chain. A resend of the dead letter begins a new chain, too"
-
 // add puts a message among what the turn's commit stores. e.mu is held.
 func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	a, d := c.activation, e.durable
@@ -97,7 +93,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	case tooLarge != nil:
 		return tooLarge
 	case isEndless:
-		reason := fmt.Sprintf("the message is the latest of a chain of more than %d messages: %s", storedtask.MaxHops, chainAdvice)
+		reason := fmt.Sprintf("the message is the latest of a chain of more than %d messages: %s", storedtask.MaxHops, storedtask.ChainAdvice)
 		dead := journal.Outgoing{Sequence: out.Sequencer.Next(), Row: outbox.NewDeadLetter(a.shard.node.Clock, m, &statev1.RetryState{Reason: reason})}
 		e.changes, e.endless = append(e.changes, journal.PutDead(dead.Sequence, dead.Row)), append(e.endless, dead)
 	case tooMany != nil:

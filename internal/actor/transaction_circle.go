@@ -51,7 +51,7 @@ type waits struct {
 	// followers has the calls that wait for earlier messages, by the IDs of their waits.
 	followers map[uint64]*follower
 	// broadcasts has the requests that wait for receivers on this node.
-	broadcasts map[*broadcast]bool
+	broadcasts map[*receivers]bool
 }
 
 // waiter is an actor whose handler or hook waits. Otherwise it is a transaction: a function of Atomically waits, or the request
@@ -108,11 +108,11 @@ func (t *Turn) beginWaitForMessages(o *rpc.Call, f *follower) *Wait {
 }
 
 // beginBroadcast registers a request that waits for its receivers, until the caller calls end.
-func (ws *waits) beginBroadcast(b *broadcast) (end func()) {
+func (ws *waits) beginBroadcast(b *receivers) (end func()) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if ws.broadcasts == nil {
-		ws.broadcasts = make(map[*broadcast]bool)
+		ws.broadcasts = make(map[*receivers]bool)
 	}
 	ws.broadcasts[b] = true
 	return func() {

@@ -305,3 +305,22 @@ func (a *activation) abandonLock() {
 		l.decide(transaction.Decision{})
 	}
 }
+
+// presentEffects is effectsUpTo for the present write. l may be nil.
+func (l *actorLock) presentEffects() []*effects {
+	if l == nil {
+		return nil
+	}
+	return l.effectsUpTo(l.present)
+}
+
+// effectsUpTo returns the effects with changes of a write, and of those that it is based on, in the order of their turns.
+func (l *actorLock) effectsUpTo(n int) (turns []*effects) {
+	for ; n > 0; n = l.writes[n-1].previous {
+		if e := l.writes[n-1].effect; e != nil && len(e.changes) > 0 {
+			turns = append(turns, e)
+		}
+	}
+	slices.Reverse(turns)
+	return turns
+}

@@ -232,7 +232,7 @@ func (s *Scope) nextAgeOfMessage(undos *int) transaction.Age {
 
 // describeRelay returns the waits that another one stands for. See circle.IsRelay.
 func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
-	var requests []*broadcast
+	var requests []*receivers
 	n.waits.mu.Lock()
 	f := n.waits.followers[w.GetId()]
 	for b := range n.waits.broadcasts {
@@ -245,7 +245,7 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 		return f.describeObstacles()
 	}
 	for _, b := range requests {
-		for _, key := range b.openKeys() {
+		for _, key := range b.OpenKeys() {
 			to := state.Actor{Shard: state.Shard{Kind: b.kind.Identity, Number: b.kind.ShardOf(key)}, Key: key}
 			if a := n.find(to); a == nil || a.waitsFor().Since.IsZero() {
 				continue

@@ -35,7 +35,7 @@ func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none
 	if task.SetsTimer() {
 		return r.setTimer(m, from)
 	}
-	if fail := r.roomInInbox(from.Pending); fail != nil {
+	if fail := r.RoomInInbox(from.Pending); fail != nil {
 		return none, fail
 	}
 	number, row := r.NextNumber(), &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}

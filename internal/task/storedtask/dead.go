@@ -131,7 +131,7 @@ func (r Rules) roomToResend(d *DeadChanges, row *statev1.StoredTask) *rpc.Failur
 	have, size := r.Journal.Counts(), d.bytes+proto.Size(row.GetMessage())
 	waiting, most, fail := have.Outbox, MaxOutbox, r.RoomInOutbox(d.Found)
 	if row.GetInbox() {
-		waiting, most, fail = have.Inbox, MaxInbox, r.roomInInbox(d.Found)
+		waiting, most, fail = have.Inbox, MaxInbox, r.RoomInInbox(d.Found)
 	}
 	fail = cmp.Or(fail, r.RoomFor(size))
 	if fail == nil && waiting > 0 && (waiting+d.Found >= most/2 || have.Bytes+size > MaxPending/2) {
@@ -142,4 +142,12 @@ func (r Rules) roomToResend(d *DeadChanges, row *statev1.StoredTask) *rpc.Failur
 		fail.Retryable = waiting > 0
 	}
 	return fail
+}
+
+// endBroadcast adds the end of the broadcast with this number to d, if the actor has one.
+func (r Rules) endBroadcast(d *DeadChanges, number uint64) {
+	if journal.IsBroadcast(r.Journal.Sending(number).GetMessage()) {
+		d.Changes, d.Found = append(d.Changes, journal.RemoveBroadcast(number)), d.Found+1
+		d.after = append(d.after, func(err error) { r.Outbox.EndBroadcast(r.Key, number, err == nil) })
+	}
 }

@@ -47,7 +47,7 @@ func CheckItem(size int) *rpc.Failure {
 	return f
 }
 
-// roomForTimer and roomInInbox refuse one more than an actor may have. pending is the number of those that the
+// roomForTimer and RoomInInbox refuse one more than an actor may have. pending is the number of those that the
 // present turn may have added.
 func (r Rules) roomForTimer(pending int) *rpc.Failure {
 	if have := r.Journal.Counts().Timers + pending; have >= MaxTimers {
@@ -56,7 +56,7 @@ func (r Rules) roomForTimer(pending int) *rpc.Failure {
 	return nil
 }
 
-func (r Rules) roomInInbox(pending int) *rpc.Failure {
+func (r Rules) RoomInInbox(pending int) *rpc.Failure {
 	if c := r.Journal.Counts(); c.Inbox+c.DeadInInbox+pending >= MaxInbox {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
 			"%s has %d messages to handle or that have failed, and no more are taken: call less often, and see DeadLetters "+
@@ -74,3 +74,7 @@ func (r Rules) RoomInOutbox(pending int) *rpc.Failure {
 	}
 	return nil
 }
+
+// ChainAdvice ends the texts about a chain of messages that has reached MaxHops.
+const ChainAdvice = "does it run in a circle? If it is meant to be so long, use a timer or a method with the option queue, " +
+	"which begin a new chain. A resend of the dead letter begins a new chain, too"

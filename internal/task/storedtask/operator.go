@@ -44,7 +44,7 @@ func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rp
 	}
 	// The actor accepts the call as a message. So the due times stay the same, and a pause does not matter.
 	m := row.GetMessage()
-	if fail := cmp.Or(r.roomInInbox(0), r.RoomFor(proto.Size(m))); fail != nil {
+	if fail := cmp.Or(r.RoomInInbox(0), r.RoomFor(proto.Size(m))); fail != nil {
 		return nil, fail
 	}
 	changes := []journal.Change{journal.PutInbox(r.NextNumber(),
