@@ -199,7 +199,7 @@ func (a *activation) warnOfLoss(text string, others ...any) {
 
 // runTurns runs the turns of the actor, and passes them on. A commit has these stages:
 //
-//  1. A handler runs (runStages). The actors that it changes by calls are locked for its transaction (prepare).
+//  1. A handler runs (runStages). The actors that it changes by calls are locked for its transaction (endJoined).
 //  2. It returns. The changes of all these actors are handed over at once, and the actors are free (handOver).
 //  3. Actors with a common unstored transaction are a group. Their next turns may join it (package group).
 //  4. The mailboxes are empty, or 1 ms has passed: one store transaction takes the group. Its actors go on meanwhile.
@@ -218,7 +218,8 @@ func (a *activation) runTurns() {
 				a.enterFor(c)
 			} else {
 				finish := a.roomToGrow(c)
-				a.runAfter(a.messageBefore(c), c)
+				a.loadFor(c)
+				a.runInOrder(c)
 				finish()
 			}
 		case nextBackground:
@@ -243,15 +244,6 @@ func (a *activation) runTurns() {
 		case nextNothing:
 			return
 		}
-	}
-}
-
-// runAfter runs a call. If first is not 0, it runs this accepted message instead, and the call afterwards.
-func (a *activation) runAfter(first uint64, c *call) {
-	if first != 0 {
-		a.handleAccepted(first, c)
-	} else {
-		c.runCall()
 	}
 }
 
@@ -288,7 +280,7 @@ func (d *durable) gatherCalls() bool {
 // closeGroup passes the turns of the actor on to the state store, because its mailbox is empty. If earlier ones could not be
 // stored, the memory is dropped.
 func (d *durable) closeGroup() {
-	if d.err() != nil {
+	if d.participant.HasFailed() {
 		d.activation.dropFailed()
 	} else {
 		d.participant.Close()

@@ -157,16 +157,6 @@ func (d *durable) hasPending() bool {
 	return d.participant.IsUnstored()
 }
 
-// err returns the reason why the actor must be loaded again, or nil.
-func (d *durable) err() error {
-	if !d.participant.IsPending() {
-		return nil
-	}
-	d.participant.Lock()
-	defer d.participant.Unlock()
-	return d.participant.Err()
-}
-
 // mustStoreUse reports whether a write without changes must be stored, because the stored time of the latest use is too
 // old. This concerns only kinds with a ttl.
 func (d *durable) mustStoreUse(w *journal.Write) bool {

@@ -156,7 +156,7 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 		}
 	}()
 	d := a.durable
-	if d != nil && d.isUndone {
+	if d != nil && d.fit != fits {
 		a.tryOnUndo() // the hook must not report derived values that were undone
 	}
 	before, hasChanges := d.presentState(), false

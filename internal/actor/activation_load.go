@@ -17,6 +17,26 @@ import (
 
 // This file reads the stored data of an actor, and drops them when they may differ from the store.
 
+// loadState is the relation of an actor's stored part in memory to the store.
+type loadState uint8
+
+const (
+	notLoaded loadState = iota // activation.durable is nil
+	loaded                     // it has what the store has, or what it will have after the commits on their way
+	outdated                   // a commit has failed, so dropFailed has to come before the next turn
+)
+
+// loadState returns the present one. Only the activation's own goroutine calls it.
+func (a *activation) loadState() loadState {
+	switch {
+	case a.durable == nil:
+		return notLoaded
+	case a.durable.participant.HasFailed():
+		return outdated
+	}
+	return loaded
+}
+
 // load reads the actor's stored data, unless they are in memory. Actors without state need them only for stored
 // replies, messages and timers.
 func (a *activation) load() *rpc.Failure { return a.loadUntil(a.shard.ctx) }
@@ -75,7 +95,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 
 // loadAgain is load for an actor whose commit may have failed. Then its data in memory are dropped first.
 func (a *activation) loadAgain() *rpc.Failure {
-	if a.durable != nil && a.durable.err() != nil {
+	if a.loadState() == outdated {
 		a.dropFailed()
 	}
 	return a.load()
@@ -169,7 +189,7 @@ func (a *activation) dropMemory() {
 	a.needsLoad = a.needsLoad || a.durable != nil
 	a.actor, a.durable = nil, nil
 	a.mu.Lock()
-	a.background.loaded, a.hasInstance = false, false
+	a.background.isLoaded, a.hasInstance = false, false
 	a.mu.Unlock()
 	a.endStreams(stream.ErrPassivated)
 }

@@ -190,7 +190,6 @@ func (a *activation) setAwaitsRoom(waits bool) {
 
 // enterFor waits for room, loads the actor, and runs its first turn. The call fails if the actor gets no room.
 func (a *activation) enterFor(c *call) {
-	var first uint64
 	r := memory.Request{Rank: c.rank(), Age: c.transactionAge()}
 	if err := a.awaitRoom(r, c.turn.deadline, c.entry); err != nil {
 		c.loadFailure = a.noRoom(c, err)
@@ -198,17 +197,22 @@ func (a *activation) enterFor(c *call) {
 		c.runCall()
 		return
 	}
+	isWithdrawn := c.isWithdrawn()
 	switch {
-	case c.isWithdrawn():
+	case isWithdrawn:
 		a.leaveUnlessUsed()
 	case !c.skipsHandler:
-		first = a.messageBefore(c)
+		a.loadFor(c)
 	case c.admit(time.Now()) == nil:
 		c.loadFailure = a.load()
 	}
 	finish := a.entered()
 	defer finish()
-	a.runAfter(first, c)
+	if isWithdrawn {
+		c.runCall()
+	} else {
+		a.runInOrder(c)
+	}
 }
 
 // rank returns how urgently the call needs its actor in memory.
@@ -335,7 +339,7 @@ func (a *activation) resident() (memory.Actor, bool) {
 	isBusy := a.isBusy()
 	isEmpty := a.phase == phaseIdle && a.lock == nil && a.actor == nil && a.durable == nil
 	switch {
-	case a.background.awaitsRoom, isEmpty && (isBusy || a.background.retryPlanned):
+	case a.background.awaitsRoom, isEmpty && (isBusy || a.background.retry != noRetry):
 		r.Status = memory.Waiting
 	case a.isPassivating():
 		r.Status = memory.Leaving

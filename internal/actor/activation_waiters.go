@@ -46,7 +46,7 @@ func (w *loadWatch) review() {
 	if w.timer != nil {
 		w.timer.Stop()
 	}
-	for w.ctx.Err() == nil && !a.background.wanted {
+	for w.ctx.Err() == nil && a.background.want == notWanted {
 		c := a.lastAwaited(time.Now())
 		if c == nil {
 			w.giveUp(errUnwanted)

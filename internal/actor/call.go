@@ -123,8 +123,6 @@ type callExtras struct {
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
 	storedTask storedtask.Run
-	// isElement is true if that message is in the front of a queue.
-	isElement bool
 	// unfinished is set if the call runs again after an update from release v0.1.0.
 	unfinished *unfinishedTurn
 
@@ -165,6 +163,7 @@ type origin uint8
 const (
 	originCaller  origin = iota // a call from the mailbox
 	originMessage               // a message that the actor has accepted, or its dead letter
+	originElement               // such a message in the front of a queue
 	originTimer                 // a tick of a timer
 	originHook                  // OnActivate or OnPassivate
 	originProcess               // a step of a process
@@ -338,7 +337,9 @@ func (joined *call) answerRepeats(r rpc.Result) {
 }
 
 // isStoredTask reports whether the turn runs a stored task.
-func (c *call) isStoredTask() bool { return c.origin == originMessage || c.origin == originTimer }
+func (c *call) isStoredTask() bool {
+	return c.origin == originMessage || c.origin == originElement || c.origin == originTimer
+}
 
 // isLocal reports whether the handler that has made the call belongs to a transaction which this node stores. It may see
 // what is not stored yet.

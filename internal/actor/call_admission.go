@@ -112,9 +112,11 @@ func (a *activation) takeRunningWork() *call {
 	return nil
 }
 
-// handleAdmitted is handle for a call with an entry, whose lane measures the handler.
+// handleAdmitted is handle, which the lane of the call measures if it has one.
 func (c *call) handleAdmitted() rpc.Result {
-	defer c.entry.EndHandler(c.entry.BeginHandler())
+	if c.entry != nil {
+		defer c.entry.EndHandler(c.entry.BeginHandler())
+	}
 	return c.handle()
 }
 

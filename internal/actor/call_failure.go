@@ -140,7 +140,7 @@ func isOutdated(err error) bool {
 // callNotMade returns the failure of a call that a handler makes after a turn that could not be stored. That must not become the
 // answer of a hook or of a called actor, so these run again. durable.holdReply does the same for other turns.
 func (t *Turn) callNotMade() *rpc.Failure {
-	if t.call.transaction != nil || t.call.origin == originHook {
+	if t.call.transaction != nil || t.call.sort() == hookTurn {
 		t.retry(retryTransaction("an earlier turn of %s could not be stored", t.call.activation.self.Kind()))
 	}
 	f := earlierTurnFailed()

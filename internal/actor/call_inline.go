@@ -121,7 +121,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 	defer func() {
 		c.method.inline.end()
 		a.mu.Lock()
-		more := a.head != nil || a.departure == departWhenEmpty || a.background.wanted || !answered
+		more := a.head != nil || a.departure == departWhenEmpty || a.background.want != notWanted || !answered
 		if !more {
 			a.markIdle()
 		}

@@ -221,7 +221,7 @@ func (a *activation) nextWork() (c *call, next int) {
 	if a.lock != nil {
 		return a.nextWorkWhileLocked()
 	}
-	if a.background.wanted && a.takeBackground() {
+	if a.background.want != notWanted && a.takeBackground() {
 		return nil, nextBackground
 	}
 	if a.head != nil {
@@ -354,7 +354,7 @@ func (a *activation) unlink(c, before *call) {
 // commit, for accepted messages that come first, or for those of OnPassivate after an undo. The caller holds a.mu, and no turn runs.
 func (a *activation) mayNeedStore() bool {
 	if d := a.durable; d != nil {
-		if d.isUndone {
+		if d.fit != fits {
 			if _, hasHook := a.actor.(passivator); hasHook {
 				return true
 			}

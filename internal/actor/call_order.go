@@ -97,7 +97,7 @@ func (c *call) follows(other *call) bool {
 	case c.mayPass:
 		return false
 	case other.origin == originMessage:
-		return !other.isElement && c.followsAccepted(other.storedTask.Inbox, other.storedTask.Sender)
+		return c.followsAccepted(other.storedTask.Inbox, other.storedTask.Sender)
 	case !other.isOneWay(): // it waits for an accepted message
 		return !c.skipsHandler && c.transaction == nil && c.sender() == sender
 	case c.isMessage: // it does not name its actor
@@ -276,25 +276,38 @@ func (c *call) followsOwnMessage() bool {
 	return false
 }
 
+// loadFor loads the actor for a call from the mailbox, before its turn, because accepted messages may come first.
+func (a *activation) loadFor(c *call) {
+	if a.lock != nil || c.skipsHandler {
+		return
+	}
+	if a.loadState() == notLoaded && c.needsStore() && !c.isWithdrawn() && c.admit(time.Now()) == nil {
+		c.loadFailure = a.loadForCallers()
+	}
+	a.markFirstMessages()
+}
+
+// runInOrder runs a call from the mailbox, or puts it back and does what has to come before it.
+func (a *activation) runInOrder(c *call) {
+	switch state := a.loadState(); {
+	case a.lock != nil, state == notLoaded: // a locked actor only runs the calls of its transaction
+	case state == outdated:
+		a.putBack(c)
+		a.dropFailed() // the call loads the actor again
+		return
+	default:
+		if first := a.messageBefore(c); first != 0 {
+			a.handleAccepted(first, c)
+			return
+		}
+	}
+	c.runCall()
+}
+
 // messageBefore returns the number of an accepted message that is handled before a call from the mailbox, or 0.
 func (a *activation) messageBefore(c *call) uint64 {
-	if a.lock != nil {
-		return 0 // the actor is locked by the transaction of the call
-	}
-	if !c.skipsHandler {
-		if a.durable == nil && c.needsStore() && !c.isWithdrawn() && c.admit(time.Now()) == nil {
-			c.loadFailure = a.loadForCallers()
-		}
-		a.markFirstMessages()
-	}
-	if a.durable == nil {
-		return 0
-	}
 	switch first := a.durable.accepted.Load(); {
-	case first == 0:
-	case a.durable.err() != nil:
-		return first // it is no message, but makes handleAccepted drop the memory. See durable.Failed.
-	case c.skipsHandler:
+	case first == 0, c.skipsHandler:
 	case first == journal.UnfinishedTask && (a.shard.IsPaused() || a.isRetryPlanned()):
 		c.loadFailure = unfinishedFirst(a.self.Kind())
 	case a.shard.IsPaused() || first > c.acceptedBefore:
@@ -330,10 +343,6 @@ func (d *durable) messageOfSender(c *call) uint64 {
 func (a *activation) handleAccepted(first uint64, before *call) {
 	a.putBack(before)
 	d := a.durable
-	if d.err() != nil {
-		a.dropFailed() // the call loads the actor again
-		return
-	}
 	d.participant.Lock()
 	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
 	if c == nil && row != nil {

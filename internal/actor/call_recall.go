@@ -20,6 +20,9 @@ import (
 // recall returns the stored reply to a call, or a failure if the call must not run. If the call has
 // to run, done is false.
 func (c *call) recall() (r rpc.Result, done bool) {
+	if !c.isDeduplicated {
+		return r, false
+	}
 	if fail := c.activation.load(); fail != nil { // the data were dropped after a failed commit
 		return rpc.Failed(fail), true
 	}

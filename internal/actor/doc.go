@@ -6,7 +6,7 @@
 //  1. Shard.Call takes a call from this node, and System.Accept one from another node (call_arrival.go).
 //  2. activation.enqueue puts it into the mailbox (call_mailbox.go). activation.runTurns takes one call at a time (activation.go).
 //  3. call.runStages runs its turn (turn.go). A repeat gets the stored reply instead (call_recall.go).
-//  4. call.stage ends the turn, and durable.encodeTurn encodes its changes (turn_stage.go).
+//  4. call.endRoot ends the turn, and durable.encodeTurn encodes its changes (turn_end.go).
 //  5. durable.stage passes them to package group (write.go). That launches them when the mailbox is empty
 //     (durable.closeGroup in activation.go), and package journal writes them with Commit of the state store.
 //  6. durable.answerStored sends the reply after the commit (call_reply.go), with call.answer (call.go).
@@ -19,7 +19,7 @@
 // # A transaction
 //
 //  1. Turn.Join begins it with the first call of a handler (turn_calls.go). The actor of this handler is the root.
-//  2. activation.follow sets each called actor to the state that the call lists. call.prepare locks it with its changes
+//  2. activation.follow sets each called actor to the state that the call lists. call.endJoined locks it with its changes
 //     (transaction_called.go, transaction_lock.go).
 //  3. The root's turn ends. The called actors of its node are handed over with it (transaction_root.go). If a busy actor is on
 //     another node, that node stores the transaction instead (transaction_storer.go).
@@ -38,7 +38,7 @@
 // # A watch
 //
 //  1. System.RunWatch makes a run, which is a transaction that only reads (watch_run.go). Package dispatch decides when.
-//  2. call.stampResult adds the stamp of each actor to its reply. activation.endStamp ends it before a change (watch_stamp.go).
+//  2. call.endWatched adds the stamp of each actor to its reply. activation.endStamp ends it before a change (watch_stamp.go).
 //  3. System.AwaitStamps tells which stamps have ended.
 //
 // A run gives way to the calls that wait for its actors (watch_conflict.go).
@@ -50,8 +50,9 @@
 //
 // # Features
 //
-// History, queues, the archive and the removal of old rows and keys are packages of their own. features.go lists them, and shows them
-// an actor. durable.runJobs runs their background work (task_job.go), and durable.answerRequest their requests (task_request.go).
+// History, queues, broadcasts, the archive and the removal of old rows and keys are packages of their own. features.go lists them, and
+// shows them an actor. durable.runJobs runs their background work (task_job.go), and durable.answerRequest their requests
+// (task_request.go). task_queue.go, task_broadcast.go and task_broadcast_receive.go connect two of them to turns.
 //
 // # A message
 //
@@ -61,12 +62,6 @@
 //     message then runs like a timer that is due.
 //
 // Later calls follow it: at its sender (turn_order.go), and at its receiver (call_order.go).
-//
-// # A broadcast
-//
-//  1. Turn.Broadcast adds the message of SendAll to the commit of its sender, as one row (task_broadcast.go).
-//  2. Package outbox reads the receivers page by page, and package dispatch sends one request to each of their nodes.
-//  3. System.Receive makes a call for each receiver (task_broadcast_receive.go). If its handler fails, the receiver stores the message.
 //
 // # A timer
 //

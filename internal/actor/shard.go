@@ -256,7 +256,7 @@ func (s *Shard) addWork(key string, add func(*activation)) {
 		a.mu.Lock()
 		if a.phase != phaseRemoved {
 			add(a)
-			a.background.wanted = true
+			a.background.wake()
 			a.wake(false)
 			a.mu.Unlock()
 			return
@@ -287,7 +287,7 @@ func (s *Shard) inSlot(key string, done func(), add func(a *activation, finish f
 	s.addWork(key, func(a *activation) {
 		if a.phase == phaseRunning {
 			release()
-		} else if !a.background.loaded {
+		} else if !a.background.isLoaded {
 			w := a.background.work()
 			w.slots = append(w.slots, release)
 		}

@@ -16,15 +16,10 @@ import (
 // background is the work of an activation besides the calls in its mailbox: stored tasks, and updates of the
 // actor's messages. activation.mu guards it.
 type background struct {
-	// wanted is true if there may be something to do.
-	wanted bool
-	// yielded is true if a call from the mailbox was next since then. Calls and background work alternate.
-	yielded bool
-	// retryPlanned is true while the timer of retryBackground runs. hasFailedAgain is true after another failure in this time.
-	// Stored tasks then wait for the timer, because each load of the actor would repeat them without a pause.
-	retryPlanned, hasFailedAgain bool
-	// loaded is true if the shard's outbox has the actor's messages.
-	loaded bool
+	want  want
+	retry retry
+	// isLoaded is true if the shard's outbox has the actor's messages.
+	isLoaded bool
 	// awaitsRoom is true while the actor waits for room in memory, also for a call.
 	awaitsRoom bool
 	// isInRush is true if the actor was loaded in a rush, and has got no call since then.
@@ -32,6 +27,29 @@ type background struct {
 	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
 	pending *pendingWork
 }
+
+// want tells whether there may be background work. It alternates with the calls in the mailbox.
+type want uint8
+
+const (
+	notWanted  want = iota
+	wantedSoon      // after the next call, if there is one
+	wantedNow       // that call was next
+)
+
+// wake notes that there may be background work.
+func (b *background) wake() { b.want = max(b.want, wantedSoon) }
+
+// retry is the state of the timer of retryBackground.
+type retry uint8
+
+const (
+	noRetry      retry = iota
+	retryPlanned       // the timer runs
+	// retryAwaited follows another failure in this time. Stored tasks then wait for the timer, because each load of the actor would
+	// repeat them without a pause.
+	retryAwaited
+)
 
 // pendingWork has the work that waits for the actor to be loaded.
 type pendingWork struct {
@@ -114,10 +132,10 @@ func (a *activation) runBackground() {
 		a.retryBackground()
 		return
 	}
-	a.stageUpdates()
+	a.submitUpdates()
 	a.mu.Lock()
 	w := a.background.work()
-	failed, mustPause := w.failed, a.background.hasFailedAgain
+	failed, mustPause := w.failed, a.background.retry == retryAwaited
 	w.failed = nil
 	a.mu.Unlock()
 	for _, f := range failed {
@@ -130,9 +148,9 @@ func (a *activation) runBackground() {
 	}
 }
 
-// runNextTask runs the next stored task that is due. If none can run, it starts the processes that are due, and tells the
-// shard's agenda when the actor has more to do. The task runs with the entry, which it sets if that is nil. hasRoom is
-// true if the actor has just got room for its instance.
+// runNextTask makes a step of each job, and runs the next stored task that is due. If none can run, it starts the processes that are
+// due, and plans the next work. The task runs with the entry, which it sets if that is nil. hasRoom is true if
+// the actor has just got room for its instance.
 func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d := a.durable
 	if a.shard.IsPaused() {
@@ -159,7 +177,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		switch a.screenTask(c, false) {
 		case taskChanged:
 			// A queue of messages may never be empty, so the processes do not wait for that.
-			if a.wakeBackground(); !c.isElement || c.method.process != nil || a.durable != d {
+			if a.wakeBackground(); c.origin != originElement || c.method.process != nil || a.durable != d {
 				return
 			}
 		case taskDelayed:
@@ -176,8 +194,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	next = storedtask.Earliest(next, d.jobsDue(feature.Urgent, feature.Prompt, feature.Lazy), d.startProcesses(now))
-	if a.shard.agenda.Set(a.self.key, next); c == nil {
+	if next = d.planNext(next, d.startProcesses(now)); c == nil {
 		d.leaveRush(now, next)
 	}
 	if d.hasQueues.Load() {
@@ -185,11 +202,19 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	}
 }
 
+// planNext tells the shard's agenda when the actor is next due, and returns that time, or 0 for never. The arguments are the times of its
+// next stored task and process. The caller holds d.participant.
+func (d *durable) planNext(task, process int64) int64 {
+	next := storedtask.Earliest(task, process, d.jobsDue(feature.Urgent, feature.Prompt, feature.Lazy))
+	d.activation.shard.agenda.Set(d.activation.self.key, next)
+	return next
+}
+
 // endDueWork tells the agenda when the actor's turns are stored, unless the actor has further background work.
 func (a *activation) endDueWork() {
 	a.mu.Lock()
 	var due []func()
-	if w := a.background.pending; w != nil && w.task == nil && !a.background.wanted && !a.background.awaitsRoom {
+	if w := a.background.pending; w != nil && w.task == nil && a.background.want == notWanted && !a.background.awaitsRoom {
 		due, w.due = w.due, nil
 	}
 	a.mu.Unlock()
@@ -226,7 +251,7 @@ func (a *activation) wakeBackground() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.phase != phaseRemoved {
-		a.background.wanted = true
+		a.background.wake()
 		a.wake(false)
 	}
 }
@@ -238,14 +263,14 @@ func (a *activation) retryBackground() {
 	a.shard.agenda.Set(a.self.key, 0)
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.background.retryPlanned {
-		a.background.hasFailedAgain = true
+	if a.background.retry != noRetry {
+		a.background.retry = retryAwaited
 		return
 	}
-	a.background.retryPlanned = true
+	a.background.retry = retryPlanned
 	time.AfterFunc(recoveryBackoff.Pause(int(a.failures.Add(1))), func() {
 		a.mu.Lock()
-		a.background.retryPlanned, a.background.hasFailedAgain = false, false
+		a.background.retry = noRetry
 		a.mu.Unlock()
 		a.shard.addWork(a.self.key, func(*activation) {})
 	})
@@ -255,18 +280,18 @@ func (a *activation) retryBackground() {
 func (a *activation) isRetryPlanned() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.background.retryPlanned
+	return a.background.retry != noRetry
 }
 
 // wantsBackground reports whether there is background work for this owner of the shard. A shard that moves to another
 // owner leaves the work to this owner. a.mu is held.
 func (a *activation) wantsBackground() bool {
-	return a.background.wanted && a.shard.phase.Load() == shardServing
+	return a.background.want != notWanted && a.shard.phase.Load() == shardServing
 }
 
 // whenLoaded calls f when the actor is loaded, or can never be loaded. a.mu is held.
 func (a *activation) whenLoaded(f func()) {
-	if a.background.loaded {
+	if a.background.isLoaded {
 		f()
 		return
 	}
@@ -274,13 +299,13 @@ func (a *activation) whenLoaded(f func()) {
 	w.onLoad = append(w.onLoad, f)
 }
 
-// notifyLoaded calls the functions that wait for the actor to be loaded. The argument loaded is false if the
+// notifyLoaded calls the functions that wait for the actor to be loaded. The argument isLoaded is false if the
 // actor can never be loaded.
-func (a *activation) notifyLoaded(loaded bool) {
+func (a *activation) notifyLoaded(isLoaded bool) {
 	a.mu.Lock()
 	w := a.background.work()
 	waiting := w.onLoad
-	w.onLoad, w.slots, a.background.loaded = nil, nil, loaded
+	w.onLoad, w.slots, a.background.isLoaded = nil, nil, isLoaded
 	a.mu.Unlock()
 	for _, f := range waiting {
 		f()
@@ -292,10 +317,10 @@ func (a *activation) takeBackground() bool {
 	if !a.wantsBackground() {
 		return false
 	}
-	if a.head != nil && !a.background.yielded {
-		a.background.yielded = true
+	if a.head != nil && a.background.want == wantedSoon {
+		a.background.want = wantedNow
 		return false
 	}
-	a.background.wanted, a.background.yielded = false, false
+	a.background.want = notWanted
 	return true
 }

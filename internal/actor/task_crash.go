@@ -68,7 +68,7 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	t := row.GetRetry()
 	switch verdict := out.Before(t, out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos()))); {
 	case c.unfinished != nil || c.loadFailure != nil:
-	case !c.isElement && d.isQueued(c.method):
+	case c.origin != originElement && d.isQueued(c.method):
 		return d.moveToQueue(c)
 	case verdict == attempt.CountCrash:
 		a.logCrash(row)
@@ -92,7 +92,7 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	}
 	switch a.markFirstMessages(); {
 	case a.durable != d:
-	case c.isElement:
+	case c.origin == originElement:
 		return d.runElement(c)
 	case a.runTask(c):
 		return taskChanged
@@ -138,7 +138,7 @@ func (a *activation) markFirstMessages() {
 	if d.suspects.markedMessages = true; !d.sends.Load() || !a.shard.outbox.AfterCrash {
 		return
 	}
-	a.stageUpdates()
+	a.submitUpdates()
 	d.participant.Lock()
 	messages := d.journal.Outbox()
 	d.participant.Unlock()

@@ -52,7 +52,7 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	}
 	e.durable.participant.Lock()
 	defer e.durable.participant.Unlock()
-	if !c.isElement { // an element starts in the line of its own queue
+	if c.origin != originElement { // an element starts in the line of its own queue
 		m.Method = c.method.queue.NameInUse(e.durable.journal)
 	}
 	have, stopped := e.durable.journal.Counts(), e.durable.journal.StoppedProcesses()

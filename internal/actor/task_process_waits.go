@@ -175,7 +175,7 @@ func (c *call) settleWaits() *rpc.Failure {
 	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.isUpkeepOfProcess():
 	case d.areWaitsSettled && !d.hasOverdueProcess():
 	default:
-		hasStaged, fail := d.stageLateWaits()
+		hasStaged, fail := d.submitLateWaits()
 		if d.areWaitsSettled = fail == nil; hasStaged && c.transaction != nil { // it has joined an earlier version of the actor
 			return retryTransaction("%s had to store the results of waits first", a.self.Kind())
 		}
@@ -213,8 +213,8 @@ func (d *durable) dueProcesses() []uint64 {
 	return slices.DeleteFunc(d.journal.BegunProcesses(), func(n uint64) bool { return d.journal.IsAsleep(n) && !d.isOverdue(n, now) })
 }
 
-// stageLateWaits ends the waits of dueProcesses, in as many turns as that takes.
-func (d *durable) stageLateWaits() (hasStaged bool, fail *rpc.Failure) {
+// submitLateWaits ends the waits of dueProcesses, in as many turns as that takes.
+func (d *durable) submitLateWaits() (hasStaged bool, fail *rpc.Failure) {
 	a, numbers := d.activation, d.dueProcesses()
 	for {
 		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true}

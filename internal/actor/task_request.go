@@ -28,7 +28,7 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 		reply, fail := request.Read((*locked)(d), c.asRequest())
 		return rpc.Result{Message: reply, Fail: fail}
 	case c.refusal != nil:
-		return d.stageTurn(c, rpc.Failed(c.refusal), nil)
+		return d.submitTurn(c, rpc.Failed(c.refusal), nil)
 	case c.stores != nil:
 		return c.storeTransaction()
 	}

@@ -44,9 +44,7 @@ func (d *durable) nextTask() (c *call, next int64) {
 		var element *statev1.StoredTask
 		var position uint64
 		if position, element, nextQueued = d.queues().Next(now, dead != nil || inbox != nil || tick != nil); element != nil {
-			c = d.taskCall(originMessage, storedtask.RunOf(position, element), element)
-			c.isElement = true
-			return c, 0
+			return d.taskCall(originElement, storedtask.RunOf(position, element), element), 0
 		}
 	}
 	switch {
@@ -115,10 +113,10 @@ func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTas
 func (d *durable) changesAfterSuccess(c *call) []journal.Change {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if c.origin == originMessage {
-		return d.tasks().AfterMessage(c.storedTask)
+	if c.origin == originTimer {
+		return d.tasks().AfterTick(c.storedTask)
 	}
-	return d.tasks().AfterTick(c.storedTask)
+	return d.tasks().AfterMessage(c.storedTask)
 }
 
 // changesAfterFailure returns the changes after the turn of a stored task has failed: a retry, or a dead letter.
@@ -172,7 +170,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 		return false
 	}
 	failed := attempt.FailureOf(fail, 0)
-	failed.IsFinal = c.isElement && process.IsFinal(fail.Cause)
+	failed.IsFinal = c.origin == originElement && process.IsFinal(fail.Cause)
 	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, failed)...)
 	return true
 }
@@ -199,9 +197,9 @@ func (c *call) noteUndone() {
 	if s == nil || !c.isStoredTask() {
 		return
 	}
-	undone := &undoneTask{c.storedTask.CallID, s.nextAge(), c.undos}
-	if c.origin == originMessage && !c.isElement {
-		undone.age = s.nextAgeOfMessage(&undone.undos)
+	task := &undoneTask{c.storedTask.CallID, s.nextAge(), c.undos}
+	if c.origin == originMessage {
+		task.age = s.nextAgeOfMessage(&task.undos)
 	}
-	c.activation.rareFields().undone.Store(undone)
+	c.activation.rareFields().undone.Store(task)
 }

@@ -67,7 +67,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 			m.Method = method.identity()
 		}
 		// A hook cannot change rows, so its messages take the way through the inbox.
-		if method != nil && o.Task.Kind == link.TaskAccept && c.origin != originHook && d.isQueued(method) {
+		if method != nil && o.Task.Kind == link.TaskAccept && c.sort() != hookTurn && d.isQueued(method) {
 			return e.enqueue(method, m, storedtask.Origin{})
 		}
 		d.participant.Lock()
@@ -280,20 +280,20 @@ func (s *Shard) Store(key string, u outbox.Update) {
 	}
 }
 
-// stageUpdates hands over the pending updates of the actor's messages.
-func (a *activation) stageUpdates() {
+// submitUpdates hands over the pending updates of the actor's messages.
+func (a *activation) submitUpdates() {
 	a.mu.Lock()
 	w := a.background.work()
 	updates := w.updates
 	w.updates = nil
 	a.mu.Unlock()
 	for _, u := range updates {
-		a.stageUpdate(u)
+		a.submitUpdate(u)
 	}
 }
 
-// stageUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
-func (a *activation) stageUpdate(u outbox.Update) {
+// submitUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
+func (a *activation) submitUpdate(u outbox.Update) {
 	d := a.durable
 	if len(u.Changes) == 0 {
 		return

@@ -85,8 +85,8 @@ func (c *call) joinedScope() *Scope {
 	return s
 }
 
-// prepare ends the turn of a joined call. The result contains the changes of the actor and of the handler's own calls.
-func (c *call) prepare(r rpc.Result) rpc.Result {
+// endJoined ends the turn of a joined call. The result contains the changes of the actor and of the handler's own calls.
+func (c *call) endJoined(r rpc.Result) rpc.Result {
 	a := c.activation
 	e, retry := c.turn.end()
 	s := e.scope.Load()

@@ -138,7 +138,7 @@ func (s *Scope) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
 
 // ContainsAfterCalls is that of the turn's transaction, which may not exist.
 func (t *Turn) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
-	return t.call.origin != originHook && t.scope().ContainsAfterCalls(ctx, o)
+	return t.call.sort() != hookTurn && t.scope().ContainsAfterCalls(ctx, o)
 }
 
 // await waits until a call is admitted. If ctx ends first, it removes the call from the line, and returns false.

@@ -112,7 +112,7 @@ func notShown(format string, args ...any) *rpc.Failure {
 }
 
 // isShown reports whether a call belongs to a transaction that is shown.
-func (c *call) isShown() bool { return c.transaction != nil && c.transaction.IsShown() }
+func (c *call) isShown() bool { return c.sort() == previewTurn }
 
 // joinShown prepares a call that a handler or the function of Show makes.
 func (s *Scope) joinShown(o *rpc.Call) *rpc.Failure {
@@ -149,7 +149,7 @@ func (c *call) refuseUnstored() *rpc.Failure {
 
 // noteTask notes a message, a timer or a process of a turn, if a person may see it. The caller holds e.mu.
 func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
-	if !c.isShown() && c.origin != originHook {
+	if !c.isShown() && c.sort() != hookTurn {
 		return
 	}
 	shown := &linkv1.ShownTask{Message: proto.CloneOf(m)}

@@ -177,7 +177,7 @@ func (s *Scope) isShared() bool { return !s.root.view.IsEmpty() }
 // AT_MOST_ONCE belongs to it only if the transaction contains the called actor already. That actor
 // may be locked, and the call would wait for its own transaction.
 func (t *Turn) owns(o *rpc.Call) bool {
-	if o.Method.OneWay || o.Method.Streams || o.Task.Kind != link.TaskCall || t.call.origin == originHook {
+	if o.Method.OneWay || o.Method.Streams || o.Task.Kind != link.TaskCall || t.call.sort() == hookTurn {
 		return false
 	}
 	s := t.scope()

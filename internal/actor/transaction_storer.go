@@ -102,7 +102,7 @@ func (s *Scope) refusesStorer() bool {
 	return s.storer.isRefused
 }
 
-// handToStorer is stageTurn for a turn whose transaction has a storer. The actor is locked until the decision.
+// handToStorer is submitTurn for a turn whose transaction has a storer. The actor is locked until the decision.
 func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	a, s := d.activation, e.scope.Load()
 	parts := s.close(false)

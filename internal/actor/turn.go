@@ -19,66 +19,94 @@ import (
 
 // runStages is the life of a turn. Each stage may end it.
 func (c *call) runStages() rpc.Result {
-	a := c.activation
+	if fail := c.enter(); fail != nil {
+		return rpc.Failed(fail)
+	}
+	if r, isRepeat := c.recall(); isRepeat {
+		return r
+	}
+	if c.isRequest() {
+		return c.activation.durable.answerRequest(c)
+	}
+	if fail := c.prepareHandler(); fail != nil {
+		return rpc.Failed(fail)
+	}
+	return c.end(c.handleAdmitted())
+}
 
-	// 0. The watches of the actor learn that it may change.
+// turnSort tells whose transaction a turn belongs to. That decides how it begins, which calls it may make, and where its changes go.
+type turnSort uint8
+
+const (
+	rootTurn    turnSort = iota // its own: the changes go to the store
+	joinedTurn                  // that of its caller: the changes wait under a lock
+	previewTurn                 // the same, and a person sees them first, so nothing may leave the transaction
+	watchTurn                   // that of a watch: it only reads
+	hookTurn                    // none: see runHook
+)
+
+func (c *call) sort() turnSort {
+	switch {
+	case c.origin == originHook:
+		return hookTurn
+	case c.transaction == nil:
+		return rootTurn
+	case c.transaction.Watch != nil:
+		return watchTurn
+	case c.transaction.IsShown():
+		return previewTurn
+	}
+	return joinedTurn
+}
+
+// enter tells the watches of the actor that it may change, reads its stored data, and joins the transaction of the caller.
+func (c *call) enter() *rpc.Failure {
 	if c.cause().WakesWatches() {
-		if c.isWatched() {
-			return rpc.Failed(notWatchable(c.method.spec))
+		if c.sort() == watchTurn {
+			return notWatchable(c.method.spec)
 		}
-		a.endStamp()
+		c.activation.endStamp()
 	}
-	// 1. The stored data of the actor are read, unless they are in memory.
-	if fail := c.loadActor(); fail != nil {
-		return rpc.Failed(fail)
+	if fail := c.loadActor(); fail != nil || c.transaction == nil {
+		return fail
 	}
-	// 2. A call of a handler joins that handler's transaction.
-	if c.transaction != nil {
-		if fail := c.join(); fail != nil {
-			return rpc.Failed(fail)
-		}
+	return c.join()
+}
+
+// isRequest reports whether the call runs no handler now: it is about messages, timers or processes, or the actor stores it for later.
+func (c *call) isRequest() bool {
+	return c.skipsHandler || c.sort() == rootTurn && c.entersQueue() || c.followsOwnMessage()
+}
+
+// prepareHandler gives the actor an instance that fits its state, and lets the waits of its processes see that state. What these and the
+// hooks have submitted comes before the handler.
+func (c *call) prepareHandler() *rpc.Failure {
+	a := c.activation
+	if c.sort() == previewTurn && c.cannotUndo() {
+		return c.refuseUnstored()
 	}
-	// 3. A repeat of a call gets the stored reply.
-	if c.isDeduplicated {
-		if r, done := c.recall(); done {
-			return r
-		}
-	}
-	// 4. A request about messages, timers or processes needs no handler, nor does a message for a queue. A preview runs none that it
-	// cannot undo.
-	if c.skipsHandler || c.transaction == nil && c.entersQueue() || c.followsOwnMessage() {
-		return a.durable.answerRequest(c)
-	}
-	if c.transaction != nil && c.cannotUndo() {
-		return rpc.Failed(c.refuseUnstored())
-	}
-	// 5. The actor gets an instance, unless it has one that fits its state.
 	if fail := a.ready(c); fail != nil {
-		return rpc.Failed(fail)
+		return fail
 	}
-	// 6. The handler runs, after all waits of processes have seen the present state. What they and the hooks have staged comes first.
 	if fail := cmp.Or(c.settleWaits(), c.storeForOtherNode()); fail != nil {
 		if e, _ := c.turn.end(); e != nil { // those of hooks
 			a.undoTurn(e)
 		}
-		return rpc.Failed(fail)
+		return fail
 	}
 	c.durable = a.durable
-	var r rpc.Result
-	if c.entry == nil {
-		r = c.handle()
-	} else {
-		r = c.handleAdmitted()
-	}
+	return nil
+}
 
-	// 7. The changes are locked for the transaction of the caller, or go to the state store.
-	if c.isWatched() {
-		return c.stampResult(r)
+// end passes the changes of the handler on, and returns the result of the turn.
+func (c *call) end(r rpc.Result) rpc.Result {
+	switch c.sort() {
+	case watchTurn:
+		return c.endWatched(r)
+	case joinedTurn, previewTurn:
+		return c.endJoined(r)
 	}
-	if c.transaction != nil {
-		return c.prepare(r)
-	}
-	return c.stage(r)
+	return c.endRoot(r)
 }
 
 // runCall runs the turn of a call from the mailbox, and sends its result. It returns true if the result waits until something
@@ -182,16 +210,16 @@ func (c *call) loadActor() *rpc.Failure {
 	a := c.activation
 	if d := a.durable; d != nil {
 		d.reply = nil
-		if err := d.err(); err != nil {
-			switch a.dropFailed(); { // an earlier task or one-way call may be undone, and has to run first
-			case c.isStoredTask():
-				return earlierTurnFailed()
-			case a.lock == nil && c.sender() != "":
-				return earlierTurnConflicted()
-			}
+	}
+	if a.loadState() == outdated {
+		switch a.dropFailed(); { // an earlier task or one-way call may be undone, and has to run first
+		case c.isStoredTask():
+			return earlierTurnFailed()
+		case a.lock == nil && c.sender() != "":
+			return earlierTurnConflicted()
 		}
 	}
-	if c.loadFailure == nil && a.durable == nil && c.needsStore() {
+	if c.loadFailure == nil && a.loadState() == notLoaded && c.needsStore() {
 		return a.load()
 	}
 	return c.loadFailure

@@ -27,15 +27,8 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters or queues, or delete other actors: use another " +
 			"context than the handler's, such as that of a step")
 	}
-	if t.call.isShown() {
-		if fail := t.scope().joinShown(o); fail != nil {
-			return nil, fail
-		}
-	}
-	if t.call.isWatched() {
-		if fail := joinWatched(o); fail != nil {
-			return nil, fail
-		}
+	if fail := t.keepInside(o); fail != nil {
+		return nil, fail
 	}
 	o.Headers = rpc.ForwardTrace(t.call.Headers, o.Headers)
 	if o.Task.Kind != link.TaskCall {
@@ -96,6 +89,17 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return t.enlist(o)
 	}
 	return nil, nil
+}
+
+// keepInside prepares or refuses a call of a turn whose transaction nothing may leave.
+func (t *Turn) keepInside(o *rpc.Call) *rpc.Failure {
+	switch t.call.sort() {
+	case previewTurn:
+		return t.scope().joinShown(o)
+	case watchTurn:
+		return joinWatched(o)
+	}
+	return nil
 }
 
 // storeEarlierTurns stores the changes that a handler has seen before it calls an actor outside of its transaction, because

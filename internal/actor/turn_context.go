@@ -70,7 +70,7 @@ func TurnFrom(ctx context.Context) *Turn {
 
 // CallFrom returns the call that a handler runs for. It returns false outside of handlers.
 func CallFrom(ctx context.Context) (rpc.Info, bool) {
-	if t := TurnFrom(ctx); t != nil && t.call.origin != originHook {
+	if t := TurnFrom(ctx); t != nil && t.call.sort() != hookTurn {
 		return t.call.info(), true
 	}
 	return rpc.Info{}, false

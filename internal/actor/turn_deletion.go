@@ -34,7 +34,7 @@ func (e *effects) deletes() bool { return e != nil && e.deletion.wanted }
 // delete implements owner.
 func (a *activation) delete(ctx context.Context) *rpc.Failure {
 	t := TurnFrom(ctx)
-	if t == nil || t.call.activation != a || t.call.origin == originHook {
+	if t == nil || t.call.activation != a || t.call.sort() == hookTurn {
 		return rpc.FailedPrecondition("%s cannot be deleted here: call Delete in a handler of the same actor, with the "+
 			"handler's context", a.self.Kind())
 	}

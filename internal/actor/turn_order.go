@@ -48,9 +48,9 @@ func (f *follower) CountCircle(own, delivery uint64) circle.Count {
 		turn = c.Chain
 	case c.isMessage:
 		turn = c.CallID
-	case c.origin == originMessage && !c.isElement:
+	case c.origin == originMessage:
 		turn, limit = c.storedTask.CallID, maxGivenWayAccepted
-	case c.origin == originHook:
+	case c.sort() == hookTurn:
 		turn = own
 	default:
 		return circle.Count{}
@@ -81,7 +81,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		if undone := t.retried(); undone != nil { // ctx may not end with the turn's context
 			return rpc.Interrupted(retryCause{undone}, guarantee.NotExecuted, when)
 		}
-		if a.storeUpdates(t); d != nil && d.err() != nil { // the outbox repeats its updates only after the next load
+		if a.storeUpdates(t); d != nil && d.participant.HasFailed() { // the outbox repeats its updates only after the next load
 			return t.callNotMade()
 		}
 		select {
@@ -104,7 +104,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 func (a *activation) storeUpdates(turn *Turn) {
 	_ = turn.withEffects(func(e *effects) *rpc.Failure {
 		if !e.closed && a.hasUpdates() && turn.canStoreUpdates() && a.load() == nil {
-			a.stageUpdates()
+			a.submitUpdates()
 		}
 		return nil
 	})
@@ -159,12 +159,12 @@ func (a *activation) giveWay(w *linkv1.Wait) bool {
 	if !a.putFirst(w) && !a.keepsOutside(w) {
 		return true
 	}
-	if a.hasWait(func(own *Wait) bool { return own.turn.call.origin == originHook }) {
+	if a.hasWait(func(own *Wait) bool { return own.turn.call.sort() == hookTurn }) {
 		return false
 	}
 	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
 		t := own.turn
-		if t.call.isPolite() || own.follower != nil && t.call.origin != originHook && t.scope() == nil {
+		if t.call.isPolite() || own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil {
 			t.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
 		}
 	}

@@ -56,5 +56,5 @@ func (d *durable) undoReads() {
 	if d.rollback() != nil {
 		a.dropMemory()
 	}
-	d.isStale = true // nobody has looked for aliases before these reads, and they may have detached some
+	d.fit = stale // nobody has looked for aliases before these reads, and they may have detached some
 }

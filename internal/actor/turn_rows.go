@@ -110,7 +110,7 @@ func checkRows(c Collection, t *Turn, writes bool) *rpc.Failure {
 	case t == nil || t.call.activation != a || t.call.durable == nil:
 		return rpc.FailedPrecondition("the collection %s cannot be used with this context: use that of a handler of the same actor. In a "+
 			"process, use it within a turn. For a stream, read the rows before the handler returns", c.spec.Name)
-	case writes && t.call.origin == originHook:
+	case writes && t.call.sort() == hookTurn:
 		return rpc.FailedPrecondition("the collection %s is not changed, because hooks can only read rows: change it in a handler", c.spec.Name)
 	}
 	return nil

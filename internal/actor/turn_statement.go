@@ -28,7 +28,7 @@ const (
 // turnOfStatement returns the turn of the handler that ctx belongs to.
 func turnOfStatement(ctx context.Context) (*Turn, *rpc.Failure) {
 	t := TurnFrom(ctx)
-	if t == nil || t.call.origin == originHook {
+	if t == nil || t.call.sort() == hookTurn {
 		return nil, rpc.FailedPrecondition("the statement was not run, because it belongs to the commit of a handler: use the " +
 			"context that a handler gets, or a connection of your own")
 	}

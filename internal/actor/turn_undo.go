@@ -15,7 +15,7 @@ import (
 
 // This file undoes a turn. If a handler that has called other actors returns an error:
 //
-//  1. durable.stageTurn drops the messages of the turn, and restores the state with undoAfterError. A turn without an answer, for
+//  1. durable.submitTurn drops the messages of the turn, and restores the state with undoAfterError. A turn without an answer, for
 //     example one that has to run again, ends in undoTurn instead.
 //  2. Scope.close leaves the changes of the called actors out of the transaction. If the error is stored as a reply,
 //     rootTransaction.end calls node.Decide after that commit. Otherwise Scope.leave calls it at once.
@@ -57,13 +57,21 @@ func (c *call) abandonTurn() *rpc.Failure {
 // fitting is what an actor knows about the relation of its instance to its state.
 type fitting struct {
 	watch alias.Watch
-	// isUndone is true between an undo and renew. isStale is true if the instance then refers to memory that has left the state.
-	isUndone, isStale bool
+	fit   fit
 	// isTentative is true if an undo may take back what the activation has done. Then each undo needs another activation.
 	isTentative bool
 	// uncompared has the reads that have run since the state was last equal to base. See turn_read.go.
 	uncompared methodSet
 }
+
+// fit is what an instance needs before its next handler.
+type fit uint8
+
+const (
+	fits   fit = iota
+	undone     // OnUndo, because an undo has restored the state
+	stale      // a successor, because it also refers to memory that has left the state
+)
 
 // rollback restores the state before the turn.
 func (d *durable) rollback() error { return d.restore(d.base, true) }
@@ -87,8 +95,12 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 		return decode()
 	}
 	finder := a.shard.kind.aliases()
-	d.isUndone, d.isStale = true, d.isStale || d.isTentative || finder.Refers(&d.watch, a.actor, d.state)
-	if isChanged || d.isStale {
+	if d.fit == stale || d.isTentative || finder.Refers(&d.watch, a.actor, d.state) {
+		d.fit = stale
+	} else {
+		d.fit = undone
+	}
+	if isChanged || d.fit == stale {
 		d.noteLink()
 	}
 	return finder.KeepMaps(&d.watch, d.state, decode)
@@ -126,7 +138,7 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 		fail = a.activate(c)
 	case d == nil || d.state == nil:
 		return nil
-	case d.isUndone:
+	case d.fit != fits:
 		fail = a.renew(c)
 	case !d.skipsComparison(c):
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
@@ -142,10 +154,12 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	d := a.durable
 	if a.shard.kind.aliases().Keeps() {
-		d.isStale = d.isTentative // only another activation brings back what the undo has taken from the first one
+		if d.fit = undone; d.isTentative {
+			d.fit = stale // only another activation brings back what the undo has taken from the first one
+		}
 	}
-	if _, hasHook := a.actor.(undoer); !hasHook && !d.isStale {
-		d.isUndone = false
+	if _, hasHook := a.actor.(undoer); !hasHook && d.fit != stale {
+		d.fit = fits
 		return nil
 	}
 	a.shard.node.workers.Yield(a) // the hooks may be slow
@@ -160,7 +174,7 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 			c.turn.effects().cancel(a.shard.outbox) // those of the hooks
 		}
 	}()
-	if !d.isStale && a.tryOnUndo() {
+	if d.fit != stale && a.tryOnUndo() {
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
 	} else {
 		fail = a.replace(c)
@@ -185,7 +199,7 @@ func (a *activation) tryOnUndo() (ok bool) {
 }
 
 func (a *activation) runOnUndo() error {
-	a.durable.isUndone = false
+	a.durable.fit = fits
 	hook, ok := a.actor.(undoer)
 	if !ok {
 		return nil

@@ -58,7 +58,7 @@ func (sys *System) RunWatch(ctx context.Context, run WatchRun) (r WatchResult) {
 }
 
 // isWatched reports whether a call belongs to a run of a watch.
-func (c *call) isWatched() bool { return c.transaction != nil && c.transaction.Watch != nil }
+func (c *call) isWatched() bool { return c.sort() == watchTurn }
 
 func notWatchable(m *rpc.Method) *rpc.Failure {
 	return rpc.FailedPrecondition("%s was not called, because a watch calls only methods with one reply and the option NO_SIDE_EFFECTS",
@@ -74,8 +74,8 @@ func joinWatched(o *rpc.Call) *rpc.Failure {
 	return nil
 }
 
-// stampResult is prepare for a run of a watch. The result contains the stamps of the actor and of the handler's own calls.
-func (c *call) stampResult(r rpc.Result) rpc.Result {
+// endWatched is endJoined for a run of a watch. The result contains the stamps of the actor and of the handler's own calls.
+func (c *call) endWatched(r rpc.Result) rpc.Result {
 	a := c.activation
 	e, retry := c.turn.end()
 	s := e.scope.Load()

@@ -173,7 +173,6 @@ func (d *durable) Launched() {
 
 // Failed implements group.Owner.
 func (d *durable) Failed(err error) {
-	d.accepted.Store(1) // makes the next call check for the failure before its turn
 	a := d.activation
 	a.shard.noteFence(err)
 	a.mu.Lock()

@@ -22,6 +22,8 @@ type Participant struct {
 	// wait for a commit. Both are true after a failure. isContended is true if several replies have waited for the last
 	// commit.
 	isOpen, isPending, isContended atomic.Bool
+	// hasFailed is true if a write was not stored.
+	hasFailed atomic.Bool
 
 	// The mutex of the group guards these fields. flight has the turns that are on their way to the store, or is nil.
 	flight *flight
@@ -181,6 +183,9 @@ func (m *Participant) IsOpen() bool { return m.isOpen.Load() }
 // IsPending reports whether turns or replies may wait for a commit, or have failed. It takes no lock.
 func (m *Participant) IsPending() bool { return m.isPending.Load() }
 
+// HasFailed reports whether a write was not stored, so that the actor must be loaded again. It takes no lock.
+func (m *Participant) HasFailed() bool { return m.hasFailed.Load() }
+
 // IsContended reports whether several replies have waited for the last commit. Their callers may call again soon.
 func (m *Participant) IsContended() bool { return m.isContended.Load() }
 
@@ -260,6 +265,7 @@ func (m *Participant) Leave() {
 func (m *Participant) fail(err error, crashed *flight) {
 	if m.failed == nil {
 		m.failed = &failure{err, crashed}
+		m.hasFailed.Store(true)
 		m.isPending.Store(true)
 		m.isOpen.Store(true)
 		m.owner.Failed(err)

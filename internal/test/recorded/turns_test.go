@@ -147,6 +147,7 @@ func TestKeys(t *testing.T) {
 // TestKeySweep has more keys than an actor keeps in memory, so that the sweep reads them.
 func TestKeySweep(t *testing.T) {
 	record(t, time.Minute, plain(), func(w *world) {
+		w.do("a state", "a", add(1))
 		w.step("many keys", func() (err error) {
 			for i := 0; i < 300 && err == nil; i++ {
 				_, err = w.cell("a").Do(cajun.WithIdempotencyKey(w.ctx, fmt.Sprint("key", i)), w.script())
@@ -157,7 +158,10 @@ func TestKeySweep(t *testing.T) {
 		w.passivate("a")
 		w.jump("the keys stay", day-time.Hour)
 		w.store.failedReads.Store(1)
-		w.jump("the sweep, whose first read fails", 6*time.Hour)
+		w.racing().step("the sweep, whose first read fails", func() error { // the actor may leave memory between its steps
+			w.Advance(6 * time.Hour)
+			return w.waiting(time.Minute)()
+		})
 	})
 }
 

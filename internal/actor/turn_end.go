@@ -13,9 +13,9 @@ import (
 
 // This file ends a turn after its handler has returned, and encodes what it has changed.
 
-// stage ends the turn of a call that belongs to no transaction of another actor. It hands the changes over, unless the turn has
+// endRoot ends the turn of a call that belongs to no transaction of another actor. It hands the changes over, unless the turn has
 // no answer.
-func (c *call) stage(r rpc.Result) rpc.Result {
+func (c *call) endRoot(r rpc.Result) rpc.Result {
 	a := c.activation
 	e, retry := c.turn.end()
 	var s *Scope
@@ -44,7 +44,7 @@ func (c *call) stage(r rpc.Result) rpc.Result {
 	case s != nil && s.hasStorer():
 		r = d.handToStorer(c, r, e)
 	default:
-		r = d.stageTurn(c, r, e)
+		r = d.submitTurn(c, r, e)
 	}
 	if r.Fail != nil {
 		if !r.Fail.IsAnswer() {
@@ -78,9 +78,9 @@ func (c *call) turnFailure(fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 	return c.actualOutcome(fail)
 }
 
-// stageTurn hands over the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
+// submitTurn hands over the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
 // commit, it is undone, and the caller gets the reason.
-func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
+func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	a, fail := d.activation, r.Fail
 	var s *Scope
 	var parts []transaction.Part
@@ -117,7 +117,7 @@ func (d *durable) stageTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		case a.durable != d || fail != nil || !unstorable.Final:
 			return rpc.Failed(unstorable)
 		}
-		return d.stageTurn(c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
+		return d.submitTurn(c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
 	}
 	if w.Reply != nil && fail != nil {
 		r = storedResult(w.Reply) // the same error as for a repeat
