@@ -24,7 +24,7 @@ func TestPython(t *testing.T) {
 func TestJava(t *testing.T) {
 	dir := project(t, deskProtos)
 	copyFolder(t, "testdata/java", dir)
-	build(t, dir, "mvn --batch-mode --quiet compile")
+	build(t, dir, "mvn --batch-mode --strict-checksums --quiet compile")
 	classes := "target/classes" + string(filepath.ListSeparator) + "target/dependency/*"
 	testClient(t, client{dir, []string{"java", "-XX:TieredStopAtLevel=1", "-cp", classes, "Client"}})
 }
