@@ -50,6 +50,13 @@ type Broker interface {
 }
 
 // A Conn is a connection to a broker. Its methods are safe for concurrent use.
+//
+// If the broker can stop some inboxes while others work, the Conn should also have this method:
+//
+//	Delivers(ctx context.Context, inbox string) bool
+//
+// It reports whether the broker passes messages to that inbox and back, or knows that the inbox is missing. It returns false when
+// ctx ends. A node calls it if a peer does not answer. After false, no peer counts as dead for 5 s.
 type Conn interface {
 	// Publish sends a message to an inbox. It does not retain the message. All messages of a connection to the same inbox
 	// must arrive in the order of the calls. Messages may be lost or repeated, which ends the streams that they belong to.

@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -335,6 +336,50 @@ func TestHangingNode(t *testing.T) {
 		})
 		_, err := a.Dial(t.Context(), b.name)
 		if !errors.Is(err, link.ErrRefused) || !strings.Contains(err.Error(), "no answer") {
+			t.Errorf("Dial says %v", err)
+		}
+	})
+}
+
+// partial is a broker that can stop one inbox, like Kafka with more servers than replicas. It is also its own Conn.
+type partial struct {
+	*memory
+	Conn
+	stopped *atomic.Bool
+}
+
+func (p partial) Connect(ctx context.Context, inbox string, in Handler) (_ Conn, err error) {
+	p.Conn, err = p.memory.Connect(ctx, inbox, in)
+	return p, err
+}
+
+func (p partial) Delivers(ctx context.Context, _ string) bool {
+	if p.stopped.Load() {
+		<-ctx.Done()
+	}
+	return ctx.Err() == nil
+}
+
+// TestStoppedInbox dials a silent node while the inbox of this node works. The peer only counts as dead if the broker has delivered to
+// it for some time.
+func TestStoppedInbox(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		broker := partial{memory: newMemory(never), stopped: new(atomic.Bool)}
+		a := openNetwork(t, broker, "a")
+		defer a.end()
+		for i, step := range []struct{ stopped, dead bool }{{false, true}, {true, false}, {false, false}, {false, true}} {
+			broker.stopped.Store(step.stopped)
+			if _, err := a.Dial(t.Context(), "b"); err == nil || errors.Is(err, link.ErrRefused) != step.dead {
+				t.Errorf("step %d: Dial says %v", i, err)
+			}
+		}
+		// A dial that is given up during the check says nothing about the broker.
+		broker.stopped.Store(true)
+		ctx, cancel := context.WithTimeout(t.Context(), a.beat*3/2)
+		defer cancel()
+		_, _ = a.Dial(ctx, "b")
+		broker.stopped.Store(false)
+		if _, err := a.Dial(t.Context(), "b"); !errors.Is(err, link.ErrRefused) {
 			t.Errorf("Dial says %v", err)
 		}
 	})

@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -62,9 +63,7 @@ func connect(ctx context.Context, n *network, settle time.Duration) (*inbox, err
 		in.stop(err)
 		return nil, fmt.Errorf("brokerlink: cannot connect to the broker: %w", err)
 	}
-	in.mu.Lock()
-	in.settled = time.Now().Add(settle)
-	in.mu.Unlock()
+	in.settle(settle)
 	in.broker = broker
 	close(in.ready)
 	return in, nil
@@ -246,6 +245,29 @@ func (in *inbox) Lost(err error) {
 	in.stop(fmt.Errorf("brokerlink: the broker is unreachable, and the node connects again: %w", err))
 }
 
+// checkBroker finds out whether the broker is the cause if a peer is silent for one heartbeat. That counts as an outage of the broker.
+// It needs at most two heartbeats, so the result comes before the end of the dial.
+func (in *inbox) checkBroker(dialing context.Context, peer string) {
+	broker, ok := in.broker.(interface {
+		Delivers(ctx context.Context, inbox string) bool
+	})
+	if !ok || !sleep.For(dialing, in.network.beat) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(dialing, in.network.beat)
+	defer cancel()
+	if !broker.Delivers(ctx, peer) && dialing.Err() == nil {
+		in.settle(settleTime)
+	}
+}
+
+// settle gives all living nodes this time to connect to the broker.
+func (in *inbox) settle(d time.Duration) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.settled = time.Now().Add(d)
+}
+
 // dial opens a connection to a peer.
 func (in *inbox) dial(ctx context.Context, peer string) (net.Conn, error) {
 	var id connID
@@ -254,6 +276,11 @@ func (in *inbox) dial(ctx context.Context, peer string) (net.Conn, error) {
 	in.mu.Lock()
 	in.conns[id] = c
 	in.mu.Unlock()
+	var checking sync.WaitGroup
+	defer checking.Wait()
+	dialing, end := context.WithCancel(ctx)
+	defer end()
+	checking.Go(func() { in.checkBroker(dialing, peer) })
 	again := time.NewTicker(in.network.beat)
 	defer again.Stop()
 	echo, ask := message{kind: kindEcho, id: id, from: in.name}, message{kind: kindOpen, id: id, from: in.name}
