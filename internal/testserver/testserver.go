@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strconv"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -137,6 +138,19 @@ func (s *Server) Kill() {
 	if s.process != nil {
 		kill(s.process)
 		<-s.ended
+	}
+}
+
+// Terminate lets the server stop in order with SIGTERM, and waits for its end. Its data stays.
+func (s *Server) Terminate(ctx context.Context) error {
+	if err := s.process.Process.Signal(syscall.SIGTERM); err != nil {
+		return err
+	}
+	select {
+	case <-s.ended:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
 	}
 }
 

@@ -3,7 +3,6 @@
 package kafkalink
 
 import (
-	"errors"
 	"slices"
 	"testing"
 
@@ -33,12 +32,14 @@ func TestOneBroker(t *testing.T) {
 	testAll(t, b, connectAdmin(t, b), c)
 }
 
+// TestThreeBrokers has two replicas, so that the crash of a broker stops some topics and not others.
 func TestThreeBrokers(t *testing.T) {
-	c, b := startApache(t, 3, noAutomaticTopics)
+	c, b := startApache(t, 3, noAutomaticTopics, "default.replication.factor=2", "min.insync.replicas=1")
 	t.Run("All", func(t *testing.T) { testAll(t, b, connectAdmin(t, b), c) })
 	for id := range c {
 		t.Run("Crash", func(t *testing.T) { testCrash(t, c, id) })
 	}
+	t.Run("OrderlyStop", func(t *testing.T) { testOrderlyStop(t, c) })
 }
 
 // TestRights runs with exactly the rights that the comment of the package lists.
@@ -76,22 +77,3 @@ func (a admin) allow(t *testing.T, user string, rights []kadm.ACLOperation) {
 		return err == nil && !slices.ContainsFunc(found, func(r kadm.DescribeACLsResult) bool { return len(r.Described) == 0 })
 	})
 }
-
-// wantRefusal checks that a node does not start, and gets the reason.
-func wantRefusal(t *testing.T, b broker, inbox string, want error) {
-	t.Helper()
-	c, err := b.Connect(t.Context(), inbox, ignored{})
-	if err == nil {
-		_ = c.Close()
-	}
-	if t.Log(err); !errors.Is(err, want) {
-		t.Errorf("Connect says %v, want %v", err, want)
-	}
-}
-
-// ignored is a handler that does nothing.
-type ignored struct{}
-
-func (ignored) Receive([]byte) {}
-func (ignored) NoInbox(string) {}
-func (ignored) Lost(error)     {}

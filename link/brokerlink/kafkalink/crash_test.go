@@ -24,8 +24,11 @@ import (
 // second, and pauses for half a second after a failed one.
 const maxOwnStall = 4 * time.Second
 
-// testCrash kills one of three brokers while nodes send to each other. It logs how long Kafka and the links need to recover, and starts
-// the broker again.
+// maxOrderlyPause is shorter than each stall after a crash.
+const maxOrderlyPause = 7 * time.Second
+
+// testCrash kills one of three brokers while nodes send to each other, and another node starts. It logs how long Kafka and the links
+// need to recover, and starts the broker again.
 func testCrash(t *testing.T, c testserver.KafkaCluster, id int) {
 	others := slices.Delete(c.Addresses(), id, id+1)
 	admin := connectAdmin(t, broker{brokers: others})
@@ -35,6 +38,19 @@ func testCrash(t *testing.T, c testserver.KafkaCluster, id int) {
 
 	c[id].Kill()
 	killed := time.Now()
+	var starting sync.WaitGroup
+	defer starting.Wait()
+	for i := range len(c) { // Kafka puts most of these topics on the dead broker, too.
+		starting.Go(func() {
+			late, err := broker{brokers: c.Addresses()}.Connect(t.Context(), fmt.Sprintf("late-%d-%d", id, i), ignored{})
+			if err != nil {
+				t.Errorf("a node does not start: %v", err)
+				return
+			}
+			t.Logf("a node has started after %.1f s", time.Since(killed).Seconds())
+			_ = late.Close()
+		})
+	}
 	await(t, "Kafka to remove the broker", func() bool { return admin.hasBrokers(t, len(c)-1) })
 	removed := time.Since(killed)
 	nodes.awaitTopics(t, others)
@@ -56,13 +72,43 @@ func testCrash(t *testing.T, c testserver.KafkaCluster, id int) {
 	}
 }
 
-// hasBrokers reports whether the cluster has this number of brokers, and each topic as many replicas in sync.
+// testOrderlyStop stops one of three brokers with SIGTERM while nodes send to each other. Streams may end, because Kafka can lose
+// the last messages of a leader.
+func testOrderlyStop(t *testing.T, c testserver.KafkaCluster) {
+	admin := connectAdmin(t, broker{brokers: c.Addresses()[1:]})
+	await(t, "all replicas", func() bool { return admin.hasBrokers(t, len(c)) })
+	nodes := startRing(t, c.Addresses(), 6)
+	await(t, "frames before the stop", func() bool { return nodes.passed(time.Now().Add(-time.Second)) })
+	for _, m := range nodes {
+		m.pause.Store(0)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if err := c[0].Terminate(ctx); err != nil {
+		t.Fatal(err)
+	}
+	stopped := time.Now()
+	await(t, "frames after the stop", func() bool { return nodes.passed(stopped) })
+	var longest time.Duration
+	for _, m := range nodes {
+		longest = max(longest, time.Duration(m.pause.Load()))
+	}
+	if t.Logf("the longest pause of a link was %.1f s", longest.Seconds()); longest > maxOrderlyPause {
+		t.Errorf("a link has paused for more than %v", maxOrderlyPause)
+	}
+}
+
+// hasBrokers reports whether the cluster has this number of brokers, and exactly their replicas are in sync.
 func (a admin) hasBrokers(t *testing.T, count int) bool {
 	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond) // The client may ask the dead broker, and then waits.
 	defer cancel()
 	m, err := a.Metadata(ctx)
 	all := err == nil && len(m.Brokers) == count
-	m.Topics.EachPartition(func(p kadm.PartitionDetail) { all = all && len(p.ISR) == count })
+	m.Topics.EachPartition(func(p kadm.PartitionDetail) {
+		for _, id := range p.Replicas {
+			all = all && slices.Contains(p.ISR, id) == slices.Contains(m.Brokers.NodeIDs(), id)
+		}
+	})
 	return all
 }
 
@@ -76,6 +122,8 @@ type member struct {
 	// latest is the time when the latest frame that has arrived was sent. refused is the time of the latest link.ErrRefused. Both are in
 	// Unix nanoseconds.
 	latest, refused atomic.Int64
+	// pause is the longest time from the sending of a frame until the arrival of the next one.
+	pause atomic.Int64
 }
 
 func startRing(t *testing.T, brokers []string, size int) (r ring) {
@@ -134,5 +182,10 @@ func (m *member) send(ctx context.Context, to *member) {
 	}
 }
 
-func (m *member) Receive(_ string, f link.Frame) { m.latest.Store(int64(f.Request.ID)) }
-func (m *member) PeerDown(string, error)         {}
+func (m *member) Receive(_ string, f link.Frame) {
+	if before := m.latest.Swap(int64(f.Request.ID)); before > 0 {
+		m.pause.Store(max(m.pause.Load(), time.Now().UnixNano()-before))
+	}
+}
+
+func (m *member) PeerDown(string, error) {}

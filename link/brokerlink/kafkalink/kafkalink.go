@@ -1,5 +1,5 @@
-// Package kafkalink connects the nodes of a cluster through Kafka 2.7 or later. Package brokerlink describes what this
-// means for security and for failures.
+// Package kafkalink connects the nodes of a cluster through Kafka. It uses the protocol of Kafka 2.7, and is tested only with
+// Apache Kafka 4.4.0. Package brokerlink describes what a broker means for security and for failures.
 //
 //	node, err := cajun.Start(ctx, store, cajun.WithTransport(kafkalink.New([]string{"kafka-0:9092"})))
 //
@@ -20,13 +20,19 @@
 // The topics have the default number of replicas. Kafka delivers a message only when all replicas in sync have it. So the crash of
 // one broker stops each topic with a replica there, until Kafka has removed the broker. That takes about as long as its setting
 // broker.session.timeout.ms, which is 9 s by default, and longer if the broker was also the active controller. After about 4 s the nodes
-// end their streams, and calls between them wait or fail until Kafka works again. A node that starts meanwhile waits for up to 30 s. A
-// broker that stops in order causes no such pause.
+// end their streams, and calls between them wait or fail until Kafka works again. A node that starts meanwhile waits for up to 30 s.
+//
+// A silent node does not count as dead while its topic is stopped, and for about 5 s after that. But if most nodes cannot reach it,
+// its actors move to them.
+//
+// A broker that stops in order causes a pause of 1 to 3 s. Kafka may lose its last messages. Then the streams end and open
+// again, and calls on them can fail.
 package kafkalink
 
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"net"
@@ -59,6 +65,8 @@ const (
 	openTimeout = 30 * time.Second
 	// retryPause is the time between the attempts of the client. Its default grows to 5 s, and would prolong each outage.
 	retryPause = 250 * time.Millisecond
+	// checkPause is the time between the looks at the end of a topic.
+	checkPause = 25 * time.Millisecond
 )
 
 // New returns a link over Kafka. The brokers are addresses like "host:9092". The options may set TLS and the user.
@@ -73,7 +81,10 @@ type broker struct {
 
 // Connect creates a topic with one partition.
 func (b broker) Connect(ctx context.Context, inbox string, in brokerlink.Handler) (brokerlink.Conn, error) {
-	defaults := []kgo.Opt{kgo.SeedBrokers(b.brokers...), kgo.RetryBackoffFn(func(int) time.Duration { return retryPause })}
+	defaults := []kgo.Opt{
+		kgo.SeedBrokers(b.brokers...),
+		kgo.RetryBackoffFn(func(int) time.Duration { return retryPause }), kgo.RequestRetries(int(openTimeout / retryPause)),
+	}
 	client, err := kgo.NewClient(slices.Concat(defaults, b.opts, []kgo.Opt{
 		// Kafka 2.7 identifies a topic only by its name, and so does the client. Otherwise, the client cannot use a topic
 		// that was deleted and created again.
@@ -118,20 +129,22 @@ type conn struct {
 }
 
 // open creates the topic, and returns its first new messages. So the node only starts when its topic works.
-func (c *conn) open(ctx context.Context) (kgo.Fetches, error) {
+func (c *conn) open(ctx context.Context) ([]*kgo.Record, error) {
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
-	if err := c.create(ctx); err != nil {
+	err := c.create(ctx)
+	created := err == nil
+	if !created && !errors.Is(err, kerr.TopicAlreadyExists) {
 		return nil, fmt.Errorf("creating the topic %q: %w", c.topic, err)
 	}
 	first, err := c.begin(ctx)
-	if errors.Is(err, kerr.TopicAuthorizationFailed) {
+	if created && errors.Is(err, kerr.TopicAuthorizationFailed) {
 		_, _ = c.admin.DeleteTopic(ctx, c.topic) // Otherwise, each attempt to start leaves a topic.
 	}
 	return first, err
 }
 
-// create creates the topic, unless it exists.
+// create creates the topic.
 func (c *conn) create(ctx context.Context) error {
 	settings := map[string]*string{
 		"retention.ms":    kadm.StringPtr("600000"),
@@ -144,32 +157,36 @@ func (c *conn) create(ctx context.Context) error {
 		delete(settings, "segment.ms")
 		_, err = c.admin.CreateTopic(ctx, 1, -1, settings, c.topic)
 	}
-	if errors.Is(err, kerr.TopicAlreadyExists) {
-		return nil
-	}
 	return err
 }
 
-// begin writes an empty message, and reads the topic from there. If a node was killed, its topic still exists and contains old
-// messages.
-func (c *conn) begin(ctx context.Context) (kgo.Fetches, error) {
-	offset, err := c.mark(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("writing to the topic %q: %w", c.topic, err)
+// begin writes a mark, and returns the first messages from there, because the topic may contain messages to an earlier inbox.
+// The offset of the mark is not enough: if a new leader has lost the mark, the client may begin at the start of the topic.
+func (c *conn) begin(ctx context.Context) ([]*kgo.Record, error) {
+	key := []byte(rand.Text())
+	for attempt := 0; ; attempt++ {
+		offset, err := c.mark(ctx, key)
+		if err != nil {
+			return nil, fmt.Errorf("writing to the topic %q: %w", c.topic, err)
+		}
+		if attempt == 0 {
+			c.client.AddConsumePartitions(map[string]map[int32]kgo.Offset{c.topic: {0: kgo.NewOffset().At(offset)}})
+		}
+		records, err := c.poll(ctx, int(openTimeout/probeInterval))
+		if err != nil {
+			return nil, fmt.Errorf("reading the topic %q: %w", c.topic, err)
+		}
+		if i := slices.IndexFunc(records, func(r *kgo.Record) bool { return bytes.Equal(r.Key, key) }); i >= 0 {
+			return records[i:], nil
+		}
 	}
-	c.client.AddConsumePartitions(map[string]map[int32]kgo.Offset{c.topic: {0: kgo.NewOffset().At(offset)}})
-	first, err := c.poll(ctx, int(openTimeout/probeInterval))
-	if err != nil {
-		return nil, fmt.Errorf("reading the topic %q: %w", c.topic, err)
-	}
-	return first, nil
 }
 
-// mark writes an empty message, and returns its offset. It retries until ctx ends, because the brokers may learn of a new topic late, and
-// its leader may be a dead broker that Kafka has not removed yet.
-func (c *conn) mark(ctx context.Context) (int64, error) {
+// mark writes an empty message with a key, and returns its offset. It retries until ctx ends, because the brokers may learn of a new
+// topic late, and its leader may be a dead broker that Kafka has not removed yet.
+func (c *conn) mark(ctx context.Context, key []byte) (int64, error) {
 	for {
-		r := &kgo.Record{Topic: c.topic}
+		r := &kgo.Record{Topic: c.topic, Key: key}
 		err := c.client.ProduceSync(ctx, r).FirstErr()
 		if refusal, ok := errors.AsType[*kerr.Error](err); err == nil || ok && !refusal.Retriable {
 			return r.Offset, err
@@ -183,27 +200,27 @@ func (c *conn) mark(ctx context.Context) (int64, error) {
 }
 
 // poll waits for the next messages. It sends at most the given number of probes, and then returns an error.
-func (c *conn) poll(ctx context.Context, probes int) (kgo.Fetches, error) {
+func (c *conn) poll(ctx context.Context, probes int) ([]*kgo.Record, error) {
 	for ; ; probes-- {
 		interval, cancel := context.WithTimeout(ctx, probeInterval)
 		fetched := c.client.PollFetches(interval)
 		cancel()
 		if err := fetched.Err(); !errors.Is(err, context.DeadlineExceeded) || probes == 0 || ctx.Err() != nil {
-			return fetched, err
+			return fetched.Records(), err
 		}
 		c.publish(c.topic, nil)
 	}
 }
 
-// receive passes the fetched messages and all later ones to the handler, until the connection ends.
-func (c *conn) receive(fetched kgo.Fetches) {
+// receive passes these messages and all later ones to the handler, until the connection ends.
+func (c *conn) receive(records []*kgo.Record) {
 	var err error
-	for ; err == nil; fetched, err = c.poll(c.life, maxProbes) {
-		fetched.EachRecord(func(r *kgo.Record) {
+	for ; err == nil; records, err = c.poll(c.life, maxProbes) {
+		for _, r := range records {
 			if len(r.Value) > 0 {
 				c.call(func(in brokerlink.Handler) { in.Receive(r.Value) })
 			}
-		})
+		}
 	}
 	c.call(func(in brokerlink.Handler) {
 		c.end()
@@ -266,6 +283,32 @@ func (c *conn) publish(topic string, message []byte) {
 			c.call(func(in brokerlink.Handler) { in.NoInbox(strings.TrimPrefix(topic, prefix)) })
 		}
 	})
+}
+
+// Delivers implements the optional method of brokerlink.Conn. The end of a topic moves only when all replicas in sync have a new message.
+func (c *conn) Delivers(ctx context.Context, inbox string) bool {
+	for _, topic := range []string{prefix + inbox, c.topic} {
+		before, err := c.endOf(ctx, topic)
+		c.publish(topic, nil)
+		for end := before; err == nil && end == before; end, err = c.endOf(ctx, topic) {
+			select {
+			case <-time.After(checkPause):
+			case <-ctx.Done():
+				return false
+			}
+		}
+		if err != nil {
+			return errors.Is(err, kerr.UnknownTopicOrPartition)
+		}
+	}
+	return true
+}
+
+// endOf returns the offset up to which the node of a topic can read.
+func (c *conn) endOf(ctx context.Context, topic string) (int64, error) {
+	ends, err := c.admin.ListEndOffsets(ctx, topic)
+	end, _ := ends.Lookup(topic, 0)
+	return end.Offset, errors.Join(err, ends.Error())
 }
 
 func (c *conn) Close() error { return c.close() }

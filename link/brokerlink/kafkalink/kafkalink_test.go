@@ -2,6 +2,7 @@ package kafkalink
 
 import (
 	"context"
+	"errors"
 	"net/netip"
 	"strings"
 	"testing"
@@ -52,6 +53,9 @@ func TestBroker(t *testing.T) {
 	t.Run("RefusedRetention", func(t *testing.T) { testRefusedRetention(t, s, b) })
 	t.Run("ShortPauses", func(t *testing.T) { testShortPauses(t, s, b) })
 	t.Run("LateLeader", func(t *testing.T) { testLateLeader(t, s, b) })
+	t.Run("LostRight", func(t *testing.T) { testLostRight(t, s, b) })
+	t.Run("EarlierInbox", func(t *testing.T) { testEarlierInbox(t, s, b) })
+	t.Run("StoppedTopic", func(t *testing.T) { testStoppedTopic(t, s, b) })
 	testAll(t, b, connectAdmin(t, b), s)
 }
 
@@ -62,6 +66,11 @@ func testAll(t *testing.T, b broker, admin admin, s brokertest.Server) {
 	t.Run("Retention", func(t *testing.T) {
 		brokertest.Connect(t, b, "own")
 		await(t, "short segments", func() bool { return admin.setting(t, prefix+"own", "segment.ms") == "600000" })
+	})
+	t.Run("Delivers", func(t *testing.T) {
+		x, _ := brokertest.Connect(t, b, "delivers.x"), brokertest.Connect(t, b, "delivers.y")
+		wantDelivers(t, x, "delivers.y", true)
+		wantDelivers(t, x, "delivers.nobody", true)
 	})
 	t.Run("BrokerWithoutAddress", func(t *testing.T) {
 		brokertest.Connect(t, broker{append([]string{"kafka..0:9092"}, b.brokers...), b.opts}, "second") // Go does not look up this name
@@ -97,12 +106,12 @@ func testMissingTopic(t *testing.T, s *server, b broker) {
 	}
 }
 
-// testShortPauses checks that the pauses between attempts do not grow. Those of the client's default would take 10 s or more.
+// testShortPauses checks that the pauses between attempts do not grow, and that the client makes more than its default of 20 retries.
 func testShortPauses(t *testing.T, s *server, b broker) {
-	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.CreateTopics}, Topic: prefix + "pauses", Err: kerr.NotController, Count: 6})
+	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.CreateTopics}, Topic: prefix + "pauses", Err: kerr.NotController, Count: 25})
 	began := time.Now()
 	brokertest.Connect(t, b, "pauses")
-	if took := time.Since(began); took > 8*time.Second {
+	if took := time.Since(began); took > 15*time.Second {
 		t.Errorf("Connect took %v", took)
 	}
 }
@@ -115,6 +124,68 @@ func testLateLeader(t *testing.T, s *server, b broker) {
 	// At the timeout, the client may also return the last error of the broker. It returns this one at once.
 	s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Produce}, Topic: prefix + "retriable", Err: kerr.CorruptMessage, Count: 1})
 	brokertest.Connect(t, b, "retriable")
+}
+
+// testLostRight checks that a node without the right to read deletes only a topic that it has just created. A running node connects again
+// once per second.
+func testLostRight(t *testing.T, s *server, b broker) {
+	running := brokertest.Connect(t, b, "running")
+	defer s.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Fetch}, Err: kerr.TopicAuthorizationFailed, Count: -1}).Remove()
+	running.AwaitLost()
+	for inbox, stays := range map[string]bool{"running": true, "starting": false} {
+		wantRefusal(t, b, inbox, kerr.TopicAuthorizationFailed)
+		if exists := s.TopicInfo(prefix+inbox) != nil; exists != stays {
+			t.Errorf("the topic of the %s node exists: %v", inbox, exists)
+		}
+	}
+}
+
+// testEarlierInbox lets Kafka lose the mark and some messages before it, as after the crash of a leader. The client then reads the
+// topic from its start.
+func testEarlierInbox(t *testing.T, s *server, b broker) {
+	const topic = prefix + "earlier"
+	admin := connectAdmin(t, b)
+	if _, err := admin.CreateTopic(t.Context(), 1, -1, nil, topic); err != nil {
+		t.Fatal(err)
+	}
+	if err := admin.client.ProduceSync(t.Context(), &kgo.Record{Topic: topic, Value: []byte("old")}).FirstErr(); err != nil {
+		t.Fatal(err)
+	}
+	s.ControlKey(kmsg.Produce.Int16(), func(r kmsg.Request) (kmsg.Response, error, bool) {
+		stored := r.ResponseKind().(*kmsg.ProduceResponse)
+		stored.Topics = []kmsg.ProduceResponseTopic{{Topic: topic, Partitions: []kmsg.ProduceResponseTopicPartition{{BaseOffset: 9}}}}
+		return stored, nil, true
+	})
+	in := brokertest.Connect(t, b, "earlier")
+	in.Send("earlier", "new")
+	if got := in.Await(1); got[0] != "new" {
+		t.Errorf("received %q", got)
+	}
+}
+
+// testStoppedTopic stops one of two topics. If the end of a topic does not move, a follower is dead. If nobody tells it, the leader is.
+func testStoppedTopic(t *testing.T, s *server, b broker) {
+	x, y := brokertest.Connect(t, b, "stopped.x"), brokertest.Connect(t, b, "stopped.y")
+	for _, key := range []kmsg.Key{kmsg.Produce, kmsg.ListOffsets} {
+		fault := s.Fault(kfake.Fault{Keys: []kmsg.Key{key}, Topic: prefix + "stopped.y", Err: kerr.NotLeaderForPartition, Count: -1})
+		wantDelivers(t, x, "stopped.y", false)
+		wantDelivers(t, y, "stopped.x", false)
+		fault.Remove()
+		wantDelivers(t, x, "stopped.y", true)
+	}
+}
+
+func wantDelivers(t *testing.T, from *brokertest.Inbox, to string, want bool) {
+	t.Helper()
+	patience := 500 * time.Millisecond
+	if want {
+		patience = time.Minute
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	if from.Conn.(*conn).Delivers(ctx, to) != want {
+		t.Errorf("Delivers for %s is not %v", to, want)
+	}
 }
 
 // testRefusedRetention checks that a topic keeps its other settings if the brokers refuse short segments.
@@ -168,6 +239,25 @@ func testDeadNodes(t *testing.T, admin admin, b broker) {
 		}
 	}
 }
+
+// wantRefusal checks that a node does not start, and gets the reason.
+func wantRefusal(t *testing.T, b broker, inbox string, want error) {
+	t.Helper()
+	c, err := b.Connect(t.Context(), inbox, ignored{})
+	if err == nil {
+		_ = c.Close()
+	}
+	if t.Log(err); !errors.Is(err, want) {
+		t.Errorf("Connect says %v, want %v", err, want)
+	}
+}
+
+// ignored is a handler that does nothing.
+type ignored struct{}
+
+func (ignored) Receive([]byte) {}
+func (ignored) NoInbox(string) {}
+func (ignored) Lost(error)     {}
 
 // admin is the client with which a test prepares and inspects the brokers.
 type admin struct {
