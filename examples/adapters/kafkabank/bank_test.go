@@ -4,8 +4,10 @@
 package kafkabank
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,7 +19,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/sasl/plain"
 
-	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/testserver/servertest"
 )
@@ -25,8 +26,7 @@ import (
 const (
 	prefix            = "cajun-link-"
 	noAutomaticTopics = "auto.create.topics.enable=false"
-	// busy is a number of messages that shows that the clients move money. The opening of the accounts needs far fewer.
-	busy = 2000
+	clients           = 8
 )
 
 func TestAudit(t *testing.T) {
@@ -87,31 +87,41 @@ func connect(t *testing.T, c testserver.KafkaCluster, opts ...kgo.Opt) *kadm.Cli
 	return admin
 }
 
-// run runs the bank, which kills its own processes for the duration, and audits the money. It calls whenBusy while calls go through Kafka.
+// run runs the bank, which kills its own processes for the duration, and audits the money. It calls whenBusy when the first orders have
+// gone through Kafka. The clients must make new orders after that.
 func run(t *testing.T, bank string, c testserver.KafkaCluster, admin *kadm.Client, duration string, whenBusy func()) {
-	ctx, ended := context.WithCancel(t.Context())
-	wasBusy := make(chan bool)
-	go func() {
-		for sleep.For(ctx, 250*time.Millisecond) {
-			if messages(ctx, admin) >= busy {
-				t.Logf("Kafka has %d messages", busy)
-				whenBusy()
-				wasBusy <- true
-				return
-			}
-		}
-		wasBusy <- false
-	}()
 	// Kafka does not tell that a node has died, so the others need seconds to take over its actors. Each account gets interest from
 	// the same actor once per second, which would be too slow for many accounts.
-	cmd := exec.CommandContext(ctx, bank, "-duration", duration, "-kill-every", "6s", "-lease", "5s", "-accounts", "6", "-seed", "1")
+	cmd := exec.CommandContext(t.Context(), bank, "-duration", duration, "-kill-every", "6s", "-lease", "5s", "-accounts", "6",
+		"-clients", fmt.Sprint(clients), "-seed", "1")
 	cmd.Env = append(os.Environ(), "KAFKA_BROKERS="+strings.Join(c.Addresses(), ","))
-	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
-	if err := cmd.Run(); err != nil {
+	output, err := cmd.StdoutPipe()
+	if cmd.Stderr = cmd.Stdout; err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	busy := false
+	var later []int64 // the numbers of answers that the bank reports after whenBusy
+	for lines := bufio.NewScanner(output); lines.Scan(); {
+		t.Log(lines.Text())
+		var answered int64
+		switch _, err := fmt.Sscanf(lines.Text(), "%d orders answered", &answered); {
+		case err != nil:
+		case busy:
+			later = append(later, answered)
+		case answered > 0 && messages(t.Context(), admin) >= answered:
+			whenBusy()
+			busy = true
+		}
+	}
+	if err := cmd.Wait(); err != nil {
 		t.Error(err)
 	}
-	if ended(); !<-wasBusy {
-		t.Errorf("Kafka has never had %d messages of the bank", busy)
+	// Each client may have had one open order.
+	if len(later) == 0 || later[len(later)-1]-later[0] <= clients {
+		t.Errorf("the clients have not gone on after their first orders through Kafka: the later numbers of answers are %v", later)
 	}
 }
 
