@@ -24,7 +24,7 @@ const (
 func (n *node) openGate() {
 	c := admission.Config{Overloaded: n.reportOverload}
 	if n.journal != nil {
-		c.Commits, c.Loads = n.journal.Backlogs()
+		c.Commits, c.Loads = n.journal.Delays()
 	}
 	n.gate = admission.NewGate(c)
 	n.functions = n.gate.NewLane("", atomicallyMethod)

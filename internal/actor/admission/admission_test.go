@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor/admission"
-	"github.com/cajun-go/cajun/internal/commit/backlog"
+	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )
@@ -20,7 +20,7 @@ type machine struct {
 	ctx        context.Context
 	processors chan struct{}
 	demand     atomic.Int64
-	commits    backlog.Backlog
+	commits    delay.Meter
 	// longestWait is the longest wait for a processor in nanoseconds. The renewal of a lease would wait as long.
 	longestWait atomic.Int64
 }
@@ -30,7 +30,7 @@ func withMachine(t *testing.T, f func(t *testing.T, m *machine)) {
 	bubble.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		m := &machine{ctx: ctx, processors: make(chan struct{}, 2)}
-		m.Gate = admission.NewGate(admission.Config{Processors: m, Commits: []*backlog.Backlog{&m.commits}})
+		m.Gate = admission.NewGate(admission.Config{Processors: m, Commits: []*delay.Meter{&m.commits}})
 		var running sync.WaitGroup
 		running.Go(func() { m.Run(ctx) })
 		defer running.Wait()
@@ -225,8 +225,8 @@ func TestSlowerStoreOfBusyNode(t *testing.T) {
 // TestOneSlowPartition checks that one database of several does not stop all work.
 func TestOneSlowPartition(t *testing.T) {
 	withMachine(t, func(t *testing.T, m *machine) {
-		var stuck backlog.Backlog
-		m.Commits = append([]*backlog.Backlog{&stuck}, m.Commits...)
+		var stuck delay.Meter
+		m.Commits = append([]*delay.Meter{&stuck}, m.Commits...)
 		stuck.Begin()
 		m.sleep(time.Second)
 		wantAllGood(t, "calls", m.run(calls{2000, time.Second, time.Second, nil, func() { m.commit(50 * time.Millisecond) }})[0])

@@ -6,14 +6,14 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/commit/backlog"
+	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // Config describes the node of a gate.
 type Config struct {
 	// Commits and Loads have the requests to the state store, for each of its partitions. They are empty without a store.
-	Commits, Loads []*backlog.Backlog
+	Commits, Loads []*delay.Meter
 	// Processors measures how long a goroutine waits for a processor. Nil means the scheduler of Go.
 	Processors Processors
 	// Overloaded is called when a lane begins to refuse calls, but at most once per reportPeriod. It may be nil.

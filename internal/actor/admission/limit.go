@@ -27,8 +27,8 @@ func (l *Lane) adjust(p *pressure) {
 		l.bottleneck = w.bottleneck
 	}
 	for _, r := range []requests{p.commits, p.loads} {
-		if r.backlog != nil && l.isCareful(p.now) {
-			r.backlog.Hold(2 * calmPeriod)
+		if r.meter != nil && l.isCareful(p.now) {
+			r.meter.Hold(2 * calmPeriod)
 		}
 	}
 	switch shows := l.timeToShow(p); {
@@ -128,11 +128,11 @@ func (l *Lane) relearn(p *pressure, b Bottleneck) bool {
 		r = p.loads
 	}
 	switch {
-	case l.isQueries || b != Commits && b != Loads || r.backlog == nil:
+	case l.isQueries || b != Commits && b != Loads || r.meter == nil:
 	case d.since.IsZero() || r.takes > d.takes*5/4 || r.takes < d.takes*7/8:
 		*d = descent{first: max(d.first, l.limit), limit: l.limit, takes: r.takes, since: p.now}
 	case r.latest > 0 && p.now.Sub(d.since) >= 2*r.takes && l.limit <= max(d.limit/2, leastLimit):
-		r.backlog.Relearn()
+		r.meter.Relearn()
 		l.limit, l.descent = d.first, descent{}
 		return true
 	}

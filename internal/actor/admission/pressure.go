@@ -5,7 +5,7 @@ import (
 	"runtime/metrics"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/commit/backlog"
+	"github.com/cajun-go/cajun/internal/commit/delay"
 )
 
 // A Bottleneck is what running work waits for, so that new work has to wait, too.
@@ -97,11 +97,11 @@ type requests struct {
 	// takes is the whole time of a request, and fastest that of one without others.
 	// latest is 0 unless a request has just succeeded.
 	takes, fastest, latest time.Duration
-	backlog                *backlog.Backlog
+	meter                  *delay.Meter
 }
 
 // storeWait returns the requests of the partition with the shortest wait. A single slow database must not stop the work of the others.
-func storeWait(partitions []*backlog.Backlog) (best requests) {
+func storeWait(partitions []*delay.Meter) (best requests) {
 	for i, b := range partitions {
 		d := b.Durations()
 		if d.Latest > 0 {
@@ -110,7 +110,7 @@ func storeWait(partitions []*backlog.Backlog) (best requests) {
 		}
 		least, most := min(max(d.Aged, d.Latest), d.Expected), max(d.Aged, d.Expected, d.Latest)
 		r := requests{least: max(0, least-d.Fastest), most: max(0, most-d.Fastest), takes: max(least, d.Latest), fastest: d.Fastest,
-			latest: d.Latest, backlog: b}
+			latest: d.Latest, meter: b}
 		if i == 0 || r.least < best.least {
 			best = r
 		}

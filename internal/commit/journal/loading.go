@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/commit/backlog"
+	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -19,12 +19,12 @@ const (
 // loading bounds and measures the loads of a journal.
 type loading struct {
 	// slots has a channel for each partition of the store, with a token for each load that the store has.
-	slots    []chan struct{}
-	backlogs []backlog.Backlog
+	slots  []chan struct{}
+	delays []delay.Meter
 }
 
 func newLoading(partitions int) *loading {
-	l := &loading{backlogs: make([]backlog.Backlog, partitions)}
+	l := &loading{delays: make([]delay.Meter, partitions)}
 	for range partitions {
 		l.slots = append(l.slots, make(chan struct{}, maxLoads))
 	}
@@ -34,7 +34,7 @@ func newLoading(partitions int) *loading {
 // read calls load when the partition of a shard has room for a load. If ctx ends before, the store is not asked.
 func (j *Journal) read(ctx context.Context, shard state.Shard, load func(context.Context) error) (err error) {
 	partition := j.store.Limits().Partition(shard)
-	slots, waiting := j.loading.slots[partition], &j.loading.backlogs[partition]
+	slots, waiting := j.loading.slots[partition], &j.loading.delays[partition]
 	request := waiting.Begin()
 	defer func() { waiting.End(request, 1, err == nil) }()
 	select {

@@ -1,13 +1,13 @@
-// Package backlog measures how long requests wait for something that they share, such as the state store.
-package backlog
+// Package delay measures how long requests wait for something that they share, such as the state store.
+package delay
 
 import (
 	"sync"
 	"time"
 )
 
-// A Backlog has the requests that have begun and not ended. The zero value is ready to use.
-type Backlog struct {
+// A Meter has the requests that have begun and not ended. The zero value is ready to use.
+type Meter struct {
 	mu    sync.Mutex
 	count int64
 	// sum is the sum of the begins of the requests, since origin.
@@ -30,18 +30,18 @@ type Backlog struct {
 // memory is about the busy time over which the rate of requests is measured.
 const memory = 200 * time.Millisecond
 
-// advance adds the time until now to b.busy. The caller holds b.mu.
-func (b *Backlog) advance(now time.Time) {
-	if !now.After(b.busyUntil) {
+// advance adds the time until now to m.busy. The caller holds m.mu.
+func (m *Meter) advance(now time.Time) {
+	if !now.After(m.busyUntil) {
 		return
 	}
-	if passed := now.Sub(b.busyUntil); b.count > 0 {
-		b.busy += passed
-	} else if b.ended > 1 { // the rate stays, but the next requests weigh more
-		kept := max(float64(memory)/float64(memory+min(passed, time.Hour)), 1/b.ended)
-		b.ended, b.busy = b.ended*kept, time.Duration(float64(b.busy)*kept)
+	if passed := now.Sub(m.busyUntil); m.count > 0 {
+		m.busy += passed
+	} else if m.ended > 1 { // the rate stays, but the next requests weigh more
+		kept := max(float64(memory)/float64(memory+min(passed, time.Hour)), 1/m.ended)
+		m.ended, m.busy = m.ended*kept, time.Duration(float64(m.busy)*kept)
 	}
-	b.busyUntil = now
+	m.busyUntil = now
 }
 
 // A Request is a request that has begun.
@@ -58,41 +58,41 @@ const (
 )
 
 // Begin adds a request. Pass the result to End.
-func (b *Backlog) Begin() Request {
+func (m *Meter) Begin() Request {
 	now := time.Now()
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.advance(now)
-	if b.count++; b.count == 1 {
-		b.origin = now
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.advance(now)
+	if m.count++; m.count == 1 {
+		m.origin = now
 	}
-	b.sum += now.Sub(b.origin)
-	return Request{began: now, isAlone: b.count <= 1+fewOthers && now.After(b.heldUntil)}
+	m.sum += now.Sub(m.origin)
+	return Request{began: now, isAlone: m.count <= 1+fewOthers && now.After(m.heldUntil)}
 }
 
 // End removes a request that was sent with this number of actors, its own and those of others.
 // Only one that has succeeded shows how long a request has to take.
-func (b *Backlog) End(r Request, actors int, succeeded bool) {
+func (m *Meter) End(r Request, actors int, succeeded bool) {
 	now := time.Now()
 	took := max(now.Sub(r.began), 1)
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.advance(now)
-	if longest := max(memory, 2*took); b.busy > longest {
-		b.ended, b.busy = b.ended*float64(longest)/float64(b.busy), longest
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.advance(now)
+	if longest := max(memory, 2*took); m.busy > longest {
+		m.ended, m.busy = m.ended*float64(longest)/float64(m.busy), longest
 	}
-	b.count--
-	b.sum -= r.began.Sub(b.origin)
+	m.count--
+	m.sum -= r.began.Sub(m.origin)
 	if !succeeded {
 		return
 	}
-	b.ended++
-	if now.Sub(b.lastEnd) > max(b.latest, memory/4) {
-		b.latest = took
+	m.ended++
+	if now.Sub(m.lastEnd) > max(m.latest, memory/4) {
+		m.latest = took
 	}
-	b.latest, b.lastEnd = b.latest+(took-b.latest)/8, now
-	if b.relearns || took < b.fastest || actors <= fewActors && (r.isAlone || b.fastest == 0) {
-		b.fastest, b.relearns = took, false
+	m.latest, m.lastEnd = m.latest+(took-m.latest)/8, now
+	if m.relearns || took < m.fastest || actors <= fewActors && (r.isAlone || m.fastest == 0) {
+		m.fastest, m.relearns = took, false
 	}
 }
 
@@ -112,18 +112,18 @@ type Durations struct {
 }
 
 // Durations returns the present estimates. One stuck request among many counts little.
-func (b *Backlog) Durations() Durations {
+func (m *Meter) Durations() Durations {
 	now := time.Now()
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	d := Durations{Fastest: b.fastest}
-	b.advance(now)
-	d.Each = time.Duration(float64(b.busy) / max(b.ended, 1))
-	if now.Sub(b.lastEnd) < max(b.latest, memory/4) {
-		d.Latest = b.latest
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	d := Durations{Fastest: m.fastest}
+	m.advance(now)
+	d.Each = time.Duration(float64(m.busy) / max(m.ended, 1))
+	if now.Sub(m.lastEnd) < max(m.latest, memory/4) {
+		d.Latest = m.latest
 	}
-	if n := time.Duration(b.count); n > 0 {
-		d.Aged = max(0, 2*(now.Sub(b.origin)*n-b.sum)/n) // the terms may overflow, but their difference does not
+	if n := time.Duration(m.count); n > 0 {
+		d.Aged = max(0, 2*(now.Sub(m.origin)*n-m.sum)/n) // the terms may overflow, but their difference does not
 		d.Expected = n * d.Each
 	}
 	return d
@@ -131,15 +131,15 @@ func (b *Backlog) Durations() Durations {
 
 // Hold lets no request count as alone for some time. The requests are few then because others, such as those of other nodes, fill
 // the queue. Nodes that took these times as the least ones would raise them for each other without end.
-func (b *Backlog) Hold(d time.Duration) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.heldUntil = time.Now().Add(d)
+func (m *Meter) Hold(d time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.heldUntil = time.Now().Add(d)
 }
 
 // Relearn lets the next request replace the fastest one, because requests may take longer now even without others.
-func (b *Backlog) Relearn() {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.relearns = true
+func (m *Meter) Relearn() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.relearns = true
 }
