@@ -46,7 +46,7 @@ func NewGate(c Config) *Gate {
 
 // NewLane adds a lane. The names only appear in its Status.
 func (g *Gate) NewLane(kind, method string) *Lane {
-	l := &Lane{gate: g, kind: kind, method: method, limit: firstLimit, refused: make(map[Bottleneck]uint64)}
+	l := &Lane{gate: g, kind: kind, method: method, state: state{limit: firstLimit}, refused: make(map[Bottleneck]uint64)}
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.lanes = append(g.lanes, l)
@@ -85,16 +85,22 @@ func (g *Gate) Run(ctx context.Context) {
 			return
 		}
 		for pause, needed := shortestStep, true; needed && sleep.For(ctx, pause); {
-			p := g.measure()
-			g.pressure.Store(p)
-			if g.step(p) {
-				pause = min(max(p.longest()/4, shortestStep), longestStep)
-			} else {
-				pause, needed = longestStep, g.asked.Swap(false)
-			}
+			pause, needed = g.look()
 		}
+	}
+}
+
+// look measures the node once, and takes a step. It returns when to look again, and whether that is needed.
+func (g *Gate) look() (pause time.Duration, needed bool) {
+	p := g.measure()
+	g.pressure.Store(p)
+	if g.step(p) {
+		return min(max(p.longest()/4, shortestStep), longestStep), true
+	}
+	if needed = g.asked.Swap(false); !needed {
 		g.pressure.Store(nil)
 	}
+	return longestStep, needed
 }
 
 // step sets the limit of each lane, and decides about its waiting work. It reports whether work still waits.

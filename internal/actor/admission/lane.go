@@ -20,18 +20,14 @@ type Lane struct {
 
 	mu        sync.Mutex
 	isQueries bool
-	// limit bounds running. waiting counts the work in the queues, and next is the queue whose turn it is.
-	limit, running, waiting int
-	queues                  [queues]queue
-	next                    int
-	entered                 uint64
-	// adjusted is the latest change of the limit, and ended counts the work that has ended since then.
-	adjusted time.Time
-	// fallen is when it was lowered last, countedCalls when blocked has counted all handlers, and lastWait when work began to wait last.
-	fallen, countedCalls, lastWait time.Time
-	descent                        descent
-	ended                          int
-	bottleneck                     Bottleneck
+	// state has the limit, which bounds running. waiting counts the work in the queues, and next is the queue whose turn it is.
+	state
+	running, waiting, finished int
+	queues                     [queues]queue
+	next                       int
+	entered                    uint64
+	// lastWait is when work began to wait last.
+	lastWait time.Time
 	// weight measures what the work asks of the state store.
 	weight rate
 	usual  usual
@@ -102,7 +98,10 @@ func (l *Lane) Enter(w Work, owner Owner) *Entry {
 	e, now := &Entry{Work: w, lane: l, owner: owner}, time.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.forgetLimit(now); w.sort() == hasty {
+	if l.waiting == 0 && now.Sub(l.adjusted) >= calmPeriod && now.Sub(l.lastWait) >= calmPeriod {
+		l.state, l.called = next(l.state, l.sample(&pressure{now: now})), calledWaits{}
+	}
+	if w.sort() == hasty {
 		l.hasty.add(w.timeout(), now)
 	}
 	switch {
@@ -236,7 +235,7 @@ func (e *Entry) Leave() {
 		l.remove(e)
 	case running:
 		l.running--
-		l.ended++
+		l.finished++
 		l.called.add(e.called)
 		l.weight.add(1+float64(e.loads.Load())+float64(e.size.Load())/bytesPerCommit, now)
 		l.usual.add(e, now.Sub(e.admitted))
@@ -255,6 +254,32 @@ func (l *Lane) admit(e *Entry, now time.Time) {
 func (l *Lane) remove(e *Entry) {
 	heap.Remove(&l.queues[e.sort()], e.index)
 	l.waiting--
+}
+
+// adjust sets the limit while work waits. The caller holds l.mu.
+func (l *Lane) adjust(p *pressure) {
+	if l.waiting == 0 {
+		return
+	}
+	l.called.update(p.now)
+	x := l.sample(p)
+	isCareful := l.isCareful(&x)
+	l.state = next(l.state, x)
+	p.commits.tell(isCareful, l.relearns == Commits)
+	p.loads.tell(isCareful, l.relearns == Loads)
+}
+
+func (l *Lane) sample(p *pressure) sample {
+	handling := int(l.handling.Load())
+	x := sample{pressure: *p, isQueries: l.isQueries, isFull: l.isFull(p.now), running: l.running, waiting: l.waiting, ended: l.finished,
+		handling: handling, outside: max(0, handling-int(l.calling.Load())), usual: l.usual, called: l.called}
+	if l.waiting > 0 {
+		x.weight = l.weight.perSecond(p.now)
+	}
+	if q := &l.queues[patient]; q.Len() > 0 {
+		x.urgency = min(1, float64(p.now.Sub(q.entries[0].Arrived))/float64(q.entries[0].timeout()))
+	}
+	return x
 }
 
 // decide refuses the work that has waited too long, and admits work up to the limit. It returns these entries. The caller holds l.mu.

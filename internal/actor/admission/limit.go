@@ -2,7 +2,7 @@ package admission
 
 import "time"
 
-// This file sets the limit of a lane.
+// This file computes the limit of a lane. It has no clock, lock or goroutine, and neither has wait.go.
 
 const (
 	// firstLimit is the limit of a lane in which no work has waited lately.
@@ -16,100 +16,116 @@ const (
 	callPeriod = 50 * time.Millisecond
 )
 
-// adjust changes the limit, unless the latest change cannot have shown yet. The caller holds l.mu.
-func (l *Lane) adjust(p *pressure) {
-	if l.waiting == 0 {
-		return
+// state is what the limit of a lane remembers from one sample to the next.
+type state struct {
+	limit      int
+	bottleneck Bottleneck
+	// adjusted is the latest change of the limit, and ended is that of the sample then.
+	adjusted time.Time
+	ended    int
+	// fallen is when the limit was lowered last, and countedCalls when all handlers have counted as blocked.
+	fallen, countedCalls time.Time
+	descent              descent
+	// relearns asks the lane to measure the own time of these requests to the state store again. It is empty in most steps.
+	relearns Bottleneck
+}
+
+// A sample describes a lane and its node at one time.
+type sample struct {
+	pressure
+	// isFull is true if the lane has refused a call lately.
+	isQueries, isFull bool
+	// ended counts all work that has ever ended. handling counts the handlers that run, and outside those of them that wait for no
+	// call of their transaction.
+	running, waiting, ended, handling, outside int
+	// weight is what the lane asks of the state store per second. urgency is the part of its time that the next patient call has waited.
+	weight, urgency float64
+	usual           usual
+	called          calledWaits
+}
+
+// next returns the state after a sample. The limit stays while its latest change cannot have shown yet.
+func next(s state, x sample) state {
+	if x.waiting == 0 {
+		return s.forget(&x)
 	}
-	l.called.update(p.now)
-	w := l.ownWait(p)
-	if w.most > 0.25 {
-		l.bottleneck = w.bottleneck
+	w := x.ownWait(s.limit)
+	if s.relearns = ""; w.most > 0.25 {
+		s.bottleneck = w.bottleneck
 	}
-	for _, r := range []requests{p.commits, p.loads} {
-		if r.meter != nil && l.isCareful(p.now) {
-			r.meter.Hold(2 * calmPeriod)
+	switch shows := s.timeToShow(&x); {
+	case w.least > 1 && x.running <= s.limit && x.now.Sub(s.fallen) >= shows/2:
+		if s = s.relearn(&x, w.bottleneck); s.relearns == "" {
+			s.limit = max(s.limit-x.fall(w), leastLimit)
 		}
-	}
-	switch shows := l.timeToShow(p); {
-	case w.least > 1 && l.running <= l.limit && p.now.Sub(l.fallen) >= shows/2:
-		if !l.relearn(p, w.bottleneck) {
-			l.limit = max(l.limit-l.fall(w), leastLimit)
+		s.fallen = x.now
+	case w.most <= 1 && x.now.Sub(s.adjusted) >= shows:
+		var rise int
+		if s, rise = s.rise(&x, w); rise == 0 {
+			return s
 		}
-		l.fallen = p.now
-	case w.most <= 1 && p.now.Sub(l.adjusted) >= shows:
-		rise := l.rise(w, p.now)
-		if rise == 0 {
-			return
-		}
-		l.limit, l.descent = min(l.limit+rise, maxLimit), descent{}
+		s.limit, s.descent = min(s.limit+rise, maxLimit), descent{}
 	default:
-		return
+		return s
 	}
-	l.ended, l.adjusted = 0, p.now
+	s.ended, s.adjusted = x.ended, x.now
+	return s
 }
 
 // isCareful reports whether the lane has found a bottleneck that may still be there.
-func (l *Lane) isCareful(now time.Time) bool {
-	return now.Sub(l.fallen) < max(2*calmPeriod, 4*l.usual.total) || !l.fallen.IsZero() && l.isFull(now)
+func (s state) isCareful(x *sample) bool {
+	return x.now.Sub(s.fallen) < max(2*calmPeriod, 4*x.usual.total) || !s.fallen.IsZero() && x.isFull
 }
 
 // timeToShow returns how long a change of the limit needs to show in the waits.
-func (l *Lane) timeToShow(p *pressure) time.Duration {
-	shows := max(p.longest(), l.called.mean, l.called.nodes)
+func (s state) timeToShow(x *sample) time.Duration {
+	shows := max(x.longest(), x.called.mean, x.called.nodes)
 	switch {
-	case l.isCareful(p.now): // also a handler that waits for something else comes to the bottleneck in the end
-		delay := l.usual.handler * time.Duration(l.outside()) / time.Duration(max(l.running, 1))
-		return max(shows, l.usual.total-delay) + 2*delay
-	case l.called.nodes > 0: // other nodes report their waits late
-		return max(shows, l.usual.total-l.usual.handler)
+	case s.isCareful(x): // also a handler that waits for something else comes to the bottleneck in the end
+		lag := x.usual.handler * time.Duration(x.outside) / time.Duration(max(x.running, 1))
+		return max(shows, x.usual.total-lag) + 2*lag
+	case x.called.nodes > 0: // other nodes report their waits late
+		return max(shows, x.usual.total-x.usual.handler)
 	}
 	return shows
 }
 
 // fall returns by how much the limit falls after a wait that is too long. Handlers that wait for something else are in no queue.
-func (l *Lane) fall(w wait) int {
-	queued := l.running
+func (x *sample) fall(w wait) int {
+	queued := x.running
 	if w.bottleneck != Processor {
-		queued = max(0, l.running-l.outside())
+		queued = max(0, x.running-x.outside)
 	}
 	return 1 + int(float64(queued)*min(0.5, 1-0.85/w.least))
 }
 
 // rise returns by how much the limit rises after a wait that is not too long. It mostly rises in step with the work that has ended,
 // because a wait shows late.
-func (l *Lane) rise(w wait, now time.Time) int {
-	wanted, outside, isCareful := l.waiting, l.outside(), l.isCareful(now)
-	if l.isFull(now) {
-		wanted = max(wanted, l.limit/2) // refusals keep the queue short
+func (s state) rise(x *sample, w wait) (state, int) {
+	wanted, isCareful := x.waiting, s.isCareful(x)
+	if x.isFull {
+		wanted = max(wanted, s.limit/2) // refusals keep the queue short
 	}
-	ended := min(l.ended, max(0, l.running-outside)+outside/8)
+	ended := min(x.ended-s.ended, max(0, x.running-x.outside)+x.outside/8)
 	switch {
 	case w.most > 0.5:
-		return min(1+ended/16, wanted) // small limits rise by more of their size, so lanes and nodes get equal parts
+		return s, min(1+ended/16, wanted) // small limits rise by more of their size, so lanes and nodes get equal parts
 	case w.most > 0.25 && isCareful:
-		return min(1+ended/3, wanted)
+		return s, min(1+ended/3, wanted)
 	case w.most > 0.125 || isCareful:
-		return min(1+ended, wanted)
+		return s, min(1+ended, wanted)
 	}
-	rise := l.ended + l.blocked(now)
-	if now.Sub(l.adjusted) >= callPeriod {
+	// A handler that waits for another actor may wait for something outside of the cluster, too. But it may also wait in a queue that
+	// only shows in the reply, so it counts only now and then.
+	blocked := x.outside
+	if x.now.Sub(s.countedCalls) >= callPeriod {
+		blocked, s.countedCalls = x.handling, x.now
+	}
+	rise := x.ended - s.ended + blocked
+	if x.now.Sub(s.adjusted) >= callPeriod {
 		rise = max(rise, 1)
 	}
-	return min(rise, l.limit, wanted)
-}
-
-// outside returns how many handlers run, or wait for something that is no call of their transaction.
-func (l *Lane) outside() int { return max(0, int(l.handling.Load()-l.calling.Load())) }
-
-// blocked returns how many handlers seem to wait for something outside of the cluster. A handler that waits for another actor may do so,
-// too. But it may also wait in a queue that only shows in the reply, so it counts only now and then.
-func (l *Lane) blocked(now time.Time) int {
-	if now.Sub(l.countedCalls) < callPeriod {
-		return l.outside()
-	}
-	l.countedCalls = now
-	return int(l.handling.Load())
+	return s, min(rise, s.limit, wanted)
 }
 
 // descent describes the falls of a limit since the wait for the state store has become too long.
@@ -122,27 +138,24 @@ type descent struct {
 
 // relearn takes the falls of the limit back if they have not made the state store faster. Then its requests wait in no queue of this
 // node, and the store itself has become slower.
-func (l *Lane) relearn(p *pressure, b Bottleneck) bool {
-	r, d := p.commits, &l.descent
+func (s state) relearn(x *sample, b Bottleneck) state {
+	r, d := x.commits, s.descent
 	if b == Loads {
-		r = p.loads
+		r = x.loads
 	}
 	switch {
-	case l.isQueries || b != Commits && b != Loads || r.meter == nil:
+	case x.isQueries || b != Commits && b != Loads:
 	case d.since.IsZero() || r.takes > d.takes*5/4 || r.takes < d.takes*7/8:
-		*d = descent{first: max(d.first, l.limit), limit: l.limit, takes: r.takes, since: p.now}
-	case r.latest > 0 && p.now.Sub(d.since) >= 2*r.takes && l.limit <= max(d.limit/2, leastLimit):
-		r.meter.Relearn()
-		l.limit, l.descent = d.first, descent{}
-		return true
+		s.descent = descent{first: max(d.first, s.limit), limit: s.limit, takes: r.takes, since: x.now}
+	case r.latest > 0 && x.now.Sub(d.since) >= 2*r.takes && s.limit <= max(d.limit/2, leastLimit):
+		s.limit, s.descent, s.relearns = d.first, descent{}, b
 	}
-	return false
+	return s
 }
 
-// forgetLimit moves a limit that was not reached for a while towards firstLimit, because the node may have changed. The caller holds l.mu.
-func (l *Lane) forgetLimit(now time.Time) {
-	if periods := now.Sub(l.adjusted) / calmPeriod; periods > 0 && l.waiting == 0 && now.Sub(l.lastWait) >= calmPeriod {
-		l.limit = max(firstLimit, min(l.limit, 2*l.running), l.limit>>min(periods, 20))
-		l.adjusted, l.fallen, l.ended, l.bottleneck, l.called = now, time.Time{}, 0, "", calledWaits{}
-	}
+// forget moves a limit that was not reached for a while towards firstLimit, because the node may have changed.
+func (s state) forget(x *sample) state {
+	s.limit = max(firstLimit, min(s.limit, 2*x.running), s.limit>>min(x.now.Sub(s.adjusted)/calmPeriod, 20))
+	s.adjusted, s.fallen, s.ended, s.bottleneck = x.now, time.Time{}, x.ended, ""
+	return s
 }

@@ -100,6 +100,16 @@ type requests struct {
 	meter                  *delay.Meter
 }
 
+// tell passes on what a lane has found. The requests of a careful lane may be few only because it holds them back.
+func (r *requests) tell(isCareful, relearns bool) {
+	if r.meter != nil && isCareful {
+		r.meter.Hold(2 * calmPeriod)
+	}
+	if relearns {
+		r.meter.Relearn()
+	}
+}
+
 // storeWait returns the requests of the partition with the shortest wait. A single slow database must not stop the work of the others.
 func storeWait(partitions []*delay.Meter) (best requests) {
 	for i, b := range partitions {

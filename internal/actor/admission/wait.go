@@ -28,73 +28,71 @@ func (w *wait) add(b Bottleneck, least, most, target time.Duration) {
 }
 
 // ownWait returns the waits that the lane causes.
-func (l *Lane) ownWait(p *pressure) (w wait) {
-	if l.isQueries {
-		return l.queryWait(p)
+func (x *sample) ownWait(limit int) (w wait) {
+	if x.isQueries {
+		return x.queryWait(limit)
 	}
-	switch target := p.processorTarget(); {
-	case l.needsNoProcessors(p):
-	case l.running <= l.fewForProcessors(p):
-		w.add(Processor, 0, min(p.processor, target/2), target)
+	switch target := x.processorTarget(); {
+	case x.needsNoProcessors():
+	case x.running <= x.fewForProcessors():
+		w.add(Processor, 0, min(x.processor, target/2), target)
 	default:
-		w.add(Processor, p.processor, p.processor, target)
+		w.add(Processor, x.processor, x.processor, target)
 	}
 	var store wait
-	if l.weight.perSecond(p.now) >= p.heaviest/2 {
-		b, least, most := l.storeWait(p)
-		target := time.Duration(float64(max(p.storeTarget(), l.urgentTarget(p))) * l.usual.partLeft(l.outside() > l.running/4))
+	if x.weight >= x.heaviest/2 {
+		b, least, most := x.storeWait()
+		target := time.Duration(float64(max(x.storeTarget(), x.urgentTarget())) * x.usual.partLeft(x.outside > x.running/4))
 		store.add(b, least, most, target)
 		w.add(b, least, most, target)
 	}
 	// A lower limit would also stop the transactions that do not call a busy actor. But if that one waits for the store, they all do.
-	switch target := l.usual.calledTarget(l.called.mean); {
-	case !l.called.isOneActor:
-		w.add(Actors, l.called.mean, l.called.mean, target)
+	switch target := x.usual.calledTarget(x.called.mean); {
+	case !x.called.isOneActor:
+		w.add(Actors, x.called.mean, x.called.mean, target)
 	case store.least > 0.25:
-		w.add(store.bottleneck, l.called.mean, l.called.mean, target)
+		w.add(store.bottleneck, x.called.mean, x.called.mean, target)
 	}
 	return w
 }
 
 // urgentTarget returns the wait that the lane accepts at the state store for callers with much time, or 0. It rises with their wait.
 // So of the nodes that share a store, the one whose callers have waited longest gets the larger part.
-func (l *Lane) urgentTarget(p *pressure) time.Duration {
-	q := &l.queues[patient]
-	if q.Len() == 0 || p.shortest < maxTimeout {
+func (x *sample) urgentTarget() time.Duration {
+	if x.shortest < maxTimeout {
 		return 0
 	}
-	next := q.entries[0]
-	return time.Duration(float64(longTimeout) * min(1, float64(p.now.Sub(next.Arrived))/float64(next.timeout())))
+	return time.Duration(float64(longTimeout) * x.urgency)
 }
 
 // storeWait returns both estimates of how long the lane's work waits for other requests to the state store, and the reason.
-func (l *Lane) storeWait(p *pressure) (b Bottleneck, least, most time.Duration) {
-	loaded := func(d time.Duration) time.Duration { return time.Duration(float64(d) * l.usual.loadsOrOne()) }
-	least, most = p.commits.least+loaded(p.loads.least), p.commits.most+loaded(p.loads.most)
+func (x *sample) storeWait() (b Bottleneck, least, most time.Duration) {
+	loaded := func(d time.Duration) time.Duration { return time.Duration(float64(d) * x.usual.loadsOrOne()) }
+	least, most = x.commits.least+loaded(x.loads.least), x.commits.most+loaded(x.loads.most)
 	// Transactions with a common actor also wait for the commit before theirs, where the store does not see them.
-	least = max(least, min(l.usual.total-l.usual.handler-p.commits.fastest-p.loads.fastest, 2*p.commits.least))
+	least = max(least, min(x.usual.total-x.usual.handler-x.commits.fastest-x.loads.fastest, 2*x.commits.least))
 	// Other nodes mostly wait for the same store. Their waits count less, so that they lower their own limits first.
-	nodes := loaded(l.called.nodes) * 3 / 4
+	nodes := loaded(x.called.nodes) * 3 / 4
 	switch b = Commits; {
 	case nodes > most:
 		b = Nodes
-	case p.processor >= p.processorTarget()/4 && max(p.commits.least, p.loads.least) < storeHops*p.processor:
+	case x.processor >= x.processorTarget()/4 && max(x.commits.least, x.loads.least) < storeHops*x.processor:
 		b = Processor
-	case loaded(p.loads.most) > p.commits.most:
+	case loaded(x.loads.most) > x.commits.most:
 		b = Loads
 	}
 	return b, max(least, nodes), max(least, most, nodes)
 }
 
 // queryWait is ownWait for the lane of queries. Their own time counts as a wait, because they wait for connections.
-func (l *Lane) queryWait(p *pressure) (w wait) {
-	w.add(Processor, p.processor, p.processor, p.processorTarget())
-	w.add(Commits, p.commits.least, p.commits.most, p.storeTarget())
-	w.add(Loads, p.loads.least, p.loads.most, p.storeTarget())
-	if l.limit > 2*leastLimit {
-		w.add(Queries, l.usual.total, l.usual.total, max(l.usual.timeout, shortTimeout)/4)
+func (x *sample) queryWait(limit int) (w wait) {
+	w.add(Processor, x.processor, x.processor, x.processorTarget())
+	w.add(Commits, x.commits.least, x.commits.most, x.storeTarget())
+	w.add(Loads, x.loads.least, x.loads.most, x.storeTarget())
+	if limit > 2*leastLimit {
+		w.add(Queries, x.usual.total, x.usual.total, max(x.usual.timeout, shortTimeout)/4)
 	}
-	if p.lacksProcessors {
+	if x.lacksProcessors {
 		w.add(Processor, 2, 2, 1)
 	}
 	return w
@@ -102,13 +100,13 @@ func (l *Lane) queryWait(p *pressure) (w wait) {
 
 // needsNoProcessors reports whether more handlers of the lane run than can want a processor. So they wait for something else. They may
 // still compute, so that does not count if the wait for processors is much too long.
-func (l *Lane) needsNoProcessors(p *pressure) bool {
-	return (l.outside() > p.demand || int(l.handling.Load()) > 4*p.demand) && p.processor < 4*p.processorTarget()
+func (x *sample) needsNoProcessors() bool {
+	return (x.outside > x.demand || x.handling > 4*x.demand) && x.processor < 4*x.processorTarget()
 }
 
 // fewForProcessors returns how much work of the lane cannot be the cause of a long wait for processors. The cause may be another
 // lane, or other goroutines of the program. Then a lower limit would not help.
-func (l *Lane) fewForProcessors(p *pressure) int {
-	budget := p.processorTarget() / 2 * time.Duration(p.processors)
-	return max(int(budget/(l.usual.handler+turnCost)), p.demand/2, 2*p.processors)
+func (x *sample) fewForProcessors() int {
+	budget := x.processorTarget() / 2 * time.Duration(x.processors)
+	return max(int(budget/(x.usual.handler+turnCost)), x.demand/2, 2*x.processors)
 }
