@@ -17,7 +17,8 @@ const (
 	Conflict
 	// NoPreview ends a whole preview, because it cannot be undone. It travels like a Conflict, so that no handler can ignore it.
 	NoPreview
-	// OlderNode comes from a node of v0.4.0 that cannot store the first rows of a kind until all nodes are updated.
+	// OlderNode comes from a node of v0.4.0 that cannot store the first rows of a kind until all nodes are updated. An unavailable actor
+	// ends the evaluation of a watch with the same code, and a watch does not ask for the reason.
 	OlderNode
 	// NoRoom means that the node has not run the call, for example because another poison message runs alone.
 	NoRoom
@@ -25,7 +26,7 @@ const (
 	FirstInLine
 )
 
-// Because returns the failure for a reason. Only older releases send OlderNode.
+// Because returns the failure for a reason other than NoRerun and OlderNode.
 func Because(r Rerun, format string, args ...any) *Failure {
 	f := Refuse(connect.CodeAborted, format, args...)
 	switch r {
@@ -37,6 +38,8 @@ func Because(r Rerun, format string, args ...any) *Failure {
 		f.Code, f.Retryable = connect.CodeResourceExhausted, true
 	case FirstInLine:
 		f.Code, f.Retryable = connect.CodeAlreadyExists, true
+	default:
+		panic("rpc: this version has no failure for the reason")
 	}
 	return f
 }

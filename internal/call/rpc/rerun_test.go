@@ -31,3 +31,15 @@ func TestRerunsKeepTheirCodes(t *testing.T) {
 		t.Error("the refusal of a request to store a transaction is no conflict")
 	}
 }
+
+// TestFullReceiverIsTransient checks that a refusal because of a full mailbox does not count as a run of the handler.
+// The outcome is MaybeExecuted if an earlier reply was lost.
+func TestFullReceiverIsTransient(t *testing.T) {
+	for outcome, want := range map[guarantee.Outcome]bool{
+		guarantee.NotExecuted: true, guarantee.MaybeExecuted: true, guarantee.NotCommitted: false, guarantee.Answered: false,
+	} {
+		if got := (&Failure{Code: connect.CodeResourceExhausted, Outcome: outcome}).IsTransient(); got != want {
+			t.Errorf("IsTransient returned %[2]t for outcome %[1]v", outcome, got)
+		}
+	}
+}
