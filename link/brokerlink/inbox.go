@@ -235,7 +235,7 @@ func (in *inbox) NoInbox(peer string) {
 // missing returns the error for a peer without an inbox. The caller holds in.mu.
 func (in *inbox) missing(peer string) error {
 	if time.Now().Before(in.settled) {
-		return fmt.Errorf("brokerlink: %q has no inbox yet, because the broker was unreachable; retry soon", peer)
+		return fmt.Errorf("brokerlink: %q has no inbox yet or gets no messages, because the broker has had an outage; retry soon", peer)
 	}
 	return fmt.Errorf("%w: no node uses the inbox %q", link.ErrRefused, peer)
 }

@@ -22,8 +22,8 @@
 // broker.session.timeout.ms, which is 9 s by default, and longer if the broker was also the active controller. After about 4 s the nodes
 // end their streams, and calls between them wait or fail until Kafka works again. A node that starts meanwhile waits for up to 30 s.
 //
-// A silent node does not count as dead while its topic is stopped, and for about 5 s after that. But if most nodes cannot reach it,
-// its actors move to them.
+// A node that finds a stopped topic takes no silent node for dead until about 5 s after that. So while one topic stays stopped, the crash
+// of a node can be noticed only at the end of its lease. If most nodes cannot reach a living node, its actors move to them.
 //
 // A broker that stops in order causes a pause of 1 to 3 s. Kafka may lose its last messages. Then the streams end and open
 // again, and calls on them can fail.
