@@ -48,8 +48,8 @@ type durable struct {
 	// hasQueues is true if the actor has the row of a queue. queueing is nil until the actor has worked on one.
 	hasQueues atomic.Bool
 	queueing  *queue.Queues
-	// rests is nil until a job has had to rest. participant guards it.
-	rests *rests
+	// rests is nil until a job has had to rest. It is a pointer, so that idle actors stay small. participant guards it.
+	rests *[]rest
 	// reservations counts the commits that have room in the node's memory. See reserveForCommit.
 	reservations atomic.Int32
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.

@@ -22,9 +22,6 @@ import (
 // This file lists the features, and shows them an actor. Package feature describes what they may do. Queues and broadcasts also take part
 // in turns: task_queue.go and task_broadcast.go connect those.
 
-// maxJobs is the number of jobs that a kind can have.
-const maxJobs = 8
-
 // featureSet has the features of a kind.
 type featureSet struct {
 	// jobs run in this order.
@@ -38,7 +35,8 @@ type featureSet struct {
 func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 	k.recorder = history.NewRecorder(state, k.collections)
 	queuesOf := func(a feature.Actor) *queue.Queues { return (*durable)(a.(*locked)).queues() }
-	k.jobs = []feature.Job{rows.Upkeep(k.collections), keys.Sweep(), archive.AddProcesses(), archive.ForgetProcesses(), k.queues.Upkeep(queuesOf)}
+	k.jobs = []feature.Job{rows.Upkeep(k.collections), keys.Sweep(), archive.AddProcesses(), archive.ForgetProcesses(),
+		queue.Refill(queuesOf), k.queues.Upkeep()}
 	k.requests = make(feature.Requests)
 	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf)} {
 		maps.Copy(k.requests, some)

@@ -136,7 +136,7 @@ func (a *activation) keepUp() {
 		}
 	case lifetime == journal.Expired && !a.isUsed():
 		d.expire()
-	case d.runJobs(feature.Lazy):
+	case d.runJobs(feature.Lazy): // if the agenda is outdated as well, the next search replaces it
 	case lifetime == journal.Lives && (d.hasState() || d.keepsValues()):
 		// The agenda is outdated, for example because the kind has got a longer ttl.
 		d.participant.Lock()

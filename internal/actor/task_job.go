@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 )
@@ -14,28 +15,31 @@ import (
 // This file runs the jobs of an actor. It owns what they have in common: the rest between two steps, the pause after a failed one, and
 // the time at which the actor is woken for the next one.
 
-// rests has the end of the rest or the pause of each job in Unix nanoseconds. It is 0 if the latest step needs none.
-type rests [maxJobs]atomic.Int64
+// rest is what the runner remembers about a job of an actor.
+type rest struct {
+	// until is the end of the rest or the pause in Unix nanoseconds. It is 0 if the latest step needs none.
+	until atomic.Int64
+	// failures counts the steps that have failed in a row.
+	failures int
+}
 
 // untilStored is the end of the rest while the commit of a step is on its way. That commit wakes the actor.
 const untilStored = math.MaxInt64
 
-// restOf returns the end of the rest of a job. The caller holds d.participant.
-func (d *durable) restOf(job int) int64 {
+// restEnd returns the end of the rest of a job. The caller holds d.participant.
+func (d *durable) restEnd(job int) int64 {
 	if d.rests == nil {
 		return 0
 	}
-	return d.rests[job].Load()
+	return (*d.rests)[job].until.Load()
 }
 
-// setRest sets the end of the rest of a job. The caller holds d.participant.
-func (d *durable) setRest(job int, until int64) {
-	if d.rests == nil && until != 0 {
-		d.rests = new(rests)
+// restOf returns the rest of a job for a change. The caller holds d.participant.
+func (d *durable) restOf(job int) *rest {
+	if d.rests == nil {
+		d.rests = new(make([]rest, len(d.activation.shard.kind.jobs)))
 	}
-	if d.rests != nil {
-		d.rests[job].Store(until)
-	}
+	return &(*d.rests)[job]
 }
 
 // runJobs makes one step of each job that is due and of one of these sorts. It reports whether any was.
@@ -46,7 +50,7 @@ func (d *durable) runJobs(sorts ...feature.Sort) (wasDue bool) {
 	jobs := d.activation.shard.kind.jobs
 	for i := range jobs {
 		if job := &jobs[i]; slices.Contains(sorts, job.Sort) {
-			if from := job.Due(d.journal).From; from != 0 && max(from, d.restOf(i)) <= now {
+			if from := job.Due(d.journal).From; from != 0 && max(from, d.restEnd(i)) <= now {
 				wasDue = true
 				d.runStep(i, job)
 			}
@@ -60,22 +64,27 @@ func (d *durable) runStep(i int, job *feature.Job) {
 	a, l := d.activation, (*locked)(d)
 	began := time.Now()
 	if job.Sort != feature.Urgent {
-		d.setRest(i, untilStored)
+		d.restOf(i).until.Store(untilStored)
 	}
 	err := job.Step(l)
-	pause, isPause := errors.AsType[feature.Pause](err)
-	switch {
+	if err == nil && d.rests == nil { // most actors with queues never need the memory
+		return
+	}
+	r := d.restOf(i)
+	switch pause, isPause := errors.AsType[feature.Pause](err); {
 	case isPause:
-		d.setRest(i, l.Now()+int64(pause))
+		r.until.Store(l.Now() + int64(pause))
 	case err != nil:
 		a.warnOfRead(err, "background work cannot read the state store; trying again later", "job", job.Name)
-		d.setRest(i, l.Now()+int64(recoveryBackoff.Pause(int(a.failures.Add(1)))))
+		r.failures++
+		r.until.Store(l.Now() + int64(recoveryBackoff.Pause(r.failures)))
 	case job.Sort == feature.Urgent:
-		d.setRest(i, 0)
+		r.failures = 0
+		r.until.Store(0)
 	default:
-		rest := &d.rests[i]
+		r.failures = 0
 		d.afterCommit(func(err error) {
-			if rest.Store(l.Now() + int64(time.Since(began))); err == nil {
+			if r.until.Store(l.Now() + int64(time.Since(began))); err == nil {
 				a.wakeBackground()
 			}
 		})
@@ -86,7 +95,7 @@ func (d *durable) runStep(i int, job *feature.Job) {
 func (d *durable) jobsDue(sorts ...feature.Sort) (next int64) {
 	jobs := d.activation.shard.kind.jobs
 	for i := range jobs {
-		rest := d.restOf(i)
+		rest := d.restEnd(i)
 		if rest == untilStored || !slices.Contains(sorts, jobs[i].Sort) {
 			continue
 		}
@@ -106,4 +115,14 @@ func (d *durable) planLazyJobs() {
 	if at := d.jobsDue(feature.Lazy); at != 0 {
 		d.activation.shard.agenda.Advance(d.activation.self.key, at)
 	}
+}
+
+// latestWake returns when the stored agenda has to wake an actor of the kind for a job, or 0. So each job goes on after a move or a crash.
+func (k *Hosted) latestWake(j *journal.Actor) (next int64) {
+	for i := range k.jobs {
+		if k.jobs[i].Sort != feature.Urgent {
+			next = storedtask.Earliest(next, k.jobs[i].Due(j).Latest)
+		}
+	}
+	return next
 }

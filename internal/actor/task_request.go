@@ -41,7 +41,7 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 	case kind == link.TaskDelete:
 		return d.deleteForOperator(c, w)
 	case request.Change != nil:
-		fail = d.changeForOperator(c, request, w)
+		*w, fail = d.changeForOperator(c, request, *w)
 	case kind == link.TaskUnschedule:
 		d.participant.Lock()
 		w.Changes, fail = d.tasks().Unschedule(nil, c.task.Name)
@@ -61,16 +61,16 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 	return d.submitFor(w, storedResult(w.Reply), nil, nil)
 }
 
-// changeForOperator fills the write of a request that a feature answers.
-func (d *durable) changeForOperator(c *call, request feature.Request, w *journal.Write) *rpc.Failure {
+// changeForOperator fills the write of a request that a feature answers. It takes a copy, so that other requests allocate no write.
+func (d *durable) changeForOperator(c *call, request feature.Request, w journal.Write) (journal.Write, *rpc.Failure) {
 	w.Cause = journal.ByOperator
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	fail := request.Change((*locked)(d), c.asRequest(), w)
+	fail := request.Change((*locked)(d), c.asRequest(), &w)
 	if w.Reply.Payload == nil {
 		w.Reply.Payload = foundReply(len(w.Changes) > 0)
 	}
-	return fail
+	return w, fail
 }
 
 // asRequest describes the call for a feature.

@@ -18,6 +18,7 @@ import (
 //
 // Schedule takes each such function, because the timer needs only the call. Watch, QueueOf and SendAll would leave out the other code of a
 // function, so they take only the method itself. The address of its code tells that. If it does not, capture_fallback.go decides.
+// That file also tells closures before they run.
 
 // captured is the call that a function has made.
 type captured struct {

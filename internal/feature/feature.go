@@ -52,7 +52,7 @@ type Job struct {
 	// Name is for the log.
 	Name string
 	Sort Sort
-	// Due is called for each commit, so it has to be cheap.
+	// Due is called before each stored task and for most commits, so it has to be cheap.
 	Due func(*journal.Actor) Due
 	// Step submits the writes of one step. After an error, the job pauses: for the time of a Pause, or else longer after each failure.
 	Step func(Actor) error
@@ -62,7 +62,7 @@ type Job struct {
 type Sort uint8
 
 const (
-	// Urgent is a job that stored tasks wait for. It makes a step before each of them, and wakes nobody.
+	// Urgent is a job that stored tasks wait for. It makes a step before each of them, and never rests.
 	Urgent Sort = iota
 	// Prompt is a job that removes data. Each step waits for the commit of the one before, and then rests as long as that has taken,
 	// because calls come first. The write that makes it due has to wake the actor, and each load does.
@@ -75,7 +75,7 @@ const (
 type Due struct {
 	// From is the time from which a step can be made, or 0 for never.
 	From int64
-	// Latest is the time at which the actor is woken for it, or 0 if it is not.
+	// Latest is the time at which the actor is woken for it, also after a move or a crash, or 0 if it is not.
 	Latest int64
 }
 

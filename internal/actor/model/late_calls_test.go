@@ -241,7 +241,7 @@ func (m *lateModel) restore(e *cell, p part, local bool) bool {
 	return ok
 }
 
-// returns adds the events in which the handler of a called actor returns. It follows call.prepare and storeRead.
+// returns adds the events in which the handler of a called actor returns. It follows call.endJoined and storeRead.
 func (g *stepper) returns(r, c int) {
 	at, f := g.site(r, c), &g.w.runs[r].frames[c]
 	e := &g.w.cells[at.actor]

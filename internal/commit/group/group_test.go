@@ -78,7 +78,7 @@ func TestLockedReadIsCompared(t *testing.T) {
 		locked.IsLocked = true
 		sent, err := read.Journal.Prepare(change("1"))
 		result := root.hand("2", locked)
-		err = errors.Join(err, other.HandOver(journal.Write{With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
+		err = errors.Join(err, other.HandOver(journal.Write{Cause: journal.ByUpkeep, With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
 		other.Close()
 		w.next("bc").deliver()
 		if err = errors.Join(err, other.Settle()); err != nil {

@@ -68,8 +68,8 @@ func (it *items) agenda() (a state.Agenda) {
 	return a
 }
 
-// withJobs returns an agenda that also lists the work on the collections, and the next step of the sweep of keys.
-func (a *Actor) withJobs(agenda state.Agenda) state.Agenda {
+// withRowsAndKeys returns an agenda that also lists the work on the collections, and the next step of the sweep of keys.
+func (a *Actor) withRowsAndKeys(agenda state.Agenda) state.Agenda {
 	if a.Headers().HaveGaps() {
 		agenda.Due = AtOnce
 	}
@@ -87,11 +87,27 @@ func (it *items) planned() [4]int64 {
 		it.nextProcess()}
 }
 
-// agenda returns the summary of the actor's work that the store lists, for an actor with this state and time of use. An
-// actor without other work is due when it was not used for long enough.
+// agenda returns the summary of the actor's work that the store lists, for an actor with this state and time of use.
 func (a *Actor) agenda(encoded []byte, used int64) state.Agenda {
+	return a.withJobs(a.ownAgenda(encoded, used))
+}
+
+// withJobs returns an agenda that wakes the actor in time for each of its jobs.
+func (a *Actor) withJobs(agenda state.Agenda) state.Agenda {
+	if a.shard.LatestWake == nil {
+		return agenda
+	}
+	if at := a.shard.LatestWake(a); at != 0 {
+		return sooner(agenda, wakeAfter(max(at/1e6, 1)))
+	}
+	return agenda
+}
+
+// ownAgenda is the part of agenda that follows from the stored rows alone. An actor without other work is due when
+// it was not used for long enough.
+func (a *Actor) ownAgenda(encoded []byte, used int64) state.Agenda {
 	if len(encoded) > 0 && a.shard.TTL == 0 && a.items.isEmpty() {
-		return a.withJobs(state.Agenda{})
+		return a.withRowsAndKeys(state.Agenda{})
 	}
 	agenda := a.items.agenda()
 	if agenda == (state.Agenda{}) {
@@ -109,11 +125,14 @@ func (a *Actor) agenda(encoded []byte, used int64) state.Agenda {
 	} else if agenda.Due == 0 && a.hasArchive {
 		agenda.Due = a.pastDue()
 	}
-	return a.withJobs(agenda)
+	return a.withRowsAndKeys(agenda)
 }
 
-// doubtAgenda makes the next commit replace a due time that may have been stored for another Shard.TTL or Shard.KeepsPast.
+// doubtAgenda makes the next commit replace a due time that may have been stored for another Shard.TTL or Shard.KeepsPast, or for a job.
 func (a *Actor) doubtAgenda() {
+	if a.withJobs(a.storedAgenda) != a.storedAgenda {
+		a.ReplaceAgenda()
+	}
 	if work := a.items.agenda(); a.shard.TTL > 0 && work == (state.Agenda{}) || a.HasPast() && (work.Due == 0 || a.hasArchive) {
 		a.ReplaceAgenda()
 	}

@@ -1,11 +1,11 @@
 package journal
 
-// Cause is why an actor is written. Cause.rule has all that follows from it.
+// Cause is why an actor is written. Cause.rule has all that follows from it. The zero value is no cause.
 type Cause uint8
 
 const (
 	// ByUpkeep changes stored tasks or removes old data, in the background.
-	ByUpkeep Cause = iota
+	ByUpkeep Cause = iota + 1
 	// ByRowUpkeep is ByUpkeep for the rows of collections, which watches may have read.
 	ByRowUpkeep
 	// ByRefresh stores the actor as the present program would. ByNewTTL also begins the ttl that its kind has got.
@@ -35,6 +35,8 @@ type rule struct {
 	// renewsTTL is true if the write counts as a use of the actor. usesReserve is Write.UseReserve.
 	renewsTTL, wakesWatches, usesReserve bool
 	history                              Recorded
+	// isBackground is true if no call or hook is behind the write.
+	isBackground bool
 }
 
 // stateRule says what becomes of the argument of Write.SetState. That state has the defaults of the constructor, and what OnActivate has
@@ -69,19 +71,22 @@ func (c Cause) rule() rule {
 		return rule{renewsTTL: true, wakesWatches: true, usesReserve: true}
 	case ByHook:
 		return rule{state: changesState, renewsTTL: true, history: ItsActivation}
-	case ByRequest, ByExpiry:
+	case ByRequest:
 		return rule{renewsTTL: true, wakesWatches: true}
 	case ByOperator:
 		return rule{renewsTTL: true, wakesWatches: true, history: ItsRequest}
+	case ByExpiry:
+		return rule{isBackground: true, renewsTTL: true, wakesWatches: true}
 	case ByRefresh:
-		return rule{state: changesState, usesReserve: true, history: ItsActivation}
+		return rule{isBackground: true, state: changesState, usesReserve: true, history: ItsActivation}
 	case ByNewTTL:
-		return rule{state: changesState, renewsTTL: true, usesReserve: true, history: ItsActivation}
+		return rule{isBackground: true, state: changesState, renewsTTL: true, usesReserve: true, history: ItsActivation}
 	case ByRowUpkeep:
-		return rule{wakesWatches: true, usesReserve: true}
-	default:
-		return rule{usesReserve: true}
+		return rule{isBackground: true, wakesWatches: true, usesReserve: true}
+	case ByUpkeep:
+		return rule{isBackground: true, usesReserve: true}
 	}
+	panic("journal: a write has no cause, or its cause has no rule")
 }
 
 // StoresState reports whether such a write can store the state that the actor has in memory.
@@ -94,4 +99,4 @@ func (c Cause) WakesWatches() bool { return c.rule().wakesWatches }
 func (c Cause) Records() Recorded { return c.rule().history }
 
 // IsBackground reports whether no call or hook is behind such a write. Only the actor itself can repeat it after a failure.
-func (c Cause) IsBackground() bool { return c < ByHandler }
+func (c Cause) IsBackground() bool { return c.rule().isBackground }

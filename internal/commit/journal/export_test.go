@@ -93,3 +93,9 @@ func (j *Journal) SharesNothing() bool { return reflect.ValueOf(j.noExtras).IsZe
 
 // IsSmall reports whether the actor has neither a draft nor extras of its own.
 func (a *Actor) IsSmall() bool { return a.draft == nil && a.extras == &a.shard.Journal.noExtras }
+
+// WakeFor sets Shard.LatestWake for an actor from Journal.Load.
+func (a *Actor) WakeFor(job func(*Actor) int64) {
+	a.shard.LatestWake = job
+	a.doubtAgenda()
+}

@@ -21,6 +21,8 @@ type Write struct {
 	Wakes bool
 	// Alone is set for a write that the store may refuse because of its contents. It should share its commit with no other one.
 	Alone bool
+	// IsRecorded is true when the history has seen the write.
+	IsRecorded bool
 	// hasState is true after SetState, and deletes and clears are set by DeleteActor.
 	hasState, deletes, clears bool
 	// state is the argument of SetState. Within this package, it is the state to store after Actor.resolve.
@@ -81,8 +83,8 @@ func (w *Write) Change(changes ...Change) { w.Changes = append(w.Changes, change
 // ChangesItems reports whether the write changes messages, timers, dead letters, processes or queues.
 func (w *Write) ChangesItems() bool { return len(w.Changes) > 0 || w.clears }
 
-// Then adds a function that gets the result of the commit once, after those that were added before. It may run on any goroutine, and
-// the actor is not locked then. A nil function is ignored.
+// Then adds a function that gets the result of a submitted write once, after those that were added before. It may run on any goroutine,
+// and the actor is not locked then. A nil function is ignored.
 func (w *Write) Then(f func(error)) {
 	if first := w.then; first == nil {
 		w.then = f
@@ -139,7 +141,7 @@ func (a *Actor) resolve(w *Write) {
 	w.UseReserve = w.UseReserve || w.Cause.rule().usesReserve
 }
 
-// Writer is an actor with the right to stage writes. Only Shard.Open makes one, so code that has just an *Actor can store nothing.
+// Writer is an actor with the right to stage writes. Only Shard.Open makes one, so code that has just an *Actor cannot add to a commit.
 type Writer struct{ *actor }
 
 // actor keeps other packages from setting the field of a Writer.

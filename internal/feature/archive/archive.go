@@ -31,7 +31,10 @@ func ForgetProcesses() feature.Job {
 		Due: func(j *journal.Actor) feature.Due { return feature.Due{From: j.PastSearchDue(), Latest: j.PastWake()} },
 		Step: func(a feature.Actor) error {
 			j, now := a.Journal(), a.Now()
-			q, _ := j.PastSearch(now)
+			q, isDue := j.PastSearch(now)
+			if !isDue { // the clock was set back
+				return nil
+			}
 			var page state.RowPage
 			if err := a.Read(func(ctx context.Context) (err error) { page, err = j.ReadRows(ctx, q); return err }); err != nil {
 				return err

@@ -39,12 +39,13 @@ func (r *Recorder) IsOn() bool { return r.spec != nil }
 
 // MayRecord reports whether Record may change a write.
 func (r *Recorder) MayRecord(w *journal.Write) bool {
-	return (w.Deletes() || r.IsOn() && w.Cause.Records() != journal.Nothing) && !w.Rows.HasEntry()
+	return !w.IsRecorded && (w.Deletes() || r.IsOn() && w.Cause.Records() != journal.Nothing)
 }
 
 // Record adds the entries that the cause of a write asks for. before is the encoded state that its handler has found.
 func (r *Recorder) Record(a feature.Actor, w *journal.Write, before []byte) {
 	after := a.Journal().StateAfter(w)
+	w.IsRecorded = true
 	switch {
 	case w.Deletes():
 		r.recordDeletion(a, w)
@@ -85,18 +86,16 @@ func (r *Recorder) recordDeletion(a feature.Actor, w *journal.Write) {
 
 // recordActivation adds an entry if the activation has left this state, and the history has not reached it.
 func (r *Recorder) recordActivation(a feature.Actor, w *journal.Write, activated []byte) {
-	latest := a.Journal().Latest()
-	if bytes.Equal(latest, activated) {
-		return
-	}
-	if changes := r.compare(a, latest, activated, nil); len(changes) > 0 {
+	if changes := r.compare(a, a.Journal().Latest(), activated, nil); len(changes) > 0 {
 		r.add(a, w, &historyv1.Entry{Method: byActivation, Changes: changes}, collection.WithValues)
 	}
 }
 
 // compare does not hold up the commits of the actor, because it may decode large states.
 func (r *Recorder) compare(a feature.Actor, before, after []byte, rows *collection.Changes) (changes []*historyv1.Change) {
-	a.Unlocked(func() { changes = differences(r.state, before, after, r.collections, rows) })
+	if rows != nil || !bytes.Equal(before, after) {
+		a.Unlocked(func() { changes = differences(r.state, before, after, r.collections, rows) })
+	}
 	return changes
 }
 

@@ -19,25 +19,37 @@ import (
 // maxReadAhead is the number of elements that one read of a backlog returns at most. The first reads of an actor are shorter.
 const maxReadAhead = 512
 
-// Upkeep returns the job for the queues of the kind's actors. of returns the Queues of an actor.
-func (k *Kind) Upkeep(of func(feature.Actor) *Queues) feature.Job {
+// Refill returns the job that moves elements from backlogs to the fronts. of returns the Queues of an actor. It is a job of its own, so
+// that a backlog which cannot be read does not hold up the upkeep.
+func Refill(of func(feature.Actor) *Queues) feature.Job {
+	return feature.Job{Name: "reading of backlogs", Sort: feature.Urgent,
+		Due:  func(j *journal.Actor) feature.Due { return feature.DueIf(len(j.Queues()) > 0) },
+		Step: func(a feature.Actor) error { return of(a).refillAll() }}
+}
+
+// Upkeep returns the job for the work on queues that needs no read.
+func (k *Kind) Upkeep() feature.Job {
 	return feature.Job{Name: "upkeep of queues", Sort: feature.Urgent,
 		Due: func(j *journal.Actor) feature.Due {
 			return feature.DueIf(len(j.Queues()) > 0 || k.IsDeclared() && j.Counts().Processes > 0)
 		},
-		Step: func(a feature.Actor) error { return of(a).keepUp() }}
+		Step: func(a feature.Actor) error {
+			k.adoptProcesses(a)
+			for i, j := 0, a.Journal(); i < len(j.Queues()); i++ {
+				if q := j.Queues()[i]; needsUpkeep(q, k.rulesOf(q.Method)) {
+					a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: tasks{a.Tasks()}.keepUp(q, k.rulesOf(q.Method)), Wakes: true})
+				}
+			}
+			return nil
+		}}
 }
 
-// keepUp makes one step for each queue that needs it. After a failed read, it reads no further backlog.
-func (qs *Queues) keepUp() (err error) {
+// refillAll makes one step for each queue that wants elements, until a read fails.
+func (qs *Queues) refillAll() (err error) {
 	a, j := qs.actor, qs.actor.Journal()
-	qs.adoptProcesses()
-	r := tasks{a.Tasks()}
-	for i := 0; i < len(j.Queues()); i++ {
+	for i := 0; i < len(j.Queues()) && err == nil; i++ {
 		q := j.Queues()[i]
-		if changes := r.keepUp(q, qs.kind.rulesOf(q.Method)); changes != nil {
-			a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
-		} else if wanted := q.Wants(r.Outbox.AfterCrash); wanted > 0 && err == nil { // see isStored
+		if wanted := q.Wants(a.Tasks().Outbox.AfterCrash); wanted > 0 && !needsUpkeep(q, qs.kind.rulesOf(q.Method)) { // see isStored
 			err = qs.refill(q, wanted)
 		}
 	}
@@ -46,9 +58,9 @@ func (qs *Queues) keepUp() (err error) {
 
 // adoptProcesses stores the queues of the methods that have got the option after their processes have started. So the rules apply to
 // these, too.
-func (qs *Queues) adoptProcesses() {
-	j, w := qs.actor.Journal(), journal.Write{Cause: journal.ByUpkeep}
-	for _, m := range qs.kind.declared {
+func (k *Kind) adoptProcesses(a feature.Actor) {
+	j, w := a.Journal(), journal.Write{Cause: journal.ByUpkeep}
+	for _, m := range k.declared {
 		for _, name := range m.Names {
 			if len(j.Line(name)) > 0 && j.Queue(name) == nil {
 				w.Change(journal.PutQueue(name, &statev1.Queue{Rules: m.Rules}))
@@ -56,7 +68,7 @@ func (qs *Queues) adoptProcesses() {
 		}
 	}
 	if w.ChangesItems() {
-		qs.actor.Submit(w)
+		a.Submit(w)
 	}
 }
 
@@ -77,7 +89,13 @@ func (qs *Queues) refill(q *journal.Queue, elements int) error {
 	return nil
 }
 
-// keepUp returns the changes of the next step of the upkeep of a queue that need no read, or nil.
+// needsUpkeep reports whether keepUp has work. rules are those of the program, or nil if it lacks the method.
+func needsUpkeep(q *journal.Queue, rules *statev1.QueueRules) bool {
+	return len(q.Dropped()) > 0 || q.HasRemovedTicks() || len(q.GetWoken()) > 0 || q.GetDroppedBelow() != 0 ||
+		rules != nil && q.GetRules() != rules && !proto.Equal(q.GetRules(), rules)
+}
+
+// keepUp returns the changes of the next step of the upkeep of a queue.
 func (r tasks) keepUp(q *journal.Queue, rules *statev1.QueueRules) (changes []journal.Change) {
 	if dropped := q.Dropped(); len(dropped) > 0 {
 		for _, number := range dropped[:min(len(dropped), journal.FrontStep)] {
@@ -88,11 +106,7 @@ func (r tasks) keepUp(q *journal.Queue, rules *statev1.QueueRules) (changes []jo
 	if q.HasRemovedTicks() {
 		return r.SweepTicks(q)
 	}
-	woken := q.GetWoken()
-	if len(woken) == 0 && q.GetDroppedBelow() == 0 && (rules == nil || q.GetRules() == rules || proto.Equal(q.GetRules(), rules)) {
-		return nil
-	}
-	next := q.Edit()
+	woken, next := q.GetWoken(), q.Edit()
 	next.DroppedBelow = 0 // in a copy of the store, the actor may have a shard with lower numbers
 	if rules != nil && !proto.Equal(q.GetRules(), rules) {
 		next.Rules, next.RatedNanos = rules, 0

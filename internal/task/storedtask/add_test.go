@@ -47,7 +47,7 @@ func TestLimitsOfOwnTasks(t *testing.T) {
 	}
 	timer, _ := add(link.TaskSchedule, "old", 0)
 	message, _ := add(link.TaskAccept, "", 0)
-	writer.Stage(journal.Write{Changes: []journal.Change{timer, message}})
+	writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{timer, message}})
 
 	for _, test := range []struct {
 		name    string

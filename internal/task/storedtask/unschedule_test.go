@@ -18,7 +18,7 @@ func TestUnscheduleReachesOlderBacklog(t *testing.T) {
 	r, writer := newRules(t)
 	q := &statev1.Queue{Added: 5}
 	AddToBacklog(q, new(statev1.StoredTask))
-	writer.Stage(journal.Write{Changes: []journal.Change{journal.PutQueue("M", q)}})
+	writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutQueue("M", q)}})
 	changes, fail := r.Unschedule(nil, "reminder")
 	tick := &statev1.StoredTask{Message: &statev1.Message{Timer: "reminder"}}
 	if q = changes.Queue("M"); fail != nil || !IsRemovedTick(q, 5, tick) || IsRemovedTick(q, 7, tick) {
