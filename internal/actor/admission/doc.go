@@ -10,5 +10,7 @@
 // A handler that waits for something else, such as another service, causes none of these waits. The limit of its lane rises as far
 // as it is needed.
 //
+// The limit is the pure function next. Each of its rules has a simulated scenario that fails without it (rules_test.go).
+//
 // The package knows nothing of actors. Package actor asks it only about new work, and never about the calls that running work makes.
 package admission

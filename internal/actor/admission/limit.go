@@ -54,7 +54,7 @@ func next(s state, x sample) state {
 		s.bottleneck = w.bottleneck
 	}
 	switch shows := s.timeToShow(&x); {
-	case w.least > 1 && x.running <= s.limit && x.now.Sub(s.fallen) >= shows/2:
+	case w.least > 1 && x.now.Sub(s.fallen) >= shows/2:
 		if s = s.relearn(&x, w.bottleneck); s.relearns == "" {
 			s.limit = max(s.limit-x.fall(w), leastLimit)
 		}
@@ -79,13 +79,10 @@ func (s state) isCareful(x *sample) bool {
 
 // timeToShow returns how long a change of the limit needs to show in the waits.
 func (s state) timeToShow(x *sample) time.Duration {
-	shows := max(x.longest(), x.called.mean, x.called.nodes)
-	switch {
-	case s.isCareful(x): // also a handler that waits for something else comes to the bottleneck in the end
+	shows := max(x.longest(), x.called.mean)
+	if s.isCareful(x) { // also a handler that waits for something else comes to the bottleneck in the end
 		lag := x.usual.handler * time.Duration(x.outside) / time.Duration(max(x.running, 1))
 		return max(shows, x.usual.total-lag) + 2*lag
-	case x.called.nodes > 0: // other nodes report their waits late
-		return max(shows, x.usual.total-x.usual.handler)
 	}
 	return shows
 }
@@ -144,10 +141,10 @@ func (s state) relearn(x *sample, b Bottleneck) state {
 		r = x.loads
 	}
 	switch {
-	case x.isQueries || b != Commits && b != Loads:
-	case d.since.IsZero() || r.takes > d.takes*5/4 || r.takes < d.takes*7/8:
+	case b != Commits && b != Loads:
+	case d.since.IsZero() || r.takes < d.takes*7/8:
 		s.descent = descent{first: max(d.first, s.limit), limit: s.limit, takes: r.takes, since: x.now}
-	case r.latest > 0 && x.now.Sub(d.since) >= 2*r.takes && s.limit <= max(d.limit/2, leastLimit):
+	case x.now.Sub(d.since) >= 2*r.takes && s.limit <= max(d.limit/2, leastLimit):
 		s.limit, s.descent, s.relearns = d.first, descent{}, b
 	}
 	return s

@@ -86,8 +86,6 @@ type pressure struct {
 	shortest, timeout time.Duration
 	// heaviest is the weight per second of the lane that asks most of the state store.
 	heaviest float64
-	// lacksProcessors is true if a lane of calls refuses some because of the processors.
-	lacksProcessors bool
 }
 
 // requests describes one sort of requests to the state store.
@@ -95,14 +93,16 @@ type requests struct {
 	// least and most are the lower and the higher estimate of the time that a request waits for others.
 	least, most time.Duration
 	// takes is the whole time of a request, and fastest that of one without others.
-	// latest is 0 unless a request has just succeeded.
-	takes, fastest, latest time.Duration
-	meter                  *delay.Meter
+	takes, fastest time.Duration
+	meter          *delay.Meter
 }
 
 // tell passes on what a lane has found. The requests of a careful lane may be few only because it holds them back.
 func (r *requests) tell(isCareful, relearns bool) {
-	if r.meter != nil && isCareful {
+	if r.meter == nil {
+		return
+	}
+	if isCareful {
 		r.meter.Hold(2 * calmPeriod)
 	}
 	if relearns {
@@ -120,7 +120,7 @@ func storeWait(partitions []*delay.Meter) (best requests) {
 		}
 		least, most := min(max(d.Aged, d.Latest), d.Expected), max(d.Aged, d.Expected, d.Latest)
 		r := requests{least: max(0, least-d.Fastest), most: max(0, most-d.Fastest), takes: max(least, d.Latest), fastest: d.Fastest,
-			latest: d.Latest, meter: b}
+			meter: b}
 		if i == 0 || r.least < best.least {
 			best = r
 		}
@@ -150,9 +150,6 @@ func (g *Gate) measure() *pressure {
 		}
 		if !l.isQueries {
 			p.heaviest = max(p.heaviest, l.weight.perSecond(p.now))
-		}
-		if !l.isQueries && l.isFull(p.now) && l.reason() == Processor {
-			p.lacksProcessors = true
 		}
 		l.mu.Unlock()
 	}

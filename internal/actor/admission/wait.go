@@ -32,12 +32,8 @@ func (x *sample) ownWait(limit int) (w wait) {
 	if x.isQueries {
 		return x.queryWait(limit)
 	}
-	switch target := x.processorTarget(); {
-	case x.needsNoProcessors():
-	case x.running <= x.fewForProcessors():
-		w.add(Processor, 0, min(x.processor, target/2), target)
-	default:
-		w.add(Processor, x.processor, x.processor, target)
+	if !x.needsNoProcessors() && x.running > x.fewForProcessors() {
+		w.add(Processor, x.processor, x.processor, x.processorTarget())
 	}
 	var store wait
 	if x.weight >= x.heaviest/2 {
@@ -71,8 +67,8 @@ func (x *sample) storeWait() (b Bottleneck, least, most time.Duration) {
 	least, most = x.commits.least+loaded(x.loads.least), x.commits.most+loaded(x.loads.most)
 	// Transactions with a common actor also wait for the commit before theirs, where the store does not see them.
 	least = max(least, min(x.usual.total-x.usual.handler-x.commits.fastest-x.loads.fastest, 2*x.commits.least))
-	// Other nodes mostly wait for the same store. Their waits count less, so that they lower their own limits first.
-	nodes := loaded(x.called.nodes) * 3 / 4
+	// Other nodes mostly wait for the same store.
+	nodes := loaded(x.called.nodes)
 	switch b = Commits; {
 	case nodes > most:
 		b = Nodes
@@ -92,9 +88,6 @@ func (x *sample) queryWait(limit int) (w wait) {
 	if limit > 2*leastLimit {
 		w.add(Queries, x.usual.total, x.usual.total, max(x.usual.timeout, shortTimeout)/4)
 	}
-	if x.lacksProcessors {
-		w.add(Processor, 2, 2, 1)
-	}
 	return w
 }
 
@@ -108,5 +101,5 @@ func (x *sample) needsNoProcessors() bool {
 // lane, or other goroutines of the program. Then a lower limit would not help.
 func (x *sample) fewForProcessors() int {
 	budget := x.processorTarget() / 2 * time.Duration(x.processors)
-	return max(int(budget/(x.usual.handler+turnCost)), x.demand/2, 2*x.processors)
+	return max(int(budget/(x.usual.handler+turnCost)), x.demand/2)
 }

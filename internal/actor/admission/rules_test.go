@@ -1,0 +1,198 @@
+package admission
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// A rule is a part of the limit's computation. Without it, a result of its scenario is beyond the bound. The bound is the least value for
+// good calls, and the most for other results. It lies between the results with and without the rule.
+type rule struct {
+	name, scenario string
+	cores          int
+	result         string
+	bound          float64
+}
+
+// rules has all rules. A new one needs a scenario that fails without it.
+func rules() []rule {
+	return []rule{
+		{"A long wait lowers the limit", "queries", 2, "query late", 10},
+		{"A pause between falls", "very slow service before commits", 2, "calls good", 36},
+		{"A fall follows the size of the wait", "service before commits", 2, "calls good", 29},
+		{"A fall is at most a half", "service before processors", 2, "calls good", 32},
+		{"A fall aims below the target", "mixed timeouts", 64, "calls good", 19},
+		{"Handlers that wait do not count for a fall", "very slow service before commits", 2, "calls good", 47},
+		{"A pause between rises", "queries beside loads", 2, "query late", 5},
+		{"A rise is at most the waiting work", "very slow service before commits", 64, "calls good", 46},
+		{"A full lane may rise by half", "one busy actor", 2, "calls good", 92},
+		{"Ended work counts up to the queued work", "service before commits", 2, "calls good", 33},
+		{"An eighth of the waiting handlers counts as queued", "patient calls with a very slow service", 64, "commit time", 13256},
+		{"A slow rise above half of the target", "queries beside commits", 2, "calls good", 92},
+		{"A slower rise above a quarter of the target", "queries beside commits", 2, "query late", 1},
+		{"Only ended work counts above an eighth of the target", "heavy after light", 64, "heavy good", 22},
+		{"Only ended work counts in a careful lane", "patient calls with a very slow service", 64, "commit time", 3400},
+		{"Handlers that wait raise the limit", "slow service", 2, "calls good", 60},
+		{"So do handlers that call actors", "slow service behind an actor", 2, "calls good", 60},
+		{"But these count only now and then", "burst to busy actors", 2, "calls late", 26},
+		{"The limit rises although nothing ends", "stuck outside of handlers", 2, "calls good", 50},
+		{"A rise is at most a doubling", "burst during steady load", 64, "commit time", 442},
+		{"A lane is careful after a fall", "service before commits", 2, "calls good", 29},
+		{"It stays so for four of its calls", "patient calls with a very slow service", 64, "commit time", 15496},
+		{"It stays so while it refuses", "service before commits", 2, "calls good", 33},
+		{"A careful lane pauses for a whole call", "service before commits", 2, "calls good", 30},
+		{"It pauses longer for handlers that wait", "service before commits", 2, "calls good", 30},
+		{"Pauses include the wait for actors", "burst to busy actors", 64, "calls good", 41},
+		{"A careful lane holds the store's own time", "batches of four nodes", 2, "commit time", 464},
+		{"Falls without effect renew the store's own time", "store gets slow", 2, "calls good", 56},
+		{"Not while the store gets faster", "mixed timeouts", 64, "following good", 53},
+		{"Not before two requests have passed", "mixed timeouts", 64, "following late", 36},
+		{"Not before the limit is halved", "loads", 2, "calls median", 551},
+		{"These falls are taken back", "store gets slow", 64, "calls good", 43},
+		{"A calm lane forgets its limit", "heavy after light", 2, "heavy late", 50},
+		{"It keeps twice its running work", "others beside a full store", 64, "readers good", 92},
+		{"It forgets only half per second", "bursts to a slow actor", 64, "calls good", 75},
+		{"Waits add up", "queries beside commits", 2, "calls good", 86},
+		{"The wait for processors counts", "processors x2", 2, "processor wait", 474},
+		{"It is smoothed", "queries that compute", 64, "processor wait", 152},
+		{"Not for handlers that wait", "service beside full processors", 2, "waiting good", 90},
+		{"Nor for many handlers that call actors", "slow actor beside full processors", 2, "waiting good", 85},
+		{"Unless it is much too long", "service before processors", 2, "calls late", 14},
+		{"Not for a lane with little work", "other goroutines", 2, "calls good", 57},
+		{"Little is more for cheap handlers", "other goroutines", 2, "calls median", 455},
+		{"Little is more beside many goroutines", "long calls beside other goroutines", 64, "calls good", 57},
+		{"Its target follows the timeout", "short timeout beside full processors", 2, "users median", 88},
+		{"Full processors explain a wait for the store", "short timeout beside full processors", 2, "users good", 83},
+		{"The wait for the store counts only for heavy lanes", "light method beside a full store", 2, "light good", 66},
+		{"Each load of a call counts", "loads", 2, "calls median", 597},
+		{"The wait outside of the store counts", "mixed timeouts", 64, "calls good", 18},
+		{"A few stuck requests are no queue", "stuck commits", 2, "calls good", 87},
+		{"The expected time bounds the lower estimate", "stuck commits", 64, "calls good", 41},
+		{"The expected time raises the higher estimate", "bursts", 2, "commit time", 289},
+		{"Targets follow the shortest timeout", "batch beside users", 2, "users good", 68},
+		{"That timeout falls slowly", "mixed timeouts", 64, "calls good", 15},
+		{"A slow store gets a longer target", "slow and narrow store", 2, "calls good", 22},
+		{"That stays below the timeout", "twelve nodes on one store", 2, "calls late", 5},
+		{"Slow handlers get a shorter target", "service before commits", 2, "calls good", 30},
+		{"Patient calls get a longer target as they wait", "unequal bursts on two nodes", 2, "urgent good", 97},
+		{"Not beside hasty calls", "batch beside users", 2, "commit time", 128},
+		{"The calls of an outage are not usual", "outage", 2, "patient good", 86},
+		{"The wait for called actors counts", "busy actors", 2, "calls late", 28},
+		{"Slow actors get a longer target", "slow actors", 2, "calls good", 28},
+		{"Not the wait for one busy actor", "one busy actor", 2, "calls good", 76},
+		{"Unless that one waits for the store", "one actor waits for the store", 2, "common good", 21},
+		{"The waits of other nodes count", "full processors of another node", 2, "calls late", 48},
+		{"Queries give way for processors", "queries that compute", 2, "processor wait", 292},
+		{"Queries give way to commits", "queries beside commits", 2, "calls good", 52},
+		{"Queries give way to loads", "queries beside loads", 2, "calls good", 53},
+		{"Their own time counts", "queries", 2, "query late", 30},
+		{"Not at a small limit", "slow queries", 2, "query good", 62},
+	}
+}
+
+// TestRules checks the mean of three seeds for each rule.
+func TestRules(t *testing.T) {
+	prepareSimulation(t)
+	known := make(map[string]map[string]float64)
+	for _, r := range rules() {
+		t.Run(r.name, func(t *testing.T) {
+			const seeds = 3
+			where := fmt.Sprintf("%s, %d cores", r.scenario, r.cores)
+			if known[where] == nil {
+				known[where] = make(map[string]float64)
+				for seed := range uint64(seeds) {
+					for name, value := range simulate(t, scenarios()[r.scenario], r.cores, 1+seed) {
+						known[where][name] += value / seeds
+					}
+				}
+			}
+			got, exists := known[where][r.result]
+			if isLeast := strings.HasSuffix(r.result, " good"); !exists || isLeast && got < r.bound || !isLeast && got > r.bound {
+				t.Errorf("%s: %q is %.1f, and the bound is %v", where, r.result, got, r.bound)
+			}
+		})
+	}
+}
+
+// TestScenarios runs each scenario on a small and a large node. With -v, it prints the results, to compare two versions of the rules.
+func TestScenarios(t *testing.T) {
+	thorough.Slow(t, "it simulates many nodes")
+	prepareSimulation(t)
+	all := scenarios()
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		for _, cores := range []int{2, 64} {
+			t.Run(fmt.Sprint(name, "/", cores), func(t *testing.T) {
+				results := simulate(t, all[name], cores, 1)
+				t.Log(results)
+				for result, least := range wanted(name) {
+					if results[result] < least {
+						t.Errorf("%q is %.1f, want at least %v", result, results[result], least)
+					}
+				}
+			})
+		}
+	}
+}
+
+// wanted returns the least results of a scenario that hold for any number of cores.
+func wanted(scenario string) map[string]float64 {
+	switch scenario {
+	case "processors x0.5", "commits x0.5", "bursts", "slow service", "other goroutines":
+		return map[string]float64{"calls good": 99}
+	case "processors x2", "commits x2":
+		return map[string]float64{"calls good": 95 / 2.0}
+	case "processors x10", "commits x10":
+		return map[string]float64{"calls good": 95 / 10.0}
+	case "service beside full processors":
+		return map[string]float64{"waiting good": 99}
+	}
+	return nil
+}
+
+func prepareSimulation(t *testing.T) {
+	if bubble.RaceDetector {
+		t.Skip("the simulation has only one goroutine")
+	}
+	thorough.SpareCollector()
+}
+
+// simulate runs a scenario. Times are in milliseconds. Counts are percent of the calls with that name.
+func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float64 {
+	w := &world{cores: cores, scale: math.Sqrt(float64(cores) / 2), random: rand.New(rand.NewPCG(seed, 0))}
+	bubble.Test(t, func(t *testing.T) {
+		s(w)
+		w.run(t.Context())
+		for _, n := range w.nodes {
+			for _, s := range n.gate.Statuses() {
+				if s.Running+s.Waiting != 0 {
+					t.Errorf("work is left: %+v", s)
+				}
+			}
+		}
+	})
+	results := map[string]float64{"processor wait": float64(w.processorWait / ms), "commit time": float64(w.commitTime / ms)}
+	offered, took := make(map[string]int), make(map[string][]time.Duration)
+	for _, f := range w.flows {
+		offered[f.name] += f.offered
+		took[f.name] = append(took[f.name], f.took...)
+	}
+	for _, f := range w.flows {
+		percent := 100 / float64(offered[f.name])
+		results[f.name+" good"] += float64(f.good) * percent
+		results[f.name+" late"] += float64(f.late) * percent
+		if all := took[f.name]; len(all) > 0 {
+			slices.Sort(all)
+			results[f.name+" median"] = float64(all[len(all)/2] / ms)
+		}
+	}
+	return results
+}
