@@ -66,6 +66,8 @@ type Config struct {
 	MaxMessage int
 	// CallTimeout bounds turns without a deadline.
 	CallTimeout time.Duration
+	// MaxRunning is a fixed limit for the new work of each method, or 0.
+	MaxRunning int
 	// Gauge measures the memory. It is nil if the node does not watch it. MemoryLimit is the configured limit in bytes, or 0.
 	Gauge       memory.Gauge
 	MemoryLimit int64

@@ -22,7 +22,7 @@ const (
 
 // openGate gives each method of the node a lane.
 func (n *node) openGate() {
-	c := admission.Config{Overloaded: n.reportOverload}
+	c := admission.Config{MaxRunning: n.MaxRunning, Overloaded: n.reportOverload}
 	if n.journal != nil {
 		c.Commits, c.Loads = n.journal.Delays()
 	}
@@ -31,7 +31,8 @@ func (n *node) openGate() {
 	n.queries = n.gate.NewQueryLane("", queryMethod)
 	for _, k := range n.Kinds {
 		for _, m := range k.declared {
-			if m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name); m.process != nil {
+			// A step may start a process of its own method. Steps that hold all places of a fixed limit would wait for that forever.
+			if m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name); m.process != nil && n.MaxRunning == 0 {
 				m.process.Admit = func(ctx context.Context) func() { return admitStep(ctx, m.lane) }
 			}
 		}

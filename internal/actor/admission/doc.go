@@ -1,4 +1,5 @@
-// Package admission decides when new work begins on a node, so that the node finishes what it has begun. It needs no setting.
+// Package admission decides when new work begins on a node, so that the node finishes what it has begun. It needs no setting,
+// but Config.MaxRunning can replace step 2.
 //
 //  1. Each method has a Lane. A lane admits work at once while less than its limit runs. Other work waits in the lane (lane.go).
 //  2. While work waits in any lane, the Gate measures how long running work waits: for a processor, for commits, for loads, and for

@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -16,6 +17,8 @@ type Config struct {
 	Commits, Loads []*delay.Meter
 	// Processors measures how long a goroutine waits for a processor. Nil means the scheduler of Go.
 	Processors Processors
+	// MaxRunning is a fixed limit for each lane, or 0.
+	MaxRunning int
 	// Overloaded is called when a lane begins to refuse calls, but at most once per reportPeriod. It may be nil.
 	Overloaded func(Status)
 }
@@ -46,7 +49,8 @@ func NewGate(c Config) *Gate {
 
 // NewLane adds a lane. The names only appear in its Status.
 func (g *Gate) NewLane(kind, method string) *Lane {
-	l := &Lane{gate: g, kind: kind, method: method, state: state{limit: firstLimit}, refused: make(map[Bottleneck]uint64)}
+	l := &Lane{gate: g, kind: kind, method: method, refused: make(map[Bottleneck]uint64)}
+	l.limit = cmp.Or(g.MaxRunning, firstLimit)
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.lanes = append(g.lanes, l)

@@ -272,7 +272,7 @@ func (l *Lane) adjust(p *pressure) {
 func (l *Lane) sample(p *pressure) sample {
 	handling := int(l.handling.Load())
 	x := sample{pressure: *p, isQueries: l.isQueries, isFull: l.isFull(p.now), running: l.running, waiting: l.waiting, ended: l.finished,
-		handling: handling, outside: max(0, handling-int(l.calling.Load())), usual: l.usual, called: l.called}
+		handling: handling, outside: max(0, handling-int(l.calling.Load())), usual: l.usual, called: l.called, fixed: l.gate.MaxRunning}
 	if l.waiting > 0 {
 		x.weight = l.weight.perSecond(p.now)
 	}

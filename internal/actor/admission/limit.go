@@ -33,6 +33,8 @@ type state struct {
 // A sample describes a lane and its node at one time.
 type sample struct {
 	pressure
+	// fixed is the limit that the program has set, or 0.
+	fixed int
 	// isFull is true if the lane has refused a call lately.
 	isQueries, isFull bool
 	// ended counts all work that has ever ended. handling counts the handlers that run, and outside those of them that wait for no
@@ -46,6 +48,9 @@ type sample struct {
 
 // next returns the state after a sample. The limit stays while its latest change cannot have shown yet.
 func next(s state, x sample) state {
+	if x.fixed > 0 {
+		return state{limit: x.fixed, bottleneck: Fixed, adjusted: x.now}
+	}
 	if x.waiting == 0 {
 		return s.forget(&x)
 	}

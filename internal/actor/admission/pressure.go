@@ -22,11 +22,13 @@ const (
 	Nodes  Bottleneck = "nodes"
 	// Mailbox is the actor of the refused call itself.
 	Mailbox Bottleneck = "mailbox"
+	// Fixed is the limit of Config.MaxRunning.
+	Fixed Bottleneck = "max_running"
 )
 
 // Bottlenecks returns all values.
 func Bottlenecks() []Bottleneck {
-	return []Bottleneck{Processor, Commits, Loads, Queries, Actors, Nodes, Mailbox}
+	return []Bottleneck{Processor, Commits, Loads, Queries, Actors, Nodes, Mailbox, Fixed}
 }
 
 // Explain returns a clause for errors and operators.
@@ -46,6 +48,8 @@ func (b Bottleneck) Explain() string {
 		return "transactions call other nodes that are overloaded"
 	case Mailbox:
 		return "too many calls wait for one actor"
+	case Fixed:
+		return "as many calls run as WithMaxRunning allows"
 	}
 	return "the limit is still rising"
 }

@@ -83,6 +83,8 @@ func TestStartRefusesInvalidOptions(t *testing.T) {
 		"no level":             {[]cajun.Option{stores(t), cajun.WithDelivery(77)}, "WithDelivery"},
 		"zero timeout":         {[]cajun.Option{stores(t), cajun.WithCallTimeout(0)}, "WithCallTimeout"},
 		"negative timeout":     {[]cajun.Option{stores(t), cajun.WithCallTimeout(-time.Second)}, "give a positive time"},
+		"nothing may run":      {[]cajun.Option{stores(t), cajun.WithMaxRunning(0)}, "WithMaxRunning(0)"},
+		"negative limit":       {[]cajun.Option{stores(t), cajun.WithMaxRunning(-1)}, "WithMaxRunning(-1)"},
 		"short lease":          {[]cajun.Option{stores(t), cajun.WithLeaseTTL(time.Millisecond)}, "WithLeaseTTL"},
 		"no weight":            {[]cajun.Option{stores(t), cajun.WithWeight(0)}, "WithWeight"},
 		"no number":            {[]cajun.Option{stores(t), cajun.WithWeight(math.NaN())}, "WithWeight"},

@@ -63,6 +63,8 @@ func advice(b admission.Bottleneck) string {
 		return "give the store more connections, or ask for fewer actors at a time"
 	case admission.Actors, admission.Mailbox:
 		return "divide the work of the busiest actors over more actors"
+	case admission.Fixed:
+		return "raise that limit if the node and its store have room, or add nodes"
 	case admission.Nodes:
 		return "look at the bottleneck of those nodes"
 	}

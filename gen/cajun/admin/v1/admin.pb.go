@@ -895,7 +895,7 @@ type Lane struct {
 	LongestWait *durationpb.Duration `protobuf:"bytes,6,opt,name=longest_wait,json=longestWait,proto3" json:"longest_wait,omitempty"`
 	// True if a call was refused within the last second.
 	Refuses bool `protobuf:"varint,7,opt,name=refuses,proto3" json:"refuses,omitempty"`
-	// One of processor, commits, loads, actors, nodes, mailbox and memory. Empty while the limit is still rising.
+	// One of processor, commits, loads, queries, actors, nodes, mailbox, max_running and memory. Empty while the limit is still rising.
 	Bottleneck string `protobuf:"bytes,8,opt,name=bottleneck,proto3" json:"bottleneck,omitempty"`
 	// For people: what the bottleneck means, and what an operator can do.
 	Reason        string `protobuf:"bytes,9,opt,name=reason,proto3" json:"reason,omitempty"`
