@@ -49,7 +49,11 @@ type sample struct {
 // next returns the state after a sample. The limit stays while its latest change cannot have shown yet.
 func next(s state, x sample) state {
 	if x.fixed > 0 {
-		return state{limit: x.fixed, bottleneck: Fixed, adjusted: x.now}
+		s = state{limit: x.fixed, bottleneck: Fixed, adjusted: x.now}
+		if x.waiting > 0 && x.processor > x.processorTarget() { // a higher limit would not help, and the leader must send no shards here
+			s.bottleneck = Processor
+		}
+		return s
 	}
 	if x.waiting == 0 {
 		return s.forget(&x)

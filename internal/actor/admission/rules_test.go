@@ -196,3 +196,13 @@ func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float
 	}
 	return results
 }
+
+// TestFixedLimitNamesFullProcessors guards what the leader reads to find nodes that cannot take further shards.
+func TestFixedLimitNamesFullProcessors(t *testing.T) {
+	for wait, want := range map[time.Duration]Bottleneck{0: Fixed, time.Second: Processor} {
+		s := next(state{}, sample{fixed: 7, running: 7, waiting: 1, pressure: pressure{processor: wait, timeout: time.Second}})
+		if s.limit != 7 || s.bottleneck != want {
+			t.Errorf("after a wait of %v for a processor, the limit is %d because of %q, want 7 and %q", wait, s.limit, s.bottleneck, want)
+		}
+	}
+}
