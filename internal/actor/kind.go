@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
@@ -221,16 +221,16 @@ func (k *Hosted) listFeatures() []string {
 	if k.newState == nil {
 		return nil
 	}
-	list := []string{features.IndexFeature(journal.Directory)}
+	list := []string{coverage.IndexFeature(journal.Directory)}
 	if k.ttl > 0 {
-		list = append(list, features.IndexFeature(expiry))
+		list = append(list, coverage.IndexFeature(expiry))
 	}
 	for _, index := range k.spec.Indexes {
-		list = append(list, features.IndexFeature(index.Name))
+		list = append(list, coverage.IndexFeature(index.Name))
 	}
 	for _, s := range k.collections {
 		if s.TTL > 0 { // so rows that were stored before their collection got this ttl expire, too
-			list = append(list, features.IndexFeature(fmt.Sprintf("%s of collection %d: %v", expiry, s.Number, s.TTL)))
+			list = append(list, coverage.IndexFeature(fmt.Sprintf("%s of collection %d: %v", expiry, s.Number, s.TTL)))
 		}
 	}
 	slices.Sort(list)
@@ -255,7 +255,7 @@ func schemaFeature(m protoreflect.MessageDescriptor) string {
 		hash.Write([]byte(name))
 		hash.Write(encoded)
 	}
-	return features.SchemaFeature(hex.EncodeToString(hash.Sum(nil)[:16]))
+	return coverage.SchemaFeature(hex.EncodeToString(hash.Sum(nil)[:16]))
 }
 
 // addSchema adds the descriptors of a message, and of what it contains.

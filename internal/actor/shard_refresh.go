@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
@@ -40,9 +40,9 @@ type Refreshed struct {
 // Actors with nothing to change are not written. If the pass says so, it also activates every actor with a state. It returns
 // an error if it has not reached the last actor, for example because the shard has moved to another node. Failures of
 // single actors do not stop it.
-func (s *Shard) Refresh(record features.Record) (Refreshed, error) {
+func (s *Shard) Refresh(record coverage.Record) (Refreshed, error) {
 	p := &shardPass{shard: s, slots: make(slots.Slots, maxRefreshes), drops: record.GetDrops(),
-		activates: record.GetPass().GetActivates(), renews: slices.Contains(record.GetPass().GetFeatures(), features.IndexFeature(expiry))}
+		activates: record.GetPass().GetActivates(), renews: slices.Contains(record.GetPass().GetFeatures(), coverage.IndexFeature(expiry))}
 	for after := ""; ; {
 		began := time.Now()
 		page, err := p.read(after)

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -38,9 +38,9 @@ func (r *Refresher) While(ctx context.Context, identity, index string, read Read
 	if !known {
 		return false, 0, 0, fmt.Errorf("cajun: no node has ever hosted the kind %s", identity)
 	}
-	s := &status{refresher: r, feature: features.IndexFeature(index), record: features.Empty(kind.Identity)}
+	s := &status{refresher: r, feature: coverage.IndexFeature(index), record: coverage.Empty(kind.Identity)}
 	if latest, found := r.records.Load(kind.Identity); found {
-		s.record = latest.(features.Record)
+		s.record = latest.(coverage.Record)
 	}
 	if _, complete := s.record.Since(s.feature); !complete {
 		s.load(ctx)
@@ -76,14 +76,14 @@ func (r *Refresher) While(ctx context.Context, identity, index string, read Read
 type status struct {
 	refresher *Refresher
 	feature   string
-	record    features.Record
+	record    coverage.Record
 	// err is the error of load.
 	err error
 }
 
 // load reads the record, which is linearizable, and keeps it for later queries.
 func (s *status) load(ctx context.Context) {
-	record, err := features.Load(ctx, s.refresher.State, s.record.Identity)
+	record, err := coverage.Load(ctx, s.refresher.State, s.record.Identity)
 	if s.err = err; err == nil {
 		s.record = record
 		s.refresher.records.Store(record.Identity, record)
@@ -103,7 +103,7 @@ func (r *Refresher) Request(ctx context.Context, identity string, again bool) (s
 	if !stores {
 		return false, ErrNoHost
 	}
-	_, err = features.Update(ctx, r.State, identity, func(record features.Record) bool {
+	_, err = coverage.Update(ctx, r.State, identity, func(record coverage.Record) bool {
 		started = record.Request(again)
 		return started
 	})
@@ -125,7 +125,7 @@ func (r *Refresher) Drop(ctx context.Context, identity string, collections []uin
 	if err := check(); err != nil {
 		return err
 	}
-	record, err := features.Update(ctx, r.State, identity, func(record features.Record) bool {
+	record, err := coverage.Update(ctx, r.State, identity, func(record coverage.Record) bool {
 		record.Drop(collections)
 		return true
 	})
@@ -134,7 +134,7 @@ func (r *Refresher) Drop(ctx context.Context, identity string, collections []uin
 		if !sleep.For(ctx, reportInterval) {
 			return ctx.Err()
 		}
-		if record, err = features.Load(ctx, r.State, identity); err != nil {
+		if record, err = coverage.Load(ctx, r.State, identity); err != nil {
 			return err
 		}
 		if record.IsRunning() && len(record.GetPass().GetFailed()) > 0 {
@@ -148,7 +148,7 @@ func (r *Refresher) Drop(ctx context.Context, identity string, collections []uin
 // Status tells how far the indexes and the latest pass of a kind are.
 type Status struct {
 	// Record has the details of the latest pass.
-	features.Record
+	coverage.Record
 	// Shards is the number of shards of the kind.
 	Shards int
 	// Complete and Incomplete are the sorted names of the indexes that the hosts of the kind have.
@@ -166,7 +166,7 @@ func (r *Refresher) Status(ctx context.Context) ([]Status, error) {
 	if r.State == nil {
 		return nil, ErrNoStore
 	}
-	records, err := features.List(ctx, r.State)
+	records, err := coverage.List(ctx, r.State)
 	if err != nil {
 		return nil, err
 	}
@@ -189,7 +189,7 @@ func (r *Refresher) describe(s *Status) bool {
 	}
 	var needed []string
 	for _, f := range newest {
-		name, isIndex := features.IsIndex(f)
+		name, isIndex := coverage.IsIndex(f)
 		_, complete := s.Since(f)
 		switch {
 		case isIndex && complete:

@@ -1,5 +1,5 @@
 // Package refresh gives new features to the stored actors of the kinds that a node hosts. It builds new indexes, and
-// activates all actors of a kind if an operator asks for that. Package features describes the rules for the nodes.
+// activates all actors of a kind if an operator asks for that. Package coverage describes the rules for the nodes.
 package refresh
 
 import (
@@ -14,7 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/placement"
@@ -61,7 +61,7 @@ type Refresher struct {
 	verified map[string]uint64
 	// retries has the times at which shards with failed actors are tried again.
 	retries map[state.Shard]time.Time
-	// records has the features.Record that a query has read last, by the identity of its kind. Nothing changes these records.
+	// records has the coverage.Record that a query has read last, by the identity of its kind. Nothing changes these records.
 	records sync.Map
 }
 
@@ -100,19 +100,19 @@ func (r *Refresher) Run() {
 // may be more to do at once.
 func (r *Refresher) round(ctx context.Context) (busy bool, err error) {
 	listing, cancel := context.WithTimeout(ctx, storeTimeout)
-	records, err := features.List(listing, r.State)
+	records, err := coverage.List(listing, r.State)
 	cancel()
 	if err != nil {
 		return false, err
 	}
-	known := make(map[string]features.Record, len(records))
+	known := make(map[string]coverage.Record, len(records))
 	for _, record := range records {
 		known[record.Identity] = record
 	}
 	for identity := range r.Features {
 		record, found := known[identity]
 		if !found { // for example because the actors were copied from another store
-			record = features.Empty(identity)
+			record = coverage.Empty(identity)
 		}
 		more, failure := r.advance(ctx, record)
 		busy, err = busy || more, cmp.Or(err, failure)
@@ -121,16 +121,16 @@ func (r *Refresher) round(ctx context.Context) (busy bool, err error) {
 }
 
 // advance begins the pass that a kind needs, or works on the running one.
-func (r *Refresher) advance(ctx context.Context, record features.Record) (busy bool, err error) {
+func (r *Refresher) advance(ctx context.Context, record coverage.Record) (busy bool, err error) {
 	indexes, schema := r.common(record.Identity)
 	agree := r.agree(record.Identity, indexes)
-	plan := func(record features.Record) bool {
-		return record.PlanAll(indexes, schema, features.IndexFeature(journal.Directory), agree)
+	plan := func(record coverage.Record) bool {
+		return record.PlanAll(indexes, schema, coverage.IndexFeature(journal.Directory), agree)
 	}
 	if plan(record) {
 		ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 		defer cancel()
-		_, err := features.Update(ctx, r.State, record.Identity, plan)
+		_, err := coverage.Update(ctx, r.State, record.Identity, plan)
 		return err == nil, err
 	}
 	if !record.IsRunning() || len(record.Pass.GetFeatures()) == 0 {
@@ -150,10 +150,10 @@ func (r *Refresher) advance(ctx context.Context, record features.Record) (busy b
 
 // work passes the shards of this node that are not done, and reports them. It ends when all are done, or when the pass
 // has changed.
-func (r *Refresher) work(ctx context.Context, record features.Record) (busy bool, err error) {
+func (r *Refresher) work(ctx context.Context, record coverage.Record) (busy bool, err error) {
 	hosted := r.Actors.Hosted(record.Identity)
 	shards := hosted.Spec().ShardCount()
-	report := features.Report{Pass: record.Pass.GetNumber()}
+	report := coverage.Report{Pass: record.Pass.GetNumber()}
 	interval := max(reportInterval, time.Duration(r.View.Snapshot().Len())*reportIntervalPerMember)
 	reported := time.Now()
 	for n := range uint32(shards) {
@@ -169,7 +169,7 @@ func (r *Refresher) work(ctx context.Context, record features.Record) (busy bool
 				!record.IsRunning() {
 				return err == nil, err
 			}
-			report, reported = features.Report{Pass: report.Pass}, time.Now()
+			report, reported = coverage.Report{Pass: report.Pass}, time.Now()
 		}
 	}
 	if len(report.Done)+len(report.Failed) == 0 {
@@ -180,16 +180,16 @@ func (r *Refresher) work(ctx context.Context, record features.Record) (busy bool
 }
 
 // report adds a report to the record of a kind.
-func (r *Refresher) report(ctx context.Context, record features.Record, report features.Report, shards int) (
-	features.Record, error,
+func (r *Refresher) report(ctx context.Context, record coverage.Record, report coverage.Report, shards int) (
+	coverage.Record, error,
 ) {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	if len(report.Done)+len(report.Failed) == 0 {
-		return features.Load(ctx, r.State, record.Identity)
+		return coverage.Load(ctx, r.State, record.Identity)
 	}
 	ended := false
-	latest, err := features.Update(ctx, r.State, record.Identity, func(latest features.Record) bool {
+	latest, err := coverage.Update(ctx, r.State, record.Identity, func(latest coverage.Record) bool {
 		changed := latest.Apply(report, shards)
 		ended = changed && !latest.IsRunning()
 		return changed
@@ -202,8 +202,8 @@ func (r *Refresher) report(ctx context.Context, record features.Record, report f
 }
 
 // pass passes a shard if this node owns it, and adds the result to the report.
-func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.Shard, record features.Record,
-	report *features.Report) {
+func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.Shard, record coverage.Record,
+	report *coverage.Report) {
 	served := hosted.Shard(shard.Number)
 	if served == nil {
 		if r.isEmpty(ctx, shard) {
@@ -222,7 +222,7 @@ func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.
 	}
 	if result.Failed > 0 {
 		r.retries[shard] = time.Now().Add(retryFailed)
-		report.Failed = append(report.Failed, features.Failure(shard.Number, result.Failed, result.Key, result.Err))
+		report.Failed = append(report.Failed, coverage.Failure(shard.Number, result.Failed, result.Key, result.Err))
 		return
 	}
 	report.Done = append(report.Done, shard.Number)
@@ -270,7 +270,7 @@ func (r *Refresher) common(identity string) (indexes []string, schema string) {
 		all = slices.DeleteFunc(all, func(f string) bool { return !slices.Contains(have, f) })
 	}
 	for _, f := range all {
-		if _, isIndex := features.IsIndex(f); isIndex {
+		if _, isIndex := coverage.IsIndex(f); isIndex {
 			indexes = append(indexes, f)
 		} else {
 			schema = f

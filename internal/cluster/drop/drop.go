@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
@@ -224,7 +224,7 @@ func (k Kind) finish(ctx context.Context, mark *placement.Mark) error {
 		return err
 	}
 	var gone error
-	_, err = features.Update(ctx, k.State, k.Identity, func(r features.Record) bool {
+	_, err = coverage.Update(ctx, k.State, k.Identity, func(r coverage.Record) bool {
 		r.Clear()
 		gone = mark.Check(ctx)
 		return gone == nil

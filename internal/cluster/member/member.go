@@ -33,7 +33,7 @@ type Member struct {
 	// Schemas contains the names of the schemas in the metadata store. The key is the identity of the kind. Kinds
 	// without a published schema are missing.
 	Schemas map[string]string
-	// Features contains the sorted features of the actors that the node stores, see package features. The key is the
+	// Features contains the sorted features of the actors that the node stores, see package coverage. The key is the
 	// identity of the kind. Kinds without stored state are missing.
 	Features map[string][]string
 	// Services says how the node declares its kinds, see declared.Published. The key is the identity of the kind. Nodes before

@@ -12,7 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
@@ -152,7 +152,7 @@ func testQueries(t *testing.T, store *countedQueries, requests int64) {
 			}
 		}
 	}
-	if err := features.Join(t.Context(), store, probev1cajun.AuctionKind, nil); err != nil {
+	if err := coverage.Join(t.Context(), store, probev1cajun.AuctionKind, nil); err != nil {
 		t.Fatal(err)
 	}
 	for i, way := range ways {

@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -145,8 +145,8 @@ func awaitRefresh(s *session, kind string) error {
 	}
 }
 
-// isStuck reports whether only shards with failed actors are left. A pass describes at most features.MaxFailed of them.
+// isStuck reports whether only shards with failed actors are left. A pass describes at most coverage.MaxFailed of them.
 func isStuck(p *adminv1.ActorPass) bool {
 	failed := len(p.GetFailed())
-	return failed > 0 && failed >= min(int(p.GetShards())-int(p.GetDone()), features.MaxFailed)
+	return failed > 0 && failed >= min(int(p.GetShards())-int(p.GetDone()), coverage.MaxFailed)
 }

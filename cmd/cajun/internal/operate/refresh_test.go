@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 )
 
 // TestIsStuck checks the end of cajun refresh --wait, also with more failed shards than a pass describes.
@@ -18,8 +18,8 @@ func TestIsStuck(t *testing.T) {
 		{4, 2, 1, false},
 		{4, 3, 1, true},
 		{4, 0, 4, true},
-		{1000, 0, features.MaxFailed - 1, false},
-		{1000, 0, features.MaxFailed, true},
+		{1000, 0, coverage.MaxFailed - 1, false},
+		{1000, 0, coverage.MaxFailed, true},
 		{1000, 999, 0, false},
 	} {
 		p := &adminv1.ActorPass{Shards: c.shards, Done: c.done, Failed: make([]*adminv1.FailedShard, c.failed)}

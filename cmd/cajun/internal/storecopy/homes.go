@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
@@ -47,7 +47,7 @@ func adopt(ctx context.Context, from *Stores, space metadata.Space, id string, h
 		return nil, err
 	}
 	for _, identity := range slices.Sorted(maps.Keys(kinds)) {
-		switch record, err := features.Load(ctx, from.State, identity); {
+		switch record, err := coverage.Load(ctx, from.State, identity); {
 		case err != nil:
 			return nil, err
 		case record.IsRunning(): // its progress is stored by shard

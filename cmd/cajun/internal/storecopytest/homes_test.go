@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/commit/features"
+	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/gen/tenants/before/v1/beforev1cajun"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
@@ -264,7 +264,7 @@ func TestAdoptionRefuses(t *testing.T) {
 		"empty home": {tenant, false, func(b *billing, _ *storecopy.Stores) { b.Program.Run(b, b.before("/1"), tenants.Add(1)) }},
 		"refresh is incomplete": {tenant, false, func(b *billing, from *storecopy.Stores) {
 			b.check(b.node.Close())
-			_, err := features.Update(b.Context(), from.State, beforev1cajun.InvoiceKind, func(r features.Record) bool { return r.Request(true) })
+			_, err := coverage.Update(b.Context(), from.State, beforev1cajun.InvoiceKind, func(r coverage.Record) bool { return r.Request(true) })
 			b.check(err)
 		}},
 		"several databases": {tenant, false, func(b *billing, from *storecopy.Stores) {

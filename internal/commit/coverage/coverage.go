@@ -1,4 +1,4 @@
-// Package features remembers which features all stored actors of a kind have. A feature is an index that lists the actors,
+// Package coverage remembers which features all stored actors of a kind have. A feature is an index that lists the actors,
 // or the schema with which their states were written. A query of an index is complete only if every stored actor has this
 // feature.
 //
@@ -30,7 +30,7 @@
 //
 // A program that writes actors without a node, for example to copy them from another store, must call Join without
 // features after that. Then the nodes check all actors.
-package features
+package coverage
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package features
+package coverage
 
 import (
 	"math/rand/v2"
