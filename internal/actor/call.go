@@ -148,8 +148,8 @@ type callExtras struct {
 	pause time.Duration
 	// undos is for Scope.nextAgeOfMessage.
 	undos int
-	// circles counts the earlier runs that were undone because they waited in a circle.
-	circles uint32
+	// deadlocks counts the earlier runs that were undone because they were in a deadlock.
+	deadlocks uint32
 
 	// stream describes the stream that the call opens, or is nil.
 	stream *streamRequest

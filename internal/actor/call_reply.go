@@ -180,8 +180,8 @@ func (c *call) nextRun() *call {
 		if c.isMessage || c.isOneWay() {
 			next.age = s.nextAgeOfMessage(&next.undos)
 		}
-		if s.isInCircle.Load() {
-			next.circles++
+		if s.isInDeadlock.Load() {
+			next.deadlocks++
 		}
 	}
 	next.turn.deadline, next.turn.caller, next.turn.cause = c.turn.deadline, c.turn.caller, c.turn.leftBecause()

@@ -29,7 +29,7 @@
 //
 // Several turns of a root can share a transaction, as long as no handler would notice it (transaction_sharing.go).
 //
-// A call that takes long searches for a circle of waits with package circle (transaction_circle.go).
+// A call that takes long searches for a deadlock (transaction_deadlock.go).
 //
 // A preview is a transaction that describes its changes before the decision (transaction_preview.go).
 //

@@ -98,7 +98,7 @@ type Network interface {
 	Decide(session string, id transaction.ID, d transaction.Decision)
 	// Inquire asks another node for its decision about a transaction. contended is true if an older transaction waits.
 	Inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error)
-	// AskAboutWait sends a question of a search for a circle to another node. It returns nil if there is no answer.
+	// AskAboutWait sends a question of a search for a deadlock to another node. It returns nil if there is no answer.
 	AskAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
 }
 

@@ -38,8 +38,8 @@ type Scope struct {
 	// callers are the actors on this node whose handlers wait for this one, and its own actor. It is nil if the handler of
 	// another node waits, because that one can only see what is stored.
 	callers []*durable
-	// isInCircle is true if the root is undone because it has waited in a circle.
-	isInCircle atomic.Bool
+	// isInDeadlock is true if the root is undone because it was in a deadlock.
+	isInDeadlock atomic.Bool
 	// hasGivenWay is true if that was for a message.
 	hasGivenWay atomic.Bool
 	// hasCalled is true if the handler of a called actor has called an actor, or has tried to.

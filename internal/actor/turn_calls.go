@@ -67,13 +67,13 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if o.Method.OneWay {
 		o.CallID.Session = rpc.ActorSender(a.shard.node.id, caller) // it has no chain
 	}
-	inCircle := called == caller || slices.Contains(t.call.Chain, called)
+	isDeadlock := called == caller || slices.Contains(t.call.Chain, called)
 	switch {
-	case o.Method.OneWay && inCircle:
+	case o.Method.OneWay && isDeadlock:
 		return nil, nil // waiting would be a deadlock, because the called actor waits for this turn
 	case o.Method.OneWay:
 		return nil, t.followMessages(ctx, o)
-	case inCircle:
+	case isDeadlock:
 		return nil, rpc.Refuse(connect.CodeFailedPrecondition,
 			"the call would wait for itself: %s: use a one-way call, or pass the necessary data in the request",
 			strings.Join(append(append(slices.Clone(t.call.Chain), caller), called), " → "))

@@ -10,7 +10,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor/circle"
+	"github.com/cajun-go/cajun/internal/actor/deadlock"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file lets a call of a handler wait for the earlier messages of its actor, and describes that wait to the search for circles.
+// This file lets a call of a handler wait for the earlier messages of its actor, and describes that wait to the search for deadlocks.
 
 // updatePause is how often such a call looks for updates of messages that it has to store.
 const updatePause = 20 * time.Millisecond
@@ -32,15 +32,15 @@ const (
 	maxGivenWayAccepted = 8 * maxGivenWay
 )
 
-// follower is a call that waits for earlier messages. It implements circle.Follower.
+// follower is a call that waits for earlier messages. It implements deadlock.Follower.
 type follower struct {
 	*outbox.Wait
 	turn *Turn
 }
 
-// CountCircle implements circle.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
+// CountDeadlock implements deadlock.Follower. It counts for the turns whose end a delivery may need: the handler of a message, one that it may
 // have called, and a hook, which never frees its actor. An accepted message counts, too, because later ones of its sender follow it.
-func (f *follower) CountCircle(own, delivery uint64) circle.Count {
+func (f *follower) CountDeadlock(own, delivery uint64) deadlock.Count {
 	var turn any
 	limit := maxGivenWay
 	switch c := f.turn.call; {
@@ -53,14 +53,14 @@ func (f *follower) CountCircle(own, delivery uint64) circle.Count {
 	case c.sort() == hookTurn:
 		turn = own
 	default:
-		return circle.Count{}
+		return deadlock.Count{}
 	}
-	return circle.Count{Circles: f.Wait.CountCircle(hashOf(delivery, turn)), Limit: limit}
+	return deadlock.Count{Deadlocks: f.Wait.CountDeadlock(hashOf(delivery, turn)), Limit: limit}
 }
 
 // followMessages blocks a call of a handler until the earlier messages from its actor to the called
 // one were handled, or have failed once. Only messages of earlier turns count. The wait ends with
-// the call's deadline, or if package circle finds that the messages wait for this turn.
+// the call's deadline, or if package deadlock finds that the messages wait for this turn.
 func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 	const when = "while an earlier message of the calling actor was not handled yet"
 	a, d := t.call.activation, t.call.durable
@@ -147,7 +147,7 @@ func (a *activation) hasWait(matches func(*Wait) bool) bool {
 	return slices.ContainsFunc(a.shard.node.waits.all(waiter{actor: a}), func(w *Wait) bool { return !w.turn.IsOver() && matches(w) })
 }
 
-// giveWay lets a call that waits in a circle run next. It returns false if a hook runs, which cannot be undone, or if the call would wait
+// giveWay lets a call that is in a deadlock run next. It returns false if a hook runs, which cannot be undone, or if the call would wait
 // for the next run, too. It undoes a running turn that has no transaction. The root of one is asked first: see Scope.nextAge.
 func (a *activation) giveWay(w *linkv1.Wait) bool {
 	a.mu.Lock()
@@ -175,13 +175,13 @@ func (a *activation) giveWay(w *linkv1.Wait) bool {
 func (a *activation) undoHandlerOf(id transaction.ID) {
 	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
 		if s := own.turn.scope(); s != nil && s.ID == id {
-			own.turn.retry(retryTransaction("it waits in a circle"))
+			own.turn.retry(retryTransaction("it is in a deadlock"))
 		}
 	}
 }
 
 // putFirst moves a call to the front of the mailbox, and reports whether it is there. Otherwise each call before it could close the same
-// circle. It passes no one-way call, which may be from its own sender.
+// deadlock. It passes no one-way call, which may be from its own sender.
 func (a *activation) putFirst(w *linkv1.Wait) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -230,7 +230,7 @@ func (s *Scope) nextAgeOfMessage(undos *int) transaction.Age {
 	return age
 }
 
-// describeRelay returns the waits that another one stands for. See circle.IsRelay.
+// describeRelay returns the waits that another one stands for. See deadlock.IsRelay.
 func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	var requests []*receivers
 	n.waits.mu.Lock()

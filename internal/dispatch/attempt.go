@@ -63,7 +63,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 }
 
 // noteWait registers that a handler or a transaction waits for an attempt at the node with this session, because such waits can
-// form a circle.
+// form a deadlock.
 func (s *sender) noteWait(o *outgoing, session string) {
 	switch {
 	case o.wait != nil:

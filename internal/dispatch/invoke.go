@@ -163,7 +163,7 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 	}
 }
 
-// awaitNumber waits for the end of earlier calls to the actor. These may wait for the caller, so the wait can be part of a circle.
+// awaitNumber waits for the end of earlier calls to the actor. These may wait for the caller, so the wait can be part of a deadlock.
 func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan struct{}) *rpc.Failure {
 	var refused chan *rpc.Failure
 	if o.HasWaited = true; o.turn != nil {
@@ -207,7 +207,7 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 }
 
 // joinLate adds a refused call to the transaction of its caller, if another goroutine has added its actor meanwhile. The call has then
-// waited in a circle, because a call at AT_MOST_ONCE belongs to the transaction only if its actor does.
+// waited in a deadlock, because a call at AT_MOST_ONCE belongs to the transaction only if its actor does.
 func (o *outgoing) joinLate(ctx context.Context, fail *rpc.Failure) bool {
 	switch {
 	case fail.Code != connect.CodeFailedPrecondition || fail.Outcome != guarantee.NotExecuted || o.Method.OneWay || o.Task.Kind != link.TaskCall:

@@ -63,7 +63,7 @@ func TestHandOverModel(t *testing.T) {
 		})
 	}
 	for name, calls := range map[string]string{
-		"a circle of three":                             "0,1/1,2/2,0",
+		"a deadlock of three":                           "0,1/1,2/2,0",
 		"two turns, and a transaction with both actors": "0/1/0,1",
 	} {
 		t.Run(name, func(t *testing.T) {

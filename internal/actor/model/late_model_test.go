@@ -30,7 +30,7 @@ const (
 	laterCallInterrupts                       // a call interrupts a handler of its attempt that has an earlier place
 	laterRunInterrupts                        // a call interrupts a handler of an earlier attempt
 	readsHaveMarks                            // a call through another node recognizes the state that a local read has seen
-	circlesAreBroken                          // a request to store follows the waits, and breaks a circle
+	deadlocksAreBroken                        // a request to store follows the waits, and breaks a deadlock
 	olderWounds                               // a call undoes a younger transaction that is in its way
 	locksInquire                              // a lock that gets no decision asks for it
 	readersKeepLocks                          // a function that only reads keeps its locks until its request is answered

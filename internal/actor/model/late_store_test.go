@@ -85,7 +85,7 @@ func (g *stepper) ends(r int) {
 	case requested:
 		g.requestArrives(r)
 		g.wounds(r, lastPlace, int(x.storer))
-		g.breaksCircle(r)
+		g.breaksDeadlock(r)
 	case staged:
 		group := g.w.group(r)
 		if group&(only(r)-1) != 0 {

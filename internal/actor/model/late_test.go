@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
-// These scenes show what has gone wrong before an actor followed the latest call, and before circles of waits were broken.
+// These scenes show what has gone wrong before an actor followed the latest call, and before deadlocks were broken.
 var (
 	localCallAfterTimeout = lateScene{calls: "0(2,1,2)/1", nodes: "001", timeouts: 1}
 	lateCallAfterRead     = lateScene{calls: "*(1(2),r2,2)/2", timeouts: 1}
@@ -21,15 +21,15 @@ var (
 
 // These scenes need one of the other rules.
 var (
-	callsOfOneActor  = lateScene{calls: "*(1,1,1)", timeouts: 1, attempts: 1}
-	ownLateHandler   = lateScene{calls: "*(0(1),1(0))", timeouts: 1}
-	earlierAttempt   = lateScene{calls: "*(1,0(1))", timeouts: 1, faults: 1}
-	afterDecision    = lateScene{calls: "*(1(2))/2", timeouts: 1}
-	readTwoWays      = lateScene{calls: "0(r1,2(r1))/1/1", nodes: "001", attempts: 2}
-	busyReader       = lateScene{calls: "*(r0,r1)/1/1", attempts: 2}
-	circleOfThree    = lateScene{calls: "1(2)/0(1)/*(0,2)", faults: 1}
-	circleByLateCall = lateScene{calls: "*(0,1)/*(r0,2(1),r2)", timeouts: 1}
-	oppositeTransfer = lateScene{calls: "0(1)/1(0)"}
+	callsOfOneActor    = lateScene{calls: "*(1,1,1)", timeouts: 1, attempts: 1}
+	ownLateHandler     = lateScene{calls: "*(0(1),1(0))", timeouts: 1}
+	earlierAttempt     = lateScene{calls: "*(1,0(1))", timeouts: 1, faults: 1}
+	afterDecision      = lateScene{calls: "*(1(2))/2", timeouts: 1}
+	readTwoWays        = lateScene{calls: "0(r1,2(r1))/1/1", nodes: "001", attempts: 2}
+	busyReader         = lateScene{calls: "*(r0,r1)/1/1", attempts: 2}
+	deadlockOfThree    = lateScene{calls: "1(2)/0(1)/*(0,2)", faults: 1}
+	deadlockByLateCall = lateScene{calls: "*(0,1)/*(r0,2(1),r2)", timeouts: 1}
+	oppositeTransfer   = lateScene{calls: "0(1)/1(0)"}
 )
 
 // These scenes have calls from goroutines.
@@ -64,10 +64,10 @@ func TestLateCallsModel(t *testing.T) {
 		"several timeouts at one actor":                {calls: "0(2,2,r2,2)/2", timeouts: 3},
 		"two late handlers":                            {calls: "*(0(2),1(2),r2)/2", timeouts: 2},
 		"a late handler makes two calls":               {calls: "*(2,1(2,r2),2)/2", timeouts: 1, faults: 1},
-		"a late call closes a circle with a reader":    circleByLateCall,
+		"a late call closes a deadlock with a reader":  deadlockByLateCall,
 		"two requests to store wait for each other":    {calls: "*(0,1)/*(1,0)", faults: 2},
-		"a circle through the root that waits":         {calls: "1(0)/0(1,2)", faults: 1},
-		"a circle of three after a partition":          circleOfThree,
+		"a deadlock through the root that waits":       {calls: "1(0)/0(1,2)", faults: 1},
+		"a deadlock of three after a partition":        deadlockOfThree,
 		"a reader with locks, a writer and partitions": {calls: "0(1)/*(r0,r1)", faults: 2},
 		"goroutines reach one actor through others":    goroutinesMeetBelow,
 		"a goroutine calls the actor of another one":   firstCallsOther,
@@ -128,7 +128,7 @@ func TestLateCallsModelFindsKnownAnomalies(t *testing.T) {
 			"T1 returns, and asks actor 0", "A PARTITION: actor 0", "call 1 of T0 at actor 0 arrives"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			trace := c.scene.find(t, followsLatestCall|circlesAreBroken|readersKeepLocks, c.want)
+			trace := c.scene.find(t, followsLatestCall|deadlocksAreBroken|readersKeepLocks, c.want)
 			for _, want := range c.events {
 				i := slices.IndexFunc(trace, func(event string) bool { return strings.HasPrefix(event, want) })
 				if i < 0 {
@@ -164,9 +164,9 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"a call interrupts a handler with an earlier place", laterCallInterrupts, ownLateHandler, neverEnds},
 		{"a call interrupts a handler of an earlier attempt", laterRunInterrupts, earlierAttempt, neverEnds},
 		{"a local read has a mark that passes through other nodes", readsHaveMarks, readTwoWays, starves},
-		{"a request to store breaks a circle of waits", circlesAreBroken, partitionAfterReturn, neverEnds},
-		{"it breaks a circle of three", circlesAreBroken, circleOfThree, neverEnds},
-		{"it breaks a circle that a late call closes", circlesAreBroken, circleByLateCall, neverEnds},
+		{"a request to store breaks a deadlock", deadlocksAreBroken, partitionAfterReturn, neverEnds},
+		{"it breaks a deadlock of three", deadlocksAreBroken, deadlockOfThree, neverEnds},
+		{"it breaks a deadlock that a late call closes", deadlocksAreBroken, deadlockByLateCall, neverEnds},
 		{"an older transaction undoes a younger one", olderWounds, oppositeTransfer, neverEnds},
 		{"a lock without a decision asks for it", locksInquire, afterDecision, neverEnds},
 		{"a reader keeps its locks until its request is answered", readersKeepLocks, busyReader, starves},

@@ -38,7 +38,7 @@ func (g *stepper) inquires(a int) {
 		g.fault(label{"A PARTITION: actor {n} cannot ask about {T}, and gives up its lock", r, 0, a},
 			func(u *world) { u.faults--; doubt(u) })
 	case g.w.faults > 0 && (x.phase == requested || x.phase == staged): // real nodes do not see all waits at one moment
-		g.fault(label{"A MISTAKE: actor {n} seems to be in a circle, and finds out the result of {T}", r, 0, a},
+		g.fault(label{"A MISTAKE: actor {n} seems to be in a deadlock, and finds out the result of {T}", r, 0, a},
 			func(u *world) { u.faults--; doubt(u) })
 	}
 }
@@ -60,15 +60,15 @@ func (m *lateModel) awaited(w *world, r, c int) (s set) {
 	return s
 }
 
-// breaksCircle adds the events in which the request to store a run follows the waits back to a lock of this run. The first
+// breaksDeadlock adds the events in which the request to store a run follows the waits back to a lock of this run. The first
 // holder that still runs is undone. Without one, the locked actor finds out the result in the store.
-func (g *stepper) breaksCircle(r int) {
-	if g.has(circlesAreBroken) {
+func (g *stepper) breaksDeadlock(r int) {
+	if g.has(deadlocksAreBroken) {
 		g.followsWait(r, r, int(g.w.runs[r].storer), -1, 0, actors)
 	}
 }
 
-// followsWait is breaksCircle from a run that waits for the actor a. victim is the first holder on the way that still runs, or -1.
+// followsWait is breaksDeadlock from a run that waits for the actor a. victim is the first holder on the way that still runs, or -1.
 func (g *stepper) followsWait(r, waiter, a, victim, victimCall, hops int) {
 	w, e := g.w, &g.w.cells[a]
 	if hops == 0 || e.admits(waiter) {
@@ -81,11 +81,11 @@ func (g *stepper) followsWait(r, waiter, a, victim, victimCall, hops int) {
 	switch {
 	case holder != r || e.run > 0:
 	case victim >= 0:
-		g.step(label{"{call} is in a circle of waits, and is undone", victim, victimCall, 0},
+		g.step(label{"{call} is in a deadlock, and is undone", victim, victimCall, 0},
 			func(u *world) { g.interrupt(u, victim, victimCall) })
 		return
 	default:
-		g.step(label{"actor {n} is in a circle of waits, and finds out the result of {T}", r, 0, a},
+		g.step(label{"actor {n} is in a deadlock, and finds out the result of {T}", r, 0, a},
 			func(u *world) { u.cells[a].lock.mustAsk = true })
 		return
 	}

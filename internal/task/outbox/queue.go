@@ -65,8 +65,8 @@ type queue struct {
 	awaitsRoom bool
 	// unschedule is the number of the latest Unschedule, or 0. Its timer would go on while that waits behind a full queue.
 	unschedule uint64
-	// circles counts the circles of the calls that wait for the first message. See Wait.CountCircle.
-	circles map[uint64]int
+	// deadlocks counts the deadlocks of the calls that wait for the first message. See Wait.CountDeadlock.
+	deadlocks map[uint64]int
 }
 
 // entry is a message in a queue.
@@ -276,7 +276,7 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 		removal.Changes[0] = journal.RemoveBroadcast(first.sequence)
 	}
 	q.waiting = q.waiting[1:]
-	q.failures, q.reason, q.circles = 0, "", nil
+	q.failures, q.reason, q.deadlocks = 0, "", nil
 	o.undelivered.Add(-1)
 	o.mu.Unlock()
 	o.Shard.Store(q.id.sender, *removal)

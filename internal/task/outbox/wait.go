@@ -96,14 +96,14 @@ func (w *Wait) Pass() {
 	w.q.wakeCalls()
 }
 
-// CountCircle notes a circle with this ID, and returns how often it has kept the first message waiting.
-func (w *Wait) CountCircle(id uint64) int {
+// CountDeadlock notes a deadlock with this ID, and returns how often it has kept the first message waiting.
+func (w *Wait) CountDeadlock(id uint64) int {
 	q := w.q
 	q.outbox.mu.Lock()
 	defer q.outbox.mu.Unlock()
-	if q.circles == nil || len(q.circles) > pageKeys {
-		q.circles = make(map[uint64]int)
+	if q.deadlocks == nil || len(q.deadlocks) > pageKeys {
+		q.deadlocks = make(map[uint64]int)
 	}
-	q.circles[id]++
-	return q.circles[id]
+	q.deadlocks[id]++
+	return q.deadlocks[id]
 }

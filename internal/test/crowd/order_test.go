@@ -172,7 +172,7 @@ func TestMessageBehindItsHandler(t *testing.T) {
 	}
 }
 
-// TestUndoneMessageKeepsItsPlace lets the handler of a message wait for a slow message of its own actor. That is no circle.
+// TestUndoneMessageKeepsItsPlace lets the handler of a message wait for a slow message of its own actor. That is no deadlock.
 func TestUndoneMessageKeepsItsPlace(t *testing.T) {
 	onNodes(t, "", func(_ *testing.T, c *crowd) {
 		c.run("ann", tell("bob", rest(3000)))
@@ -276,8 +276,8 @@ func TestLateMember(t *testing.T) {
 	})
 }
 
-// TestWatchesInACircle has two watched handlers that read each other. Whether a search finds that first depends on their durations.
-func TestWatchesInACircle(t *testing.T) {
+// TestWatchesInADeadlock has two watched handlers that read each other. Whether a search finds that first depends on their durations.
+func TestWatchesInADeadlock(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c := start(t, 1)
 		watch := func(key, other string, millis time.Duration) {

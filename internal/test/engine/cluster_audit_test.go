@@ -166,7 +166,7 @@ func (c *chains) repeatKeyed() {
 		}
 		first, h := c.replies[id], &hand{c: c, from: c.client, marks: c.told}
 		var err error
-		for range 300 { // the first run may still be needed, and may wait for others in a circle
+		for range 300 { // the first run may still be needed, and may wait for others in a deadlock
 			ctx, cancel := context.WithTimeout(c.t.Context(), 30*time.Second)
 			err = h.call(ctx, p.task)
 			cancel()

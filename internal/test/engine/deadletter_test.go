@@ -153,14 +153,14 @@ func TestEndlessMessageLoopBecomesDeadLetter(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 0, "b")
-		w.on("circle", func(ctx context.Context, self *cajun.Self) error {
+		w.on("loop", func(ctx context.Context, self *cajun.Self) error {
 			to := key(a)
 			if self.Key() == to {
 				to = key(b)
 			}
-			return counterFrom(self, to).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "circle"})
+			return counterFrom(self, to).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "loop"})
 		})
-		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "circle"}); err != nil {
+		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "loop"}); err != nil {
 			t.Fatal(err)
 		}
 		eventually(t, "the message becomes a dead letter", func() bool { return len(w.deadLetters(t)) == 1 })

@@ -213,7 +213,7 @@ func TestExpiredCallsAreNotSent(t *testing.T) {
 }
 
 // TestDeadlineEndsDeadlock checks that the deadline ends two AT_MOST_ONCE calls whose handlers wait for each other. It comes
-// before the error of the circle, see TestCircleWithoutTransactions.
+// before the error of the deadlock, see TestDeadlockWithoutTransactions.
 func TestDeadlineEndsDeadlock(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		alice, bob := w.echoOn(0, 0, "alice"), w.echoOn(0, owner, "bob")

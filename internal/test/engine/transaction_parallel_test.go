@@ -520,7 +520,7 @@ func TestLevelsMeetAtOneActor(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
 		keys := s.anywhere(3)
 		s.wantRounds(1, transact, beside(s.calling(keys[0], takes(work)), readingOutside(keys[0])))
-		s.allSucceed(time.Second, func() error { // this circle must be found first
+		s.allSucceed(time.Second, func() error { // this deadlock must be found first
 			return transact(beside(s.calling(keys[1], each(s.adding(keys[2], 1), takes(work))), each(takes(work/2), readingOutside(keys[2]))))
 		})
 		for _, key := range keys {

@@ -163,7 +163,7 @@ func bookAtRandom(t *testing.T, c *cajuntest.Cluster, seed uint64, hasFaults boo
 				for _, k := range random.Perm(7)[:1+random.IntN(3)] {
 					keys = append(keys, fmt.Sprint("shelf", k))
 				}
-				slices.Sort(keys) // so that the actors have no circle of calls
+				slices.Sort(keys) // so that the actors have no cycle of calls
 				sql := []string{"none", fmt.Sprint("bad", caller, "/", i), fmt.Sprint("good", caller, "/", i)}[min(2, random.IntN(6))]
 				ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 				if random.IntN(3) == 0 {

@@ -140,10 +140,10 @@ func TestTransportUsesContextOfCaller(t *testing.T) {
 	if err := <-ended; !errors.Is(err, context.Canceled) {
 		t.Errorf("the handler's context ended with %v", err)
 	}
-	w.on("circle", func(ctx context.Context, self *cajun.Self) error {
+	w.on("cycle", func(ctx context.Context, self *cajun.Self) error {
 		return viaTransport(ctx, t, self, self.Key(), "Echo", "Echo", &probev1.EchoRequest{}, new(probev1.EchoReply))
 	})
-	_, err = probev1cajun.NewEchoPid(w.Client(), "b").Echo(testContext(t), &probev1.EchoRequest{Text: "circle"})
+	_, err = probev1cajun.NewEchoPid(w.Client(), "b").Echo(testContext(t), &probev1.EchoRequest{Text: "cycle"})
 	wantOutcome(t, err, guarantee.Answered, "wait for itself")
 }
 

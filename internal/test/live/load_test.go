@@ -136,7 +136,7 @@ func TestWatchGivesWay(t *testing.T) {
 	})
 }
 
-func TestWatchesInACircle(t *testing.T) {
+func TestWatchesInADeadlock(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		slowly := func(key string) *text {
 			return w.with(func(ctx context.Context, r *room, req *text) (*text, error) {
@@ -147,7 +147,7 @@ func TestWatchesInACircle(t *testing.T) {
 		w.write("a", "a")
 		w.write("b", "b")
 		a, b := w.watch(t.Context(), w.room("a").Get, slowly("b")), w.watch(t.Context(), w.room("b").Get, slowly("a"))
-		during(150 * time.Millisecond) // before the search for circles
+		during(150 * time.Millisecond) // before the search for deadlocks
 		a.has("ab")
 		b.has("ba")
 	})

@@ -49,7 +49,7 @@ func (catalog) Hooks() feature {
 		}
 		w.activators = append(w.activators, hook("OnActivate", func(a *actor) *moment { return &a.first }))
 		w.passivators = append(w.passivators, hook("OnPassivate", func(a *actor) *moment { return &a.latest }))
-		w.reasons = append(w.reasons, func(q *request) bool { return says(q.err, "waits in a circle") })
+		w.reasons = append(w.reasons, func(q *request) bool { return says(q.err, "is in a deadlock") })
 		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) { w.checkGreetings(c, now, greeted) })
 		w.checks = append(w.checks, func() {
 			for _, q := range w.requests {

@@ -66,7 +66,7 @@ func (w *world) checkMessages() {
 	}
 }
 
-// mayWaitForCaller reports whether a call may be in a circle with the messages before it, which no other run can end. That needs a
+// mayWaitForCaller reports whether a call may be in a deadlock with the messages before it, which no other run can end. That needs a
 // caller that handles a message of an actor, or a hook that waits meanwhile.
 func (w *world) mayWaitForCaller(q *request) bool {
 	if origin := q.from.transaction.request; origin.isWork && origin.from != nil {

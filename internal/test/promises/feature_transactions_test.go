@@ -134,7 +134,7 @@ func (w *world) checkChanges() {
 	}
 }
 
-// checkSerialOrder searches a circle among the dependencies of the transactions. The order of the changes of each cell is known, so
+// checkSerialOrder searches a cycle among the dependencies of the transactions. The order of the changes of each cell is known, so
 // a serial order exists if there is none.
 func (w *world) checkSerialOrder() {
 	for _, t := range w.transactions {
@@ -151,10 +151,10 @@ func (w *world) checkSerialOrder() {
 	isDone := map[*transaction]bool{}
 	for _, t := range w.transactions {
 		var roots []any
-		for _, member := range t.circle(nil, isDone) {
+		for _, member := range t.cycle(nil, isDone) {
 			roots = append(roots, member.root)
 		}
-		if !w.expect(serializable, roots == nil, "each must precede the next, in a circle:"+strings.Repeat("\n%v", len(roots)), roots...) {
+		if !w.expect(serializable, roots == nil, "each must precede the next, in a cycle:"+strings.Repeat("\n%v", len(roots)), roots...) {
 			return
 		}
 	}
@@ -201,8 +201,8 @@ func (w *world) birthAfter(r *run) (birth *run) {
 	return birth
 }
 
-// circle returns a circle that can be reached from a transaction, or nil.
-func (t *transaction) circle(path []*transaction, isDone map[*transaction]bool) []*transaction {
+// cycle returns a cycle that can be reached from a transaction, or nil.
+func (t *transaction) cycle(path []*transaction, isDone map[*transaction]bool) []*transaction {
 	if isDone[t] {
 		return nil
 	}
@@ -211,7 +211,7 @@ func (t *transaction) circle(path []*transaction, isDone map[*transaction]bool) 
 	}
 	path = append(path, t)
 	for _, next := range t.later {
-		if found := next.circle(path, isDone); found != nil {
+		if found := next.cycle(path, isDone); found != nil {
 			return found
 		}
 	}

@@ -251,8 +251,8 @@ func TestPausedCallsStarveNoOtherSender(t *testing.T) {
 	})
 }
 
-// TestSendAllToFullMailboxIsInTheCircle has a call that waits for a SendAll of its own actor, whose mailbox has refused that.
-func TestSendAllToFullMailboxIsInTheCircle(t *testing.T) {
+// TestSendAllToFullMailboxIsInTheDeadlock has a call that waits for a SendAll of its own actor, whose mailbox has refused that.
+func TestSendAllToFullMailboxIsInTheDeadlock(t *testing.T) {
 	const capacity = 2
 	run(t, "", 1, func(w *world) {
 		var done atomic.Int64
@@ -311,9 +311,9 @@ func TestCalledHandlerGivesWayWithoutCancellation(t *testing.T) {
 	}
 }
 
-// TestAcceptedMessageOutlastsManyCircles has a client's message that gives way again and again, although the awaited message does not
+// TestAcceptedMessageOutlastsManyDeadlocks has a client's message that gives way again and again, although the awaited message does not
 // need its end. That one is behind a SendAll whose receiver calls the sender often.
-func TestAcceptedMessageOutlastsManyCircles(t *testing.T) {
+func TestAcceptedMessageOutlastsManyDeadlocks(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		var runs atomic.Int64
 		count := func(context.Context, *cell) error { runs.Add(1); return nil }

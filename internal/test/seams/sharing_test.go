@@ -148,9 +148,9 @@ func TestWaitsBehindOtherChanges(t *testing.T) {
 	})
 }
 
-// TestCommitOfSharedTurnIsInTheCircle has a hook whose call waits for a commit. A shared turn holds that, and needs the hook's actor through
+// TestCommitOfSharedTurnIsInTheDeadlock has a hook whose call waits for a commit. A shared turn holds that, and needs the hook's actor through
 // the actor that the hook has called.
-func TestCommitOfSharedTurnIsInTheCircle(t *testing.T) {
+func TestCommitOfSharedTurnIsInTheDeadlock(t *testing.T) {
 	run(t, "", 2, func(w *world) {
 		root, called, hooked, remote := w.on(0), w.on(0), w.on(0), w.on(1)
 		w.do(hooked, leave)

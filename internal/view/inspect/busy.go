@@ -84,7 +84,7 @@ func findCauses(list []*adminv1.Actor, omitted []*adminv1.ActorWait) {
 		seen := make(map[*adminv1.Actor]bool)
 		for next := awaited(w); next != nil; next = awaited(last.GetWaitsFor()) {
 			if last = next; seen[last] {
-				last.WaitsFor = nil // a circle has no end, so this actor stands for it
+				last.WaitsFor = nil // the waits of a deadlock have no end, so this actor stands for it
 			}
 			seen[last] = true
 		}

@@ -6,7 +6,7 @@
 
 // The wholesale supplier of TPC-C. Each warehouse is a home. Money is in cents, a rate in 1/10,000, and a time in microseconds.
 //
-// Calls go in one direction, so that transactions seldom wait for each other in a circle: Warehouse, District, Stock.
+// Calls go in one direction, so that transactions are seldom in a deadlock: Warehouse, District, Stock.
 
 package wholesalev1
 

@@ -78,7 +78,7 @@ var corpus = []struct {
 	{name: "large", big: true},
 	{name: "inherit"},
 	{name: "statecycle", refused: []string{"statecycle/actor.proto:12:30: Actor: state \"statecycle.state.State\" is declared in a file that this one does not import:"}},
-	{name: "cycle", refused: []string{"cycle/a1.proto:6:1: Go packages cannot import each other in a circle:"}},
+	{name: "cycle", refused: []string{"cycle/a1.proto:6:1: Go packages cannot import each other in a cycle:"}},
 	{name: "twice", refused: []string{"twice/b/same.proto:1:1: its Go file would be example.com/twice/"}},
 	{name: "hidden/hidden.proto", together: []string{
 		"hidden/hidden.proto:10:9: IsM: its Go code would declare isM_Choice, which the code of message M (hidden/hidden.proto:33:9) also declares:",

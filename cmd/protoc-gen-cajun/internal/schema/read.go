@@ -38,7 +38,7 @@ func Read(gen *protogen.Plugin, settings Settings) ([]*File, error) {
 	if !refuseUnnamed(protos, &found) {
 		checkGoNames(protos, &found)
 		checkPackages(protos, &found)
-		checkCircles(protos, &found)
+		checkCycles(protos, &found)
 	}
 	return files, found.sorted()
 }

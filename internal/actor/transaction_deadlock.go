@@ -11,7 +11,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor/circle"
+	"github.com/cajun-go/cajun/internal/actor/deadlock"
 	"github.com/cajun-go/cajun/internal/actor/slots"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -20,20 +20,20 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file has the calls that handlers and transactions wait for. One that takes long searches for a circle with package circle,
+// This file has the calls that handlers and transactions wait for. One that takes long searches for a deadlock with package deadlock,
 // whose questions this file answers: who holds an actor, and what does a transaction wait for.
 
 const (
 	// searchOutside is how long a call outside of a transaction waits before its first search. The calls of transactions wait
-	// for searchInside, because wound-wait breaks nearly all of their circles. The pause doubles up to maxSearchPause.
+	// for searchInside, because wound-wait breaks nearly all of their deadlocks. The pause doubles up to maxSearchPause.
 	searchOutside  = 10 * time.Millisecond
 	searchInside   = 200 * time.Millisecond
 	maxSearchPause = time.Second
-	// maxFollowerPause is that bound for a call that waits for earlier messages, because no other call breaks its circles.
+	// maxFollowerPause is that bound for a call that waits for earlier messages, because no other call breaks its deadlocks.
 	maxFollowerPause = 100 * time.Millisecond
-	// maxAlertsForNumber bounds how long circles may come back for a call that waits for its number. No undo helps if the undone call is
+	// maxAlertsForNumber bounds how long deadlocks may come back for a call that waits for its number. No undo helps if the undone call is
 	// the one whose end it waits for.
-	maxAlertsForNumber = int(2 * time.Second / circle.AlertPause)
+	maxAlertsForNumber = int(2 * time.Second / deadlock.AlertPause)
 	// questionTimeout bounds the wait for the answer of one node.
 	questionTimeout = 500 * time.Millisecond
 	// maxSearches bounds the searches that a node makes at the same time, and maxToldWaits the waits in one answer.
@@ -81,9 +81,9 @@ type Wait struct {
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
 	timer   *time.Timer
-	// searches counts the searches so far, and alerts those soon after a circle. Only they use these fields.
+	// searches counts the searches so far, and alerts those soon after a deadlock. Only they use these fields.
 	searches, alerts int
-	breaker          circle.Breaker
+	breaker          deadlock.Breaker
 }
 
 // BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
@@ -94,7 +94,7 @@ func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wa
 }
 
 // BeginWaitForNumber registers that a call of the handler of t waits for the end of earlier calls to its actor. refused gets the
-// failure if only that breaks a circle. The caller must call Wait.End.
+// failure if only that breaks a deadlock. The caller must call Wait.End.
 func (sys *System) BeginWaitForNumber(t *Turn, o *rpc.Call, refused chan<- *rpc.Failure) *Wait {
 	record, _ := sys.Table.Lookup(o.Kind, o.Shard)
 	return sys.beginWait(&Wait{turn: t, to: o.StateActor(), session: record.Owner, refused: refused})
@@ -104,7 +104,7 @@ func (sys *System) BeginWaitForNumber(t *Turn, o *rpc.Call, refused chan<- *rpc.
 // Wait.End.
 func (t *Turn) beginWaitForMessages(o *rpc.Call, f *follower) *Wait {
 	n := t.call.activation.shard.node
-	return n.beginWait(&Wait{turn: t, to: o.StateActor(), session: n.id, follower: f, breaker: circle.Breaker{Follower: f}})
+	return n.beginWait(&Wait{turn: t, to: o.StateActor(), session: n.id, follower: f, breaker: deadlock.Breaker{Follower: f}})
 }
 
 // beginBroadcast registers a request that waits for its receivers, until the caller calls end.
@@ -176,7 +176,7 @@ func (w *Wait) End() {
 	}
 }
 
-// search looks for a circle with this call, breaks it, and plans the next search.
+// search looks for a deadlock with this call, breaks it, and plans the next search.
 func (w *Wait) search() {
 	n, ws := w.node, &w.node.waits
 	w.searches++
@@ -186,8 +186,8 @@ func (w *Wait) search() {
 	}
 	if own := w.describe(); own != nil && ws.searches.Try() {
 		if w.breaker.Break(n.Context, w.ask, own) {
-			pause = circle.AlertPause
-			if w.alerts++; w.refused != nil && w.alerts > maxAlertsForNumber && w.breaker.IsInCircle() {
+			pause = deadlock.AlertPause
+			if w.alerts++; w.refused != nil && w.alerts > maxAlertsForNumber && w.breaker.IsInDeadlock() {
 				w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
 			}
 		}
@@ -224,15 +224,15 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	return holders
 }
 
-// refuse fails a call that waits for its number in this circle.
-func (w *Wait) refuse(circle string) {
+// refuse fails a call that waits for its number in this deadlock.
+func (w *Wait) refuse(cycle string) {
 	select {
-	case w.refused <- waitsInCircle(circle):
+	case w.refused <- inDeadlock(cycle):
 	default: // an earlier search has refused it
 	}
 }
 
-// ask implements circle.Ask.
+// ask implements deadlock.Ask.
 func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	if w.refused != nil && q.GetAction() == linkv1.WaitQuestion_ACTION_REFUSE && q.GetWait().GetId() == w.id {
 		w.refuse(q.GetCircle())
@@ -259,7 +259,7 @@ func (w *Wait) describe() *linkv1.Wait {
 		Session: session, CallSession: w.call.Session, CallSequence: w.call.Sequence, CallKey: w.call.Key,
 		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads, FollowsMessages: w.follower != nil}
 	if w.follower != nil {
-		m.Actor.Key = "" // see circle.IsRelay
+		m.Actor.Key = "" // see deadlock.IsRelay
 	}
 	s := w.scope
 	if w.turn != nil {
@@ -302,7 +302,7 @@ func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
 	return described
 }
 
-// AnswerAboutWait answers the question of a search for a circle, and does what it asks for. It does not block.
+// AnswerAboutWait answers the question of a search for a deadlock, and does what it asks for. It does not block.
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
 	to := w.GetActor()
@@ -312,9 +312,9 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 			if t, isHandler := s.owner.(*Turn); isHandler && w != nil {
 				t.call.letPass(w)
 			}
-			s.isInCircle.Store(true)
-			s.hasGivenWay.CompareAndSwap(false, circle.IsRelay(w))
-			s.abort(retryTransaction("it waits in a circle"))
+			s.isInDeadlock.Store(true)
+			s.hasGivenWay.CompareAndSwap(false, deadlock.IsRelay(w))
+			s.abort(retryTransaction("it is in a deadlock"))
 		}
 		if a != nil {
 			a.undoHandlerOf(id)
@@ -324,7 +324,7 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	if w == nil {
 		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{n.describeTransaction(id)}}
 	}
-	if circle.IsRelay(w) {
+	if deadlock.IsRelay(w) {
 		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{{Waits: n.describeRelay(w)}}}
 	}
 	switch {
@@ -351,7 +351,7 @@ func (n *node) describeTransaction(id transaction.ID) *linkv1.Holder {
 	if t, isHandler := s.owner.(*Turn); isHandler && !t.hasEnded() {
 		c := t.call
 		h.Waits = n.waits.describe(waiter{actor: c.activation})
-		h.RootTurn = &linkv1.RootTurn{IsShared: s.followsTurns(), IsNested: len(c.Chain) > 0, Undos: c.circles}
+		h.RootTurn = &linkv1.RootTurn{IsShared: s.followsTurns(), IsNested: len(c.Chain) > 0, Undos: c.deadlocks}
 	}
 	return h
 }
@@ -420,22 +420,22 @@ func (a *activation) giveUpLock(id transaction.ID) {
 	}
 }
 
-// refuseQueued fails a call that waits in the mailbox and in this circle. A run of a watch is repeated instead: all its calls belong to
-// it, so only other work can have closed the circle.
-func (a *activation) refuseQueued(w *linkv1.Wait, circle string) {
+// refuseQueued fails a call that waits in the mailbox and in this deadlock. A run of a watch is repeated instead: all its calls belong to
+// it, so only other work can have caused the deadlock.
+func (a *activation) refuseQueued(w *linkv1.Wait, cycle string) {
 	a.mu.Lock()
 	refused := a.removeQueued(math.MaxInt, func(c *call) bool { return c.isCallOf(w) })
 	a.mu.Unlock()
 	if slices.ContainsFunc(refused, (*call).isWatched) {
-		rejectAll(refused, retryTransaction("it waits in a circle"))
+		rejectAll(refused, retryTransaction("it is in a deadlock"))
 		return
 	}
-	rejectAll(refused, waitsInCircle(circle))
+	rejectAll(refused, inDeadlock(cycle))
 }
 
-// waitsInCircle returns the failure of a call that is refused to break this circle.
-func waitsInCircle(circle string) *rpc.Failure {
-	return rpc.FailedPrecondition("%s", rpc.CleanText("the call was not executed, because it waits in a circle: "+circle+
+// inDeadlock returns the failure of a call that is refused to break this deadlock.
+func inDeadlock(cycle string) *rpc.Failure {
+	return rpc.FailedPrecondition("%s", rpc.CleanText("the call was not executed, because it is in a deadlock: "+cycle+
 		": calls at AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the level of "+
 		"the call, make it before the others, or pass the necessary data in the request"))
 }

@@ -1,4 +1,4 @@
-package circle
+package deadlock
 
 import (
 	"context"
@@ -10,24 +10,24 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 )
 
-// This file breaks the circles in which a call waits for the earlier messages of its actor.
+// This file breaks the deadlocks in which a call waits for the earlier messages of its actor.
 //
 // Such a wait names no actor. Its own node answers for it, with the deliveries that the outbox waits for. The delivery of a broadcast
 // names no actor either, and each node answers with its receivers.
 
 // Follower is a call that waits for earlier messages.
 type Follower interface {
-	// CountCircle returns how often a circle has come back for this call and an awaited delivery. It gets the IDs of their waits.
-	CountCircle(own, delivery uint64) Count
+	// CountDeadlock returns how often a deadlock has come back for this call and an awaited delivery. It gets the IDs of their waits.
+	CountDeadlock(own, delivery uint64) Count
 	// Pass ends the wait, so that the call passes the messages.
 	Pass()
 }
 
-// Count says how often a circle has come back, and how often turns are undone for it before the call passes. A circle with the zero
+// Count says how often a deadlock has come back, and how often turns are undone for it before the call passes. A deadlock with the zero
 // value may come back for ever.
-type Count struct{ Circles, Limit int }
+type Count struct{ Deadlocks, Limit int }
 
-// passAfter is how long a circle may outlast an undo that all nodes have answered. The holder may wait in a mailbox with a context that does
+// passAfter is how long a deadlock may outlast an undo that all nodes have answered. The holder may wait in a mailbox with a context that does
 // not end with its own. A node of v0.4.0 needs a second.
 const passAfter = 2 * time.Second
 
@@ -44,9 +44,9 @@ func IsRelay(w *linkv1.Wait) bool { return w.GetFollowsMessages() && w.GetActor(
 // isFollower reports whether the call of the step is a Follower.
 func (x step) isFollower() bool { return IsRelay(x.wait) && x.wait.GetCallSession() == "" }
 
-// breakOrder breaks a circle that begins with b.Follower. A holder gives way if one can. Otherwise the messages need the end of the very
+// breakOrder breaks a deadlock that begins with b.Follower. A holder gives way if one can. Otherwise the messages need the end of the very
 // handler or hook that waits for them. No run can keep that order, so the call passes them.
-func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed bool) {
+func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c cycle, isConfirmed bool) {
 	if !isConfirmed {
 		b.gaveWay = time.Time{}
 		if slices.ContainsFunc(c, func(x step) bool { return x.isFollower() && x.wait.GetId() < c[0].wait.GetId() }) {
@@ -61,17 +61,17 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c circle, isConfirmed
 	}
 }
 
-// tryGiveWay lets a holder of the circle give way. It returns false if none can, or if that has not helped for too long.
-func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c circle) bool {
+// tryGiveWay lets a holder of the deadlock give way. It returns false if none can, or if that has not helped for too long.
+func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c cycle) bool {
 	isFirst, isLost := b.gaveWay.IsZero(), false
 	var lasts time.Duration
 	if isFirst {
 		delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
-		b.count = b.Follower.CountCircle(c[0].wait.GetId(), delivery.GetId())
+		b.count = b.Follower.CountDeadlock(c[0].wait.GetId(), delivery.GetId())
 	} else {
 		lasts = time.Since(b.gaveWay)
 	}
-	if b.count.Circles > b.count.Limit || lasts >= passAfter {
+	if b.count.Deadlocks > b.count.Limit || lasts >= passAfter {
 		return false
 	}
 	tell := func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
@@ -79,7 +79,7 @@ func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c circle) bool {
 		isLost = isLost || answer == nil
 		return answer
 	}
-	if !c.giveWay(ctx, tell, b.count.Circles/triesOfParty+int(lasts/timeOfParty)) {
+	if !c.giveWay(ctx, tell, b.count.Deadlocks/triesOfParty+int(lasts/timeOfParty)) {
 		return false
 	}
 	if isFirst || !b.isHeard {
@@ -88,9 +88,9 @@ func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c circle) bool {
 	return true
 }
 
-// giveWay frees an actor of the circle for the call that waits there, and reports whether it could. It prefers a holder that waits for
+// giveWay frees an actor of the deadlock for the call that waits there, and reports whether it could. It prefers a holder that waits for
 // messages, because that one cannot end before them anyway. It begins behind so many parties that have given way in vain.
-func (c circle) giveWay(ctx context.Context, ask Ask, inVain int) bool {
+func (c cycle) giveWay(ctx context.Context, ask Ask, inVain int) bool {
 	parties := c.parties()
 	slices.SortFunc(parties, func(p, q party) int {
 		if p.followsMessages() == q.followsMessages() {

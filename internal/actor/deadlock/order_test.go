@@ -1,4 +1,4 @@
-package circle
+package deadlock
 
 import (
 	"context"
@@ -10,20 +10,20 @@ import (
 )
 
 type follower struct {
-	circles   int
+	deadlocks int
 	hasPassed bool
 }
 
 const maxGivenWay = 20
 
-func (f *follower) CountCircle(_, _ uint64) Count {
-	f.circles++
-	return Count{Circles: f.circles, Limit: maxGivenWay}
+func (f *follower) CountDeadlock(_, _ uint64) Count {
+	f.deadlocks++
+	return Count{Deadlocks: f.deadlocks, Limit: maxGivenWay}
 }
 
 func (f *follower) Pass() { f.hasPassed = true }
 
-// TestEachPartyGivesWay has a circle of two calls that wait for messages. It comes back after each undo.
+// TestEachPartyGivesWay has a deadlock of two calls that wait for messages. It comes back after each undo.
 func TestEachPartyGivesWay(t *testing.T) {
 	own, other := &linkv1.Wait{Id: 1, FollowsMessages: true}, &linkv1.Wait{Id: 3, FollowsMessages: true}
 	toOld := &linkv1.Wait{Id: 2, FollowsMessages: true, Actor: &linkv1.ActorVersion{Key: "old"}}
@@ -47,7 +47,7 @@ func TestEachPartyGivesWay(t *testing.T) {
 	}
 }
 
-// TestLostUndoLetsNoCallPass has a circle that lasts, first because a link loses each undo, and then although most arrive.
+// TestLostUndoLetsNoCallPass has a deadlock that lasts, first because a link loses each undo, and then although most arrive.
 func TestLostUndoLetsNoCallPass(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		own := &linkv1.Wait{Id: 1, FollowsMessages: true}

@@ -1,4 +1,4 @@
-package circle
+package deadlock
 
 import (
 	"context"
@@ -9,7 +9,7 @@ import (
 )
 
 // TestSharingTurnIsUndoneBeforeLateOne has a late handler whose reply waits for the commit that another handler shares. No
-// mailbox has that call, so its refusal would not end the circle.
+// mailbox has that call, so its refusal would not end the deadlock.
 func TestSharingTurnIsUndoneBeforeLateOne(t *testing.T) {
 	sharing, late := &linkv1.Transaction{Number: 1}, &linkv1.Transaction{Number: 2}
 	toLate := &linkv1.Wait{Id: 1, Actor: &linkv1.ActorVersion{Key: "late"}}

@@ -26,17 +26,17 @@ func readingOutside(key string) body {
 	}
 }
 
-// wantCircle checks that an error names the actors of a circle.
-func wantCircle(t *testing.T, err error, keys ...string) {
+// wantDeadlock checks that an error names the actors of a deadlock.
+func wantDeadlock(t *testing.T, err error, keys ...string) {
 	t.Helper()
 	if connect.CodeOf(err) != connect.CodeFailedPrecondition {
-		t.Fatalf("got %v, want the error of a circle", err)
+		t.Fatalf("got %v, want the error of a deadlock", err)
 	}
-	wantOutcome(t, err, cajun.OutcomeOf(err), append(keys, "waits in a circle")...)
+	wantOutcome(t, err, cajun.OutcomeOf(err), append(keys, "is in a deadlock")...)
 }
 
-// TestCircleOfTransactions lets two transactions change one actor each, and read the other one outside of the transaction.
-func TestCircleOfTransactions(t *testing.T) {
+// TestDeadlockOfTransactions lets two transactions change one actor each, and read the other one outside of the transaction.
+func TestDeadlockOfTransactions(t *testing.T) {
 	for name, detach := range map[string]func(context.Context) context.Context{
 		"own context": func(ctx context.Context) context.Context { return ctx }, "context without end": context.WithoutCancel,
 	} {
@@ -62,8 +62,8 @@ func TestCircleOfTransactions(t *testing.T) {
 	}
 }
 
-// TestCircleWithoutTransactions lets three handlers call each other at AT_MOST_ONCE. None may run again, so one call fails.
-func TestCircleWithoutTransactions(t *testing.T) {
+// TestDeadlockWithoutTransactions lets three handlers call each other at AT_MOST_ONCE. None may run again, so one call fails.
+func TestDeadlockWithoutTransactions(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
 		keys := []string{s.at(0, "a"), s.at(1, "b"), s.at(2, "c")}
 		var calls []func() error
@@ -77,7 +77,7 @@ func TestCircleWithoutTransactions(t *testing.T) {
 		for _, err := range errs {
 			if err != nil {
 				failed++
-				wantCircle(t, err, keys...)
+				wantDeadlock(t, err, keys...)
 			}
 		}
 		if failed != 1 || took > time.Second {
@@ -86,8 +86,8 @@ func TestCircleWithoutTransactions(t *testing.T) {
 	})
 }
 
-// TestCircleOfOneTransaction changes x, and then waits for something outside of the transaction that needs x.
-func TestCircleOfOneTransaction(t *testing.T) {
+// TestDeadlockOfOneTransaction changes x, and then waits for something outside of the transaction that needs x.
+func TestDeadlockOfOneTransaction(t *testing.T) {
 	for name, needs := range map[string]func(s *scene, x, y string) body{
 		"call": func(s *scene, x, y string) body {
 			return func(ctx context.Context, from cajun.Caller) error {
@@ -119,7 +119,7 @@ func TestCircleOfOneTransaction(t *testing.T) {
 						return errors.Join(s.add(ctx, from, x, 1, takes(time.Millisecond)), next(ctx, from))
 					})
 				})
-				if wantCircle(t, errs[0], x, "which has locked it"); took > time.Second {
+				if wantDeadlock(t, errs[0], x, "which has locked it"); took > time.Second {
 					t.Errorf("the error has come after %v", took)
 				}
 				s.wantSum(x, 0)
@@ -128,8 +128,8 @@ func TestCircleOfOneTransaction(t *testing.T) {
 	}
 }
 
-// TestCircleEndsByItself lets a goroutine's call wait for the lock of its own transaction, which does not wait for the goroutine.
-func TestCircleEndsByItself(t *testing.T) {
+// TestDeadlockEndsByItself lets a goroutine's call wait for the lock of its own transaction, which does not wait for the goroutine.
+func TestDeadlockEndsByItself(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
 		x, y, result := s.at(1, "x"), s.at(2, "y"), make(chan error, 1)
 		s.allSucceed(time.Second, func() error {
@@ -178,9 +178,9 @@ func TestUnneededLockEnds(t *testing.T) {
 	})
 }
 
-// TestCircleThroughEarlierTurn calls outside of a transaction whose lock is from the turn before. The handler has done nothing
+// TestDeadlockThroughEarlierTurn calls outside of a transaction whose lock is from the turn before. The handler has done nothing
 // wrong, so it runs again in a transaction of its own.
-func TestCircleThroughEarlierTurn(t *testing.T) {
+func TestDeadlockThroughEarlierTurn(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
 		root, x, y, z := s.at(0, "root"), s.at(1, "x"), s.at(2, "y"), s.at(2, "z")
 		call := func(b body) func() error { return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) } }
@@ -191,8 +191,8 @@ func TestCircleThroughEarlierTurn(t *testing.T) {
 	})
 }
 
-// TestCircleThroughSharedCommit makes the reply to y wait for a commit that waits for the root's next turn, which needs y.
-func TestCircleThroughSharedCommit(t *testing.T) {
+// TestDeadlockThroughSharedCommit makes the reply to y wait for a commit that waits for the root's next turn, which needs y.
+func TestDeadlockThroughSharedCommit(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
 		root, x, y := s.at(0, "root"), s.at(1, "x"), s.at(2, "y")
 		s.allSucceed(time.Second, func() error {
@@ -205,9 +205,9 @@ func TestCircleThroughSharedCommit(t *testing.T) {
 	})
 }
 
-// TestCircleAfterPartition cuts Atomically off from its first actor a, after its function has returned. So a gives up its lock,
+// TestDeadlockAfterPartition cuts Atomically off from its first actor a, after its function has returned. So a gives up its lock,
 // and runs an older transaction that needs the second actor.
-func TestCircleAfterPartition(t *testing.T) {
+func TestDeadlockAfterPartition(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
 		a, b := s.at(1, "a"), s.at(2, "b")
 		s.allSucceed(6*time.Second, func() error {
@@ -300,8 +300,8 @@ func TestCallEndsWithItsNode(t *testing.T) {
 	}, cajun.WithTransport(wire))
 }
 
-// TestCircleWithSeveralCalls lets a transaction wait for itself through two calls at once. Another run would not help.
-func TestCircleWithSeveralCalls(t *testing.T) {
+// TestDeadlockWithSeveralCalls lets a transaction wait for itself through two calls at once. Another run would not help.
+func TestDeadlockWithSeveralCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
 		x, y, z := s.at(1, "x"), s.at(2, "y"), s.at(0, "z")
 		runs := 0
@@ -316,15 +316,15 @@ func TestCircleWithSeveralCalls(t *testing.T) {
 				return errors.Join(err, errs[0], errs[1])
 			})
 		})
-		if wantCircle(t, errs[0], x); took > time.Second || runs != 1 {
+		if wantDeadlock(t, errs[0], x); took > time.Second || runs != 1 {
 			t.Errorf("the error has come after %v and %d runs", took, runs)
 		}
 	})
 }
 
-// TestCircleThroughBroker lets two handlers ask a broker at AT_MOST_ONCE to call the other one. Each run of the broker is in a
-// circle, so only an error helps, unless the handlers can run again.
-func TestCircleThroughBroker(t *testing.T) {
+// TestDeadlockThroughBroker lets two handlers ask a broker at AT_MOST_ONCE to call the other one. Each run of the broker is in a
+// deadlock, so only an error helps, unless the handlers can run again.
+func TestDeadlockThroughBroker(t *testing.T) {
 	for name, mayRunAgain := range map[string]bool{"handlers": false, "transactions": true} {
 		t.Run(name, func(t *testing.T) {
 			inScene(t, 3, func(t *testing.T, s *scene) {
@@ -344,16 +344,16 @@ func TestCircleThroughBroker(t *testing.T) {
 				if err := errors.Join(errs...); took > time.Second || mayRunAgain && err != nil {
 					t.Errorf("the calls have returned %v after %v", errs, took)
 				} else if !mayRunAgain {
-					wantCircle(t, err, broker)
+					wantDeadlock(t, err, broker)
 				}
 			})
 		})
 	}
 }
 
-// TestCircleThroughMessage locks the stock, for which a message of the shop then waits. The transaction calls the stock again
+// TestDeadlockThroughMessage locks the stock, for which a message of the shop then waits. The transaction calls the stock again
 // through the shop, and that call waits for the message.
-func TestCircleThroughMessage(t *testing.T) {
+func TestDeadlockThroughMessage(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
 		stock, shop := s.at(1, "stock"), s.at(2, "shop")
 		s.allSucceed(time.Second, func() error {

@@ -16,10 +16,10 @@ type edge struct {
 	path     protoreflect.SourcePath
 }
 
-// checkCircles refuses actors whose Go packages import each other in a circle. Protobuf allows that
+// checkCycles refuses actors whose Go packages import each other in a cycle. Protobuf allows that
 // as long as no two files import each other.
-func checkCircles(protos *protoFiles, found *Problems) {
-	walk := circles{edges: make(map[protogen.GoImportPath][]edge), seen: make(map[protogen.GoImportPath]bool)}
+func checkCycles(protos *protoFiles, found *Problems) {
+	walk := cycles{edges: make(map[protogen.GoImportPath][]edge), seen: make(map[protogen.GoImportPath]bool)}
 	for _, file := range protos.gen.Files {
 		for i := range file.Desc.Imports().Len() {
 			imported := protos.gen.FilesByPath[file.Desc.Imports().Get(i).Path()]
@@ -37,27 +37,27 @@ func checkCircles(protos *protoFiles, found *Problems) {
 			walk.visit(protogen.GoImportPath(protos.outputPackage(file).Path))
 		}
 	})
-	for _, circle := range walk.found {
-		refuseCircle(circle, found)
+	for _, cycle := range walk.found {
+		refuseCycle(cycle, found)
 	}
 }
 
-// circles finds the circles in a graph of imports.
-type circles struct {
+// cycles finds the cycles in a graph of imports.
+type cycles struct {
 	edges map[protogen.GoImportPath][]edge
 	seen  map[protogen.GoImportPath]bool
 	path  []edge
 	found [][]edge
 }
 
-func (c *circles) add(e edge) {
+func (c *cycles) add(e edge) {
 	if e.from != e.to {
 		c.edges[e.from] = append(c.edges[e.from], e)
 	}
 }
 
-// visit follows the imports of a package, and records the circles.
-func (c *circles) visit(from protogen.GoImportPath) {
+// visit follows the imports of a package, and records the cycles.
+func (c *cycles) visit(from protogen.GoImportPath) {
 	if c.seen[from] {
 		return
 	}
@@ -73,17 +73,17 @@ func (c *circles) visit(from protogen.GoImportPath) {
 	}
 }
 
-// refuseCircle reports a circle at its first import in a file for which code is generated.
-func refuseCircle(circle []edge, found *Problems) {
-	if first := slices.IndexFunc(circle, func(e edge) bool { return e.file.Generate }); first > 0 {
-		circle = slices.Concat(circle[first:], circle[:first])
+// refuseCycle reports a cycle at its first import in a file for which code is generated.
+func refuseCycle(cycle []edge, found *Problems) {
+	if first := slices.IndexFunc(cycle, func(e edge) bool { return e.file.Generate }); first > 0 {
+		cycle = slices.Concat(cycle[first:], cycle[:first])
 	}
 	var steps []string
-	for _, e := range circle {
+	for _, e := range cycle {
 		steps = append(steps, fmt.Sprintf("%s imports %s (%s)", e.from, e.to, position(e.file.Desc, e.path)))
 	}
-	found.add(circle[0].file.Desc, circle[0].path,
-		"Go packages cannot import each other in a circle: %s. Give these proto files the same go_package, or move what "+
+	found.add(cycle[0].file.Desc, cycle[0].path,
+		"Go packages cannot import each other in a cycle: %s. Give these proto files the same go_package, or move what "+
 			"both sides need into a package that imports neither",
 		strings.Join(steps, ", "))
 }

@@ -1,18 +1,18 @@
-// Package circle finds calls that wait for each other in a circle, and breaks the circle.
+// Package deadlock finds deadlocks, which are calls that wait for each other in a cycle, and breaks them.
 //
-// Transactions avoid most circles by their age, because the younger one is undone (wound-wait). That rule does not see calls
+// Transactions avoid most deadlocks by their age, because the younger one is undone (wound-wait). That rule does not see calls
 // outside of transactions, and cannot undo a transaction whose handlers have returned. So each call that has waited for a while
 // follows the waits: it asks who holds its actor, what that one waits for, and so on. If that leads back to the call, the
-// circle is broken in the mildest way that helps:
+// deadlock is broken in the mildest way that helps:
 //
 //  1. An actor gives up a lock that its transaction does not need, or whose result only the state store can tell.
 //  2. A transaction is undone, and runs again.
-//  3. A call fails with an error that names the circle. If the circle has a call that waits for earlier messages, that one passes
+//  3. A call fails with an error that names the deadlock. If the deadlock has a call that waits for earlier messages, that one passes
 //     them instead.
 //
-// The answers are from different moments, so a circle may be gone already. The first two ways are safe at any time. A call is only
-// refused if its circle was found twice.
-package circle
+// The answers are from different moments, so a deadlock may be gone already. The first two ways are safe at any time. A call is only
+// refused if its deadlock was found twice.
+package deadlock
 
 import (
 	"context"
@@ -30,8 +30,8 @@ const maxWaits = 128
 // Ask sends a question to the node with this session. It returns nil if there is no answer.
 type Ask func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
 
-// circle is a list of calls. The holder of each one's actor waits for the next call, and that of the last one for the first.
-type circle []step
+// cycle is the calls of a deadlock. The holder of each one's actor waits for the next call, and that of the last one for the first.
+type cycle []step
 
 // step is a call with the holder of its actor.
 type step struct {
@@ -41,8 +41,8 @@ type step struct {
 	holder   *linkv1.Holder
 }
 
-// find returns a circle that contains the call, or nil.
-func find(ctx context.Context, ask Ask, call *linkv1.Wait) circle {
+// find returns a deadlock that contains the call, or nil.
+func find(ctx context.Context, ask Ask, call *linkv1.Wait) cycle {
 	s := search{ask: ask, seen: make(map[uint64]bool)}
 	if !s.leadsBack(ctx, call) || !slices.ContainsFunc(s.way, func(x step) bool { return x.isQueued || x.isFollower() }) {
 		return nil
@@ -53,11 +53,11 @@ func find(ctx context.Context, ask Ask, call *linkv1.Wait) circle {
 // search follows the waits, depth first.
 type search struct {
 	ask  Ask
-	way  circle
+	way  cycle
 	seen map[uint64]bool
 }
 
-// leadsBack reports whether a call waits for the first one of the search. If so, s.way is the circle.
+// leadsBack reports whether a call waits for the first one of the search. If so, s.way is the deadlock.
 func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 	if s.seen[w.GetId()] || len(s.seen) == maxWaits {
 		return w.GetId() == s.way[0].wait.GetId()
@@ -66,7 +66,7 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 	answer := s.ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Wait: w})
 	for _, h := range answer.GetHolders() {
 		if !IsRelay(w) && s.isOnWay(w, h) {
-			continue // a holder with several calls would appear twice in one circle
+			continue // a holder with several calls would appear twice in one deadlock
 		}
 		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {
 			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
@@ -101,13 +101,13 @@ func haveCommonWait(a, b *linkv1.Holder) bool {
 	})
 }
 
-// equal reports whether two circles have the same calls.
-func (c circle) equal(other circle) bool {
+// equal reports whether two deadlocks have the same calls.
+func (c cycle) equal(other cycle) bool {
 	return slices.EqualFunc(c, other, func(a, b step) bool { return a.wait.GetId() == b.wait.GetId() && a.isQueued == b.isQueued })
 }
 
-// describe returns the actors of the circle, from the one of step i back to it.
-func (c circle) describe(i int) string {
+// describe returns the actors of the deadlock, from the one of step i back to it.
+func (c cycle) describe(i int) string {
 	var names []string
 	for _, x := range slices.Concat(c[i:], c[:i]) {
 		if names = append(names, pathOf(x.wait)); !x.holder.GetIsLock() {

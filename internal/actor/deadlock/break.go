@@ -1,4 +1,4 @@
-package circle
+package deadlock
 
 import (
 	"cmp"
@@ -11,7 +11,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 )
 
-// party is a holder that keeps a call of the circle in the mailbox, together with the calls that run for it. The last of them is
+// party is a holder that keeps a call of the deadlock in the mailbox, together with the calls that run for it. The last of them is
 // in a mailbox again.
 type party struct {
 	// held is the step whose actor the party holds, and last the step of its call that waits in a mailbox.
@@ -21,8 +21,8 @@ type party struct {
 	calls []*linkv1.Wait
 }
 
-// parties divides the circle at the calls that wait in mailboxes.
-func (c circle) parties() (all []party) {
+// parties divides the deadlock at the calls that wait in mailboxes.
+func (c cycle) parties() (all []party) {
 	for i, x := range c {
 		if !x.isQueued {
 			continue
@@ -38,33 +38,33 @@ func (c circle) parties() (all []party) {
 }
 
 const (
-	// failAfter is how long a circle has to last before a call fails because of it. A circle ends by itself if a handler returns
+	// failAfter is how long a deadlock has to last before a call fails because of it. A deadlock ends by itself if a handler returns
 	// without waiting for its goroutine's call.
 	failAfter = 400 * time.Millisecond
-	// AlertPause is the pause between the searches of a call for alertTime after it was in a circle, because it is often in the
+	// AlertPause is the pause between the searches of a call for alertTime after it was in a deadlock, because it is often in the
 	// next one then. The calls of an undone handler usually end within this pause.
 	AlertPause = 25 * time.Millisecond
 	alertTime  = time.Second
 )
 
-// Breaker breaks the circles of one call. The zero value is ready for use.
+// Breaker breaks the deadlocks of one call. The zero value is ready for use.
 type Breaker struct {
-	// Follower is set if the call waits for earlier messages. gaveWay is when a holder of its last circle was undone, or zero.
-	// isHeard is true if all nodes have answered that undo, and count is the latest result of Follower.CountCircle.
+	// Follower is set if the call waits for earlier messages. gaveWay is when a holder of its last deadlock was undone, or zero.
+	// isHeard is true if all nodes have answered that undo, and count is the latest result of Follower.CountDeadlock.
 	Follower Follower
 	gaveWay  time.Time
 	isHeard  bool
 	count    Count
-	// last is the circle of the last search, or nil. found is when a search has last found one.
-	last  circle
+	// last is the deadlock of the last search, or nil. found is when a search has last found one.
+	last  cycle
 	found time.Time
-	// hopeless is when a search has first found a circle that only an error can break. Other transactions may interrupt that circle
+	// hopeless is when a search has first found a deadlock that only an error can break. Other transactions may interrupt that deadlock
 	// again and again, so it need not have the same calls each time.
 	hopeless time.Time
 }
 
-// Break searches for a circle with the call, and breaks it. All calls of a circle may find it at once, and choose the same way.
-// Break returns true if the next search has to follow after AlertPause, because the call has been in a circle lately.
+// Break searches for a deadlock with the call, and breaks it. All calls of a deadlock may find it at once, and choose the same way.
+// Break returns true if the next search has to follow after AlertPause, because the call has been in a deadlock lately.
 func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAlert bool) {
 	c := find(ctx, ask, call)
 	isConfirmed := c.equal(b.last)
@@ -73,17 +73,17 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 		if b.Follower != nil {
 			b.breakOrder(ctx, ask, c, isConfirmed)
 		} else if !slices.ContainsFunc(c, step.isFollower) { // otherwise that call breaks it
-			b.breakCircle(ctx, ask, c, isConfirmed)
+			b.breakDeadlock(ctx, ask, c, isConfirmed)
 		}
 	}
 	return time.Since(b.found) < alertTime
 }
 
-// IsInCircle reports whether the last search has found a circle.
-func (b *Breaker) IsInCircle() bool { return b.last != nil }
+// IsInDeadlock reports whether the last search has found a deadlock.
+func (b *Breaker) IsInDeadlock() bool { return b.last != nil }
 
-// breakCircle takes the mildest way that helps. isConfirmed is true if the search before has found the same circle.
-func (b *Breaker) breakCircle(ctx context.Context, ask Ask, c circle, isConfirmed bool) {
+// breakDeadlock takes the mildest way that helps. isConfirmed is true if the search before has found the same deadlock.
+func (b *Breaker) breakDeadlock(ctx context.Context, ask Ask, c cycle, isConfirmed bool) {
 	parties := c.parties()
 	slices.SortFunc(parties, undoFirst)
 	isAlone := c.isOneTransaction(parties)
@@ -136,7 +136,7 @@ func (p party) followsMessages() bool {
 
 // isOneTransaction reports whether a transaction waits only for itself, so that another run would do the same. A message is not
 // part of it.
-func (c circle) isOneTransaction(parties []party) bool {
+func (c cycle) isOneTransaction(parties []party) bool {
 	first := parties[0].held.holder.GetTransaction()
 	return !slices.ContainsFunc(c, func(x step) bool { return x.wait.GetFollowsMessages() }) &&
 		!slices.ContainsFunc(parties, func(p party) bool { return !proto.Equal(p.held.holder.GetTransaction(), first) })
@@ -144,7 +144,7 @@ func (c circle) isOneTransaction(parties []party) bool {
 
 // undoFirst orders parties by how well they can be undone. A turn that shares its transaction is first, because it runs
 // alone next time. A nested transaction comes later, because its caller keeps its actors,
-// and may close the next circle. Otherwise the youngest one is first, as in wound-wait.
+// and may cause the next deadlock. Otherwise the youngest one is first, as in wound-wait.
 func undoFirst(p, q party) int {
 	a, b := p.held.holder, q.held.holder
 	rank := func(h *linkv1.Holder) int {
@@ -160,8 +160,8 @@ func undoFirst(p, q party) int {
 		cmp.Compare(b.GetRandom(), a.GetRandom()), cmp.Compare(p.calls[0].GetId(), q.calls[0].GetId()))
 }
 
-// A nested transaction is undone this often at most, because the handlers that wait for it may form the same circle in each run.
-// That is likely if the circle has a handler without a transaction. Between transactions, load is the usual cause.
+// A nested transaction is undone this often at most, because the handlers that wait for it may form the same deadlock in each run.
+// That is likely if the deadlock has a handler without a transaction. Between transactions, load is the usual cause.
 const (
 	maxUndosBesideHandler = 1
 	maxUndos              = 16
@@ -203,7 +203,7 @@ func (p party) needsNoLock() bool {
 }
 
 // refuse makes the call of a party fail that waits in a mailbox.
-func (c circle) refuse(ctx context.Context, ask Ask, p party) {
+func (c cycle) refuse(ctx context.Context, ask Ask, p party) {
 	w := c[p.last].wait
 	ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_REFUSE, Wait: w, Circle: c.describe(p.last)})
 }
