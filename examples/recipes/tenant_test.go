@@ -54,7 +54,7 @@ func lines(t *testing.T, export string) map[string]int {
 	return counts
 }
 
-// stored returns what a tenant has in the store, apart from the traces and the entries of the history that record its deletion.
+// stored returns what a tenant has in the store, apart from the tombstones and the entries of the history that record its deletion.
 func stored(t *testing.T, c *cajuntest.Cluster, id string) (n uint64) {
 	for _, k := range must(c.Client().Home("tenant", id).Show(t.Context()))(t).GetKinds() {
 		n += k.GetStateBytes() + k.GetWithRows() + k.GetTimers() + k.GetMessages() + k.GetQueued() + k.GetProcesses() + k.GetDeadLetters()

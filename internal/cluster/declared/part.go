@@ -22,7 +22,7 @@ const (
 	Rows Part = "rows"
 	// Service has the names and options.
 	Service Part = "service"
-	// Any asks whether the store has anything of an actor, even only its last trace. The count is 1 actor then.
+	// Any asks whether the store has anything of an actor, even only its tombstone. The count is 1 actor then.
 	Any Part = "any"
 	// Sent are the messages that the actors have for other kinds.
 	Sent Part = "sent"

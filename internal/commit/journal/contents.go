@@ -30,8 +30,8 @@ type Contents struct {
 	IsDeletable bool
 }
 
-// IsTrace reports whether the store keeps the actor only to recognize repeated calls.
-func (c Contents) IsTrace() bool { return !c.IsDeletable && c.Messages == 0 }
+// IsTombstone reports whether the store keeps the actor only to recognize repeated calls.
+func (c Contents) IsTombstone() bool { return !c.IsDeletable && c.Messages == 0 }
 
 // ContentsOf describes a stored actor. Its error wraps ErrCorrupt.
 func ContentsOf(stored state.Snapshot) (c Contents, err error) {

@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file removes the actors of a kind that no node hosts, without any trace.
+// This file removes the actors of a kind that no node hosts, and leaves no tombstones.
 
 const (
 	// erasedActors is the number of actors that one call of Erase removes at most.

@@ -9,7 +9,7 @@ import (
 // This file removes actors from the store that nobody needs any more.
 //
 // An actor without a state, messages, timers and dead letters still has a record: it remembers the calls that it has
-// answered, so that a repeated call does not run again. Remove deletes this last trace. The next call then finds an
+// answered, so that a repeated call does not run again. Remove deletes this tombstone. The next call then finds an
 // actor that was never stored. That is safe because of these rules:
 //
 //  1. A node repeats an EXACTLY_ONCE call for guarantee.MaxCallTime at most. Retention is twice as long, so a frame may
@@ -25,7 +25,7 @@ import (
 //     does not begin Retention again. So it is not written again after a probe, which it would undo.
 //  5. Only time that has certainly passed counts, see Clock.
 
-// Retention is how long the store keeps the last trace of an actor at least. It takes up to one retentionStep longer.
+// Retention is how long the store keeps the tombstone of an actor at least. It takes up to one retentionStep longer.
 const Retention = max(2*guarantee.MaxCallTime, KeyRetention)
 
 const (

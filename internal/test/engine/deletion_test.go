@@ -261,12 +261,12 @@ func overDays(t *testing.T, f func(t *testing.T, w deletions), opts ...cajun.Opt
 	})
 }
 
-// lastTrace is longer than the store keeps the last trace of an actor.
-const lastTrace = journal.Retention + 3*time.Hour
+// tombstoneTime is longer than the store keeps the tombstone of an actor.
+const tombstoneTime = journal.Retention + 3*time.Hour
 
-// TestDaysUntilLastTraceIsRemoved deletes an actor that was called in every way, and calls one that never had a state. Both
+// TestDaysUntilTombstoneIsRemoved deletes an actor that was called in every way, and calls one that never had a state. Both
 // disappear from the store. The next calls work as before.
-func TestDaysUntilLastTraceIsRemoved(t *testing.T) {
+func TestDaysUntilTombstoneIsRemoved(t *testing.T) {
 	overDays(t, func(t *testing.T, w deletions) {
 		ctx := t.Context()
 		a, b, e := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b"), w.echoOn(0, 0, "e")
@@ -324,14 +324,14 @@ func TestDaysOfUnconfirmedMessage(t *testing.T) {
 		if _, err := a.AddOnce(t.Context(), &probev1.AddRequest{Script: "delete"}); err != nil {
 			t.Fatal(err)
 		}
-		w.skip(lastTrace)
+		w.skip(tombstoneTime)
 		if found := w.traces(t, key(a)); len(found) == 0 {
 			t.Error("the actor was removed, although its sender still has the message")
 		}
 		link.watch(func(string, framework.Frame) bool { return true })
 		w.skip(time.Hour)
 		w.sumOf(t, a, 0)
-		w.skip(lastTrace)
+		w.skip(tombstoneTime)
 		if found := w.traces(t, key(a)); len(found) != 0 {
 			t.Errorf("the store still has %q", found)
 		}
@@ -343,7 +343,7 @@ func TestDaysOfUnconfirmedMessage(t *testing.T) {
 func TestDaysOldTransactionIsNotStored(t *testing.T) {
 	thorough.Only(t, "a handler that runs for 13 hours costs seconds")
 	overDays(t, func(t *testing.T, w deletions) {
-		ctx, cancel := context.WithTimeout(t.Context(), 10*lastTrace)
+		ctx, cancel := context.WithTimeout(t.Context(), 10*tombstoneTime)
 		defer cancel()
 		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b")
 		if _, err := a.Add(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -366,7 +366,7 @@ func TestDaysOldTransactionIsNotStored(t *testing.T) {
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "delete"}); err != nil {
 			t.Fatal(err)
 		}
-		w.skip(lastTrace)
+		w.skip(tombstoneTime)
 		if found := w.traces(t, key(a)); len(found) != 0 {
 			t.Fatalf("the store still has %q", found)
 		}
@@ -397,7 +397,7 @@ func TestDaysOfRepeatsAfterDeletion(t *testing.T) {
 			lost.Store(true)
 			began := time.Now()
 			done := async(func() (*probev1.AddReply, error) {
-				ctx, cancel := context.WithTimeout(t.Context(), 100*lastTrace)
+				ctx, cancel := context.WithTimeout(t.Context(), 100*tombstoneTime)
 				defer cancel()
 				return a.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "delete"})
 			})

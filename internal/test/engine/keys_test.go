@@ -322,7 +322,7 @@ func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 	})
 }
 
-// TestDeletedActorWithManyKeys checks the time of the last trace in docs/data.md.
+// TestDeletedActorWithManyKeys checks the time of the tombstone in docs/data.md.
 func TestDeletedActorWithManyKeys(t *testing.T) {
 	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
 		w.seed(1000)

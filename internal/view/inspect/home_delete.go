@@ -142,7 +142,7 @@ func (p *homePage) listForDeletion(ctx context.Context, a *homeActor) error {
 		p.Keys = append(p.Keys, a.id.Key)
 	}
 	// Without a stored state, the data of an actor is its memory.
-	if kind := p.Actors.Kinds[a.id.Shard.Kind]; a.IsTrace() && !a.isDamaged && p.State != nil && kind != nil && kind.State() != nil {
+	if kind := p.Actors.Kinds[a.id.Shard.Kind]; a.IsTombstone() && !a.isDamaged && p.State != nil && kind != nil && kind.State() != nil {
 		p.Blank++
 	}
 	return nil

@@ -99,7 +99,7 @@ func (p *homePage) add(a *homeActor, part uint64, row string, line homeclient.Li
 
 // actorLine returns the first line of an actor.
 func (p *homePage) actorLine(a *homeActor) homeclient.Line {
-	line := homeclient.Line{Type: homeclient.ActorLine, IsOnlyInMemory: a.IsTrace() && !a.isDamaged}
+	line := homeclient.Line{Type: homeclient.ActorLine, IsOnlyInMemory: a.IsTombstone() && !a.isDamaged}
 	switch kind := p.Actors.Kinds[a.id.Shard.Kind]; {
 	case a.isDamaged:
 		line.Error = "the record of the actor is damaged"

@@ -34,8 +34,8 @@ type homeActor struct {
 	isDamaged bool
 }
 
-// exists reports whether the actor is more than a trace.
-func (a *homeActor) exists() bool { return a.inMemory || a.isDamaged || !a.IsTrace() }
+// exists reports whether the actor is more than a tombstone.
+func (a *homeActor) exists() bool { return a.inMemory || a.isDamaged || !a.IsTombstone() }
 
 // readHome answers the request of a homeWalk.
 func (l *Local) readHome(ctx context.Context, r *adminv1.ReadHome) (*adminv1.ReadHomeReply, *rpc.Failure) {

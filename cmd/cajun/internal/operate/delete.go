@@ -26,7 +26,7 @@ store keeps the key. With -o json, the field found is false in both cases.`,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
 			question := func() (string, error) { return whatToDelete(s, kind, key) }
-			miss := s.checkActor(kind, key) // first, because the deletion leaves a trace
+			miss := s.checkActor(kind, key) // first, because the deletion leaves a tombstone
 			reply, err := change(s, question, s.DeleteActor, &adminv1.DeleteActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err

@@ -145,7 +145,7 @@ func printHome(s homeSession) error {
 	if err := kinds.Print(s.out, ""); err != nil || sum.GetTraces() == 0 {
 		return err
 	}
-	_, err = fmt.Fprintf(s.out, "\nThe store also has the last trace of %s. It stays for about a day, because calls may be repeated.\n",
+	_, err = fmt.Fprintf(s.out, "\nThe store also has tombstones of %s. They stay for about a day, because calls may be repeated.\n",
 		plural(int(sum.GetTraces()), "deleted or empty actor", "deleted or empty actors"))
 	return err
 }
@@ -237,7 +237,7 @@ func deleteHome(s homeSession) error {
 		return err
 	case err != nil:
 		return err
-	case done.Actors == 0: // the traces of the actors tell a repeated command from a wrong name
+	case done.Actors == 0: // the tombstones of the actors tell a repeated command from a wrong name
 		if home, err := s.home.Show(s.ctx); err != nil || sumOf(home).GetTraces() == 0 {
 			return cmp.Or(err, s.noActors("deleted"))
 		}

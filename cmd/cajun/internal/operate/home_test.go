@@ -84,7 +84,7 @@ func TestHome(t *testing.T) {
 		{"home delete tenant/acme --yes", 0, "nothing to delete"},
 		{"delete Invoice/acme/1 --yes", 0, "nothing to delete"},
 		{"home delete tenant/acme-2 --yes -o json", 0, `"deleted": "1"`},
-		{"home show tenant/acme", 0, "the last trace of 2 deleted"},
+		{"home show tenant/acme", 0, "tombstones of 2 deleted"},
 		{"history Invoice/acme/1", 0, "operator:olga"},
 		{"events", 0, "olga asks to delete home (option tenant): acme"},
 	} {

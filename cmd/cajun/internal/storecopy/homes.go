@@ -94,7 +94,7 @@ func (h adoption) obstacle(ctx context.Context, s state.Store, a state.Actor, st
 	switch {
 	case err != nil:
 		return "", err
-	case h.omits(a) && !contents.IsTrace():
+	case h.omits(a) && !contents.IsTombstone():
 		return "would have an empty home, because its key begins with a slash: give its data to an actor with another key, and delete it", nil
 	case h.omits(a) || h.shardOf(a) == a.Shard:
 		return "", nil
@@ -115,7 +115,7 @@ func (h adoption) obstacle(ctx context.Context, s state.Store, a state.Actor, st
 	return "", nil
 }
 
-// omits reports whether no call can reach an actor afterwards. Only the last trace of a deleted one may be left out.
+// omits reports whether no call can reach an actor afterwards. Only the tombstone of a deleted one may be left out.
 func (h adoption) omits(a state.Actor) bool {
 	_, isAdopted := h[a.Shard.Kind]
 	return isAdopted && strings.HasPrefix(a.Key, "/")

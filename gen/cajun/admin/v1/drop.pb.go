@@ -192,7 +192,7 @@ func (x *DropKindRequest) GetCollections() []uint32 {
 
 type DropKindResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The number of actors that are deleted or changed so far. It includes deleted actors of which the store had a last trace.
+	// The number of actors that are deleted or changed so far. It includes deleted actors of which the store had a tombstone.
 	Actors        uint64 `protobuf:"varint,1,opt,name=actors,proto3" json:"actors,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
