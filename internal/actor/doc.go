@@ -70,7 +70,7 @@
 //  3. durable.nextTask makes a call of the timer (task_run.go). It passes stages 3 to 5 of a call.
 //  4. durable.changesAfterSuccess adds the next due time to the same commit, or durable.changesAfterFailure a retry.
 //
-// A task or process that may have killed a node stores a mark before it runs (task_crash.go).
+// A task or process that may be a poison message stores a mark before it runs (task_crash.go).
 //
 // # A process
 //

@@ -14,7 +14,7 @@ import (
 // This file keeps the stored tasks and processes of an actor from killing nodes again and again. Package attempt has the rules
 // for these poison messages. Marks need no instance of the actor, so they also cover its constructor and OnActivate.
 
-// suspects is what an actor in memory knows about its work that may kill the node.
+// suspects is what an actor in memory knows about its work that may be a poison message.
 type suspects struct {
 	// processes has the processes that may have run at the crash before this ownership, until they have a mark.
 	processes map[uint64]bool

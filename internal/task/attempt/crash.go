@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// This file has the rules for poison messages: stored work that kills its node. That can also be a timer or a process.
+// This file has the rules for poison messages: stored work that crashes its node. That can also be a timer or a process.
 //
 //  1. Healthy work stores nothing before it runs. So after a crash, all work that was due is a suspect.
 //  2. A suspect stores a mark before each run. The result of the run replaces the mark.

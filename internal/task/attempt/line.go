@@ -15,7 +15,7 @@ const (
 	// which shares lineTime. So thousands of slow suspects delay each other by minutes, and not by hours.
 	shortLead, lineTime = time.Second, 30 * time.Second
 	// A process that has outlasted its time gets leadFactor times as much after the next crash, up to maxLead. So a step
-	// that kills its node slowly is at the front in the end.
+	// that crashes its node slowly is at the front in the end.
 	leadFactor = 8
 	// maxLead is the longest time for which a suspect keeps others waiting.
 	maxLead = 10 * time.Minute

@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/crashtest/internal/process"
 )
 
-// The work of poisoners ends their node.
+// The work of poisoners is poison messages: it ends their node.
 var (
 	poisoners = &cajun.Kind{Name: "crash.v1.Poisoner", Delivery: guarantee.ExactlyOnce, Shards: 4}
 	once      = cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 1}}

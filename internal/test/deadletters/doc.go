@@ -1,2 +1,2 @@
-// Package deadletters tests work that keeps failing or kills its node, in whole clusters. It contains only tests.
+// Package deadletters tests work that keeps failing, and poison messages, in whole clusters. It contains only tests.
 package deadletters
