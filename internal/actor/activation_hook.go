@@ -76,7 +76,7 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 // takesHook reports whether the effects of a hook belong to the turn of c, which may be nil. They do if the hook has seen changes that
 // the transaction of c may still undo, or if that may store nothing at all.
 func (c *call) takesHook(mode hookEffects) bool {
-	return c != nil && c.transaction != nil && (c.activation.lock != nil || mode == dropTimers || c.isShown())
+	return c != nil && c.transaction != nil && (c.activation.lock != nil || mode == dropTimers || c.isPreview())
 }
 
 // runActivator runs OnActivate with runHook.

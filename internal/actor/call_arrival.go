@@ -272,10 +272,10 @@ func wanted(r *link.Request) rpc.Shape {
 	return rpc.ShapeReply
 }
 
-// accepted returns the shape that a method may have for a caller who expects this one. A transaction that is shown also waits for
+// accepted returns the shape that a method may have for a caller who expects this one. The transaction of a preview also waits for
 // one-way methods.
 func accepted(expected rpc.Shape, joined *transaction.CallData) rpc.Shape {
-	if joined != nil && joined.IsShown() {
+	if joined != nil && joined.IsPreview() {
 		return rpc.ShapeOneWay
 	}
 	return expected

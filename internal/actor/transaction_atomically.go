@@ -34,17 +34,17 @@ import (
 // Handlers do not need Atomically, because each turn is a transaction. Atomically refuses their
 // contexts.
 func (sys *System) Atomically(ctx context.Context, fn func(ctx context.Context) error) error {
-	return sys.transact(ctx, transaction.NotShown, "", fn)
+	return sys.transact(ctx, transaction.NoPreview, "", fn)
 }
 
-// Show is Atomically for a transaction that is shown. fn finds the changes so far with ShownParts, and returns an error unless
+// Preview is Atomically for the transaction of a preview. fn finds the changes so far with PreviewParts, and returns an error unless
 // they are to be stored. The handlers get the same call IDs in all transactions with this name.
-func (sys *System) Show(ctx context.Context, name string, showing transaction.Showing, fn func(ctx context.Context) error) error {
-	return sys.transact(ctx, showing, "shown/"+name, fn)
+func (sys *System) Preview(ctx context.Context, name string, preview transaction.Preview, fn func(ctx context.Context) error) error {
+	return sys.transact(ctx, preview, "shown/"+name, fn)
 }
 
-// transact implements Atomically and Show.
-func (sys *System) transact(ctx context.Context, showing transaction.Showing, name string, fn func(context.Context) error) error {
+// transact implements Atomically and Preview.
+func (sys *System) transact(ctx context.Context, preview transaction.Preview, name string, fn func(context.Context) error) error {
 	if IsInside(ctx) {
 		return rpc.FailedPrecondition("Atomically was called within a transaction: " +
 			"make the calls directly, because a transaction stores them together already").Err()
@@ -55,7 +55,7 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 		defer cancel()
 	}
 	var entry *admission.Entry
-	if showing == transaction.NotShown {
+	if preview == transaction.NoPreview {
 		var fail *rpc.Failure
 		entry, fail = sys.admit(ctx, sys.functions)
 		defer entry.Leave()
@@ -67,17 +67,17 @@ func (sys *System) transact(ctx context.Context, showing transaction.Showing, na
 	name = cmp.Or(name, fmt.Sprintf("atomically/%d/%x", age.Began, age.Random))
 	for attempt, refusesStorer := 0, false; ; attempt++ {
 		id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
-		locksReads := attempt > 0 || showing != transaction.NotShown
+		locksReads := attempt > 0 || preview != transaction.NoPreview
 		f := &function{name: name, entry: entry}
-		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Showing: showing}, sys.node, f, nil)
+		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Preview: preview}, sys.node, f, nil)
 		f.scope, s.place = s, transaction.RootPlace(1)
-		s.storer.isAllowed = !s.IsShown() && mayHaveStorer(attempt, refusesStorer)
+		s.storer.isAllowed = !s.IsPreview() && mayHaveStorer(attempt, refusesStorer)
 		retry, err := f.run(ctx, fn)
 		if retry == nil {
 			return err
 		}
 		if retry.Rerun() == rpc.NoPreview {
-			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNotShown).WithOutcome(guarantee.NotCommitted).Err()
+			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNoPreview).WithOutcome(guarantee.NotCommitted).Err()
 		}
 		age, refusesStorer = s.nextAge(), refusesStorer || s.refusesStorer()
 		if pause := retry.Pause(); pause > 0 {
@@ -99,7 +99,7 @@ type function struct {
 	// name is the ID from which those of the calls derive.
 	name  string
 	began time.Time
-	entry *admission.Entry // nil if the transaction is shown
+	entry *admission.Entry // nil if the transaction is a preview
 	// statements has those of the calls. retryBecause is the reason why the function must run again, or nil. scope.mu guards both.
 	statements   []state.Statement
 	retryBecause *rpc.Failure
@@ -146,8 +146,8 @@ func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ 
 	if err != nil && s.hasStorer() {
 		return s.retryWithoutStorer("its error may depend on changes that are not stored"), nil
 	}
-	if err != nil && s.IsShown() {
-		return f.checkShown(ctx, parts, err)
+	if err != nil && s.IsPreview() {
+		return f.checkPreview(ctx, parts, err)
 	}
 	statements, refusal := f.takeStatements(err, parts)
 	if refusal != nil {

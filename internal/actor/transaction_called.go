@@ -128,7 +128,7 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 	}
 	d, publishes := c.activation.durable, len(c.turn.afterCommit) > 0
 	if d == nil {
-		if publishes && c.transaction.Showing != transaction.Shown { // nothing of an actor without a state is undone
+		if publishes && c.transaction.Preview != transaction.StrictPreview { // nothing of an actor without a state is undone
 			c.runAfterCommit()
 		}
 		return nil, nil
@@ -137,7 +137,7 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 	if unstorable := d.encodeTurn(turn, c, r, e); unstorable != nil {
 		return nil, unstorable
 	}
-	if !turn.mustBeStored && !publishes && !isAwaited && (!c.isShown() || len(e.shown) == 0) {
+	if !turn.mustBeStored && !publishes && !isAwaited && (!c.isPreview() || len(e.previewTasks) == 0) {
 		return c.readParts(), nil
 	}
 	if fail := d.stopSharingIfCut(e.scope.Load(), &turn.Write); fail != nil {
@@ -154,8 +154,8 @@ func (c *call) writeParts(turn *encodedTurn, e *effects) ([]transaction.Part, *r
 	if fail != nil {
 		return nil, fail
 	}
-	if c.isShown() {
-		part.Shown = c.describeWrite(l, publishes)
+	if c.isPreview() {
+		part.Preview = c.describeWrite(l, publishes)
 	}
 	switch l.writes[l.present-1].isAtStorer = c.isStorer; {
 	case c.isLocal():

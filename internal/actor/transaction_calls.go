@@ -27,8 +27,8 @@ import (
 // transaction.
 func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 	o.HasWaited = true // the call may first wait for other calls of the function, or for the state store
-	if s.IsShown() {
-		if fail := s.joinShown(o); fail != nil {
+	if s.IsPreview() {
+		if fail := s.joinPreview(o); fail != nil {
 			return nil, fail
 		}
 	}
@@ -40,7 +40,7 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 	case o.Task.Kind != link.TaskCall:
 		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
 			"Atomically has returned, or let a handler send it", o.Method.Path())
-	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.IsShown() && !s.contains(o):
+	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.IsPreview() && !s.contains(o):
 		return nil, s.storeSeen()
 	}
 	o.Nested = true
@@ -165,8 +165,8 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	if s.Watch != nil {
 		return s.addSeen(changes.Seen, fail)
 	}
-	if fail != nil && s.IsShown() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
-		fail = notShown("%s: update all nodes", fail.Message)
+	if fail != nil && s.IsPreview() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
+		fail = noPreview("%s: update all nodes", fail.Message)
 	}
 	switch {
 	case fail == nil:

@@ -77,8 +77,8 @@ type preparedWrite struct {
 	state, base []byte
 	// after gets the result of the commit. It is nil if the write changes only the state.
 	after func(error)
-	// shown describes this write and those that it is based on, if the transaction is shown.
-	shown *linkv1.ShownPart
+	// preview describes this write and those that it is based on, if the transaction is a preview.
+	preview *linkv1.ShownPart
 }
 
 // admits reports whether a call belongs to the transaction.

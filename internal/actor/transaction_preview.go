@@ -19,18 +19,18 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file has what differs in a transaction that is shown: a person sees its changes before they are stored. Nothing may leave
+// This file has what differs in the transaction of a preview: a person sees its changes before they are stored. Nothing may leave
 // it, so all calls join it, and one-way calls become stored messages. What cannot be undone ends it.
 
-// ShownParts returns the parts of the transaction whose function of Show has got ctx.
-func ShownParts(ctx context.Context) []transaction.Part {
+// PreviewParts returns the parts of the transaction whose function of Preview has got ctx.
+func PreviewParts(ctx context.Context) []transaction.Part {
 	_, s := Inside(ctx)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.view.Parts()
 }
 
-// SkipNumbers makes Append leave gaps in the transaction whose function of Show has got ctx. The function calls it before any actor, and
+// SkipNumbers makes Append leave gaps in the transaction whose function of Preview has got ctx. The function calls it before any actor, and
 // must return an error.
 func SkipNumbers(ctx context.Context) {
 	_, s := Inside(ctx)
@@ -41,16 +41,16 @@ func SkipNumbers(ctx context.Context) {
 
 // skippedNumbers returns the gap before the next number of a log. It differs between logs, which may have the same next number.
 func (c *call) skippedNumbers(log string) int64 {
-	if !c.isShown() || !c.transaction.SkipsNumbers {
+	if !c.isPreview() || !c.transaction.SkipsNumbers {
 		return 0
 	}
 	return 1 + int64(crc32.ChecksumIEEE([]byte(c.activation.path()+"/"+log))%1000)
 }
 
-// checkShown is function.store for a transaction that is shown, and is undone because of err. It has locked all its actors. But an
+// checkPreview is function.store for the transaction of a preview, which is undone because of err. It has locked all its actors. But an
 // actor gives up its lock if it moves, or cannot reach this node. So the run may have seen only a part of another transaction, unless
 // the store still has the versions that it has read. A node without the store lets the node of one of the actors ask it.
-func (f *function) checkShown(ctx context.Context, reads []transaction.Part, err error) (retry *rpc.Failure, _ error) {
+func (f *function) checkPreview(ctx context.Context, reads []transaction.Part, err error) (retry *rpc.Failure, _ error) {
 	if retry = f.retried(); retry != nil || len(reads) < 2 {
 		return retry, err
 	}
@@ -71,9 +71,9 @@ func (f *function) checkShown(ctx context.Context, reads []transaction.Part, err
 	return nil, rpc.CallerError(ctx, time.Time{}, fail.WithOutcome(guarantee.NotCommitted).Err())
 }
 
-// checksPreview reports whether a request of storeParts comes from checkShown.
+// checksPreview reports whether a request of storeParts comes from checkPreview.
 func (c *call) checksPreview() bool {
-	return c.stores.IsShown() && !c.isDeduplicated && !slices.ContainsFunc(c.stores.parts, func(p transaction.Part) bool { return p.Writes() })
+	return c.stores.IsPreview() && !c.isDeduplicated && !slices.ContainsFunc(c.stores.parts, func(p transaction.Part) bool { return p.Writes() })
 }
 
 // checkForPreview answers such a request, and writes nothing. A node of v0.4.0 writes the unchanged record of the actor for the check.
@@ -103,35 +103,35 @@ func checkVersions(ctx context.Context, store state.Store, reads []transaction.P
 	return nil
 }
 
-// ErrNotShown is the cause of the error of Show for a transaction that cannot be undone.
-var ErrNotShown = errors.New("cajun: the call has no preview")
+// ErrNoPreview is the cause of the error of Preview for a transaction that cannot be undone.
+var ErrNoPreview = errors.New("cajun: the call has no preview")
 
-// notShown returns a failure that ends the whole transaction, even if a handler ignores it.
-func notShown(format string, args ...any) *rpc.Failure {
+// noPreview returns a failure that ends the whole transaction, even if a handler ignores it.
+func noPreview(format string, args ...any) *rpc.Failure {
 	return rpc.Because(rpc.NoPreview, "the call has no preview, and nothing was stored: "+format, args...)
 }
 
-// isShown reports whether a call belongs to a transaction that is shown.
-func (c *call) isShown() bool { return c.sort() == previewTurn }
+// isPreview reports whether a call belongs to the transaction of a preview.
+func (c *call) isPreview() bool { return c.sort() == previewTurn }
 
-// joinShown prepares a call that a handler or the function of Show makes.
-func (s *Scope) joinShown(o *rpc.Call) *rpc.Failure {
+// joinPreview prepares a call that a handler or the function of Preview makes.
+func (s *Scope) joinPreview(o *rpc.Call) *rpc.Failure {
 	switch {
 	case o.Method.Streams:
-		return s.abort(notShown("%s replies with a stream", o.Method.Path()))
+		return s.abort(noPreview("%s replies with a stream", o.Method.Path()))
 	case o.Method.OneWay && !o.Task.Kind.SetsTimer():
-		s.owner.showOneWay(o)
+		s.owner.previewOneWay(o)
 	}
 	return nil
 }
 
-// showOneWay implements scopeOwner. The call becomes a stored message.
-func (t *Turn) showOneWay(o *rpc.Call) {
+// previewOneWay implements scopeOwner. The call becomes a stored message.
+func (t *Turn) previewOneWay(o *rpc.Call) {
 	o.Task.Kind, o.Level = link.TaskAccept, max(o.Level, guarantee.AtLeastOnce)
 }
 
-// showOneWay implements scopeOwner. The function waits for the handler, because a person wants to see what that does.
-func (f *function) showOneWay(o *rpc.Call) {
+// previewOneWay implements scopeOwner. The function waits for the handler, because a person wants to see what that does.
+func (f *function) previewOneWay(o *rpc.Call) {
 	waits := *o.Method
 	waits.OneWay, waits.Reply = false, rpc.TypeOf[*emptypb.Empty]()
 	o.Method, o.Task.Kind = &waits, link.TaskCall
@@ -139,24 +139,24 @@ func (f *function) showOneWay(o *rpc.Call) {
 
 // cannotUndo reports whether the call of a preview may change an actor without a state.
 func (c *call) cannotUndo() bool {
-	return c.transaction.Showing == transaction.Shown && c.activation.shard.kind.newState == nil && !c.method.spec.Options.NoSideEffects
+	return c.transaction.Preview == transaction.StrictPreview && c.activation.shard.kind.newState == nil && !c.method.spec.Options.NoSideEffects
 }
 
 func (c *call) refuseUnstored() *rpc.Failure {
-	return notShown("%s may change an actor without a state, which nobody can undo: send it a message, or give the method the "+
+	return noPreview("%s may change an actor without a state, which nobody can undo: send it a message, or give the method the "+
 		"option NO_SIDE_EFFECTS", c.method.spec.Path())
 }
 
 // noteTask notes a message, a timer or a process of a turn, if a person may see it. The caller holds e.mu.
 func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
-	if !c.isShown() && c.sort() != hookTurn {
+	if !c.isPreview() && c.sort() != hookTurn {
 		return
 	}
-	shown := &linkv1.ShownTask{Message: proto.CloneOf(m)}
+	previewed := &linkv1.ShownTask{Message: proto.CloneOf(m)}
 	if task.Kind == link.TaskSchedule && task.Due == 0 {
-		shown.Message.DueNanos, shown.AfterNanos = 0, int64(task.After)
+		previewed.Message.DueNanos, previewed.AfterNanos = 0, int64(task.After)
 	}
-	e.shown = append(e.shown, shown)
+	e.previewTasks = append(e.previewTasks, previewed)
 }
 
 // adoptHook makes the messages and timers of a hook a part of the turn for which the actor is activated, or its instance is
@@ -170,7 +170,7 @@ func (c *call) adoptHook(hook *effects, replaces bool) {
 		e.stateOfHook = hook.stateOfHook
 	}
 	if e.changes = append(e.changes, hook.changes...); !replaces {
-		e.shown = hook.shown
+		e.previewTasks = hook.previewTasks
 	}
 }
 
@@ -178,16 +178,16 @@ func (c *call) adoptHook(hook *effects, replaces bool) {
 func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	d, w := c.activation.durable, &l.writes[l.present-1]
 	if w.previous > 0 {
-		w.shown = proto.CloneOf(l.writes[w.previous-1].shown)
+		w.preview = proto.CloneOf(l.writes[w.previous-1].preview)
 	} else {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		w.shown = &linkv1.ShownPart{Before: d.journal.State(), UsedCollections: d.journal.UsedCollections(), BeganNanos: c.began.UnixNano()}
+		w.preview = &linkv1.ShownPart{Before: d.journal.State(), UsedCollections: d.journal.UsedCollections(), BeganNanos: c.began.UnixNano()}
 	}
-	p := w.shown
+	p := w.preview
 	p.After, p.EndedNanos, p.Publishes = w.state, time.Now().UnixNano(), p.Publishes || publishes
-	p.Rows = append(p.Rows, w.effect.shownRows...)
-	if p.Tasks = append(p.Tasks, w.effect.shown...); w.effect.deletion.wanted {
+	p.Rows = append(p.Rows, w.effect.previewRows...)
+	if p.Tasks = append(p.Tasks, w.effect.previewTasks...); w.effect.deletion.wanted {
 		p.IsDeleted, p.Rows = true, nil
 		p.Tasks = slices.DeleteFunc(p.Tasks, func(t *linkv1.ShownTask) bool { // see clearActor
 			m := t.GetMessage()

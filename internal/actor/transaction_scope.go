@@ -83,8 +83,8 @@ type scopeOwner interface {
 	earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool)
 	// admitted returns the entry with which the code was admitted, or nil.
 	admitted() *admission.Entry
-	// showOneWay keeps a one-way call inside a transaction that is shown.
-	showOneWay(o *rpc.Call)
+	// previewOneWay keeps a one-way call inside the transaction of a preview.
+	previewOneWay(o *rpc.Call)
 }
 
 // methodOf identifies a method of one actor.
@@ -94,7 +94,7 @@ type methodOf struct {
 }
 
 func newScope(info transaction.Info, n *node, owner scopeOwner, relies *transaction.Versions) *Scope {
-	return &Scope{Info: info, node: n, owner: owner, isSequential: info.IsShown(), view: transaction.NewView(relies)}
+	return &Scope{Info: info, node: n, owner: owner, isSequential: info.IsPreview(), view: transaction.NewView(relies)}
 }
 
 // abort cancels the context of the handler, and returns why. The handler is undone and runs again. abort has no
@@ -181,7 +181,7 @@ func (t *Turn) owns(o *rpc.Call) bool {
 		return false
 	}
 	s := t.scope()
-	return alwaysJoins(o) || s != nil && (s.IsShown() || s.contains(o))
+	return alwaysJoins(o) || s != nil && (s.IsPreview() || s.contains(o))
 }
 
 // alwaysJoins reports whether a call of a handler belongs to its transaction, whichever actors that contains.

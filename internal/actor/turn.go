@@ -53,7 +53,7 @@ func (c *call) sort() turnSort {
 		return rootTurn
 	case c.transaction.Watch != nil:
 		return watchTurn
-	case c.transaction.IsShown():
+	case c.transaction.IsPreview():
 		return previewTurn
 	}
 	return joinedTurn

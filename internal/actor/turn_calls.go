@@ -95,7 +95,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 func (t *Turn) keepInside(o *rpc.Call) *rpc.Failure {
 	switch t.call.sort() {
 	case previewTurn:
-		return t.scope().joinShown(o)
+		return t.scope().joinPreview(o)
 	case watchTurn:
 		return joinWatched(o)
 	}

@@ -35,9 +35,9 @@ type effects struct {
 	endless []journal.Outgoing
 	// statements run on the program's tables in the commit of the transaction.
 	statements []state.Statement
-	// rows has the turn's changes of collections. It is nil until the handler uses one. shownRows describes them for a person.
-	rows      *collection.Turn
-	shownRows []*linkv1.ShownRow
+	// rows has the turn's changes of collections. It is nil until the handler uses one. previewRows describes them for a person.
+	rows        *collection.Turn
+	previewRows []*linkv1.ShownRow
 	// scope is the transaction of the handler's calls, or nil without such calls.
 	scope atomic.Pointer[Scope]
 	// hasQueried is true if the handler of a called actor has run a query. See Turn.BeforeQuery.
@@ -46,8 +46,8 @@ type effects struct {
 	hasReadNumbered bool
 	// deletion is set if the turn deletes the actor.
 	deletion deletion
-	// shown describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.
-	shown        []*linkv1.ShownTask
+	// previewTasks describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.
+	previewTasks []*linkv1.ShownTask
 	hasActivated bool
 	// hasReplaced is true if they contain those of both hooks, because the instance was replaced under a lock.
 	hasReplaced bool
@@ -129,7 +129,7 @@ func (e *effects) cancel(out *outbox.Outbox) {
 	for _, r := range e.reserved {
 		out.Sequencer.Finish(r.To, r.Sequence)
 	}
-	e.reserved, e.outbox, e.endless, e.changes, e.statements, e.rows, e.shownRows = nil, nil, nil, nil, nil, nil, nil
+	e.reserved, e.outbox, e.endless, e.changes, e.statements, e.rows, e.previewRows = nil, nil, nil, nil, nil, nil, nil
 }
 
 // AfterCommit calls f after the changes of the handler that ctx belongs to are stored. f must

@@ -71,7 +71,7 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 		if !c.method.spec.Options.NoSideEffects {
 			c.makeFinal(r) // nothing of an actor without a state is undone
 		}
-	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isShown() &&
+	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isPreview() &&
 		!c.isWatched() && c.beginRehearsal(r):
 		defer r.end(a.path())
 		if reply, counts, err := c.rehearse(ctx, r, req); counts {

@@ -266,7 +266,7 @@ func (c Collection) Delete(ctx context.Context, key string) error {
 
 // changeRow calls change, and notes it if a person sees the transaction. Only then, or after SendAll, does a change read the old row.
 func (a access) changeRow(key string, after []byte, isAppended bool, change func() error) error {
-	if !a.call.isShown() {
+	if !a.call.isPreview() {
 		return a.keepReceivers(key, after != nil, change)
 	}
 	found, err := a.Get(a.reading, a.spec.Number, []string{key}, func() []string { return nil })
@@ -276,11 +276,11 @@ func (a access) changeRow(key string, after []byte, isAppended bool, change func
 	if err != nil {
 		return err
 	}
-	shown := &linkv1.ShownRow{Collection: a.spec.Number, Key: []byte(key), After: after, IsAppended: isAppended}
+	previewed := &linkv1.ShownRow{Collection: a.spec.Number, Key: []byte(key), After: after, IsAppended: isAppended}
 	if before, exists := found[key]; exists {
-		shown.Before = append([]byte{}, before...)
+		previewed.Before = append([]byte{}, before...)
 	}
-	a.effects.shownRows = append(a.effects.shownRows, shown)
+	a.effects.previewRows = append(a.effects.previewRows, previewed)
 	return nil
 }
 
@@ -288,8 +288,8 @@ func (a access) changeRow(key string, after []byte, isAppended bool, change func
 func (c Collection) DeleteAll(ctx context.Context, span state.Span) error {
 	return useRows(ctx, c, true, func(a access) error {
 		found, err := a.DeleteAll(a.reading, a.spec.Number, span)
-		if found && err == nil && a.call.isShown() {
-			a.effects.shownRows = append(a.effects.shownRows,
+		if found && err == nil && a.call.isPreview() {
+			a.effects.previewRows = append(a.effects.previewRows,
 				&linkv1.ShownRow{Collection: a.spec.Number, Key: []byte(span.From), End: []byte(span.To)})
 		}
 		return err

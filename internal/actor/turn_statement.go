@@ -133,10 +133,10 @@ func Execute(ctx context.Context, s state.Statement) error {
 	if fail != nil {
 		return fail.Err()
 	}
-	if e := t.effects(); e != nil && t.call.isShown() {
+	if e := t.effects(); e != nil && t.call.isPreview() {
 		e.mu.Lock()
 		defer e.mu.Unlock()
-		e.shown = append(e.shown, &linkv1.ShownTask{Statement: transaction.EncodeStatement(s)})
+		e.previewTasks = append(e.previewTasks, &linkv1.ShownTask{Statement: transaction.EncodeStatement(s)})
 	}
 	return nil
 }

@@ -95,7 +95,7 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 	}
 	r.buffer = payload
 	if r.task = c.Task; c.Transaction != nil {
-		if r.task = (link.Task{Kind: link.TaskJoin}); c.Transaction.IsShown() {
+		if r.task = (link.Task{Kind: link.TaskJoin}); c.Transaction.IsPreview() {
 			r.task.Kind = link.TaskShow
 		}
 		if payload, err = transaction.EncodeCall(c.Transaction, payload); err != nil {

@@ -43,27 +43,27 @@ type Info struct {
 	Root string
 	// LockReads is true if the transaction also locks actors that it only reads.
 	LockReads bool
-	Showing   Showing
+	Preview   Preview
 	// SkipsNumbers makes Append leave gaps, so that a preview sees which values derive from its numbers. Such a run is never stored.
 	SkipsNumbers bool
 	// Watch is nil unless the transaction is a run of a watch. Nodes before protocol 4 must not get it.
 	Watch *Watch
 }
 
-// Showing tells whether the changes of a transaction are described before they are stored. All calls of its handlers then
+// Preview tells whether the changes of a transaction are described before they are stored. All calls of its handlers then
 // belong to it, whatever their level is.
-type Showing uint32
+type Preview uint32
 
 const (
-	NotShown Showing = iota
-	// Shown refuses what cannot be undone.
-	Shown
-	// ShownUnasked allows changes of actors without a state, because nobody has to approve the description.
-	ShownUnasked
+	NoPreview Preview = iota
+	// StrictPreview refuses what cannot be undone.
+	StrictPreview
+	// UnaskedPreview allows changes of actors without a state, because nobody has to approve the description.
+	UnaskedPreview
 )
 
-// IsShown reports whether the transaction is Shown or ShownUnasked.
-func (i *Info) IsShown() bool { return i.Showing != NotShown }
+// IsPreview reports whether the transaction is a StrictPreview or an UnaskedPreview.
+func (i *Info) IsPreview() bool { return i.Preview != NoPreview }
 
 // CommitID identifies a prepared commit. No two prepared commits have the same ID.
 type CommitID [16]byte
@@ -92,8 +92,8 @@ type Part struct {
 	// Mark is set together with Local. It identifies the state in the actor's memory, which has no version before it is stored.
 	// A call that comes back to the actor through another node has only the mark.
 	Mark uint64
-	// Shown describes the changes if the transaction is shown, and the part writes.
-	Shown *linkv1.ShownPart
+	// Preview describes the changes if the transaction is a preview, and the part writes.
+	Preview *linkv1.ShownPart
 }
 
 // Writes reports whether the part changes its actor.

@@ -84,7 +84,7 @@ func newDescription(ctx context.Context, kinds *schema.Registry, parts []transac
 func nameOf(k *schema.Kind) string { return string(k.Descriptor().FullName()) }
 
 func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part) (a changedActor, err error) {
-	a = changedActor{ShownPart: p.Shown, key: p.Commit.Actor.Key}
+	a = changedActor{ShownPart: p.Preview, key: p.Commit.Actor.Key}
 	if a.kind, err = kinds.Kind(ctx, p.Commit.Actor.Shard.Kind); err != nil {
 		return a, err
 	}
@@ -162,16 +162,16 @@ func (d *description) secrets() secrets {
 }
 
 // effects returns the effect with all values, and the one without hidden values.
-func (d *description) effects() (whole, shown *effectv1.Effect) {
+func (d *description) effects() (whole, visible *effectv1.Effect) {
 	d.learn()
 	whole, _ = d.effect(false, nil)
-	shown, ofStates := d.effect(true, d.secrets())
-	if proto.Size(shown) > maxBytes {
+	visible, ofStates := d.effect(true, d.secrets())
+	if proto.Size(visible) > maxBytes {
 		whole.Refusal = fmt.Sprintf("they have more than %d KiB: change less in one call", maxBytes>>10)
-		omitRows(shown, ofStates)
+		omitRows(visible, ofStates)
 	}
-	Refuse(shown, whole.GetRefusal())
-	return whole, shown
+	Refuse(visible, whole.GetRefusal())
+	return whole, visible
 }
 
 // omitRows keeps only the first changes of rows in an effect that nobody can approve.
@@ -217,10 +217,10 @@ func (d *description) effect(hides bool, secrets secrets) (e *effectv1.Effect, o
 	return e, ofStates
 }
 
-func describeTask(w *difference.Writer, shown *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
-	m := shown.GetMessage()
+func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
+	m := previewed.GetMessage()
 	if m == nil {
-		return describeStatement(w, shown.GetStatement(), secrets)
+		return describeStatement(w, previewed.GetStatement(), secrets)
 	}
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
 	if t.Receivers = outbox.DescribeAudience(m.GetAudience()); len(m.GetAudience().GetKeys()) > 0 {
@@ -252,7 +252,7 @@ func describeTask(w *difference.Writer, shown *linkv1.ShownTask, to receiver, se
 	case m.GetDueNanos() != 0:
 		t.Due = "at " + strings.Trim(w.String(time.Unix(0, m.GetDueNanos()).UTC().Format(time.RFC3339Nano)), `"`)
 	default:
-		t.Due = "in " + difference.ShortDuration(time.Duration(shown.GetAfterNanos()))
+		t.Due = "in " + difference.ShortDuration(time.Duration(previewed.GetAfterNanos()))
 	}
 	if m.GetEveryNanos() != 0 {
 		t.Due += ", every " + difference.ShortDuration(time.Duration(m.GetEveryNanos()))

@@ -1,6 +1,6 @@
 // Package effect shows what a call would change, and stores the call only with the changes that somebody has approved:
 //
-//  1. Runner.Try makes the call in a transaction that is shown (package actor). Its actors stay locked.
+//  1. Runner.Try makes the call in the transaction of a preview (package actor). Its actors stay locked.
 //  2. describe compares their states and rows, and lists their messages, timers and statements. A time that derives from the present
 //     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each run.
 //     If other values look like appended numbers, a probe finds out whether they are, and the call runs again (series.show).
@@ -43,7 +43,7 @@ type Runner struct {
 func (r *Runner) Dispatcher() dispatch.Ref { return dispatch.RefTo(r.Calls) }
 
 // ErrNoPreview is the cause of the error of a call whose effect cannot be shown.
-var ErrNoPreview = actor.ErrNotShown
+var ErrNoPreview = actor.ErrNoPreview
 
 // errUndo ends a transaction that is not to be stored.
 var errUndo = errors.New("effect: the changes are not approved")
@@ -51,9 +51,9 @@ var errUndo = errors.New("effect: the changes are not approved")
 // run is what one run of a transaction has changed.
 type run struct {
 	parts []transaction.Part
-	// shown has no values of hidden fields. whole has them, and only its signature leaves the node.
-	shown, whole *effectv1.Effect
-	integers     *integers
+	// visible has no values of hidden fields. whole has them, and only its signature leaves the node.
+	visible, whole *effectv1.Effect
+	integers       *integers
 }
 
 // errUnprobed ends a run that cannot be described without a probe.
@@ -77,26 +77,26 @@ type series struct {
 }
 
 // once makes one run.
-func (r *series) once(ctx context.Context, showing transaction.Showing, fn func(context.Context) error) error {
+func (r *series) once(ctx context.Context, preview transaction.Preview, fn func(context.Context) error) error {
 	if r.timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, r.timeout)
 		defer cancel()
 	}
-	return r.Calls.Actors.Show(ctx, r.name, showing, fn)
+	return r.Calls.Actors.Preview(ctx, r.name, preview, fn)
 }
 
-// show calls fn in a transaction that is shown, and stores it if decide returns nil.
-func (r *series) show(ctx context.Context, showing transaction.Showing, decide func(context.Context, *run) error) error {
+// describeAndDecide calls fn in the transaction of a preview, and stores it if decide returns nil.
+func (r *series) describeAndDecide(ctx context.Context, preview transaction.Preview, decide func(context.Context, *run) error) error {
 	var untimed *integers
-	err := r.once(ctx, showing, func(ctx context.Context) error {
+	err := r.once(ctx, preview, func(ctx context.Context) error {
 		result, err := r.describeRun(ctx)
 		switch {
 		case err != nil:
 			return err
-		case r.probed == nil && len(result.integers.matches) > 0 && showing == transaction.Shown:
+		case r.probed == nil && len(result.integers.matches) > 0 && preview == transaction.StrictPreview:
 			return errUnprobed
-		case r.earlier == nil && result.integers.timeUnit > 0 && showing == transaction.Shown:
+		case r.earlier == nil && result.integers.timeUnit > 0 && preview == transaction.StrictPreview:
 			untimed = result.integers
 			return errUntimed
 		}
@@ -111,13 +111,13 @@ func (r *series) show(ctx context.Context, showing transaction.Showing, decide f
 	default:
 		return err
 	}
-	return r.show(ctx, showing, decide)
+	return r.describeAndDecide(ctx, preview, decide)
 }
 
 // probe returns the integers of a run in which Append skips numbers. If that fails, there are none, so an approval binds all values.
 func (r *series) probe(ctx context.Context) *integers {
 	var result *run
-	err := r.once(ctx, transaction.Shown, func(ctx context.Context) (err error) {
+	err := r.once(ctx, transaction.StrictPreview, func(ctx context.Context) (err error) {
 		actor.SkipNumbers(ctx)
 		result, err = r.describeRun(ctx)
 		return cmp.Or(err, errUndo)
@@ -134,13 +134,13 @@ func (r *series) describeRun(ctx context.Context) (*run, error) {
 	if err := r.fn(ctx); err != nil {
 		return nil, err
 	}
-	result := &run{parts: actor.ShownParts(ctx)}
+	result := &run{parts: actor.PreviewParts(ctx)}
 	d, err := newDescription(ctx, r.Kinds, result.parts, r.request, began)
 	if err != nil {
 		return nil, err
 	}
 	d.numbers.probed, d.numbers.earlier, result.integers = r.probed, r.earlier, d.numbers.found
-	result.whole, result.shown = d.effects()
+	result.whole, result.visible = d.effects()
 	return result, nil
 }
 
@@ -155,17 +155,17 @@ func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Conte
 		return err
 	}
 	runs := &series{Runner: r, name: name, fn: fn}
-	return runs.show(ctx, transaction.Shown, func(_ context.Context, result *run) error {
-		if result.shown.GetRefusal() == "" {
-			result.shown.Id = hex.EncodeToString(key.sign([]byte(name), result.whole))
+	return runs.describeAndDecide(ctx, transaction.StrictPreview, func(_ context.Context, result *run) error {
+		if result.visible.GetRefusal() == "" {
+			result.visible.Id = hex.EncodeToString(key.sign([]byte(name), result.whole))
 		}
-		return check(result.shown)
+		return check(result.visible)
 	})
 }
 
 // Preview is StoreIf without storing.
 func (r *Runner) Preview(ctx context.Context, name string, fn func(context.Context) error) (e *effectv1.Effect, err error) {
-	if err := r.StoreIf(ctx, name, fn, func(shown *effectv1.Effect) error { e = shown; return errUndo }); !errors.Is(err, errUndo) {
+	if err := r.StoreIf(ctx, name, fn, func(visible *effectv1.Effect) error { e = visible; return errUndo }); !errors.Is(err, errUndo) {
 		return nil, err
 	}
 	return e, nil

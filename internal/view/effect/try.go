@@ -94,15 +94,15 @@ func (r *Runner) Try(ctx context.Context, c Proposal) (TryResult, error) {
 	if !c.Kind.HasState() && !c.Method.NoSideEffects() {
 		return t.tryUnknown(ctx)
 	}
-	showing := transaction.Shown
+	preview := transaction.StrictPreview
 	if c.IsUnasked {
-		showing = transaction.ShownUnasked
+		preview = transaction.UnaskedPreview
 	}
-	if err := t.run(ctx, showing, t.accepts); err != nil || t.result.IsStored || t.result.IsEmpty() {
+	if err := t.run(ctx, preview, t.accepts); err != nil || t.result.IsStored || t.result.IsEmpty() {
 		return t.result, err
 	}
 	first := t.latest
-	if err := t.run(ctx, showing, func(*run) bool { return false }); err != nil || t.result.IsStored || t.result.IsEmpty() {
+	if err := t.run(ctx, preview, func(*run) bool { return false }); err != nil || t.result.IsStored || t.result.IsEmpty() {
 		return t.result, err
 	}
 	if part := randomPart(first, t.latest); part != "" {
@@ -157,8 +157,8 @@ func (t *trial) call(ctx context.Context) error {
 }
 
 // run makes the call, and stores it if accept returns true.
-func (t *trial) run(ctx context.Context, showing transaction.Showing, accept func(*run) bool) error {
-	err := t.runs.show(ctx, showing, func(ctx context.Context, latest *run) error {
+func (t *trial) run(ctx context.Context, preview transaction.Preview, accept func(*run) bool) error {
+	err := t.runs.describeAndDecide(ctx, preview, func(ctx context.Context, latest *run) error {
 		t.latest = latest
 		if t.note(); !t.result.IsReplayed && !accept(t.latest) {
 			return errUndo
@@ -179,17 +179,17 @@ func (t *trial) isRemembered() bool { return !t.Method.NoSideEffects() && !t.has
 
 // note adds the latest run to the result.
 func (t *trial) note() {
-	t.result.Effect, t.result.IsReplayed = t.latest.shown, t.isRemembered()
+	t.result.Effect, t.result.IsReplayed = t.latest.visible, t.isRemembered()
 	for _, p := range t.latest.parts {
 		if p.Writes() { // at least the reply of a new call
 			t.result.IsReplayed = false
 		}
-		hadRows := len(p.Shown.GetUsedCollections()) > 0
-		if len(p.Shown.GetBefore()) > 0 || hadRows {
+		hadRows := len(p.Preview.GetUsedCollections()) > 0
+		if len(p.Preview.GetBefore()) > 0 || hadRows {
 			t.result.Existed = append(t.result.Existed, p.Commit.Actor)
 		}
-		if len(p.Shown.GetAfter()) > 0 || hadRows && !p.Shown.GetIsDeleted() ||
-			slices.ContainsFunc(p.Shown.GetRows(), func(r *linkv1.ShownRow) bool { return r.After != nil }) {
+		if len(p.Preview.GetAfter()) > 0 || hadRows && !p.Preview.GetIsDeleted() ||
+			slices.ContainsFunc(p.Preview.GetRows(), func(r *linkv1.ShownRow) bool { return r.After != nil }) {
 			t.result.Exists = append(t.result.Exists, p.Commit.Actor)
 		}
 	}
@@ -203,7 +203,7 @@ func (t *trial) accepts(r *run) bool {
 	case t.result.IsEmpty(), r.whole.GetRefusal() != "":
 		return false
 	}
-	return t.approval.approves(t.key, t.identity, r.whole) || t.Permit != nil && t.Permit(proto.CloneOf(r.shown))
+	return t.approval.approves(t.key, t.identity, r.whole) || t.Permit != nil && t.Permit(proto.CloneOf(r.visible))
 }
 
 // sign gives the result its IDs.
@@ -214,16 +214,16 @@ func (t *trial) sign(whole *effectv1.Effect) {
 
 // tryUnknown is Try for an actor without a state. Nobody can undo its call, so it runs only after the approval of its request.
 func (t *trial) tryUnknown(ctx context.Context) (TryResult, error) {
-	err := t.run(ctx, transaction.Shown, func(*run) bool { return false }) // returns the reply of an equal call, or is refused
+	err := t.run(ctx, transaction.StrictPreview, func(*run) bool { return false }) // returns the reply of an equal call, or is refused
 	t.hasNoStore = t.IsOperator && connect.CodeOf(err) == connect.CodeFailedPrecondition && rpc.OutcomeOf(err) == guarantee.NotExecuted
 	if !errors.Is(err, ErrNoPreview) && !t.hasNoStore {
 		return t.result, err
 	}
-	whole, shown := &effectv1.Effect{IsUnknown: true}, &effectv1.Effect{IsUnknown: true}
-	shown.Text = Text(shown)
-	if t.result.Effect = shown; t.accepts(&run{whole: whole, shown: shown}) {
-		err = t.run(ctx, transaction.ShownUnasked, func(*run) bool { return true })
-		t.result.Effect = shown
+	whole, visible := &effectv1.Effect{IsUnknown: true}, &effectv1.Effect{IsUnknown: true}
+	visible.Text = Text(visible)
+	if t.result.Effect = visible; t.accepts(&run{whole: whole, visible: visible}) {
+		err = t.run(ctx, transaction.UnaskedPreview, func(*run) bool { return true })
+		t.result.Effect = visible
 		return t.result, err
 	}
 	t.sign(whole)
