@@ -220,7 +220,7 @@ func (c *call) rank() memory.Rank {
 	switch task := c.task.Kind; {
 	case c.skipsHandler && task != link.TaskAccept && task != link.TaskSchedule && task != link.TaskScheduleCalendar:
 		return memory.Needed // the work of an operator, a removal, or the commit of a transaction
-	case c.isPolite() && len(c.Chain) == 0: // no other actor waits for it
+	case c.isWatchWithoutLocks() && len(c.Chain) == 0: // no other actor waits for it
 	case c.mayPassDrain(), c.transaction != nil:
 		return memory.Awaited
 	}

@@ -55,7 +55,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.extras().watermark, c.open = o.Watermark, o.Open
 	}
 	if o.Transaction != nil {
-		if c.extras().transaction = o.Transaction; !c.isPolite() {
+		if c.extras().transaction = o.Transaction; !c.isWatchWithoutLocks() {
 			s.node.transactions.AddCalled(o.Transaction.ID, s.node.id)
 		}
 	}

@@ -87,7 +87,7 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		}
 		// The activation may have left memory meanwhile. Then the next loop creates another one.
 		gone, fail := a.enqueue(c)
-		if fail == nil && (c.transaction != nil || c.stores != nil) && !c.isPolite() {
+		if fail == nil && (c.transaction != nil || c.stores != nil) && !c.isWatchWithoutLocks() {
 			a.woundYounger(c)
 		}
 		if !gone {

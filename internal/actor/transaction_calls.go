@@ -139,7 +139,7 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 // a failure if the transaction has ended, because nobody would tell that node the decision.
 func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failure {
 	switch {
-	case s.IsPolite():
+	case s.IsWatchWithoutLocks():
 		return nil // no actor waits for a decision, and the call relies on no version
 	case !s.node.transactions.AddCalled(s.ID, to.Session):
 		return retryTransaction("it has ended before the call")

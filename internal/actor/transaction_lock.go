@@ -291,7 +291,7 @@ func (c *call) overtakes(other *call) bool {
 func (a *activation) isNeededByOlder(age transaction.Age) bool {
 	return a.hasQueuedLocked(func(c *call) bool {
 		t := c.transactionInfo()
-		return t != nil && t.Age.Before(age) && !t.IsPolite()
+		return t != nil && t.Age.Before(age) && !t.IsWatchWithoutLocks()
 	})
 }
 

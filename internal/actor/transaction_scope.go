@@ -211,7 +211,7 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
 	a := c.activation
 	a.mu.Lock()
-	needed := c.isPolite() && a.hasQueuedLocked((*call).passesWatches) || a.isNeededByOlder(s.Age)
+	needed := c.isWatchWithoutLocks() && a.hasQueuedLocked((*call).passesWatches) || a.isNeededByOlder(s.Age)
 	a.mu.Unlock()
 	if needed {
 		t.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))

@@ -164,7 +164,7 @@ func (a *activation) giveWay(w *linkv1.Wait) bool {
 	}
 	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
 		t := own.turn
-		if t.call.isPolite() || own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil {
+		if t.call.isWatchWithoutLocks() || own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil {
 			t.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
 		}
 	}

@@ -5,18 +5,20 @@ import "time"
 // This file keeps runs of watches out of the way of other work. A writer wakes the watches of its actor before its handler runs. If
 // that handler then calls an actor whose watched handler waits for the writer's actor, both would wait for ever.
 
-// isPolite reports whether a call belongs to a run of a watch without locks.
-func (c *call) isPolite() bool { return c.transaction != nil && c.transaction.IsPolite() }
-
-// passesWatches reports whether a polite turn that calls other actors must give way to the call. A writer would spoil the run
-// anyway, and a handler that waits for the call may be the one that the turn waits for.
-func (c *call) passesWatches() bool {
-	return !c.isPolite() && (c.nested || !c.method.spec.Options.NoSideEffects)
+// isWatchWithoutLocks reports whether a call belongs to a run of a watch without locks.
+func (c *call) isWatchWithoutLocks() bool {
+	return c.transaction != nil && c.transaction.IsWatchWithoutLocks()
 }
 
-// callingWatch returns the running call if it is polite, and its handler has called an actor. The caller holds a.mu.
+// passesWatches reports whether a turn of a watch without locks that calls other actors must give way to the call. A writer would spoil the run
+// anyway, and a handler that waits for the call may be the one that the turn waits for.
+func (c *call) passesWatches() bool {
+	return !c.isWatchWithoutLocks() && (c.nested || !c.method.spec.Options.NoSideEffects)
+}
+
+// callingWatch returns the running call if it is of a watch without locks, and its handler has called an actor. The caller holds a.mu.
 func (a *activation) callingWatch() *call {
-	if c := a.current; c != nil && c.isPolite() {
+	if c := a.current; c != nil && c.isWatchWithoutLocks() {
 		if s := c.turn.scope(); s != nil && s.hasCalled.Load() {
 			return c
 		}
@@ -24,19 +26,20 @@ func (a *activation) callingWatch() *call {
 	return nil
 }
 
-// meetWatches lets a new call pass a polite turn. Turn.enlist does that for the calls that have come earlier. The caller holds a.mu.
+// meetWatches lets a new call pass a turn of a watch without locks. Turn.enlist does that for the calls that have come earlier. The caller
+// holds a.mu.
 func (a *activation) meetWatches(c *call) {
-	if c.isPolite() && (a.phase == phaseRunning || a.lock != nil) {
+	if c.isWatchWithoutLocks() && (a.phase == phaseRunning || a.lock != nil) {
 		a.woundLater(c, nil)
 	} else if running := a.callingWatch(); running != nil && c.passesWatches() {
 		running.turn.retry(retryTransaction("another call needs %s", a.self.Kind()))
 	}
 }
 
-// patience is how long a polite call waits behind the same polite turn before it suspects a deadlock.
+// patience is how long a call of a watch without locks waits behind the same turn of another one before it suspects a deadlock.
 const patience = 50 * time.Millisecond
 
-// woundLater is woundYounger for a polite call. Many watches read the same actors, and few of them wait for each other. With
+// woundLater is woundYounger for a call of a watch without locks. Many watches read the same actors, and few of them wait for each other. With
 // woundYounger, they would hardly ever finish. before is the call behind which c has waited at the last look.
 func (a *activation) woundLater(c, before *call) {
 	time.AfterFunc(patience, func() {

@@ -11,9 +11,9 @@ type Watch struct {
 	IsLog bool
 }
 
-// IsPolite reports whether the transaction is a run of a watch without locks. Such a run makes no other transaction run again, and
+// IsWatchWithoutLocks reports whether the transaction is a run of a watch without locks. Such a run makes no other transaction run again, and
 // no writer waits while it calls other actors.
-func (i *Info) IsPolite() bool { return i.Watch != nil && !i.LockReads }
+func (i *Info) IsWatchWithoutLocks() bool { return i.Watch != nil && !i.LockReads }
 
 // Stamp names the state of an actor until its next turn that may change it.
 type Stamp struct {
