@@ -6,7 +6,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 )
 
-// Undoer is implemented by actors that derive fields from their state, such as a sum or a set of names. An undo restores only the
+// Undoer is implemented by actors that derive fields from their state, such as a sum or a set of names. An undo (rollback) restores only the
 // state: after an error, a collision of transactions, a refused commit or a preview. OnUndo then runs before the next handler, once
 // for one or more undos, and computes these fields again. It must not change the state. Its messages and timers are dropped.
 //
