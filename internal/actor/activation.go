@@ -200,7 +200,7 @@ func (a *activation) warnOfLoss(text string, others ...any) {
 // runTurns runs the turns of the actor, and passes them on. A commit has these stages:
 //
 //  1. A handler runs (runStages). The actors that it changes by calls are locked for its transaction (endJoined).
-//  2. It returns. The changes of all these actors are handed over at once, and the actors are free (stage).
+//  2. It returns. The changes of all these actors are staged at once, and the actors are free (stage).
 //  3. Actors with a common unstored transaction are a group. Their next turns may join it (package group).
 //  4. The mailboxes are empty, or 1 ms has passed: one store transaction takes the group. Its actors go on meanwhile.
 //  5. It is stored, and replies and messages leave (answerStored). If it was refused, the calls run again (retryTurn).

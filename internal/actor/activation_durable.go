@@ -29,7 +29,7 @@ type durable struct {
 	participant *group.Participant
 	// root is the transaction of staged turns that have changed actors on other nodes, or nil. participant guards it.
 	root *rootTransaction
-	// reply waits for the commit of the present turn. It is nil if the turn was not handed over.
+	// reply waits for the commit of the present turn. It is nil if the turn was not staged.
 	reply *group.HeldReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool

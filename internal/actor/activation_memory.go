@@ -147,15 +147,15 @@ func (d *durable) size() int {
 // A large actor then keeps its room until that turn is stored.
 func (a *activation) entered() (finish func()) {
 	endTurn := a.shard.node.room.Entered()
-	handedOver := func() {
+	afterTurn := func() {
 		defer endTurn()
 		a.durable.reserveForCommit()
 	}
 	return func() {
 		if a.lock != nil && a.durable.size() >= largeSize {
-			a.lock.ended = handedOver
+			a.lock.ended = afterTurn
 		} else {
-			handedOver()
+			afterTurn()
 		}
 	}
 }

@@ -21,7 +21,7 @@
 //  1. Turn.Join begins it with the first call of a handler (turn_calls.go). The actor of this handler is the root.
 //  2. activation.follow sets each called actor to the state that the call lists. call.endJoined locks it with its changes
 //     (transaction_called.go, transaction_lock.go).
-//  3. The root's turn ends. The called actors of its node are handed over with it (transaction_root.go). If a busy actor is on
+//  3. The root's turn ends. The called actors of its node are staged with it (transaction_root.go). If a busy actor is on
 //     another node, that node stores the transaction instead (transaction_storer.go).
 //  4. node.Decide tells the result to the actors that are still locked (transaction_decision.go).
 //

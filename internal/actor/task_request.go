@@ -53,7 +53,7 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 		return rpc.Failed(fail)
 	}
 	if fail := d.checkSize(w); fail != nil {
-		return rpc.Failed(notHandedOver(noRoomBeside(fail), w.Callback()))
+		return rpc.Failed(notStaged(noRoomBeside(fail), w.Callback()))
 	}
 	if kind.NamesMethod() && !kind.SetsTimer() && c.method.process != nil {
 		defer a.wakeBackground() // the handler only stores the start, so both turns can share a commit

@@ -280,7 +280,7 @@ func (s *Shard) Store(key string, u outbox.Update) {
 	}
 }
 
-// submitUpdates hands over the pending updates of the actor's messages.
+// submitUpdates stages the pending updates of the actor's messages.
 func (a *activation) submitUpdates() {
 	a.mu.Lock()
 	w := a.background.work()
@@ -292,7 +292,7 @@ func (a *activation) submitUpdates() {
 	}
 }
 
-// submitUpdate hands over an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
+// submitUpdate stages an update. If it cannot be stored, the actor is loaded again, and the outbox repeats the update.
 func (a *activation) submitUpdate(u outbox.Update) {
 	d := a.durable
 	if len(u.Changes) == 0 {

@@ -278,7 +278,7 @@ func (c *call) storeTransaction() rpc.Result {
 	if !own.IsAtStorer() && d.flush() != nil || d == nil {
 		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
 	}
-	if a.lock != nil { // also without a change, because the hand-over ends the lock
+	if a.lock != nil { // also without a change, because the staging ends the lock
 		parts = append(parts, transaction.Part{ID: own.ID, Local: newCalledActor(d)})
 	}
 	turn := &journal.Write{Cause: journal.ByRequest, Statements: c.stores.statements}

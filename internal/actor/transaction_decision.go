@@ -144,7 +144,7 @@ func (l *actorLock) settle() error {
 	}
 	inMemory := stored
 	if l.isStaged && l.writes[stored-1].of != d {
-		inMemory = 0 // the actor was loaded after the hand-over, so it has what has become of the write
+		inMemory = 0 // the actor was loaded after the staging, so it has what has become of the write
 	}
 	switch {
 	case err != nil:

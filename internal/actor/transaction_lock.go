@@ -47,7 +47,7 @@ type actorLock struct {
 	ended func()
 	// root is set if the transaction has a storer, and the actor is the root. See transaction_storer.go.
 	root *remoteRoot
-	// isStaged is true after the hand-over on this node, and stored is the number of the write that belongs to the
+	// isStaged is true after the staging on this node, and stored is the number of the write that belongs to the
 	// transaction. The actor's group guards both.
 	isStaged bool
 	stored   int

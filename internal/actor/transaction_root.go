@@ -139,7 +139,7 @@ func (c *call) checkReads() *rpc.Failure {
 		return retry
 	}
 	if s := c.turn.scope(); s != nil {
-		if fail := c.handOverReads(s); fail != nil {
+		if fail := c.stageReads(s); fail != nil {
 			return fail
 		}
 	}
@@ -155,8 +155,8 @@ func (c *call) checkReads() *rpc.Failure {
 	return nil
 }
 
-// handOverReads makes the next commit of the root compare the versions that its failed handler has read.
-func (c *call) handOverReads(s *Scope) *rpc.Failure {
+// stageReads makes the next commit of the root compare the versions that its failed handler has read.
+func (c *call) stageReads(s *Scope) *rpc.Failure {
 	if s.hasStorer() {
 		return s.retryWithoutStorer("its failure may depend on changes that are not stored")
 	}
@@ -171,13 +171,13 @@ func (c *call) handOverReads(s *Scope) *rpc.Failure {
 	c.turn.effect.durable = d
 	fail := d.stage(&journal.Write{Cause: journal.ByRefusal}, s, parts, nil)
 	if fail == nil {
-		s.handedOver(parts)
+		s.afterStaging(parts)
 	}
 	return fail
 }
 
-// handedOver frees the called actors of this node after the hand-over of the root's turn.
-func (s *Scope) handedOver(parts []transaction.Part) {
+// afterStaging frees the called actors of this node after the staging of the root's turn.
+func (s *Scope) afterStaging(parts []transaction.Part) {
 	d := decisionOf(parts)
 	remote := s.isShared()
 	for _, p := range parts {
@@ -244,7 +244,7 @@ func (d *durable) hasStill(read transaction.Version) bool {
 	return read.Number == d.journal.Check().Version && d.journal.Waiting() == 0
 }
 
-// remoteParts returns the parts whose commits the root has to store, because their actors are not handed over with it.
+// remoteParts returns the parts whose commits the root has to store, because their actors are not staged with it.
 func remoteParts(parts []transaction.Part) (remote []transaction.Part) {
 	for i := range parts {
 		if parts[i].Local == nil {
@@ -254,7 +254,7 @@ func remoteParts(parts []transaction.Part) (remote []transaction.Part) {
 	return remote
 }
 
-// calledParts returns the parts of the actors that are handed over with the root.
+// calledParts returns the parts of the actors that are staged with the root.
 func calledParts(parts []transaction.Part) (called []group.Called) {
 	for i := range parts {
 		p := &parts[i]

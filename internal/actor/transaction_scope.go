@@ -31,7 +31,7 @@ type Scope struct {
 	earlierReceivers []rpc.ActorID
 	// root is the transaction that this node stores. It is nil for the handler of a called actor.
 	root *rootTransaction
-	// isStaged is true after the hand-over of the turn. The lock of the root guards it.
+	// isStaged is true after the staging of the turn. The lock of the root guards it.
 	isStaged bool
 	// isSequential is true if no calls of the handler may overlap.
 	isSequential bool

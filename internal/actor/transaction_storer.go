@@ -24,7 +24,7 @@ import (
 //	  |<-- reply, ID of the change ---------| the actor is locked, and its change stays at the storer
 //	  | the handler returns: its actor is   |
 //	  | locked until the decision           |
-//	  |-- the changes of all other actors ->| the actor is handed over with them, and is free
+//	  |-- the changes of all other actors ->| the actor is staged with them, and is free
 //	  |<-- stored --------------------------|
 //
 // A function of Atomically takes the place of the root's handler. A transaction has one storer at most, and gets none after a

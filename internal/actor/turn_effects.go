@@ -210,7 +210,7 @@ func (e *effects) deliver(a *activation) {
 // loseEffects is for a turn whose commit has failed with err. If its result is unknown, the outbox finds it out.
 func (c *call) loseEffects(e *effects, err error) {
 	a := c.activation
-	if out := a.shard.outbox; errors.Is(err, storedtask.ErrNotHandedOver) {
+	if out := a.shard.outbox; errors.Is(err, storedtask.ErrNotStaged) {
 		e.cancel(out)
 	} else if e != nil {
 		out.Unconfirmed(a.self.key, e.reserved)

@@ -13,7 +13,7 @@ import (
 
 // This file ends a turn after its handler has returned, and encodes what it has changed.
 
-// endRoot ends the turn of a call that belongs to no transaction of another actor. It hands the changes over, unless the turn has
+// endRoot ends the turn of a call that belongs to no transaction of another actor. It stages the changes, unless the turn has
 // no answer.
 func (c *call) endRoot(r rpc.Result) rpc.Result {
 	a := c.activation
@@ -78,7 +78,7 @@ func (c *call) turnFailure(fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 	return c.actualOutcome(fail)
 }
 
-// submitTurn hands over the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
+// submitTurn stages the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
 // commit, it is undone, and the caller gets the reason.
 func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	a, fail := d.activation, r.Fail

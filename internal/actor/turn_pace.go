@@ -9,7 +9,7 @@ import (
 
 // This file decides whether the next turn of an actor waits for a commit with statements.
 
-// noteStatements is called when a transaction that has changed the actor was handed over. own has the statements that the actor has
+// noteStatements is called when a transaction that has changed the actor was staged. own has the statements that the actor has
 // added, also by its calls.
 func (a *activation) noteStatements(own []state.Statement) {
 	isFar := a.pace.step()

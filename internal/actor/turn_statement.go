@@ -16,7 +16,7 @@ import (
 )
 
 // This file contains the statements of handlers on the program's own tables. Statements travel with the replies of called actors to
-// the root, in the order in which they were added. The root or the storer hands them over with its turn. If the store refuses one,
+// the root, in the order in which they were added. The root or the storer stages them with its turn. If the store refuses one,
 // package group stores the transactions that do not depend on it.
 
 const (

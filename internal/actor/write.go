@@ -44,7 +44,7 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 		_ = d.participant.Settle() // the reply gets the error
 	}
 	if s != nil {
-		s.handedOver(parts)
+		s.afterStaging(parts)
 	}
 	return r
 }
@@ -54,7 +54,7 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, reply *group.HeldReply) *rpc.Failure {
 	a, after := d.activation, d.finish(w)
 	if l := a.lock; l != nil && (s == nil || s.ID != l.ID) {
-		return notHandedOver(rpc.Unavailable("nothing was stored, because a transaction has locked the actor"), after)
+		return notStaged(rpc.Unavailable("nothing was stored, because a transaction has locked the actor"), after)
 	}
 	a.shard.node.workers.Yield(a) // the group may wait for the state store
 	var shared group.Joiner
@@ -62,12 +62,12 @@ func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, re
 	if s != nil {
 		shared, called = &joining{durable: d, scope: s, parts: remoteParts(parts)}, calledParts(parts)
 	}
-	if err := d.participant.HandOver(*w, called, shared, after, reply); err != nil {
+	if err := d.participant.Stage(*w, called, shared, after, reply); err != nil {
 		fail := undoneBy(err)
 		if s != nil {
 			fail = retryTransaction("%v", err).WithCause(err)
 		}
-		return notHandedOver(fail, after)
+		return notStaged(fail, after)
 	}
 	if w.ChangesItems() {
 		d.participant.Lock()
@@ -132,10 +132,10 @@ func (d *durable) settle() error {
 	return d.participant.Settle()
 }
 
-// notHandedOver returns a failure, and tells it to after, which may be nil.
-func notHandedOver(fail *rpc.Failure, after func(error)) *rpc.Failure {
+// notStaged returns a failure, and tells it to after, which may be nil.
+func notStaged(fail *rpc.Failure, after func(error)) *rpc.Failure {
 	if after != nil {
-		after(fmt.Errorf("%w: %s", storedtask.ErrNotHandedOver, fail.Message))
+		after(fmt.Errorf("%w: %s", storedtask.ErrNotStaged, fail.Message))
 	}
 	return fail
 }

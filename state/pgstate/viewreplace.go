@@ -48,7 +48,7 @@ func (r *replacement) apply(ctx context.Context) error {
 		if _, err := r.tx.Exec(ctx, r.create(added, "security_barrier")); err != nil {
 			return err
 		}
-		if err := r.handOver(ctx, "view "+added.String()); err != nil {
+		if err := r.giveToOwner(ctx, "view "+added.String()); err != nil {
 			return err
 		}
 		r.relations, r.changed = append(r.relations, added), append(r.changed, added)
@@ -94,7 +94,7 @@ func (r *replacement) createObjects(ctx context.Context) error {
 			// An administrator who is no superuser must be a member of the role.
 			return fmt.Errorf("%w: let an administrator run: grant %s to current_user; %s", err, view.Quote(r.role), create)
 		}
-		if err := r.handOver(ctx, "schema "+view.Quote(r.Schema)); err != nil {
+		if err := r.giveToOwner(ctx, "schema "+view.Quote(r.Schema)); err != nil {
 			return err
 		}
 	}
@@ -116,16 +116,16 @@ func (r *replacement) createObjects(ctx context.Context) error {
 	for _, o := range objects {
 		added = append(added, o.Sort+" "+o.SQL)
 	}
-	return r.handOver(ctx, added...)
+	return r.giveToOwner(ctx, added...)
 }
 
 // changeOwners returns the statements that give objects to the owner of the store's tables, if the node keeps its rights on them.
 const changeOwners = `select format('alter %s owner to %s', o, c.relowner::regrole) from pg_class c, unnest($2::text[]) o
 where c.oid = format('%I.actors', $1::text)::regclass and pg_get_userbyid(c.relowner) <> current_user and pg_has_role(c.relowner, 'usage')`
 
-// handOver gives new objects to the owner of the store's tables. Otherwise, after one start as an administrator or as a member of
+// giveToOwner gives new objects to the owner of the store's tables. Otherwise, after one start as an administrator or as a member of
 // that role, the other nodes could not change them.
-func (r *replacement) handOver(ctx context.Context, objects ...string) error {
+func (r *replacement) giveToOwner(ctx context.Context, objects ...string) error {
 	return runGenerated(ctx, r.tx, changeOwners, r.Store, objects)
 }
 

@@ -106,7 +106,7 @@ func (m *model) continues(s *state, t int, try try) {
 			known = s.store[c.actor]
 		}
 		repeats := c.key && known != (changes{})
-		// If another node than the root's stores the transaction, it frees only the busy actor at the hand-over.
+		// If another node than the root's stores the transaction, it frees only the busy actor at the staging.
 		local := n == int(x.node) && (x.node == x.home || m.storer && c.actor == p.calls[p.busy].actor)
 		// The node of the busy actor becomes the one that stores the transaction, unless the root's node has changes of it.
 		moves := m.storer && x.node == x.home && !local && int(x.step) == p.busy && !c.reads && !repeats &&
@@ -202,7 +202,7 @@ func (m *model) ends(s *state, t int, try try) {
 		try(func(u *state) { m.undo(u, t) }, "node %d refuses to store T%d, which runs again", n, t)
 	}
 	if valid {
-		try(func(u *state) { m.handOver(u, t, n) }, "T%d is handed over on node %d, whose actors are free", t, n)
+		try(func(u *state) { m.stage(u, t, n) }, "T%d is staged on node %d, whose actors are free", t, n)
 	}
 }
 

@@ -19,10 +19,10 @@ func (m model) explore(max int) (problem string, trace []string, states int) {
 		}}.explore(max)
 }
 
-// TestHandOverModel checks that no order of events stores a transaction partly or twice, shows what is not stored, or
+// TestStagingModel checks that no order of events stores a transaction partly or twice, shows what is not stored, or
 // blocks an actor for ever. The numbers of crashes and of shards taken from live owners are those of the quick test.
 // CAJUN_TESTS=all searches one crash in their place, and with CAJUN_ROUNDS=2 one crash and one such shard in each scene.
-func TestHandOverModel(t *testing.T) {
+func TestStagingModel(t *testing.T) {
 	for name, c := range map[string]scene{
 		"two payers, one shop":                 {calls: "0,1/2,1", takes: 1},
 		"opposite transfers":                   {calls: "0,1/1,0"},
@@ -81,8 +81,8 @@ func (c scene) search(t *testing.T) {
 	}
 }
 
-// TestHandOverNeedsEachRule checks that the model finds an error without any one of its rules.
-func TestHandOverNeedsEachRule(t *testing.T) {
+// TestStagingNeedsEachRule checks that the model finds an error without any one of its rules.
+func TestStagingNeedsEachRule(t *testing.T) {
 	payers := scene{calls: "0,1/2,1"}
 	remote := scene{calls: "0,2/1,2", away: true}
 	storer := scene{calls: "0,2/1,2", away: true, storer: true}
@@ -95,8 +95,8 @@ func TestHandOverNeedsEachRule(t *testing.T) {
 		want    string
 	}{
 		{"a call locks the actor until the outermost handler has returned", lockUntilReturn, payers, storedPartly},
-		{"the hand-over checks what the transaction has read", readsAreCurrent, scene{calls: "0,r1,2/1,2"}, notSerializable},
-		{"the hand-over checks that the called actors are still in memory", calledActorsRemain, payers, notSerializable},
+		{"the staging checks what the transaction has read", readsAreCurrent, scene{calls: "0,r1,2/1,2"}, notSerializable},
+		{"the staging checks that the called actors are still in memory", calledActorsRemain, payers, notSerializable},
 		{"a further call finds the state that the transaction has seen before", callsSeeOneState,
 			scene{calls: "0,1/2,r1,1", takes: 1}, notSerializable},
 		{"who has seen an unstored change is stored with it", groupsAreLinked, payers, storedPartly},

@@ -10,7 +10,7 @@ import (
 // This file contains the second model: calls that their callers give up, and transactions that wait for each other. Unlike
 // the first model, it has each call with its view, each lock with its prepared changes, and the ages of transactions. It has
 // no crashes, and the store decides a write in one step. late_calls_test.go, late_parallel_test.go, late_store_test.go and
-// late_waits_test.go contain its events. See docs/model/handover.md.
+// late_waits_test.go contain its events. See docs/model/staging.md.
 
 // These are the limits of the second model. A transaction has two runs, so that a late call can meet the next attempt.
 const maxCalls, runs = 6, 2 * transactions
@@ -93,7 +93,7 @@ const (
 	sentPart    // the commit or the version, which any node can store or compare
 	localPart   // the same, and a reference to an actor on the root's node
 	storerPart  // only the ID of a change that stays at the storer
-	checkedPart // the version of a local actor that was only read, as the hand-over has found it
+	checkedPart // the version of a local actor that was only read, as the staging has found it
 )
 
 // unstored is the version of a state that is not stored. No actor ever has it.
@@ -157,7 +157,7 @@ type lock struct {
 	chain              value
 	isAtStorer, isSent bool
 	isLost             bool // the actor was loaded again
-	// isStaged is true after the hand-over. mustAsk is true if the actor has to find out the result in the store.
+	// isStaged is true after the staging. mustAsk is true if the actor has to find out the result in the store.
 	isStaged, mustAsk bool
 }
 

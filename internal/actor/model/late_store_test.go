@@ -4,7 +4,7 @@ package model
 
 import "slices"
 
-// This file contains the events of the second model after the root has returned: the hand-over, the commit and the decision.
+// This file contains the events of the second model after the root has returned: the staging, the commit and the decision.
 
 // rootReturns adds the event in which the root's handler or the function of Atomically returns.
 func (g *stepper) rootReturns(r int) {
@@ -16,10 +16,10 @@ func (g *stepper) rootReturns(r int) {
 	case f.spoiled:
 		g.step(label{"{T} has seen a change that is undone", r, 0, 0}, func(u *world) { g.interrupt(u, r, 0) })
 	case storer < 0:
-		g.step(label{"{T} returns, and is handed over at actor {n}", r, 0, at.actor}, func(u *world) {
+		g.step(label{"{T} returns, and is staged at actor {n}", r, 0, at.actor}, func(u *world) {
 			g.prepare(u, r, 0, at.change)
 			g.askToStore(u, r, at.actor)
-			g.handOver(u, r)
+			g.stage(u, r)
 		})
 	case g.w.cells[at.actor].staged == 0: // see handToStorer
 		g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *world) {
@@ -132,12 +132,12 @@ func (g *stepper) requestArrives(r int) {
 			}
 		}
 		view[a].form, view[a].base = localPart, e.value
-		g.handOver(u, r)
+		g.stage(u, r)
 	})
 }
 
-// handOver stages the local parts of a run, and frees their actors. It follows Participant.HandOver.
-func (m *lateModel) handOver(u *world, r int) {
+// stage stages the local parts of a run, and frees their actors. It follows Participant.Stage.
+func (m *lateModel) stage(u *world, r int) {
 	x := &u.runs[r]
 	view := &x.frames[0].view
 	for a, p := range view {

@@ -58,7 +58,7 @@ func TestLateCallsModel(t *testing.T) {
 		"opposite transfers":                           oppositeTransfer,
 		"opposite transfers with faults":               {calls: "0(1)/1(0)", timeouts: 1, faults: 1},
 		"a late call between a root's read and write":  {calls: "0(1(2),r2,2)/2", timeouts: 1, faults: 1},
-		"a late call and the hand-over on one node":    {calls: "0(1(2),r2,2)/2(1)", nodes: "000", timeouts: 1},
+		"a late call and the staging on one node":      {calls: "0(1(2),r2,2)/2(1)", nodes: "000", timeouts: 1},
 		"a late call comes back to the root's node":    {calls: "0(1,2(1),r1)/1", nodes: "001", timeouts: 1, faults: 1},
 		"a late call after a read, and the request":    {calls: "*(r0,1(0),r2)/0(2)", timeouts: 1},
 		"several timeouts at one actor":                {calls: "0(2,2,r2,2)/2", timeouts: 3},

@@ -9,7 +9,7 @@ import (
 
 // This file contains a bounded model of transactions whose actors are free again before the commit: up to three
 // transactions over three actors on two nodes. events_test.go and store_test.go contain what nodes and
-// the store may do, and search_test.go searches all orders of these events. See docs/model/handover.md.
+// the store may do, and search_test.go searches all orders of these events. See docs/model/staging.md.
 //
 // The model has no numbers for versions and epochs. Instead, each reference to one has a bit that is set while it is the
 // current one. So the number of states is finite, and only crashes and changes of ownership are limited.
@@ -26,8 +26,8 @@ type rule int
 const (
 	allRules              rule = iota // omits no rule
 	lockUntilReturn                   // a call locks the actor until the outermost handler has returned
-	readsAreCurrent                   // the hand-over fails if an actor has changed after the transaction has read it
-	calledActorsRemain                // the hand-over fails if a called actor was loaded again or freed since
+	readsAreCurrent                   // the staging fails if an actor has changed after the transaction has read it
+	calledActorsRemain                // the staging fails if a called actor was loaded again or freed since
 	callsSeeOneState                  // a further call of an actor finds the state that the transaction has seen before
 	groupsAreLinked                   // who has seen an unstored change is stored together with it
 	commitsCompareFence               // a commit compares the fence of each actor
@@ -130,9 +130,9 @@ const idle, running, requested, staged, answered = 0, 1, 2, 3, 4
 type attempt struct {
 	phase, step uint8
 	node, home  uint8 // the node that stores the transaction, and that of the root
-	group       uint8 // after the hand-over
+	group       uint8 // after the staging
 	gone        bool  // the root's node has crashed after its request
-	relies      set   // called actors whose memory has to remain until the hand-over
+	relies      set   // called actors whose memory has to remain until the staging
 	reads       set   // unchanged actors, whose versions the commit compares
 	far         set   // those of them that are on other nodes
 	remote      set   // changed actors on other nodes

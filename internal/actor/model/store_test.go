@@ -32,7 +32,7 @@ func (m *model) outdate(s *state, a int, fence bool, w int) {
 	for t := range s.attempts {
 		x := &s.attempts[t]
 		refers := x.reads | x.remote
-		if x.phase == running || x.phase == requested { // the hand-over checks the other reads
+		if x.phase == running || x.phase == requested { // the staging checks the other reads
 			refers = x.remote | x.far
 		}
 		x.refused = x.refused || refers.has(a)
@@ -58,9 +58,9 @@ func (s *state) newGroup(n int) uint8 {
 	}
 }
 
-// handOver adds the changes of a transaction to the unstored turns of its actors, links these to a group, and frees the
+// stage adds the changes of a transaction to the unstored turns of its actors, links these to a group, and frees the
 // actors.
-func (m *model) handOver(s *state, t, n int) {
+func (m *model) stage(s *state, t, n int) {
 	p, x, g := &m.plans[t], &s.attempts[t], s.newGroup(n)
 	for a := range actors {
 		if !p.actors.has(a) || x.remote.has(a) {

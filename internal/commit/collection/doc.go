@@ -2,7 +2,7 @@
 //
 //  1. A Turn has the changes of the running handler, and of the earlier calls of its transaction (turn.go, read.go). They are undone
 //     by dropping them.
-//  2. Rows has those of the turns that are handed over, and the actor's part of the Cache (rows.go, cache.go). They are undone by
+//  2. Rows has those of the turns that are staged, and the actor's part of the Cache (rows.go, cache.go). They are undone by
 //     loading the actor again.
 //  3. The state store has the rest. It may still have deleted rows, which the gaps in a Header hide (header.go).
 //

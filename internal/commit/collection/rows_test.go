@@ -8,8 +8,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// TestHandOverDuringRead lets a transaction hand over its turn while the handler of a call that it has given up reads the store.
-func TestHandOverDuringRead(t *testing.T) {
+// TestStagingDuringRead lets a transaction stage its turn while the handler of a call that it has given up reads the store.
+func TestStagingDuringRead(t *testing.T) {
 	get := func(turn *Turn) (map[string][]byte, error) {
 		return turn.Get(t.Context(), 1, []string{keyOf(2)}, func() []string { return nil })
 	}

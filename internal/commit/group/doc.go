@@ -3,7 +3,7 @@
 // A commit passes these stages:
 //
 //  1. Handlers run. Each actor that a transaction changes is locked (package actor).
-//  2. The outermost handler returns. HandOver checks that no other turn has changed what the transaction has read. It
+//  2. The outermost handler returns. Stage checks that no other turn has changed what the transaction has read. It
 //     stages one turn for each changed actor, and the actors are free. Without calls, that is one turn of one actor.
 //  3. Actors with a common unstored transaction form a group. Groups that share an actor merge.
 //  4. The group is launched when the mailboxes of its actors are empty, or after maxGathering. All of it is one

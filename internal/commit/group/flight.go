@@ -22,7 +22,7 @@ type flight struct {
 	timer *time.Timer
 	// waiting has what waits for the commit, in the order of participants.
 	waiting []*waiting
-	// steps has the hand-overs since the first one with statements, see refusal.go.
+	// steps has the stagings since the first one with statements, see refusal.go.
 	steps    []step
 	launched *journal.Launched
 	err      error

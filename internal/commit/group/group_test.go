@@ -22,14 +22,14 @@ import (
 func TestActorsGoOn(t *testing.T) {
 	inWorld(t, func(w *world) {
 		a, b, c, d := w.actor("a"), w.actor("b"), w.actor("c"), w.actor("d")
-		first := a.hand("1", b.becomes("1"))
+		first := a.stage("1", b.becomes("1"))
 		b.Close()
 		if synctest.Wait(); len(w.store.arrived) > 0 {
 			t.Error("the commit began before all its actors were closed")
 		}
 		a.Close()
 		flight := w.next("ab")
-		second, other := c.hand("2", b.becomes("2")), d.hand("2")
+		second, other := c.stage("2", b.becomes("2")), d.stage("2")
 		for _, x := range []*actor{b, c, d} {
 			x.Close()
 		}
@@ -49,12 +49,12 @@ func TestActorsGoOn(t *testing.T) {
 func TestSettleStoresReaders(t *testing.T) {
 	inWorld(t, func(w *world) {
 		root, read := w.actor("a"), w.actor("b")
-		root.hand("1")
+		root.stage("1")
 		root.Close()
 		earlier := w.next("a")
 		locked := read.sees()
 		locked.IsLocked = true
-		result := root.hand("2", locked)
+		result := root.stage("2", locked)
 		settled := make(chan error, 1)
 		go func() { settled <- read.Settle() }()
 		if synctest.Wait(); len(settled) > 0 {
@@ -71,14 +71,14 @@ func TestSettleStoresReaders(t *testing.T) {
 func TestLockedReadIsCompared(t *testing.T) {
 	inWorld(t, func(w *world) {
 		root, read, other := w.actor("a"), w.actor("b"), w.actor("c")
-		root.hand("1")
+		root.stage("1")
 		root.Close()
 		earlier := w.next("a")
 		locked := read.sees()
 		locked.IsLocked = true
 		sent, err := read.Journal.Prepare(change("1"))
-		result := root.hand("2", locked)
-		err = errors.Join(err, other.HandOver(journal.Write{Cause: journal.ByUpkeep, With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
+		result := root.stage("2", locked)
+		err = errors.Join(err, other.Stage(journal.Write{Cause: journal.ByUpkeep, With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
 		other.Close()
 		w.next("bc").deliver()
 		if err = errors.Join(err, other.Settle()); err != nil {
@@ -100,7 +100,7 @@ func TestLockedReadIsCompared(t *testing.T) {
 func TestSlowHandlerDelaysNoFlight(t *testing.T) {
 	inWorld(t, func(w *world) {
 		began := time.Now()
-		result := w.actor("a").hand("1", w.actor("b").becomes("1"))
+		result := w.actor("a").stage("1", w.actor("b").becomes("1"))
 		w.next("ab").deliver()
 		w.wantResult(result, "stored")
 		if took := time.Since(began); took > 10*time.Millisecond {
@@ -109,20 +109,20 @@ func TestSlowHandlerDelaysNoFlight(t *testing.T) {
 	})
 }
 
-// TestOutdatedReads checks that a transaction is not handed over if an actor has got another turn since its call, or has
+// TestOutdatedReads checks that a transaction is not staged if an actor has got another turn since its call, or has
 // left memory.
 func TestOutdatedReads(t *testing.T) {
 	inWorld(t, func(w *world) {
 		a, b, c, d := w.actor("a"), w.actor("b"), w.actor("c"), w.actor("d")
 		read, changed, gone := b.sees(), c.becomes("lost"), d.becomes("lost")
-		b.hand("1")
+		b.stage("1")
 		c.Lock()
 		c.Journal.End(nil) // the lock has ended without the transaction
 		c.Unlock()
 		d.Leave()
 		for what, p := range map[string]group.Called{"changed": read, "undone": changed, "gone": gone} {
-			if err := a.HandOver(change("1"), []group.Called{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
-				t.Errorf("after an actor was %s, the hand-over returned %v, want ErrOutdated", what, err)
+			if err := a.Stage(change("1"), []group.Called{p}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+				t.Errorf("after an actor was %s, the staging returned %v, want ErrOutdated", what, err)
 			}
 		}
 		w.next("b").deliver()
@@ -144,10 +144,10 @@ func TestReadsAreChecked(t *testing.T) {
 				case "C":
 					c = w.actor("C")
 				}
-				before := c.hand("1")
+				before := c.stage("1")
 				c.Close()
 				flight := w.next(c.key)
-				result := a.hand("1", b.sees(), c.sees())
+				result := a.stage("1", b.sees(), c.sees())
 				a.Close()
 				w.idle()
 				flight.deliver()
@@ -171,9 +171,9 @@ func TestReadsAreChecked(t *testing.T) {
 func TestRefusedGroup(t *testing.T) {
 	inWorld(t, func(w *world) {
 		a, b, c, other := w.actor("a"), w.actor("B"), w.actor("c"), w.actor("d")
-		first := a.hand("1", b.becomes("1"))
+		first := a.stage("1", b.becomes("1"))
 		flight := w.next("Ba")
-		onTop, separate := c.hand("2", a.sees()), other.hand("2")
+		onTop, separate := c.stage("2", a.sees()), other.stage("2")
 		w.next("d").deliver()
 		w.seal(1, state.Fence{Epoch: 2, Session: "you"}) // of b
 		flight.deliver()
@@ -198,11 +198,11 @@ func TestRefusedGroup(t *testing.T) {
 func TestLoadAfterFlight(t *testing.T) {
 	inWorld(t, func(w *world) {
 		a, b := w.actor("A"), w.actor("b")
-		first := b.hand("1")
+		first := b.stage("1")
 		flight := w.next("b")
-		second := a.hand("1")
+		second := a.stage("1")
 		refused := w.next("A")
-		onTop := a.hand("2", b.becomes("2"))
+		onTop := a.stage("2", b.becomes("2"))
 		w.seal(1, state.Fence{Epoch: 2, Session: "you"}) // of a
 		refused.deliver()
 		w.wantResult(second, "refused")
@@ -233,7 +233,7 @@ func TestRepliesWait(t *testing.T) {
 				t.Error("a reply does not wait")
 			}
 		}
-		a.hand("1")
+		a.stage("1")
 		flight := w.next("a")
 		read("first")
 		w.idle()
@@ -254,7 +254,7 @@ func TestRepliesWait(t *testing.T) {
 func TestLeave(t *testing.T) {
 	inWorld(t, func(w *world) {
 		a, b := w.actor("a"), w.actor("b")
-		result, read, left := a.hand("1"), a.sees(), make(chan struct{})
+		result, read, left := a.stage("1"), a.sees(), make(chan struct{})
 		go func() { a.Leave(); close(left) }()
 		commit := w.next("a")
 		synctest.Wait()
@@ -266,8 +266,8 @@ func TestLeave(t *testing.T) {
 		commit.deliver()
 		w.wantResult(result, "stored")
 		<-left
-		if err := b.HandOver(change("1"), []group.Called{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
-			t.Errorf("the hand-over with an actor that has left returned %v", err)
+		if err := b.Stage(change("1"), []group.Called{read}, nil, nil, nil); !errors.Is(err, group.ErrOutdated) {
+			t.Errorf("the staging with an actor that has left returned %v", err)
 		}
 	})
 }
@@ -279,9 +279,9 @@ func TestLostWrite(t *testing.T) {
 		t.Run(fmt.Sprint("moves ", moves), func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				a, b := w.actor("A"), w.actor("b")
-				result := a.hand("1", b.becomes("1"))
+				result := a.stage("1", b.becomes("1"))
 				flight := w.next("Ab")
-				b.hand("2")
+				b.stage("2")
 				want := "stored"
 				if moves {
 					w.seal(1, state.Fence{Epoch: 2, Session: "you"})
@@ -331,7 +331,7 @@ func TestFullCommit(t *testing.T) {
 		}()
 		var results []chan error
 		for i := range 2 * most {
-			results = append(results, w.actor(string('α'+rune(i))).hand("1", shop.becomes(fmt.Sprint(i))))
+			results = append(results, w.actor(string('α'+rune(i))).stage("1", shop.becomes(fmt.Sprint(i))))
 		}
 		for _, r := range results {
 			w.wantResult(r, "stored")
@@ -353,7 +353,7 @@ func TestLostTurnsAreToldFirst(t *testing.T) {
 			}
 		}
 		hand := func(after func(error), called ...group.Called) {
-			if err := a.HandOver(change("1"), called, nil, after, nil); err != nil {
+			if err := a.Stage(change("1"), called, nil, after, nil); err != nil {
 				t.Fatal(err)
 			}
 			a.Close()

@@ -63,7 +63,7 @@ type CommitResult struct {
 	Alone bool
 }
 
-// HeldReply is the reply of a turn that was handed over. It waits for the commit with this turn, and for no other one.
+// HeldReply is the reply of a turn that was staged. It waits for the commit with this turn, and for no other one.
 type HeldReply struct {
 	mu      sync.Mutex
 	result  CommitResult

@@ -13,7 +13,7 @@ import (
 // This file stores the rest of a flight after the store has refused a statement. The result is that of two flights, of which the
 // second one has failed: it has the refused transaction, and those that depend on it.
 
-// step is the hand-over of one transaction. Those before the first statement of their group need no step, because no refusal
+// step is the staging of one transaction. Those before the first statement of their group need no step, because no refusal
 // undoes them.
 type step struct {
 	// transaction is the number of its statements, or 0.
@@ -21,7 +21,7 @@ type step struct {
 	// seen has the actors whose unstored turns it may have seen. changed has those that it has added turns to, with the root first.
 	seen    []*Participant
 	changed []change
-	// end is the mark of the root after the hand-over.
+	// end is the mark of the root after the staging.
 	end mark
 	// isCut is true if the transaction is not stored.
 	isCut bool
@@ -61,7 +61,7 @@ func (m *Participant) hasSteps() bool {
 	return f != nil && len(f.steps) > 0
 }
 
-// newStep describes the actors of a transaction before its hand-over. The first one of joined is the root.
+// newStep describes the actors of a transaction before its staging. The first one of joined is the root.
 func newStep(transaction uint64, joined []*Participant, called []Called) step {
 	s := step{transaction: transaction, seen: joined}
 	add := func(m *Participant) {

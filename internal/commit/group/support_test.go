@@ -184,12 +184,12 @@ func (a *actor) becomes(content string) group.Called {
 	return p
 }
 
-// hand hands over a transaction, which sets the state of its root. The result gets the error of the commit.
-func (a *actor) hand(content string, called ...group.Called) (result chan error) {
+// stage stages a transaction, which sets the state of its root. The result gets the error of the commit.
+func (a *actor) stage(content string, called ...group.Called) (result chan error) {
 	a.world.t.Helper()
 	result = make(chan error, 1)
-	if err := a.HandOver(change(content), called, nil, func(err error) { result <- err }, nil); err != nil {
-		a.world.t.Fatalf("the hand-over of %s failed: %v", a.key, err)
+	if err := a.Stage(change(content), called, nil, func(err error) { result <- err }, nil); err != nil {
+		a.world.t.Fatalf("the staging of %s failed: %v", a.key, err)
 	}
 	return result
 }

@@ -94,7 +94,7 @@ func (s *Server) start(ctx context.Context, c Config) (err error) {
 }
 
 // elect makes the server its own leader, and waits until it is ready. By itself, the server would first wait for several ticks, which
-// are slow. It gets the message with which a leader hands over to a follower. A server ignores that message while it applies its
+// are slow. It gets the message with which a leader passes the lead to a follower. A server ignores that message while it applies its
 // first entry, and when it is the leader.
 func elect(ctx context.Context, etcd *embed.Etcd) error {
 	self := uint64(etcd.Server.MemberID())

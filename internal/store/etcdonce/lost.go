@@ -31,7 +31,7 @@ var errLost = status.Error(codes.Unavailable,
 // returned function ends the watch and waits for it. Transactions that only read need no watch,
 // because a member answers them after the election of a new leader.
 //
-// A member forwards each transaction to the leader once. If the leader dies or hands over before it
+// A member forwards each transaction to the leader once. If the leader dies or steps down before it
 // has replicated the transaction, the member gets no answer. It then waits for its own timeout,
 // which is seven seconds by default, although the cluster works again after one or two seconds.
 func (k *kv) watchLeader(ctx context.Context, in *pb.TxnRequest, lost func()) (stop func()) {

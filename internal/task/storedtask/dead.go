@@ -108,7 +108,7 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 	default:
 		reserved := out.Sequencer.Reserve(to)
 		d.after = append(d.after, func(err error) {
-			if errors.Is(err, ErrNotHandedOver) {
+			if errors.Is(err, ErrNotStaged) {
 				out.Sequencer.Finish(to, reserved.Sequence)
 			} else if err != nil {
 				out.Unconfirmed(r.Key, []outbox.Reservation{reserved})

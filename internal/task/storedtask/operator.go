@@ -17,8 +17,8 @@ import (
 // This file has the changes that operators ask for. There are none if the actor has no such task. The function then is nil, or
 // gets the result of the commit.
 
-// ErrNotHandedOver is the result of a turn that never reaches the store.
-var ErrNotHandedOver = errors.New("the turn was not handed over")
+// ErrNotStaged is the result of a turn that never reaches the store.
+var ErrNotStaged = errors.New("the turn was not staged")
 
 // ifStored returns a function for the result of a commit, which calls do after a success.
 func ifStored(do func()) func(error) {

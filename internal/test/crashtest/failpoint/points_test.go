@@ -47,7 +47,7 @@ var points = []point{
 	// A call that joins the transaction of its caller: the call arrives at its actor, and the response leaves with
 	// the prepared commit.
 	{"joined.before", 15}, {"joined.after", 15}, {"prepared.before", 10}, {"prepared.after", 10},
-	// Between the hand-over of a transaction and its result: several actors of one node are stored together, and go on
+	// Between the staging of a transaction and its result: several actors of one node are stored together, and go on
 	// meanwhile.
 	{"group.before", 20}, {"group.sent", 20}, {"group.after", 20},
 	// The commit of a transaction with actors of several nodes.

@@ -26,7 +26,7 @@ type Called struct {
 
 // Joiner is a transaction that several turns of an actor share.
 type Joiner interface {
-	// Join returns the commits of other nodes for Write.With. An error ends the hand-over.
+	// Join returns the commits of other nodes for Write.With. An error ends the staging.
 	Join() ([]state.Commit, error)
 	// Staged is called when the turn was staged.
 	Staged()
@@ -35,16 +35,16 @@ type Joiner interface {
 // ErrOutdated is returned if an actor has got another turn since the transaction has called it.
 var ErrOutdated = errors.New("an actor was changed after the transaction had called it")
 
-// HandOver stages a turn, and the changes of the actors that its handler has called. If there is no room, it first waits
+// Stage stages a turn, and the changes of the actors that its handler has called. If there is no room, it first waits
 // until earlier turns are stored. The function after gets the result of the commit, and then reply. Each of them may be
 // nil, and so may shared.
 //
-// HandOver returns ErrOutdated, the error of Join, or that of Err if the actor must be loaded again. Then it has staged
+// Stage returns ErrOutdated, the error of Join, or that of Err if the actor must be loaded again. Then it has staged
 // nothing.
-func (m *Participant) HandOver(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
+func (m *Participant) Stage(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
 	for {
 		groups := lockGroups(make([]*group, 0, 4), m, called)
-		ahead, err := m.handOver(t, called, shared, after, reply)
+		ahead, err := m.stageLocked(t, called, shared, after, reply)
 		for _, g := range groups {
 			g.mu.Unlock()
 		}
@@ -55,8 +55,8 @@ func (m *Participant) HandOver(t journal.Write, called []Called, shared Joiner, 
 	}
 }
 
-// handOver is HandOver for a caller that has locked all groups. It returns the flight to wait for if there is no room.
-func (m *Participant) handOver(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) (
+// stageLocked is Stage for a caller that has locked all groups. It returns the flight to wait for if there is no room.
+func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) (
 	ahead *flight, err error,
 ) {
 	if m.failed != nil {
