@@ -20,9 +20,9 @@ const MaxTxn = 120
 var (
 	// ErrLeaseGone is returned if a lease has expired or was revoked.
 	ErrLeaseGone = errors.New("metadata: the lease is gone: it expired or was revoked")
-	// ErrCompacted is returned if a watch needs history that the store no longer has. List again, and watch from the
+	// ErrCompacted is returned if a watch needs changes that the store no longer has. List again, and watch from the
 	// revision of the list.
-	ErrCompacted = errors.New("metadata: the watch fell behind the store's history: list again")
+	ErrCompacted = errors.New("metadata: the watch fell behind the changes that the store keeps: list again")
 	// ErrFull is returned by writes if the store has no space left. Reads and renewals of leases still work.
 	ErrFull = errors.New("metadata: the store is full")
 	// ErrClosed is returned after Close.

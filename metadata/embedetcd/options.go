@@ -15,7 +15,7 @@ type options struct {
 	clientAddress string
 	insecure      bool
 	logger        *slog.Logger
-	history       time.Duration
+	retention     time.Duration
 	quota         int64
 }
 
@@ -23,7 +23,7 @@ func defaults() options {
 	return options{
 		clientAddress: "127.0.0.1:0",
 		logger:        slog.New(slog.DiscardHandler),
-		history:       time.Minute,
+		retention:     time.Minute,
 		quota:         8 << 30,
 	}
 }
@@ -49,7 +49,7 @@ func WithLogger(l *slog.Logger) Option {
 // WithHistory sets how long old revisions are kept at least. A watch can resume from these revisions. The default is
 // one minute. Revisions are kept for at most twice as long. The data folder grows with this time.
 func WithHistory(d time.Duration) Option {
-	return func(o *options) { o.history = d }
+	return func(o *options) { o.retention = d }
 }
 
 // WithQuota sets the maximum size of the data in bytes. The default is 8 GiB. When the data reaches the quota, the
@@ -63,9 +63,9 @@ func (o *options) check() error {
 	if o.logger == nil {
 		o.logger = slog.New(slog.DiscardHandler)
 	}
-	if o.history <= 0 {
-		return fmt.Errorf("embedetcd: the history %v is invalid: it must be above zero, because otherwise the data grows "+
-			"forever", o.history)
+	if o.retention <= 0 {
+		return fmt.Errorf("embedetcd: WithHistory(%v) is invalid: it must be above zero, because otherwise the data grows "+
+			"forever", o.retention)
 	}
 	if o.quota <= 0 {
 		return fmt.Errorf("embedetcd: the quota of %d bytes is invalid: it must be above zero", o.quota)

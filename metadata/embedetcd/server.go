@@ -66,7 +66,7 @@ func Start(ctx context.Context, dir string, opts ...Option) (*Server, error) {
 	}
 	var err error
 	s.server, err = etcdembed.Start(ctx, etcdembed.Config{
-		Dir: dir, Listen: listen, Address: o.clientAddress, History: o.history, Quota: o.quota, Tick: tick, Logger: o.logger,
+		Dir: dir, Listen: listen, Address: o.clientAddress, Retention: o.retention, Quota: o.quota, Tick: tick, Logger: o.logger,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("embedetcd: start: %w", err)

@@ -68,7 +68,7 @@ func (s *Store) end(caller context.Context, f *feed.Feed, err error) {
 // A batch is complete up to the revision of its last event, because etcd sends all events of one revision in one
 // response. (Fragments are not enabled.)
 //
-// The revision in the response's header cannot be used instead. While a watch catches up, etcd sends the history in
+// The revision in the response's header cannot be used instead. While a watch catches up, etcd sends the old changes in
 // pieces, each with the newest revision of the store. The header is correct in a progress notice, which etcd sends only
 // after a watch has caught up.
 func batch(resp clientv3.WatchResponse) (metadata.Batch, bool) {

@@ -107,7 +107,7 @@ func (s *Store) Watch(ctx context.Context, prefix string, after int64) <-chan me
 	return s.contents.Watch(ctx, prefix, after)
 }
 
-// Compact removes the changes below revision from the history. A watch that needs them gets ErrCompacted. Tests use it
+// Compact removes the changes below revision from the change log. A watch that needs them gets ErrCompacted. Tests use it
 // to make readers list again.
 func (s *Store) Compact(ctx context.Context, revision int64) error {
 	if err := s.enter(ctx); err != nil {

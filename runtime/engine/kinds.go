@@ -27,9 +27,9 @@ func (n *Parts) hostKinds(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var earlier map[string]declared.History
+	var earlier map[string]declared.Lineage
 	err = n.withStepTimeout(ctx, func(ctx context.Context) (err error) {
-		earlier, err = repeatFor(ctx, n, func(ctx context.Context) (map[string]declared.History, error) {
+		earlier, err = repeatFor(ctx, n, func(ctx context.Context) (map[string]declared.Lineage, error) {
 			return n.earlierPrograms(ctx, identities)
 		})
 		return err
@@ -49,13 +49,13 @@ func (n *Parts) hostKinds(ctx context.Context) error {
 	return nil
 }
 
-// withRunning adds the service of the oldest host to a history. That is the program beside which this one has to work. It need not be the latest
+// withRunning adds the service of the oldest host to a lineage. That is the program beside which this one has to work. It need not be the latest
 // one, which may have been stopped again.
-func (n *Parts) withRunning(h declared.History, identity string) declared.History {
+func (n *Parts) withRunning(h declared.Lineage, identity string) declared.Lineage {
 	for m := range n.view.Snapshot().All() {
 		if m.Hosts(identity) {
 			running := &statev1.StateSchema{Service: declared.OfMember(m.Services[identity], m.Kinds[identity])}
-			return declared.History{declared.Service: append(slices.Clip(h[declared.Service]), running)}
+			return declared.Lineage{declared.Service: append(slices.Clip(h[declared.Service]), running)}
 		}
 	}
 	return h
@@ -114,14 +114,14 @@ func (n *Parts) dropping(identity string) drop.Kind {
 	return drop.Kind{Identity: identity, Metadata: n.config.Metadata, Space: n.space, State: n.config.State, View: n.view}
 }
 
-// earlierPrograms returns the services of earlier programs for the hosted kinds. Nodes of v0.4.0 have recorded no methods. So a history without any begins with the
-// schema that these nodes have published for gateways, which stays for an hour after their stop.
-func (n *Parts) earlierPrograms(ctx context.Context, identities []string) (map[string]declared.History, error) {
+// earlierPrograms returns the services of earlier programs for the hosted kinds. Nodes of v0.4.0 have recorded no methods. So a lineage without
+// any begins with the schema that these nodes have published for gateways, which stays for an hour after their stop.
+func (n *Parts) earlierPrograms(ctx context.Context, identities []string) (map[string]declared.Lineage, error) {
 	store := n.config.State
 	if store == nil {
 		return nil, nil
 	}
-	load := func() (map[string]declared.History, error) {
+	load := func() (map[string]declared.Lineage, error) {
 		services, err := declared.LoadServices(ctx, store, identities)
 		return declared.ByKind(services), err
 	}
@@ -136,7 +136,7 @@ func (n *Parts) earlierPrograms(ctx context.Context, identities []string) (map[s
 	}
 	adopted := make(map[string][]*statev1.StateSchema)
 	for i, identity := range identities {
-		h := make(declared.History)
+		h := make(declared.Lineage)
 		if isUnrecorded(identity) {
 			for _, k := range n.predecessors(identity, actor.Declare(n.config.Hosts[i].Host), published) {
 				h.Add(k)

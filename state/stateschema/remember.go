@@ -61,7 +61,7 @@ func (e *RefusedError) Error() string {
 // Unwrap returns ErrRefused.
 func (e *RefusedError) Unwrap() error { return ErrRefused }
 
-// History contains the schemas with which programs have written the states of a kind.
+// History is the lineage of a kind: the schemas with which programs have written its states.
 type History struct {
 	// Schemas are the different schemas, with the latest one last. Schemas that a later one contains are left out.
 	Schemas []*statev1.StateSchema

@@ -45,11 +45,11 @@ type Method struct {
 	Queue          *queuespec.Options
 }
 
-// History has the schemas of earlier programs for the parts of a kind. The latest one of each list is the last.
-type History map[Part][]*statev1.StateSchema
+// Lineage has the schemas of earlier programs for the parts of a kind. The latest one of each list is the last.
+type Lineage map[Part][]*statev1.StateSchema
 
-// Load returns the stored history of the kind with this identity.
-func Load(ctx context.Context, store state.Store, kind string) (History, error) {
+// Load returns the stored lineage of the kind with this identity.
+func Load(ctx context.Context, store state.Store, kind string) (Lineage, error) {
 	known, err := stateschema.LoadKind(ctx, store, kind)
 	return ByKind(known)[kind], err
 }
@@ -66,13 +66,13 @@ func LoadServices(ctx context.Context, store state.Store, kinds []string) (map[s
 	return stateschema.Load(ctx, store, names)
 }
 
-// ByKind sorts histories of package stateschema by the identities of their kinds.
-func ByKind(known map[string]stateschema.History) map[string]History {
-	all := make(map[string]History)
+// ByKind sorts the schemas of package stateschema into lineages, by the identities of their kinds.
+func ByKind(known map[string]stateschema.History) map[string]Lineage {
+	all := make(map[string]Lineage)
 	for name, h := range known {
 		kind, part := Split(name)
 		if all[kind] == nil {
-			all[kind] = make(History)
+			all[kind] = make(Lineage)
 		}
 		all[kind][part] = h.Schemas
 	}
@@ -80,14 +80,14 @@ func ByKind(known map[string]stateschema.History) map[string]History {
 }
 
 // Add adds a later program.
-func (h History) Add(k *Kind) {
+func (h Lineage) Add(k *Kind) {
 	for part, s := range k.Schemas(h) {
 		h[part] = append(h[part], s)
 	}
 }
 
 // Services returns the services of the earlier programs, the latest one last.
-func (h History) Services() (all []*statev1.ServiceSchema) {
+func (h Lineage) Services() (all []*statev1.ServiceSchema) {
 	for _, s := range h[Service] {
 		all = append(all, s.GetService())
 	}
@@ -96,7 +96,7 @@ func (h History) Services() (all []*statev1.ServiceSchema) {
 
 // Schemas returns the schema of each part that the program stores after the earlier ones. A method has its schemas under each of its
 // names, because its work can be stored under each. Only the part Service of earlier counts.
-func (k *Kind) Schemas(earlier History) map[Part]*statev1.StateSchema {
+func (k *Kind) Schemas(earlier Lineage) map[Part]*statev1.StateSchema {
 	service := k.service(earlier)
 	all := map[Part]*statev1.StateSchema{Service: {Service: service}}
 	if k.State != nil {
@@ -121,7 +121,7 @@ func (k *Kind) Schemas(earlier History) map[Part]*statev1.StateSchema {
 
 // CanFollow reports whether the program reads the requests and replies of an earlier one rightly.
 func (k *Kind) CanFollow(earlier *Kind) bool {
-	h := make(History)
+	h := make(Lineage)
 	h.Add(earlier)
 	for part, s := range k.Schemas(h) {
 		if part.Method() != "" && len(stateschema.Compare(s, h[part]...)) > 0 {
@@ -141,7 +141,7 @@ func (k *Kind) RowsMessage() protoreflect.MessageDescriptor {
 	return new(emptypb.Empty).ProtoReflect().Descriptor()
 }
 
-func (k *Kind) service(earlier History) *statev1.ServiceSchema {
+func (k *Kind) service(earlier Lineage) *statev1.ServiceSchema {
 	s := &statev1.ServiceSchema{Name: k.Names[0], HasState: k.State != nil, Indexes: k.Indexes, TtlNanos: int64(k.TTL), SqlCopy: k.HasSQLCopy}
 	for _, c := range k.Collections {
 		s.Collections = append(s.Collections, &statev1.SchemaCollection{Number: c.Number, Name: c.Name, TtlNanos: int64(c.TTL)})

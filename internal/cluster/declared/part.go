@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 )
 
-// Part is a part of what a kind stores. Parts have histories of schemas, or can be counted, or both. Their texts are stored.
+// Part is a part of what a kind stores. Parts have earlier schemas, or can be counted, or both. Their texts are stored.
 type Part string
 
 const (
@@ -62,7 +62,7 @@ func (p Part) Collection() uint32 {
 	return 0
 }
 
-// Name returns the name of the part's history in package stateschema.
+// Name returns the name of the part's schemas in package stateschema.
 func (p Part) Name(kind string) string {
 	if p == State {
 		return kind
@@ -113,14 +113,14 @@ func Serves(s *statev1.ServiceSchema, p Part) bool {
 
 // Missing returns the parts that earlier programs have served, and for which isServed is false. It leaves out the processes of a method
 // whose requests are missing, because these contain them.
-func (h History) Missing(isServed func(Part) bool) []Part {
+func (h Lineage) Missing(isServed func(Part) bool) []Part {
 	return slices.DeleteFunc(Served(h.Services()...), func(p Part) bool {
 		return isServed(p) || p == Processes(p.Method()) && !isServed(Requests(p.Method()))
 	})
 }
 
 // Label returns the name for people of a part that is neither a method nor the whole kind, or else "".
-func (h History) Label(p Part) string {
+func (h Lineage) Label(p Part) string {
 	switch number := p.Collection(); {
 	case p == State:
 		return "state"

@@ -101,7 +101,7 @@ func (c *counter) add(t Target, count func(*adminv1.StoredWork)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.found[t] == nil {
-		c.found[t] = &adminv1.StoredWork{Kind: t.Kind, Method: t.Part.Method(), Part: string(t.Part), Data: declared.History(nil).Label(t.Part)}
+		c.found[t] = &adminv1.StoredWork{Kind: t.Kind, Method: t.Part.Method(), Part: string(t.Part), Data: declared.Lineage(nil).Label(t.Part)}
 	}
 	count(c.found[t])
 }

@@ -118,15 +118,15 @@ func (t *term) look(ctx context.Context, recent []*member.Member) error {
 	if cancel(); err != nil {
 		return err
 	}
-	histories := declared.ByKind(known)
-	missing := withoutHost(kinds, histories, recent)
+	lineages := declared.ByKind(known)
+	missing := withoutHost(kinds, lineages, recent)
 	counted := slices.DeleteFunc(slices.Clone(missing), func(m Target) bool { return slices.Contains(t.empty, m) })
 	found, err := Count(ctx, t.State, t.Table, counted)
 	if err != nil {
 		return err
 	}
 	for _, w := range found {
-		w.Data = histories[w.GetKind()].Label(TargetOf(w).Part)
+		w.Data = lineages[w.GetKind()].Label(TargetOf(w).Part)
 	}
 	t.warnOfNew(found)
 	t.found.Store(&found)
@@ -137,12 +137,12 @@ func (t *term) look(ctx context.Context, recent []*member.Member) error {
 }
 
 // withoutHost returns the kinds without a host, and the earlier parts of the other kinds that no host serves.
-func withoutHost(kinds []string, histories map[string]declared.History, hosts []*member.Member) (missing []Target) {
+func withoutHost(kinds []string, lineages map[string]declared.Lineage, hosts []*member.Member) (missing []Target) {
 	for _, kind := range kinds {
 		isServed := func(p declared.Part) bool { return len(Hosts(slices.Values(hosts), Target{kind, p})) > 0 }
 		parts := []declared.Part{declared.Whole}
 		if isServed(declared.Whole) {
-			parts = histories[kind].Missing(isServed)
+			parts = lineages[kind].Missing(isServed)
 		}
 		for _, p := range parts {
 			missing = append(missing, Target{kind, p})
@@ -151,7 +151,7 @@ func withoutHost(kinds []string, histories map[string]declared.History, hosts []
 	return missing
 }
 
-// retireCollections takes the empty collections out of the histories of their kinds. Otherwise each leader would read all actors for them.
+// retireCollections takes the empty collections out of the lineages of their kinds. Otherwise each leader would read all actors for them.
 func (t *term) retireCollections(ctx context.Context, known map[string]stateschema.History) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()

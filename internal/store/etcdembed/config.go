@@ -20,8 +20,8 @@ type Config struct {
 	Listen func() (net.Listener, error)
 	// Address is the host:port that the list of members shows.
 	Address string
-	// History is how long old revisions stay at least. With 0, they go as soon as they take much room.
-	History time.Duration
+	// Retention is how long old revisions stay at least. With 0, they go as soon as they take much room.
+	Retention time.Duration
 	// Quota is the maximum size of the database in bytes, or 0 for none.
 	Quota int64
 	// Tick is the period of raft's clock, which wakes an idle process. The shortest lease lasts 7 ticks, rounded up to seconds.
@@ -61,7 +61,7 @@ func (c Config) forEtcd(data string, logger *zap.Logger) *embed.Config {
 	cfg.MaxWalFiles, cfg.MaxSnapFiles = 0, 0 // the upkeep removes them
 	cfg.BackendBatchInterval = max(c.Tick, 100*time.Millisecond)
 	cfg.AutoCompactionMode = embed.CompactorModePeriodic
-	cfg.AutoCompactionRetention = cmp.Or(c.History, time.Minute).String()
+	cfg.AutoCompactionRetention = cmp.Or(c.Retention, time.Minute).String()
 	cfg.CompactionSleepInterval = time.Millisecond
 	cfg.QuotaBackendBytes = cmp.Or(c.Quota, -1)
 	cfg.EnableGRPCGateway = false

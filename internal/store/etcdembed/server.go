@@ -77,7 +77,7 @@ func (s *Server) start(ctx context.Context, c Config) (err error) {
 	if err := elect(ctx, s.etcd); err != nil {
 		return err
 	}
-	u := &upkeep{server: s.etcd.Server, dir: c.Dir, history: c.History, log: logs.logger, written: sleep.NewBell()}
+	u := &upkeep{server: s.etcd.Server, dir: c.Dir, retention: c.Retention, log: logs.logger, written: sleep.NewBell()}
 	if err := errors.Join(u.endLeases(ctx, c.IsPrivate), u.atStart(ctx)); err != nil {
 		return err
 	}

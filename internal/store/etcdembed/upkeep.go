@@ -41,9 +41,9 @@ const (
 //
 // A compaction and a defragmentation each read the whole database. So each waits for waste in proportion to the data.
 type upkeep struct {
-	server  *etcdserver.EtcdServer
-	dir     string
-	history time.Duration
+	server    *etcdserver.EtcdServer
+	dir       string
+	retention time.Duration
 	// readsPast is set by each read of a certain revision. Such a read begins again after a compaction.
 	readsPast atomic.Bool
 	log       *slog.Logger
@@ -91,7 +91,7 @@ func (u *upkeep) atStart(ctx context.Context) error {
 		}
 	}
 	old, err := u.server.KV().Rev(), error(nil)
-	if u.history > 0 && len(full) == 0 {
+	if u.retention > 0 && len(full) == 0 {
 		old, err = u.outdatedRevision()
 	}
 	if err == nil && old > 0 {
@@ -129,11 +129,11 @@ func (u *upkeep) endLeases(ctx context.Context, all bool) error {
 	return err
 }
 
-// outdatedRevision returns a revision that is older than the history, or 0. An earlier start has written it to a file, whose time tells
+// outdatedRevision returns a revision that is older than the retention, or 0. An earlier start has written it to a file, whose time tells
 // its age. If that file has done its job, the present revision replaces it.
 func (u *upkeep) outdatedRevision() (int64, error) {
 	name, now := filepath.Join(u.data(), "revision"), u.server.KV().Rev()
-	if info, err := os.Stat(name); err == nil && time.Since(info.ModTime()) < u.history {
+	if info, err := os.Stat(name); err == nil && time.Since(info.ModTime()) < u.retention {
 		return 0, nil
 	}
 	text, _ := os.ReadFile(name) // without it, the old revisions stay for one more run
@@ -145,7 +145,7 @@ func (u *upkeep) outdatedRevision() (int64, error) {
 func (u *upkeep) run(ctx context.Context) {
 	for u.written.Wait(ctx) {
 		u.removeOldFiles()
-		if u.history == 0 {
+		if u.retention == 0 {
 			u.shrink(ctx)
 		}
 		sleep.For(ctx, upkeepPause)

@@ -16,11 +16,11 @@ import (
 // Contents has the entries of a store. The lock of the store guards all its methods.
 type Contents struct {
 	// Watches contains the open watches. The store must end them.
-	Watches  *feed.Watches
-	revision int64
-	entries  map[string]metadata.Entry
-	keys     []string // of entries, sorted
-	history  history
+	Watches   *feed.Watches
+	revision  int64
+	entries   map[string]metadata.Entry
+	keys      []string // of entries, sorted
+	changeLog changeLog
 }
 
 // New returns empty contents at revision 1. lock is the lock of the store.
@@ -32,7 +32,7 @@ func New(lock sync.Locker) *Contents {
 // A watch from a lower revision gets metadata.ErrCompacted.
 func (c *Contents) Reset(revision int64, err error) {
 	c.Watches.Fail(err)
-	c.revision, c.history = revision, history{compacted: revision}
+	c.revision, c.changeLog = revision, changeLog{compacted: revision}
 	c.entries, c.keys = make(map[string]metadata.Entry), nil
 }
 
@@ -134,7 +134,7 @@ func (c *Contents) Apply(revision int64, events []metadata.Event) {
 			c.Set(e.Entry)
 		}
 	}
-	c.history.add(revision, events)
+	c.changeLog.add(revision, events)
 	c.Watches.Publish(revision, events)
 }
 
@@ -153,14 +153,14 @@ func (c *Contents) remove(key string) {
 	delete(c.entries, key)
 }
 
-// Watch implements metadata.Store. A watch ends with ErrCompacted if it needs changes that are no longer in the history,
+// Watch implements metadata.Store. A watch ends with ErrCompacted if it needs changes that are no longer in the change log,
 // or if its reader falls that far behind.
 func (c *Contents) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
 	w := c.Watches.Open(ctx, prefix, after)
-	if w.After < c.history.compacted {
+	if w.After < c.changeLog.compacted {
 		w.Fail(metadata.ErrCompacted)
 	}
-	for _, change := range c.history.since(w.After) {
+	for _, change := range c.changeLog.since(w.After) {
 		w.Pass(change.revision, change.events)
 	}
 	if w.Closed() {
@@ -169,8 +169,8 @@ func (c *Contents) Watch(ctx context.Context, prefix string, after int64) <-chan
 	return w.C()
 }
 
-// Compact removes the changes below revision from the history.
-func (c *Contents) Compact(revision int64) { c.history.compact(min(revision, c.revision)) }
+// Compact removes the changes below revision from the change log.
+func (c *Contents) Compact(revision int64) { c.changeLog.compact(min(revision, c.revision)) }
 
 // clone returns a copy of an entry that the reader may modify.
 func clone(e metadata.Entry) metadata.Entry {

@@ -42,11 +42,11 @@ func readCluster(ctx context.Context, client *remote.Client, own [][]string) (do
 		} else if err != nil {
 			return e, client.Explain(err)
 		}
-		history, err := decodeHistory(reply)
+		lineage, err := decodeHistory(reply)
 		if err != nil {
 			return e, fmt.Errorf("the cluster's answer about %s cannot be read: %w", names[0], err)
 		}
-		e.Kinds = append(e.Kinds, &doctor.EarlierKind{Names: names, History: history, Shards: reply.GetShards(), Home: reply.GetHome(), Hosts: reply.GetHosts()})
+		e.Kinds = append(e.Kinds, &doctor.EarlierKind{Names: names, Lineage: lineage, Shards: reply.GetShards(), Home: reply.GetHome(), Hosts: reply.GetHosts()})
 	}
 	return e, nil
 }
@@ -66,12 +66,12 @@ func counter(client *remote.Client) func(context.Context, string, []declared.Par
 	}
 }
 
-func decodeHistory(reply *adminv1.GetStateSchemasResponse) (h declared.History, err error) {
+func decodeHistory(reply *adminv1.GetStateSchemasResponse) (h declared.Lineage, err error) {
 	lists := map[declared.Part][][]byte{declared.State: reply.GetSchemas(), declared.Rows: reply.GetRowSchemas()}
 	for part, list := range reply.GetParts() {
 		lists[declared.Part(part)] = list.GetSchemas()
 	}
-	h = make(declared.History)
+	h = make(declared.Lineage)
 	for part, list := range lists {
 		for _, encoded := range list {
 			s, failure := stateschema.Decode(encoded)

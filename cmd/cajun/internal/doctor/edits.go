@@ -27,7 +27,7 @@ const (
 // differ collects the edits of one kind. now and latest are the services of the project and of the latest earlier program.
 type differ struct {
 	projectKind
-	history     declared.History
+	lineage     declared.Lineage
 	now, latest *statev1.ServiceSchema
 	edits       []difference
 	// added has the names of the new methods.
@@ -36,8 +36,8 @@ type differ struct {
 
 // editsOf returns the edits that lead from an earlier kind to one of the project.
 func editsOf(k projectKind, before *EarlierKind) []difference {
-	schemas := k.Schemas(before.History)
-	d := &differ{projectKind: k, history: before.History, now: schemas[declared.Service].GetService()}
+	schemas := k.Schemas(before.Lineage)
+	d := &differ{projectKind: k, lineage: before.Lineage, now: schemas[declared.Service].GetService()}
 	if before.Names[0] != k.Names[0] {
 		d.add(difference{change: "is the new name of " + before.Names[0], part: declared.State})
 	}
@@ -50,11 +50,11 @@ func editsOf(k projectKind, before *EarlierKind) []difference {
 			do: "restore the option, or move the data with cajun state copy --home first: see docs/homes.md"})
 	}
 	for _, part := range slices.Sorted(maps.Keys(schemas)) {
-		if part != declared.Service && len(before.History[part]) > 0 {
+		if part != declared.Service && len(before.Lineage[part]) > 0 {
 			d.compareMessage(part, schemas[part])
 		}
 	}
-	services := before.History.Services()
+	services := before.Lineage.Services()
 	if services == nil {
 		d.add(difference{change: "is compared without its methods and options, because no node of v0.5.0 has hosted it", verdict: risky,
 			do: "compare these with --against and the revision that runs"})
@@ -80,7 +80,7 @@ func (d *differ) add(e difference) {
 
 // compareMessage compares the state, the rows, a request or a reply.
 func (d *differ) compareMessage(part declared.Part, now *statev1.StateSchema) {
-	earlier, e := d.history[part], difference{part: part, verdict: refused, do: restoreField}
+	earlier, e := d.lineage[part], difference{part: part, verdict: refused, do: restoreField}
 	what, root := "the stored state", d.State
 	var method protoreflect.MethodDescriptor
 	if name := part.Method(); name != "" {
@@ -214,7 +214,7 @@ func (d *differ) compareOptions() {
 	d.compareTTL("its actors", declared.State, d.latest.GetTtlNanos(), d.now.GetTtlNanos())
 	for _, c := range d.now.GetCollections() {
 		part := declared.Collection(c.Number)
-		what := "the " + declared.History{declared.Service: {{Service: d.now}}}.Label(part)
+		what := "the " + declared.Lineage{declared.Service: {{Service: d.now}}}.Label(part)
 		if old := declared.CollectionIn(d.latest, c.Number); old == nil {
 			d.add(difference{change: "adds " + what, back: staysUnused})
 		} else {
@@ -241,12 +241,12 @@ func (d *differ) compareTTL(what string, part declared.Part, before, now int64) 
 
 // findMissing lists what earlier programs have served, and this one does not.
 func (d *differ) findMissing() {
-	for _, part := range d.history.Missing(func(p declared.Part) bool { return declared.Serves(d.now, p) }) {
+	for _, part := range d.lineage.Missing(func(p declared.Part) bool { return declared.Serves(d.now, p) }) {
 		name := declared.MethodName(d.latest, part.Method())
 		e := difference{part: part, verdict: strands, where: d.atMethod(declared.MethodName(d.now, name)), isOld: !declared.Serves(d.latest, part)}
 		switch {
 		case name == "":
-			e.verdict, e.change = leavesData, "removes the "+d.history.Label(part)
+			e.verdict, e.change = leavesData, "removes the "+d.lineage.Label(part)
 			if e.do = "the data stays: delete it with cajun drop --undeclared after the deployment"; part == declared.State {
 				e.do = "the states stay: delete the actors first"
 			}

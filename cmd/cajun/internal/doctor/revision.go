@@ -41,9 +41,9 @@ func AtRevision(ctx context.Context, dir, revision string) (e Earlier, err error
 	}
 	e.Name = revision
 	for _, k := range kinds {
-		history := make(declared.History)
-		history.Add(k.Kind)
-		e.Kinds = append(e.Kinds, &EarlierKind{Names: k.Names, History: history, Shards: k.shards, Home: k.home})
+		lineage := make(declared.Lineage)
+		lineage.Add(k.Kind)
+		e.Kinds = append(e.Kinds, &EarlierKind{Names: k.Names, Lineage: lineage, Shards: k.shards, Home: k.home})
 	}
 	return e, nil
 }

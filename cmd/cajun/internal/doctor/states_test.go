@@ -103,8 +103,8 @@ func TestPlan(t *testing.T) {
 	}
 	var before []*EarlierKind
 	for _, k := range kinds {
-		before = append(before, &EarlierKind{Names: k.Names, History: make(declared.History), Shards: k.shards, Hosts: []string{"a"}})
-		before[len(before)-1].History.Add(k.Kind)
+		before = append(before, &EarlierKind{Names: k.Names, Lineage: make(declared.Lineage), Shards: k.shards, Hosts: []string{"a"}})
+		before[len(before)-1].Lineage.Add(k.Kind)
 	}
 	with := func(timers uint64) Earlier {
 		return Earlier{Kinds: before, Count: func(_ context.Context, _ string, parts []declared.Part) (all []*adminv1.StoredWork, _ error) {
@@ -166,8 +166,8 @@ func TestRenamedMethodIsOneMethod(t *testing.T) {
 	}
 	var before []*EarlierKind
 	for _, k := range kinds {
-		before = append(before, &EarlierKind{Names: k.Names, History: make(declared.History), Shards: k.shards})
-		before[len(before)-1].History.Add(k.Kind)
+		before = append(before, &EarlierKind{Names: k.Names, Lineage: make(declared.Lineage), Shards: k.shards})
+		before[len(before)-1].Lineage.Add(k.Kind)
 	}
 	count := func(_ context.Context, _ string, parts []declared.Part) (all []*adminv1.StoredWork, _ error) {
 		if old := declared.Requests("Close"); slices.Contains(parts, old) {

@@ -15,17 +15,17 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file works on all histories of a kind. The name of a history is the identity of its kind, for the state, or begins with that
+// This file works on all lineages of a kind. The name of a lineage is the identity of its kind, for the state, or begins with that
 // identity and a slash.
 
-// historiesPage is the number of histories that one read returns.
-const historiesPage = 256
+// lineagesPage is the number of lineages that one read returns.
+const lineagesPage = 256
 
-// LoadKind returns all histories of the kind with this identity, by their names.
+// LoadKind returns all lineages of the kind with this identity, by their names.
 func LoadKind(ctx context.Context, store state.Store, kind string) (map[string]History, error) {
 	var names []string
 	for after := strings.ToValidUTF8(kind[:max(len(kind)-1, 0)], ""); after < kind+"0"; { // a zero follows the slash
-		page, err := store.Scan(ctx, shard, after, historiesPage)
+		page, err := store.Scan(ctx, shard, after, lineagesPage)
 		if err != nil {
 			return nil, fmt.Errorf("the schemas of stored states cannot be read: %w", err)
 		}
@@ -65,8 +65,8 @@ func Forget(ctx context.Context, store state.Store, kind string) (bool, error) {
 	}
 }
 
-// Adopt begins histories with the schemas of programs that have stored none, the oldest one first. It compares nothing, and leaves the
-// histories that have begun.
+// Adopt begins lineages with the schemas of programs that have stored none, the oldest one first. It compares nothing, and leaves the
+// lineages that have begun.
 func Adopt(ctx context.Context, store state.Store, earlier map[string][]*statev1.StateSchema) error {
 	for names := slices.Sorted(maps.Keys(earlier)); ; {
 		known, err := Load(ctx, store, names)
@@ -92,7 +92,7 @@ func Adopt(ctx context.Context, store state.Store, earlier map[string][]*statev1
 	}
 }
 
-// Rewrite changes each schema of a history. It does nothing if another node has changed the history since it was loaded.
+// Rewrite changes each schema of a lineage. It does nothing if another node has changed the lineage since it was loaded.
 func Rewrite(ctx context.Context, store state.Store, name string, h History, edit func(*statev1.StateSchema)) error {
 	commit := h.change(name)
 	for i, s := range h.Schemas {
@@ -108,7 +108,7 @@ func Rewrite(ctx context.Context, store state.Store, name string, h History, edi
 	return nil
 }
 
-// Erase removes the histories of a kind that has no data any more. It fails if one has changed since it was loaded.
+// Erase removes the lineages of a kind that has no data any more. It fails if one has changed since it was loaded.
 func Erase(ctx context.Context, store state.Store, known map[string]History) error {
 	var commits []state.Commit
 	for _, name := range slices.Sorted(maps.Keys(known)) {

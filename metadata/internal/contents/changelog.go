@@ -7,11 +7,11 @@ import (
 	"github.com/cajun-go/cajun/metadata/internal/feed"
 )
 
-// history contains the latest changes, up to the limit of a feed.
-type history struct {
+// changeLog contains the latest changes, up to the limit of a feed.
+type changeLog struct {
 	changes []change
 	cost    int
-	// compacted is the highest revision that was removed from the history.
+	// compacted is the highest revision that was removed from the change log.
 	compacted int64
 }
 
@@ -23,7 +23,7 @@ type change struct {
 }
 
 // add appends a revision, and removes the oldest revisions above the limit.
-func (h *history) add(revision int64, events []metadata.Event) {
+func (h *changeLog) add(revision int64, events []metadata.Event) {
 	c := change{revision, events, feed.Cost(events)}
 	h.changes = append(h.changes, c)
 	h.cost += c.cost
@@ -33,7 +33,7 @@ func (h *history) add(revision int64, events []metadata.Event) {
 }
 
 // compact removes all changes below revision.
-func (h *history) compact(revision int64) {
+func (h *changeLog) compact(revision int64) {
 	for len(h.changes) > 0 && h.changes[0].revision < revision {
 		h.drop()
 	}
@@ -41,7 +41,7 @@ func (h *history) compact(revision int64) {
 }
 
 // drop removes the oldest revision.
-func (h *history) drop() {
+func (h *changeLog) drop() {
 	h.cost -= h.changes[0].cost
 	h.compacted = h.changes[0].revision
 	h.changes[0] = change{} // frees the values before the array is freed
@@ -49,7 +49,7 @@ func (h *history) drop() {
 }
 
 // since returns the changes after a revision.
-func (h *history) since(after int64) []change {
+func (h *changeLog) since(after int64) []change {
 	i, found := slices.BinarySearchFunc(h.changes, after, func(c change, revision int64) int {
 		return int(c.revision - revision)
 	})
