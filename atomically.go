@@ -13,7 +13,7 @@ import (
 //
 // Atomically may run fn several times, because other transactions can be in the way. It returns
 // the error of fn, or an error of its own. [OutcomeOf] returns whether the changes may be stored.
-// A run that is repeated may have seen half of another transaction, so its error or its panic is dropped.
+// An attempt that is repeated may have seen half of another transaction, so its error or its panic is dropped.
 // Atomically ends with the deadline of ctx, or after the time of [WithCallTimeout].
 //
 // Handlers need no Atomically, because a handler and its calls are one transaction already.

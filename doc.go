@@ -41,7 +41,7 @@
 //	alice := bankv1cajun.NewAccountPid(node, "alice")
 //	reply, err := alice.Deposit(ctx, &bankv1.DepositRequest{Cents: 100})
 //
-// An actor handles one call at a time, so handlers need no locks. One such run is a turn. If the handler returns nil, its
+// An actor handles one call at a time, so handlers need no locks. One such attempt is a turn. If the handler returns nil, its
 // changes are stored before the caller gets the reply. If it returns an error, the state is as before. Different actors run
 // at the same time.
 //
@@ -90,7 +90,7 @@
 // # Queues
 //
 // With the option queue, any number of messages or starts of processes wait at their actor. They run in strict order, at a rate, or
-// several at once. [QueueOf] describes and pauses a queue, and [RetryIn] lets a failed run name its pause.
+// several at once. [QueueOf] describes and pauses a queue, and [RetryIn] lets a failed attempt name its pause.
 //
 // # Live reads
 //

@@ -63,7 +63,7 @@ type MethodOptions = rpc.MethodOptions
 //
 //	StrictOrder bool          // no element passes one that fails
 //	AtOnce      int           // how many processes an actor has at the same time; 0 means 1
-//	Rate        int           // how many runs begin at most in each period; 0 means no limit
+//	Rate        int           // how many attempts begin at most in each period; 0 means no limit
 //	Per         time.Duration // the length of that period
 //	MaxLength   int           // the queue refuses further elements from this length on; 0 means no limit
 type QueueOptions = queuespec.Options

@@ -23,14 +23,14 @@ var ErrNoPreview = effect.ErrNoPreview
 // Preview runs fn like [Atomically], stores nothing, and returns what would be stored. All calls belong to the transaction, also those
 // at AT_MOST_ONCE. What a handler does outside of actors really happens.
 //
-// The name identifies the calls of fn, for example by a request number. Their handlers get the same [Call].ID in each run with this name.
+// The name identifies the calls of fn, for example by a request number. Their handlers get the same [Call].ID in each attempt with this name.
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func Preview(ctx context.Context, n *Node, name string, fn func(ctx context.Context) error) (*Effect, error) {
 	return engine.PartsOf(n.engine).Effects().Preview(ctx, name, fn)
 }
 
-// AtomicallyIf is [Preview], but stores the changes if check returns nil. The actors are locked while check runs. Runs with the same
+// AtomicallyIf is [Preview], but stores the changes if check returns nil. The actors are locked while check runs. Attempts with the same
 // name and the same changes have the same Id:
 //
 //	err := cajun.AtomicallyIf(ctx, node, name, pay, func(e *cajun.Effect) error {

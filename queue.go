@@ -32,16 +32,16 @@ type QueueStatus struct {
 	Length, Started int
 	// Age is the time since the oldest of them was added.
 	Age time.Duration
-	// RunsPerSecond is how many runs have begun per second lately. It is 0 for an empty queue.
+	// RunsPerSecond is how many attempts have begun per second lately. It is 0 for an empty queue.
 	RunsPerSecond float64
 	// Paused is true between Pause and Resume.
 	Paused bool
 	// Blocked is true if the queue goes on only after somebody has acted, usually with Retry or Skip. Reason says why.
 	Blocked bool
-	// Attempts is the number of the failed runs of the first element that fails, and Reason is its latest error.
+	// Attempts is the number of the failed attempts of the first element that fails, and Reason is its latest error.
 	Attempts int
 	Reason   string
-	// NextRun is the cluster's time before which no run begins, because of the rate or of a failure. Otherwise it is zero.
+	// NextRun is the cluster's time before which no attempt begins, because of the rate or of a failure. Otherwise it is zero.
 	NextRun time.Time
 }
 
@@ -59,7 +59,7 @@ func (q Queue) Status(ctx context.Context) (QueueStatus, error) {
 	return status, err
 }
 
-// Pause lets no further run begin until Resume. Runs that have begun go on up to their next wait, and the queue still takes
+// Pause lets no further attempt begin until Resume. Attempts that have begun go on up to their next wait, and the queue still takes
 // elements.
 func (q Queue) Pause(ctx context.Context) error {
 	_, err := q.queue.Change(ctx, link.TaskPauseQueue, 0)
@@ -89,13 +89,13 @@ func (q Queue) Clear(ctx context.Context) error {
 	return err
 }
 
-// RetryIn returns err with the pause before the next run. Return it from a step, or from the handler of a message or a timer. The pause
-// replaces that of the option retry, and is at most 24 hours. The run still counts as failed. RetryIn returns err itself if that is nil,
+// RetryIn returns err with the pause before the next attempt. Return it from a step, or from the handler of a message or a timer. The pause
+// replaces that of the option retry, and is at most 24 hours. The attempt still counts as failed. RetryIn returns err itself if that is nil,
 // or if the pause is not positive.
 func RetryIn(err error, pause time.Duration) error { return rpc.WithPause(err, pause, false) }
 
 // RetryAllIn returns err with a pause of the whole queue, of at least a second. Use it when a service refuses all requests for a while.
-// The element is not the reason, so the run counts neither for max_attempts nor for the 24 hours of retries. Without a queue, it is the
+// The element is not the reason, so the attempt counts neither for max_attempts nor for the 24 hours of retries. Without a queue, it is the
 // same as [RetryIn].
 func RetryAllIn(err error, pause time.Duration) error {
 	return rpc.WithPause(err, max(pause, time.Second), true)

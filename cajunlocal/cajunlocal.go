@@ -69,7 +69,7 @@ func With(dir string) cajun.Option {
 func RequireCopied(dir string) cajun.Option {
 	return cajun.WithStores(func(context.Context, string, *slog.Logger) (metadata.Store, state.Store, func() error, error) {
 		if etcdfolder.HasData(dir) && !etcdfolder.IsCopied(dir) {
-			return nil, nil, nil, fmt.Errorf("cajunlocal: the folder %s has the actors of earlier runs, and this start would leave them "+
+			return nil, nil, nil, fmt.Errorf("cajunlocal: the folder %s has the actors of earlier starts, and this start would leave them "+
 				"behind: copy them to the new store with \"go tool cajun state copy --from %[1]s --to URL\", or move the folder away to "+
 				"go on without them", dir)
 		}

@@ -6,7 +6,7 @@ import "github.com/cajun-go/cajun"
 // an undo breaks: a field that is derived from the state and lacks [cajun.Undoer], a pointer into the state that the node
 // cannot see, and an effect outside of Cajun that is not idempotent.
 //
-// Only the second run counts, with its calls, messages, timers and events. But a call with another context than the handler's, such as
+// Only the second attempt counts, with its calls, messages, timers and events. But a call with another context than the handler's, such as
 // context.Background(), takes effect twice. A called handler is undone and run again together with the handler that waits for it.
 // An actor that gets a new instance after an undo runs its constructor and its hooks for each call.
 //

@@ -19,7 +19,7 @@ const (
 	DefaultOneWayMaxBackoff     = 2 * time.Minute
 )
 
-// RetryPolicy configures the backoff between the attempts of one call, or between the runs of a one-way method's
+// RetryPolicy configures the backoff between the attempts of one call, or between the attempts of a one-way method's
 // handler. Zero fields mean the defaults.
 type RetryPolicy struct {
 	// InitialBackoff is the upper limit of the first pause.

@@ -78,7 +78,7 @@ func lastPage(ctx context.Context, of cajun.Range[int64, *chatv1.Message]) ([]*c
 	return page, &chatv1.HistoryRequest{Before: page[0].GetNumber()}, err
 }
 
-// CheckMember is a part of each run of a watch. So the watches of a user who leaves get no further message.
+// CheckMember is a part of each evaluation of a watch. So the watches of a user who leaves get no further message.
 func (c *channel) CheckMember(ctx context.Context, _ *emptypb.Empty) (*emptypb.Empty, error) {
 	member, err := c.rows.Members.Get(ctx, cajun.Principal(ctx))
 	if err == nil && member == nil {

@@ -124,7 +124,7 @@ func (store archive) Run(p *cajun.Process[*departure], _ *emptypb.Empty) error {
 		return err
 	}
 	err = p.Step("delete", func(ctx context.Context, key string) error {
-		_ = key // a second run deletes the rest
+		_ = key // a second attempt deletes the rest
 		return home.Delete(ctx)
 	})
 	if err != nil {

@@ -76,7 +76,7 @@ type recovering struct {
 	// unsharedTurns is the number of the next turns that must not share a commit. See commitFailure.
 	unsharedTurns atomic.Int32
 	pace          pace
-	// deferredMessage is the number of the accepted message whose run was undone last. Calls of other senders do
+	// deferredMessage is the number of the accepted message whose attempt was undone last. Calls of other senders do
 	// not wait for it until its retry. The field is not part of durable, because that is dropped after
 	// a failure.
 	deferredMessage uint64
@@ -151,7 +151,7 @@ func (a *activation) requestPassivation() {
 	a.wake(false)
 }
 
-// passivate implements owner. It has no effect in a run of a watch, because the watch would load the actor again and again.
+// passivate implements owner. It has no effect in an evaluation of a watch, because the watch would load the actor again and again.
 func (a *activation) passivate() {
 	a.mu.Lock()
 	isWatched := a.current != nil && a.current.isWatched()

@@ -124,7 +124,7 @@ func (a *activation) beginPassivation() {
 // meanwhile. Then the actor is activated again.
 func (a *activation) leaveMemory() bool {
 	a.mu.Lock()
-	hasRetry := a.departure == departWhenEmpty && a.background.retry != noRetry && a.undoneTask() != nil // each run may ask to leave
+	hasRetry := a.departure == departWhenEmpty && a.background.retry != noRetry && a.undoneTask() != nil // each attempt may ask to leave
 	a.departure = departNever
 	if a.head != nil || a.wantsBackground() || (a.background.hasWork() || hasRetry) && a.shard.phase.Load() == shardServing {
 		a.mu.Unlock()

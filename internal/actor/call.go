@@ -122,7 +122,7 @@ type callExtras struct {
 	isOwn bool
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
-	storedTask storedtask.Run
+	storedTask storedtask.Attempt
 	// unfinished is set if the call runs again after an update from release v0.1.0.
 	unfinished *unfinishedTurn
 
@@ -134,7 +134,7 @@ type callExtras struct {
 	// stores is the transaction that the actor stores for a function of Atomically.
 	stores *storeRequest
 	// age is the age of the transaction that the call begins, if the call has run before. The field
-	// attempt counts the earlier runs, which were undone because of other transactions. The field
+	// attempt counts the earlier attempts, which were undone because of other transactions. The field
 	// requestCopy is the request as the caller has sent it. It is nil if nothing can change the
 	// request.
 	age         transaction.Age
@@ -144,11 +144,11 @@ type callExtras struct {
 	// again to find out whether it is the reason of such a failure.
 	refusal       *rpc.Failure
 	isStoredAlone bool
-	// pause is the time before the next run of a call that keeps its place.
+	// pause is the time before the next attempt of a call that keeps its place.
 	pause time.Duration
 	// undos is for Scope.nextAgeOfMessage.
 	undos int
-	// deadlocks counts the earlier runs that were undone because they were in a deadlock.
+	// deadlocks counts the earlier attempts that were undone because they were in a deadlock.
 	deadlocks uint32
 
 	// stream describes the stream that the call opens, or is nil.

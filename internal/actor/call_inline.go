@@ -14,8 +14,8 @@ const (
 	// quickTurns is the number of quick turns in a row after which callers run the handler of a
 	// method.
 	quickTurns = 64
-	// overdueRun is the duration after which a run on a caller's goroutine counts as blocked.
-	overdueRun = time.Millisecond
+	// overdueAttempt is the duration after which an attempt on a caller's goroutine counts as blocked.
+	overdueAttempt = time.Millisecond
 	// firstSuspension and maxSuspension bound how long callers do not run a handler that has blocked
 	// one of them past the end of its context.
 	firstSuspension = time.Second
@@ -27,8 +27,8 @@ const (
 //
 // A caller cannot leave a handler that it runs. If a quick handler suddenly blocks and ignores its
 // context, its caller is blocked past the end of the caller's context. The policy limits this
-// damage. No caller starts a run while another run is overdue. At most limit callers run the
-// handler at the same time. After each blocked run, no caller runs the handler for a while.
+// damage. No caller starts an attempt while another attempt is overdue. At most limit callers run the
+// handler at the same time. After each blocked attempt, no caller runs the handler for a while.
 type inlinePolicy struct {
 	// quick is the number of the latest turns in a row that were quick, up to quickTurns.
 	quick atomic.Int32
@@ -51,7 +51,7 @@ type inlinePolicy struct {
 func (p *inlinePolicy) isQuick() bool { return p.quick.Load() == quickTurns && !p.excluded.Load() }
 
 // begin reports whether a caller may run the handler now. The caller must then call end
-// after the run.
+// after the attempt.
 func (p *inlinePolicy) begin(now time.Time) bool {
 	if !p.isQuick() {
 		return false
@@ -60,7 +60,7 @@ func (p *inlinePolicy) begin(now time.Time) bool {
 	switch running := p.running.Add(1); {
 	case running == 1:
 		p.busySince.Store(elapsed)
-	case running > p.limit || elapsed-p.busySince.Load() > int64(overdueRun):
+	case running > p.limit || elapsed-p.busySince.Load() > int64(overdueAttempt):
 		p.running.Add(-1)
 		return false
 	}
@@ -97,9 +97,9 @@ func (p *inlinePolicy) isSuspended(now time.Time) bool {
 	return now.Before(p.resumes)
 }
 
-// suspend forbids callers to run the handler for a while, because a run has blocked its caller too
-// long. The time doubles with each such run. It starts again from firstSuspension after
-// maxSuspension without one. Runs that were blocked at the same time count once.
+// suspend forbids callers to run the handler for a while, because an attempt has blocked its caller too
+// long. The time doubles with each such attempt. It starts again from firstSuspension after
+// maxSuspension without one. Attempts that were blocked at the same time count once.
 func (p *inlinePolicy) suspend(began, ended time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -138,7 +138,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 // observe reports the duration of a turn to the inlinePolicy of the method.
 func (c *call) observe(began, ended time.Time) {
 	p := &c.method.inline
-	if c.inline && ended.Sub(began) > overdueRun && c.turn.interruptionAt(ended) != nil {
+	if c.inline && ended.Sub(began) > overdueAttempt && c.turn.interruptionAt(ended) != nil {
 		p.suspend(began, ended) // before observe, which could let callers run the handler again
 	}
 	p.observe(began, ended)

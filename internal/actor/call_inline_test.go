@@ -36,10 +36,10 @@ func TestOnlyQuickHandlersRunInline(t *testing.T) {
 // long.
 func TestNoInlineRunBesideOverdueRun(t *testing.T) {
 	p, now := quickPolicy(t, 3)
-	if !p.begin(now) || !p.begin(now.Add(overdueRun)) {
+	if !p.begin(now) || !p.begin(now.Add(overdueAttempt)) {
 		t.Fatal("two callers cannot run the fast handler at the same time")
 	}
-	if p.begin(now.Add(overdueRun + 1)) {
+	if p.begin(now.Add(overdueAttempt + 1)) {
 		t.Error("the handler runs inline while another inline run is overdue")
 	}
 	if !p.begin(now) {

@@ -18,17 +18,17 @@ import (
 // This file keeps the order of each sender at an actor. Only a failure of the handler gives it up.
 //
 // A sender does not wait for the handler of an accepted message, or of a one-way call at AT_MOST_ONCE. So its later calls can be in
-// the mailbox when such a run is undone. They follow the next run. The calls of other senders pass during the pause before it,
-// because the run was often undone for one of them.
+// the mailbox when such an attempt is undone. They follow the next attempt. The calls of other senders pass during the pause before it,
+// because the attempt was often undone for one of them.
 
 // maxFollowers bounds how many transactions an actor remembers as followers.
 const maxFollowers = 256
 
-// ordering is what an actor knows about the calls that wait for undone runs. The mutex of the activation guards it.
+// ordering is what an actor knows about the calls that wait for undone attempts. The mutex of the activation guards it.
 type ordering struct {
 	// paused counts the calls with isPaused.
 	paused int
-	// followers has the transactions that a run may have undone to keep its place, by the random part of their age.
+	// followers has the transactions that an attempt may have undone to keep its place, by the random part of their age.
 	followers map[uint64]arrival
 }
 
@@ -107,7 +107,7 @@ func (c *call) follows(other *call) bool {
 	}
 }
 
-// followerIn returns the call in the mailbox that a caller waits for, if it would follow another run of c. c may be nil. The caller holds
+// followerIn returns the call in the mailbox that a caller waits for, if it would follow another attempt of c. c may be nil. The caller holds
 // the mutex of the activation.
 func (c *call) followerIn(w *linkv1.Wait) *call {
 	if c == nil || !c.hasFollowers() {
@@ -121,7 +121,7 @@ func (c *call) followerIn(w *linkv1.Wait) *call {
 	return nil
 }
 
-// letPass lets a follower go first whose caller holds what the handler of c needs. No run could keep that order.
+// letPass lets a follower go first whose caller holds what the handler of c needs. No attempt could keep that order.
 func (c *call) letPass(w *linkv1.Wait) {
 	c.activation.mu.Lock()
 	defer c.activation.mu.Unlock()
@@ -130,7 +130,7 @@ func (c *call) letPass(w *linkv1.Wait) {
 	}
 }
 
-// hasFollowers reports whether the sender of the call may have made later calls, which follow each run of it.
+// hasFollowers reports whether the sender of the call may have made later calls, which follow each attempt of it.
 func (c *call) hasFollowers() bool { return c.origin == originMessage || c.isOneWay() }
 
 // ageBeforeFollowers returns an age for the transaction that c begins. It is older than the transactions that follow c, because they
@@ -338,7 +338,7 @@ func (d *durable) messageOfSender(c *call) uint64 {
 	return first
 }
 
-// handleAccepted runs an accepted message before a call from the mailbox, and puts the call back. If the run is undone, the calls of
+// handleAccepted runs an accepted message before a call from the mailbox, and puts the call back. If the attempt is undone, the calls of
 // other senders do not wait for the message until its retry.
 func (a *activation) handleAccepted(first uint64, before *call) {
 	a.putBack(before)
@@ -346,7 +346,7 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	d.participant.Lock()
 	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
 	if c == nil && row != nil {
-		c = d.taskCall(originMessage, storedtask.RunOf(first, row), row)
+		c = d.taskCall(originMessage, storedtask.AttemptOf(first, row), row)
 	}
 	d.participant.Unlock()
 	began := time.Now()

@@ -125,19 +125,19 @@ func isForGood(f *rpc.Failure) bool { return !f.Retryable && f.Outcome == guaran
 
 // commitFailure returns the failure of a call with result r whose commit has failed. If the store would reject the commit again because
 // of this call, the failure is stored as its reply, so that no late repeat succeeds. If it is unknown which call is the reason, each
-// is stored alone. next is the run that does that, or nil. It carries all that it needs, because the actor may leave memory before.
+// is stored alone. next is the attempt that does that, or nil. It carries all that it needs, because the actor may leave memory before.
 func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f *rpc.Failure, next *call) {
 	switch f = notCommitted(s.Err); {
 	case !isForGood(f):
 	case !s.Alone && !isRefused(s.Err):
 		d.activation.unsharedTurns.Store(maxUnsharedTurns)
 		if f = earlierTurnFailed(); c.Level > guarantee.AtMostOnce && c.transactionInfo() == nil && !c.isStoredAlone {
-			next = c.nextRun()
+			next = c.nextAttempt()
 			next.isStoredAlone = true
 		}
 	case c.CallID.Key != "" && isRefused(s.Err): // the data can change, so a repeat with the key runs again
 	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
-		next = c.nextRun()
+		next = c.nextAttempt()
 		next.refusal, f.Final = f, true
 	}
 	return f, next
@@ -163,17 +163,17 @@ func (c *call) retryTurn() {
 		c.answer(rpc.Failed(f))
 		return
 	}
-	c.runAgain(c.nextRun())
+	c.runAgain(c.nextAttempt())
 }
 
-// nextRun returns a copy of the call for another run.
-func (c *call) nextRun() *call {
+// nextAttempt returns a copy of the call for another attempt.
+func (c *call) nextAttempt() *call {
 	next := &call{
 		method: c.method, req: cmp.Or(c.requestCopy, c.req), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
 		nested: c.nested, entry: c.entry, replyTo: c.replyTo, began: time.Now(),
 	}
 	extras := *c.callExtras
-	next.callExtras, extras.requestCopy = &extras, nil // the next run may change the copy, so it needs another one
+	next.callExtras, extras.requestCopy = &extras, nil // the next attempt may change the copy, so it needs another one
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
 		next.age, next.refusesStorer = s.nextAge(), next.refusesStorer || s.refusesStorer()
@@ -188,7 +188,7 @@ func (c *call) nextRun() *call {
 	return next
 }
 
-// runAgain puts the next run of a call into the mailbox: behind the other calls, unless it keeps its place.
+// runAgain puts the next attempt of a call into the mailbox: behind the other calls, unless it keeps its place.
 func (c *call) runAgain(next *call) {
 	a := c.activation
 	c.original.Store(next) // so that the caller can still cancel it

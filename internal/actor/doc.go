@@ -37,11 +37,11 @@
 //
 // # A watch
 //
-//  1. System.RunWatch makes a run, which is a transaction that only reads (watch_run.go). Package dispatch decides when.
+//  1. System.Evaluate makes an evaluation, which is a transaction that only reads (watch_evaluation.go). Package dispatch decides when.
 //  2. call.endWatched adds the stamp of each actor to its reply. activation.endStamp ends it before a change (watch_stamp.go).
 //  3. System.AwaitStamps tells which stamps have ended.
 //
-// A run gives way to the calls that wait for its actors (watch_conflict.go).
+// An evaluation gives way to the calls that wait for its actors (watch_conflict.go).
 //
 // # Rows
 //

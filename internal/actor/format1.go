@@ -23,11 +23,11 @@ import (
 // turn's transaction. The actor handles nothing else before.
 
 const (
-	// maxUnfinishedRuns is the number of runs after which a turn ends with its failure, for example because its handler
-	// panics. maxUnfitRuns is the number for nodes without the method, because an update may be running. These runs
+	// maxUnfinishedAttempts is the number of attempts after which a turn ends with its failure, for example because its handler
+	// panics. maxUnfitAttempts is the number for nodes without the method, because an update may be running. These attempts
 	// take about five minutes.
-	maxUnfinishedRuns = 5
-	maxUnfitRuns      = 60
+	maxUnfinishedAttempts = 5
+	maxUnfitAttempts      = 60
 )
 
 // unfinishedTurn is an unfinished turn that runs again.
@@ -50,7 +50,7 @@ func (d *durable) unfinishedCall() *call {
 			Headers: row.GetHeaders()},
 		callExtras: &callExtras{
 			hash: row.GetRequestHash(), unfinished: &unfinishedTurn{IntentRow: row, calls: make(map[methodOf]uint32)},
-			storedTask: storedtask.Run{Inbox: row.GetInbox(), Timer: row.GetTimer(), Due: row.GetDueNanos(), CallID: row.GetCallId()},
+			storedTask: storedtask.Attempt{Inbox: row.GetInbox(), Timer: row.GetTimer(), Due: row.GetDueNanos(), CallID: row.GetCallId()},
 		},
 	}
 	switch session, sequence := row.GetCallSession(), row.GetCallSequence(); {
@@ -89,14 +89,14 @@ func (u *unfinishedTurn) waitsFor(fail *rpc.Failure) bool {
 	return u != nil && fail.IsTransient()
 }
 
-// unfinishedFirst is the failure of a call that arrives while an unfinished turn waits for its next run.
+// unfinishedFirst is the failure of a call that arrives while an unfinished turn waits for its next attempt.
 func unfinishedFirst(kind string) *rpc.Failure {
 	return rpc.Unavailable("the actor of %s must first end a call that was running when its node was killed", kind)
 }
 
 // changes returns the changes with which the turn ends. The turn of a message or timer removes
-// this task. If its handler has failed, the task becomes a dead letter, because the next run would repeat the calls.
-func (u *unfinishedTurn) changes(d *durable, task storedtask.Run, fail *rpc.Failure) []journal.Change {
+// this task. If its handler has failed, the task becomes a dead letter, because the next attempt would repeat the calls.
+func (u *unfinishedTurn) changes(d *durable, task storedtask.Attempt, fail *rpc.Failure) []journal.Change {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	changes := []journal.Change{journal.RemoveUnfinished()}
@@ -121,7 +121,7 @@ func (u *unfinishedTurn) changes(d *durable, task storedtask.Run, fail *rpc.Fail
 	return changes
 }
 
-// failed is taskFailed for the call of an unfinished turn. After several runs, the failure becomes the turn's result.
+// failed is taskFailed for the call of an unfinished turn. After several attempts, the failure becomes the turn's result.
 func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	a := c.activation
 	if a.loadAgain() != nil {
@@ -137,9 +137,9 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	if c.loadFailure == nil && (fail.IsTransient() || fail.Outcome == guarantee.MaybeExecuted) {
 		return false
 	}
-	limit := int32(maxUnfinishedRuns)
+	limit := int32(maxUnfinishedAttempts)
 	if c.loadFailure != nil {
-		limit = maxUnfitRuns
+		limit = maxUnfitAttempts
 	}
 	if a.failures.Load() < limit {
 		return false
@@ -171,7 +171,7 @@ func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, kn
 	case errors.Is(err, journal.ErrUnfinished):
 		return rpc.Failed(retryTransaction("%s must first end the same call", o.Path())), true
 	case err != nil:
-		return rpc.Failed(retryTransaction("the reply of %s to an earlier run cannot be read: %v", o.Path(), err)), true
+		return rpc.Failed(retryTransaction("the reply of %s to an earlier attempt cannot be read: %v", o.Path(), err)), true
 	case stored == nil:
 		return r, false
 	}

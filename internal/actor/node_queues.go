@@ -20,14 +20,14 @@ var (
 	queueOldest = telemetry.Metric{Name: "cajun.queue.oldest", Unit: "s", Type: telemetry.Gauge,
 		Help: "Age of the oldest element in these queues."}
 	queueRuns = telemetry.Metric{Name: "cajun.queue.runs", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Runs of elements of queues that have begun, with retries."}
+		Help: "Attempts of elements of queues that have begun, with retries."}
 	queuesBlocked = telemetry.Metric{Name: "cajun.queue.blocked", Unit: "{queue}", Type: telemetry.Sum,
-		Help: "Queues that go on only after an operator has acted, or whose strict order holds them behind 10 failed runs."}
+		Help: "Queues that go on only after an operator has acted, or whose strict order holds them behind 10 failed attempts."}
 	queuesPaused = telemetry.Metric{Name: "cajun.queue.paused", Unit: "{queue}", Type: telemetry.Sum,
 		Help: "Queues that are paused."}
 )
 
-// blockingAttempts is the number of failed runs from which a queue with strict order counts as blocked, although it tries again.
+// blockingAttempts is the number of failed attempts from which a queue with strict order counts as blocked, although it tries again.
 const blockingAttempts = 10
 
 // queueLoad is what the queues of one method have.
@@ -112,7 +112,7 @@ func (s *Shard) postedQueues() []queue.Posted {
 }
 
 // QueuesAtWork returns the actors with a process of a queue that runs now, for tests. The store does not show such a process as due while
-// its queue lets no further run begin.
+// its queue lets no further attempt begin.
 func (sys *System) QueuesAtWork() (actors []state.Actor) {
 	for _, k := range sys.Kinds {
 		if !k.HasQueues() {

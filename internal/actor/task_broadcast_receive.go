@@ -21,7 +21,7 @@ const (
 	// maxReceiving bounds the calls of broadcasts that a node works on. It takes one request above that.
 	maxReceiving = 16 << 10
 	// BroadcastGrace is how much longer than the timeout of its handlers a request waits. In this time, an actor whose handler has timed
-	// out stores the message. Otherwise the sender would ask again, and might have to wait for the next run of this handler, too.
+	// out stores the message. Otherwise the sender would ask again, and might have to wait for the next attempt of this handler, too.
 	BroadcastGrace = 500 * time.Millisecond
 )
 

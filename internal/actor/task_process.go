@@ -202,7 +202,7 @@ func (s processShard) Identify(key string, number uint64, step string) string {
 func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message, t process.TurnWork) *rpc.Failure {
 	spec := s.kind.methods[of.GetMethod()].spec
 	c := &call{nested: true, reached: true, began: time.Now(), callExtras: &callExtras{origin: originProcess,
-		storedTask: storedtask.Run{CallID: t.ID, Step: t.Step}}}
+		storedTask: storedtask.Attempt{CallID: t.ID, Step: t.Step}}}
 	if t.Step != "" {
 		c.Headers = of.GetHeaders() // for the span and the principal
 	}

@@ -44,16 +44,16 @@ func (d *durable) nextTask() (c *call, next int64) {
 		var element *statev1.StoredTask
 		var position uint64
 		if position, element, nextQueued = d.queues().Next(now, dead != nil || inbox != nil || tick != nil); element != nil {
-			return d.taskCall(originElement, storedtask.RunOf(position, element), element), 0
+			return d.taskCall(originElement, storedtask.AttemptOf(position, element), element), 0
 		}
 	}
 	switch {
 	case dead != nil && (!a.ranDeadLetter || inbox == nil && tick == nil):
 		a.ranDeadLetter = true
-		return d.taskCall(originMessage, storedtask.RunOf(number, dead), dead), 0
+		return d.taskCall(originMessage, storedtask.AttemptOf(number, dead), dead), 0
 	case inbox != nil:
 		a.ranDeadLetter = false
-		return d.taskCall(originMessage, storedtask.RunOf(sequence, inbox), inbox), 0
+		return d.taskCall(originMessage, storedtask.AttemptOf(sequence, inbox), inbox), 0
 	case tick != nil:
 		a.ranDeadLetter = false
 		return d.tickCall(name, tick, now), 0
@@ -67,7 +67,7 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 	if row.GetRetry() == nil {
 		a.shard.kind.metrics.TimerFired(time.Duration(now - row.GetDueNanos()))
 	}
-	task := storedtask.Run{Timer: name, Due: row.GetDueNanos()}
+	task := storedtask.Attempt{Timer: name, Due: row.GetDueNanos()}
 	task.CallID = fmt.Sprintf("%s/timer/%s/%x@%d", a.path(), name, row.GetSequence(), task.Due)
 	var err error
 	task.Ticks, task.Next, err = timer.Ticks(row, now)
@@ -80,7 +80,7 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 
 // taskCall returns the call of a stored task. Its field loadFailure is set if this node does not have the method or
 // cannot read the request.
-func (d *durable) taskCall(o origin, task storedtask.Run, row *statev1.StoredTask) *call {
+func (d *durable) taskCall(o origin, task storedtask.Attempt, row *statev1.StoredTask) *call {
 	a, m := d.activation, row.GetMessage()
 	h := a.shard.kind
 	c := &call{
@@ -175,7 +175,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	return true
 }
 
-// undoneTask is a stored task whose transaction was undone. Its next run has the same age, and locks what it reads, because the same
+// undoneTask is a stored task whose transaction was undone. Its next attempt has the same age, and locks what it reads, because the same
 // could happen again and again otherwise.
 type undoneTask struct {
 	callID string
@@ -191,7 +191,7 @@ func (a *activation) undoneTask() *undoneTask {
 	return nil
 }
 
-// noteUndone keeps what the next run of a stored task needs to know about this one.
+// noteUndone keeps what the next attempt of a stored task needs to know about this one.
 func (c *call) noteUndone() {
 	s := c.turn.scope()
 	if s == nil || !c.isStoredTask() {

@@ -80,7 +80,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		if o.Task.Kind.SetsTimer() && e.deletes() {
 			return afterDelete("the timer")
 		}
-		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Run: c.storedTask, Pending: len(e.changes)})
+		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Attempt: c.storedTask, Pending: len(e.changes)})
 		if fail == nil {
 			e.changes = append(e.changes, change)
 		}
@@ -138,7 +138,7 @@ const (
 	// deliveryTimeout bounds one attempt to deliver a message whose method declares no timeout.
 	deliveryTimeout = 10 * time.Second
 	// deliveryGrace is how much longer than the message's deadline its sender waits. So the receiver can still
-	// answer that the handler has exceeded the deadline, which counts as a failed run.
+	// answer that the handler has exceeded the deadline, which counts as a failed attempt.
 	deliveryGrace = time.Second
 )
 
@@ -253,7 +253,7 @@ func (w *attempts) Failed(f *rpc.Failure) {
 
 // renewDeadline gives the handler of a stored message its whole time. The message may have waited for the actor, or for
 // an owner of the actor's shard. If the sender stops waiting meanwhile, it sends the message again, and waits for the
-// same run.
+// same attempt.
 func (c *call) renewDeadline(began time.Time) {
 	a := c.activation
 	a.mu.Lock() // for latestDeadline

@@ -91,7 +91,7 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 	}
 }
 
-// function is one run of a function of Atomically, and its context. It implements scopeOwner.
+// function is one attempt of a function of Atomically, and its context. It implements scopeOwner.
 type function struct {
 	context.Context
 	stop  context.CancelCauseFunc

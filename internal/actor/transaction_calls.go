@@ -291,7 +291,7 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 	return limits, nil
 }
 
-// mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed run of a message's handler.
+// mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed attempt of a message's handler.
 func (t *Turn) mustNotSee(fail *rpc.Failure) bool {
 	return t.call.unfinished.waitsFor(fail) || t.call.durableOneWay() && fail.IsTransient() && t.interruption() != nil
 }

@@ -420,7 +420,7 @@ func (a *activation) giveUpLock(id transaction.ID) {
 	}
 }
 
-// refuseQueued fails a call that waits in the mailbox and in this deadlock. A run of a watch is repeated instead: all its calls belong to
+// refuseQueued fails a call that waits in the mailbox and in this deadlock. An evaluation of a watch is repeated instead: all its calls belong to
 // it, so only other work can have caused the deadlock.
 func (a *activation) refuseQueued(w *linkv1.Wait, cycle string) {
 	a.mu.Lock()

@@ -58,7 +58,7 @@ type waitingCall struct {
 	admitted chan struct{}
 }
 
-// Habit is what a node has learned about the handlers of a method that its transactions call. It only saves runs of handlers, and
+// Habit is what a node has learned about the handlers of a method that its transactions call. It only saves attempts of handlers, and
 // no result depends on it. The zero value knows nothing. The calls of a nil *Habit run alone.
 type Habit struct {
 	// alone is the number of calls that still run alone, because a handler has called an actor. It is 0 before the first result, and

@@ -48,7 +48,7 @@ func (c *call) skippedNumbers(log string) int64 {
 }
 
 // checkPreview is function.store for the transaction of a preview, which is undone because of err. It has locked all its actors. But an
-// actor gives up its lock if it moves, or cannot reach this node. So the run may have seen only a part of another transaction, unless
+// actor gives up its lock if it moves, or cannot reach this node. So the attempt may have seen only a part of another transaction, unless
 // the store still has the versions that it has read. A node without the store lets the node of one of the actors ask it.
 func (f *function) checkPreview(ctx context.Context, reads []transaction.Part, err error) (retry *rpc.Failure, _ error) {
 	if retry = f.retried(); retry != nil || len(reads) < 2 {

@@ -59,7 +59,7 @@ type Scope struct {
 	closed   bool
 	// storer tells whether another node stores the transaction.
 	storer storerChoice
-	// seen is what the handler depends on in a run of a watch. It is nil until there is something.
+	// seen is what the handler depends on in an evaluation of a watch. It is nil until there is something.
 	seen *transaction.Seen
 }
 

@@ -119,7 +119,7 @@ func (c *call) runCall() (waits bool) {
 	returned := false
 	defer func() {
 		if !returned { // the handler has called runtime.Goexit
-			c.method.inline.exclude() // the next run must not end the goroutine of a caller
+			c.method.inline.exclude() // the next attempt must not end the goroutine of a caller
 			c.finish(rpc.Failed(c.abandonTurn()))
 		}
 	}()
@@ -139,7 +139,7 @@ func (c *call) execute() rpc.Result {
 		c.renewDeadline(began)
 	}
 	if c.isStoredAlone {
-		a.unsharedTurns.CompareAndSwap(0, 1) // the actor may have left memory since the first run
+		a.unsharedTurns.CompareAndSwap(0, 1) // the actor may have left memory since the first attempt
 	}
 	size := a.stateSize()
 	r := c.runStages()
@@ -279,8 +279,8 @@ func (c *call) handle() (r rpc.Result) {
 	return c.takeReply(reply)
 }
 
-// panicked drops the instance after a panic of the handler, and returns the failure of the turn. It does not report the panic of a
-// run that is repeated, because another transaction may be its cause.
+// panicked drops the instance after a panic of the handler, and returns the failure of the turn. It does not report the panic of an
+// attempt that is repeated, because another transaction may be its cause.
 func (c *call) panicked(p any) *rpc.Failure {
 	a := c.activation
 	_, retry := c.turn.end() // before the memory is dropped, because goroutines of the handler may still load it
@@ -291,7 +291,7 @@ func (c *call) panicked(p any) *rpc.Failure {
 		a.discardInstance()
 	}
 	if retry != nil && retry.RetryTransaction {
-		a.shard.node.Logger.Debug("a handler panicked in a run that is repeated", c.logFields("panic", p)...)
+		a.shard.node.Logger.Debug("a handler panicked in an attempt that is repeated", c.logFields("panic", p)...)
 		return retry
 	}
 	a.shard.kind.metrics.Count(telemetry.Panic)

@@ -25,7 +25,7 @@ func (c *call) endRoot(r rpc.Result) rpc.Result {
 		}
 	}
 	if r.Fail != nil && r.Fail.IsAnswer() && c.durableOneWay() {
-		retry = cmp.Or(retry, c.checkReads()) // otherwise the run would count as failed
+		retry = cmp.Or(retry, c.checkReads()) // otherwise the attempt would count as failed
 	}
 	if r.Fail != nil || retry != nil {
 		if r = rpc.Failed(c.turnFailure(r.Fail, retry, s)); !r.Fail.IsAnswer() {
@@ -65,7 +65,7 @@ func (c *call) endRoot(r rpc.Result) rpc.Result {
 // transaction, or nil.
 func (c *call) turnFailure(fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 	// The answer of the handler is not reliable if its shard is gone, or if its caller has left while it called other actors. The
-	// next run may have another result.
+	// next attempt may have another result.
 	switch cause := c.turn.interruption(); {
 	case retry != nil:
 		fail = retry

@@ -44,7 +44,7 @@ func (f *follower) CountDeadlock(own, delivery uint64) deadlock.Count {
 	var turn any
 	limit := maxGivenWay
 	switch c := f.turn.call; {
-	case len(c.Chain) > 0: // the ID of the call can differ in each run
+	case len(c.Chain) > 0: // the ID of the call can differ in each attempt
 		turn = c.Chain
 	case c.isMessage:
 		turn = c.CallID
@@ -88,7 +88,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		case <-changed:
 		case <-look.C:
 		case <-ctx.Done():
-			// This is no failed run of a message's handler. But that has to see a timeout of its own, which could end each run before a search.
+			// This is no failed attempt of a message's handler. But that has to see a timeout of its own, which could end each attempt before a search.
 			if t.call.durableOneWay() && t.interruption() != nil {
 				t.retry(retryTransaction("an earlier message to %s was not handled in time", o.Method.Kind.Name))
 			}
@@ -148,7 +148,7 @@ func (a *activation) hasWait(matches func(*Wait) bool) bool {
 }
 
 // giveWay lets a call that is in a deadlock run next. It returns false if a hook runs, which cannot be undone, or if the call would wait
-// for the next run, too. It undoes a running turn that has no transaction. The root of one is asked first: see Scope.nextAge.
+// for the next attempt, too. It undoes a running turn that has no transaction. The root of one is asked first: see Scope.nextAge.
 func (a *activation) giveWay(w *linkv1.Wait) bool {
 	a.mu.Lock()
 	mustBeFirst := a.current.followerIn(w) != nil
@@ -206,7 +206,7 @@ func (a *activation) putFirst(w *linkv1.Wait) bool {
 	return false
 }
 
-// nextAge returns the age of the transaction's next run. After it has given way to a message, it is the youngest. Otherwise it would undo
+// nextAge returns the age of the transaction's next attempt. After it has given way to a message, it is the youngest. Otherwise it would undo
 // the handler of that message again and again, and then wait for it.
 func (s *Scope) nextAge() transaction.Age {
 	if s.hasGivenWay.Load() {
@@ -215,10 +215,10 @@ func (s *Scope) nextAge() transaction.Age {
 	return s.Age
 }
 
-// maxUndosOfMessage is the number of undone runs in a row after which a message goes before all calls.
+// maxUndosOfMessage is the number of undone attempts in a row after which a message goes before all calls.
 const maxUndosOfMessage = 8
 
-// nextAgeOfMessage is nextAge for the handler of a message, and counts its undone runs. The oldest transaction may wait for the message,
+// nextAgeOfMessage is nextAge for the handler of a message, and counts its undone attempts. The oldest transaction may wait for the message,
 // and hold up others that are older than its handler, too. These would undo the handler for ever, and no search sees an undo as a wait.
 func (s *Scope) nextAgeOfMessage(undos *int) transaction.Age {
 	age := s.nextAge()

@@ -13,12 +13,12 @@ import (
 // that it has called, on any node, has done something that no undo takes back. The zero value is ready to use.
 type Rehearsal struct {
 	mu sync.Mutex
-	// isFinal has an entry for the path of each actor whose handler is rehearsed. It is true if the present run counts.
+	// isFinal has an entry for the path of each actor whose handler is rehearsed. It is true if the present attempt counts.
 	isFinal map[string]bool
 }
 
-// beginRehearsal begins the first run of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
-// That one undoes it and runs it again, and the runs would double at each level.
+// beginRehearsal begins the first attempt of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
+// That one undoes it and runs it again, and the attempts would double at each level.
 func (c *call) beginRehearsal(r *Rehearsal) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -34,7 +34,7 @@ func (c *call) beginRehearsal(r *Rehearsal) bool {
 	return true
 }
 
-// canUndo reports whether the first run of an actor's handler can be undone.
+// canUndo reports whether the first attempt of an actor's handler can be undone.
 func (r *Rehearsal) canUndo(path string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -48,7 +48,7 @@ func (r *Rehearsal) end(path string) {
 	delete(r.isFinal, path)
 }
 
-// makeFinal makes the present run of a call count, and the runs of the handlers that wait for it. r may be nil.
+// makeFinal makes the present attempt of a call count, and the attempts of the handlers that wait for it. r may be nil.
 func (c *call) makeFinal(r *Rehearsal) {
 	if r == nil {
 		return
@@ -81,7 +81,7 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 	return c.method.run(ctx, a.actor, req)
 }
 
-// rehearse runs a handler and undoes it. The run counts instead if it fails, which undoes it anyway, or if it cannot be undone.
+// rehearse runs a handler and undoes it. The attempt counts instead if it fails, which undoes it anyway, or if it cannot be undone.
 func (c *call) rehearse(ctx context.Context, r *Rehearsal, req proto.Message) (reply proto.Message, counts bool, err error) {
 	a, t := c.activation, &c.turn
 	reply, err = c.method.run(ctx, a.actor, proto.Clone(req)) // the handler may change its request, or keep it

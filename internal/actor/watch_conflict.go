@@ -2,16 +2,16 @@ package actor
 
 import "time"
 
-// This file keeps runs of watches out of the way of other work. A writer wakes the watches of its actor before its handler runs. If
+// This file keeps evaluations of watches out of the way of other work. A writer wakes the watches of its actor before its handler runs. If
 // that handler then calls an actor whose watched handler waits for the writer's actor, both would wait for ever.
 
-// isWatchWithoutLocks reports whether a call belongs to a run of a watch without locks.
+// isWatchWithoutLocks reports whether a call belongs to an evaluation of a watch without locks.
 func (c *call) isWatchWithoutLocks() bool {
 	return c.transaction != nil && c.transaction.IsWatchWithoutLocks()
 }
 
-// passesWatches reports whether a turn of a watch without locks that calls other actors must give way to the call. A writer would spoil the run
-// anyway, and a handler that waits for the call may be the one that the turn waits for.
+// passesWatches reports whether a turn of a watch without locks that calls other actors must give way to the call. A writer would spoil the
+// evaluation anyway, and a handler that waits for the call may be the one that the turn waits for.
 func (c *call) passesWatches() bool {
 	return !c.isWatchWithoutLocks() && (c.nested || !c.method.spec.Options.NoSideEffects)
 }

@@ -35,7 +35,7 @@ type parcel struct {
 	expiry  *time.Timer
 }
 
-// isInLog reports whether a call belongs to a run of the watch of a log.
+// isInLog reports whether a call belongs to an evaluation of the watch of a log.
 func (c *call) isInLog() bool { return c.isWatched() && c.transaction.Watch.IsLog }
 
 // maxReply returns the maximum size of the call's reply in bytes.

@@ -10,9 +10,9 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file tells watches when an actor may have changed. Each actor that a run reads gives it a stamp, which ends before the next turn
-// that may change the actor. A transaction has run a turn at each of its actors before its commit. So if all stamps of a run hold after
-// its last call, the run has seen one moment, and no part of a transaction without the rest.
+// This file tells watches when an actor may have changed. Each actor that an evaluation reads gives it a stamp, which ends before the next turn
+// that may change the actor. A transaction has run a turn at each of its actors before its commit. So if all stamps of an evaluation hold after
+// its last call, the evaluation has seen one moment, and no part of a transaction without the rest.
 
 // stamp names the present state of an actor. The mutex of stamps guards the fields that change.
 type stamp struct {
@@ -104,7 +104,7 @@ func (all *stamps) forgetSuspended(s *stamp) {
 	}
 }
 
-// suspendStamp ends the stamp of a watched actor that leaves memory, but does not wake its waiters, because their runs would load the
+// suspendStamp ends the stamp of a watched actor that leaves memory, but does not wake its waiters, because their evaluations would load the
 // actor again at once. They wait until the actor may change, or their time is over. It returns nil if it has not suspended a stamp.
 func (a *activation) suspendStamp() *stamp {
 	rare := a.rare.Load()

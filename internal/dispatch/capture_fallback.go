@@ -39,7 +39,7 @@ func isNamedAsMethod(t reflect.Type, code uintptr) bool {
 }
 
 // mayBeMethodValue reports whether the compiler has written a function, as it does for each method value. It accepts nothing: it only
-// spares other functions a run before their refusal. A name cannot tell that, because a method value of a type parameter is named like a
+// spares other functions a call before their refusal. A name cannot tell that, because a method value of a type parameter is named like a
 // closure.
 func mayBeMethodValue(code uintptr) bool { return sortOf(code) == sortOf(codeOf(Pid{}.Key)) }
 

@@ -269,7 +269,7 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 func (d *Dispatcher) measure(o *outgoing, err error) {
 	switch {
 	case d.Metrics == nil || !o.Task.Kind.NamesMethod():
-	case o.joined != nil && o.joined.Watch != nil && connect.CodeOf(err) == connect.CodeAborted: // writers spoil many runs
+	case o.joined != nil && o.joined.Watch != nil && connect.CodeOf(err) == connect.CodeAborted: // writers spoil many evaluations
 	case err != nil:
 		d.Metrics.Caller(o.Method.Kind.Name, o.Method.Name).Failed(connect.CodeOf(err), rpc.OutcomeOf(err))
 	default:

@@ -20,22 +20,22 @@ import (
 
 // This file has the loop of a watch. Only the reader's node knows the watch, so a failover has nothing to restore.
 //
-//  1. feed.runOnce makes the call as a transaction that only reads. Each actor answers with a stamp.
-//  2. Dispatcher.checkStamps asks whether all stamps still hold. Then the run has seen one moment (watch_stamps.go).
+//  1. feed.evaluate makes the call as a transaction that only reads. Each actor answers with a stamp.
+//  2. Dispatcher.checkStamps asks whether all stamps still hold. Then the evaluation has seen one moment (watch_stamps.go).
 //  3. feed.publish passes the result to the readers (watch_reader.go).
-//  4. stampWait waits until a stamp ends (watch_wait.go). feed.enter then decides when the next run begins (watch_pace.go).
+//  4. stampWait waits until a stamp ends (watch_wait.go). feed.enter then decides when the next evaluation begins (watch_pace.go).
 
 const (
-	// lockAfter is the number of runs in a row that writers may spoil. The next one locks its actors.
+	// lockAfter is the number of evaluations in a row that writers may spoil. The next one locks its actors.
 	lockAfter = 2
-	// A run with locks ends after firstLock. Then the next one has twice the time, up to maxLock.
+	// An evaluation with locks ends after firstLock. Then the next one has twice the time, up to maxLock.
 	firstLock, maxLock = 100 * time.Millisecond, time.Second
 )
 
 var (
-	// runBackoff is the backoff after failures of nodes.
-	runBackoff = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Second, Jitter: sleep.BelowStep}
-	// pollBackoff is the time until the next run if a result depends on something without a stamp. It rises only after errors.
+	// evaluationBackoff is the backoff after failures of nodes.
+	evaluationBackoff = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Second, Jitter: sleep.BelowStep}
+	// pollBackoff is the time until the next evaluation if a result depends on something without a stamp. It rises only after errors.
 	pollBackoff = sleep.Backoff{First: 2 * time.Second, Longest: 30 * time.Second}
 )
 
@@ -54,20 +54,20 @@ type feed struct {
 	result atomic.Pointer[feedResult]
 
 	mu sync.Mutex
-	// readers has the number of the first run for each reader.
+	// readers has the number of the first evaluation for each reader.
 	readers map[*Reader]uint64
-	// begun counts the runs.
+	// begun counts the evaluations.
 	begun uint64
-	// hasNewReader is true if a watch has begun since the last run.
+	// hasNewReader is true if a watch has begun since the last evaluation.
 	hasNewReader bool
 }
 
 // feedResult is immutable.
 type feedResult struct {
-	// ended is the number of the last run with a result, which is latest.
+	// ended is the number of the last evaluation with a result, which is latest.
 	ended  uint64
 	latest *Update
-	// isPersonal is true if a header was asked for, in this run or a later one.
+	// isPersonal is true if a header was asked for, in this evaluation or a later one.
 	isPersonal bool
 }
 
@@ -77,7 +77,7 @@ func (r *Reader) startFeed() *feed {
 	f := &feed{Dispatcher: d, id: r.id, read: r.read, pacer: d.watches.pacerOf(r.read.Pid), wanted: sleep.NewBell(),
 		readers: make(map[*Reader]uint64)}
 	f.result.Store(new(feedResult))
-	f.read.Request = nil // the caller may change it, so each run decodes f.id.request
+	f.read.Request = nil // the caller may change it, so each evaluation decodes f.id.request
 	var options callOptions
 	if r.id.headers != "" {
 		options.headers = r.headers
@@ -98,7 +98,7 @@ func (r *Reader) startFeed() *feed {
 	return f
 }
 
-// add adds a reader, and returns the number of the first run whose result it may take.
+// add adds a reader, and returns the number of the first evaluation whose result it may take.
 func (f *feed) add(r *Reader, isNew bool) (first uint64) {
 	f.pacer.readers.Add(1)
 	f.mu.Lock()
@@ -117,7 +117,7 @@ func (f *feed) remove(r *Reader) (left int) {
 	return len(f.readers)
 }
 
-// resultSince returns the latest result, or nil if its run has begun before the one with the number first.
+// resultSince returns the latest result, or nil if its evaluation has begun before the one with the number first.
 func (f *feed) resultSince(first uint64) (u *Update, isPersonal bool) {
 	r := f.result.Load()
 	if r.ended >= first {
@@ -126,8 +126,8 @@ func (f *feed) resultSince(first uint64) (u *Update, isPersonal bool) {
 	return u, r.isPersonal
 }
 
-// beginRun counts a run, which serves all readers that have come before. It reports whether one of their watches has just begun.
-func (f *feed) beginRun() (hasNewReader bool) {
+// beginEvaluation counts an evaluation, which serves all readers that have come before. It reports whether one of their watches has just begun.
+func (f *feed) beginEvaluation() (hasNewReader bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.begun++
@@ -139,7 +139,7 @@ func (f *feed) beginRun() (hasNewReader bool) {
 	return hasNewReader
 }
 
-// publish passes the result of the last run to the readers. u is nil if the run does not count.
+// publish passes the result of the last evaluation to the readers. u is nil if the evaluation does not count.
 func (f *feed) publish(u *Update, isPersonal bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -194,16 +194,16 @@ func (f *feed) run(ctx context.Context) {
 		if failedWaits++; !wait.hasFailedAtOnce() {
 			failedWaits = 0
 		} else if failedWaits > 1 { // a node answers calls, but no questions
-			runBackoff.Wait(ctx, failedWaits)
+			evaluationBackoff.Wait(ctx, failedWaits)
 		}
 	}
 }
 
-// nextResult makes runs until one counts, or ctx ends. Like a call, it reports failures only after the timeout. wait is the one for the
+// nextResult makes evaluations until one counts, or ctx ends. Like a call, it reports failures only after the timeout. wait is the one for the
 // stamps of the last result.
 func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transaction.Seen) {
 	timeout := cmp.Or(f.read.Method.Options.Timeout, f.CallTimeout)
-	run := actor.WatchRun{Age: transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}}
+	eval := actor.Evaluation{Age: transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}}
 	failing, lockLimit := time.Duration(0), firstLock
 	for spoiled, failures := 0, 0; ; {
 		slot, ok := f.enter(ctx, spoiled >= lockAfter && f.answerNow(ctx, wait.sessions()))
@@ -211,11 +211,11 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 			return nil, transaction.Seen{}
 		}
 		began, limit := time.Now(), timeout-failing
-		if run.Locks = slot.locks; run.Locks {
+		if eval.Locks = slot.locks; eval.Locks {
 			limit = min(limit, lockLimit)
 		}
-		run.Watch = wait.reuse()
-		u, r := f.runWithin(ctx, limit, run)
+		eval.Watch = wait.reuse()
+		u, r := f.evaluateWithin(ctx, limit, eval)
 		slot.leave(r)
 		switch {
 		case r.Fail == nil:
@@ -223,50 +223,50 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		case r.Fail.Rerun() == rpc.Conflict:
 			spoiled++
 			sleep.For(ctx, r.Fail.Pause())
-		case run.Locks && time.Since(began) >= lockLimit && lockLimit < maxLock:
+		case eval.Locks && time.Since(began) >= lockLimit && lockLimit < maxLock:
 			lockLimit = min(2*lockLimit, maxLock)
 		default:
 			spoiled, failures = 0, failures+1
-			runBackoff.Wait(ctx, failures)
+			evaluationBackoff.Wait(ctx, failures)
 		}
 		if failing += time.Since(began); failing >= timeout {
 			late := rpc.Unavailable("%s has had no result for %v, and the watch goes on", f.read.Method.Path(), timeout)
 			u, failing = newUpdate(nil, late.WithCause(errors.New(r.Fail.Message)).Err(), 0), 0
 			f.releasePage()
 		}
-		f.publish(u, r.IsPersonal || f.id.headers != "") // a run that has failed may not have come to its question
+		f.publish(u, r.IsPersonal || f.id.headers != "") // an evaluation that has failed may not have come to its question
 	}
 }
 
-// runWithin makes a run. If that may have failed because of an outdated reply that it has reused, another one follows at once. It
-// replaces such replies before the runs of other feeds find them. The update is nil if no run counts.
-func (f *feed) runWithin(ctx context.Context, limit time.Duration, run actor.WatchRun) (*Update, actor.WatchResult) {
+// evaluateWithin makes an evaluation. If that may have failed because of an outdated reply that it has reused, another one follows at once. It
+// replaces such replies before the evaluations of other feeds find them. The update is nil if no evaluation counts.
+func (f *feed) evaluateWithin(ctx context.Context, limit time.Duration, eval actor.Evaluation) (*Update, actor.WatchResult) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	if f.beginRun() {
-		run.Watch = transaction.Watch{} // a reply may depend on the time, and a first result has to be as fresh as a call
+	if f.beginEvaluation() {
+		eval.Watch = transaction.Watch{} // a reply may depend on the time, and a first result has to be as fresh as a call
 	}
-	u, r := f.runOnce(ctx, run)
-	if run.Reuses && r.Fail != nil && errors.Is(r.Fail.Cause, errStampEnded) {
-		run.Watch = transaction.Watch{}
-		u, r = f.runOnce(ctx, run)
+	u, r := f.evaluate(ctx, eval)
+	if eval.Reuses && r.Fail != nil && errors.Is(r.Fail.Cause, errStampEnded) {
+		eval.Watch = transaction.Watch{}
+		u, r = f.evaluate(ctx, eval)
 	}
 	return u, r
 }
 
-func (f *feed) runOnce(ctx context.Context, run actor.WatchRun) (*Update, actor.WatchResult) {
+func (f *feed) evaluate(ctx context.Context, eval actor.Evaluation) (*Update, actor.WatchResult) {
 	var reply proto.Message
 	var err error
-	run.IsLog = f.read.Next != 0
-	run.Call = func(ctx context.Context) { reply, err = f.invoke(ctx) }
-	run.Check = func(ctx context.Context, seen transaction.Seen) *rpc.Failure {
+	eval.IsLog = f.read.Next != 0
+	eval.Call = func(ctx context.Context) { reply, err = f.invoke(ctx) }
+	eval.Check = func(ctx context.Context, seen transaction.Seen) *rpc.Failure {
 		if len(seen.Stamps) == 1 && (err == nil || rpc.OutcomeOf(err) == guarantee.Answered) {
-			return nil // the run has read one actor, in one turn
+			return nil // the evaluation has read one actor, in one turn
 		}
 		return f.checkStamps(ctx, seen.Stamps)
 	}
-	r := f.Actors.RunWatch(ctx, run)
-	if f.watches.counts.add(run, r); r.Fail != nil {
+	r := f.Actors.Evaluate(ctx, eval)
+	if f.watches.counts.add(eval, r); r.Fail != nil {
 		return nil, r
 	}
 	r.IsPolled = r.IsPolled || len(r.Stamps) == 0 // an outbound interceptor has answered

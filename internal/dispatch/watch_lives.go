@@ -41,7 +41,7 @@ func (l Lives) all(yield func(actor uint64, birth uint32) bool) {
 	}
 }
 
-// seenLives is what a run has seen of the lives of its actors.
+// seenLives is what an evaluation has seen of the lives of its actors.
 type seenLives struct {
 	byActor map[uint64]*linkv1.Life
 	// keepers are the actors with the highest source. The others may only have permissions or names, and their deletion changes no place.
@@ -74,7 +74,7 @@ func (s seenLives) equals(other seenLives) bool {
 	return s.keepers == other.keepers && maps.EqualFunc(s.byActor, other.byActor, func(a, b *linkv1.Life) bool { return a.GetBirth() == b.GetBirth() })
 }
 
-// surviving returns the lives that go on in a run. isDeleted is true if a deletion has ended one. Otherwise an actor has only lost its Go
+// surviving returns the lives that go on in an evaluation. isDeleted is true if a deletion has ended one. Otherwise an actor has only lost its Go
 // fields, or its state has become empty, and nobody knows whether the log was there.
 func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
 	if l == "" || l == seen.keepers {

@@ -15,20 +15,20 @@ var (
 		Help: "Open watches of this node."}
 	watchFeeds = telemetry.Metric{Name: "cajun.watch.feeds", Unit: "{feed}", Type: telemetry.Sum,
 		Help: "Different calls that this node watches. Equal watches share a feed."}
-	watchRuns = telemetry.Metric{Name: "cajun.watch.runs", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Runs of the feeds of this node, by result."}
+	watchEvaluations = telemetry.Metric{Name: "cajun.watch.runs", Unit: "{run}", Type: telemetry.Counter,
+		Help: "Evaluations of the feeds of this node, by result."}
 	watchLocks = telemetry.Metric{Name: "cajun.watch.locks", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Runs that have locked their actors, because writers had spoiled the runs before."}
+		Help: "Evaluations that have locked their actors, because writers had spoiled the evaluations before."}
 	watchPolls = telemetry.Metric{Name: "cajun.watch.polls", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Runs that have begun after a time, and not after a change."}
+		Help: "Evaluations that have begun after a time, and not after a change."}
 	watchFallbacks = telemetry.Metric{Name: "cajun.watch.fallbacks", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Always 0. Nodes of v0.4.0 count the runs that they make as previews."}
+		Help: "Always 0. Nodes of v0.4.0 count the evaluations that they make as previews."}
 	watchReuses = telemetry.Metric{Name: "cajun.watch.reuses", Unit: "{call}", Type: telemetry.Counter,
-		Help: "Calls of watched handlers on this node that have got the reply of another run."}
+		Help: "Calls of watched handlers on this node that have got the reply of another evaluation."}
 )
 
-// runResultKey is the attribute with the result of a run.
-const runResultKey = attribute.Key("cajun.watch.result")
+// resultKey is the attribute with the result of an evaluation.
+const resultKey = attribute.Key("cajun.watch.result")
 
 // watchCounts has the counters of the watches of a node.
 type watchCounts struct {
@@ -36,8 +36,8 @@ type watchCounts struct {
 	locks, polls, reuses     atomic.Uint64
 }
 
-// add counts a run.
-func (c *watchCounts) add(run actor.WatchRun, r actor.WatchResult) {
+// add counts an evaluation.
+func (c *watchCounts) add(eval actor.Evaluation, r actor.WatchResult) {
 	switch {
 	case r.Fail == nil:
 		c.counted.Add(1)
@@ -46,7 +46,7 @@ func (c *watchCounts) add(run actor.WatchRun, r actor.WatchResult) {
 	default:
 		c.failed.Add(1)
 	}
-	if run.Locks {
+	if eval.Locks {
 		c.locks.Add(1)
 	}
 }
@@ -54,7 +54,7 @@ func (c *watchCounts) add(run actor.WatchRun, r actor.WatchResult) {
 // observeWatches registers the metrics of watches.
 func (d *Dispatcher) observeWatches() {
 	w, c := &d.watches, &d.watches.counts
-	all := []*telemetry.Metric{&watchReaders, &watchFeeds, &watchRuns, &watchLocks, &watchPolls, &watchFallbacks, &watchReuses}
+	all := []*telemetry.Metric{&watchReaders, &watchFeeds, &watchEvaluations, &watchLocks, &watchPolls, &watchFallbacks, &watchReuses}
 	d.Metrics.Observe(all, func(yield func(telemetry.Sample)) {
 		count := func(m *telemetry.Metric, n *atomic.Uint64, attributes ...attribute.KeyValue) {
 			yield(telemetry.Sample{Metric: m, Value: float64(n.Load()), Attributes: attributes})
@@ -64,9 +64,9 @@ func (d *Dispatcher) observeWatches() {
 		w.mu.Unlock()
 		yield(telemetry.Sample{Metric: &watchReaders, Value: float64(w.readers.Load())})
 		yield(telemetry.Sample{Metric: &watchFeeds, Value: float64(feeds)})
-		count(&watchRuns, &c.counted, runResultKey.String("counted"))
-		count(&watchRuns, &c.spoiled, runResultKey.String("spoiled"))
-		count(&watchRuns, &c.failed, runResultKey.String("failed"))
+		count(&watchEvaluations, &c.counted, resultKey.String("counted"))
+		count(&watchEvaluations, &c.spoiled, resultKey.String("spoiled"))
+		count(&watchEvaluations, &c.failed, resultKey.String("failed"))
 		count(&watchLocks, &c.locks)
 		count(&watchPolls, &c.polls)
 		yield(telemetry.Sample{Metric: &watchFallbacks}) // its name is promised

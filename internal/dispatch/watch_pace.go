@@ -11,36 +11,36 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file decides when the runs of feeds begin. Under load, readers get fewer results, so that writers go on.
+// This file decides when the evaluations of feeds begin. Under load, readers get fewer results, so that writers go on.
 
 const (
-	// The feeds of a busy actor begin their runs at common ticks. So the readers of a log get the same page, and share the next feed.
+	// The feeds of a busy actor begin their evaluations at common ticks. So the readers of a log get the same page, and share the next feed.
 	// Each reader adds tickPerReader to the time between ticks, which bounds the processor time for one actor. It is about twice
 	// what a result costs a gateway, and ten times what it costs to wake a reader in Go.
 	firstTick, tickPerReader = 10 * time.Millisecond, 60 * time.Microsecond
-	// maxRuns and maxRunsPerActor bound the runs of a node at the same time. After slowRun, a run counts only for its actor, so that
-	// a node that hangs does not stop the watches of the others.
-	maxRuns, maxRunsPerActor = 64, 16
-	slowRun                  = 100 * time.Millisecond
-	// After a run with locks, no run of the node locks actors for lockRest times as long. A feed that has waited lockPatience for that
-	// tries a run without locks again.
+	// maxEvaluations and maxEvaluationsPerActor bound the evaluations of a node at the same time. After slowEvaluation, an evaluation counts only
+	// for its actor, so that a node that hangs does not stop the watches of the others.
+	maxEvaluations, maxEvaluationsPerActor = 64, 16
+	slowEvaluation                         = 100 * time.Millisecond
+	// After an evaluation with locks, no evaluation of the node locks actors for lockRest times as long. A feed that has waited lockPatience for that
+	// tries an evaluation without locks again.
 	lockRest, lockPatience = 9, time.Second
-	// longWait is the wait at actors or nodes from which a run counts them as overloaded. The next run then begins as much later.
+	// longWait is the wait at actors or nodes from which an evaluation counts them as overloaded. The next evaluation then begins as much later.
 	longWait = 50 * time.Millisecond
 	// maxRest bounds both rests.
 	maxRest = 2 * time.Second
 )
 
-// runSlots has a token for each run of a node, and one for the run that locks its actors.
-type runSlots struct{ running, locking slots.Slots }
+// evaluationSlots has a token for each evaluation of a node, and one for the evaluation that locks its actors.
+type evaluationSlots struct{ running, locking slots.Slots }
 
-func newRunSlots() runSlots {
-	return runSlots{running: make(slots.Slots, maxRuns), locking: make(slots.Slots, 1)}
+func newEvaluationSlots() evaluationSlots {
+	return evaluationSlots{running: make(slots.Slots, maxEvaluations), locking: make(slots.Slots, 1)}
 }
 
 type pacerID struct{ kind, key string }
 
-// pacer paces the runs of the feeds that call one actor.
+// pacer paces the evaluations of the feeds that call one actor.
 type pacer struct {
 	id      pacerID
 	readers atomic.Int64
@@ -55,7 +55,7 @@ type pacer struct {
 func (w *watches) pacerOf(p Pid) *pacer {
 	id := pacerID{p.kind.Name, p.key}
 	if w.pacers[id] == nil {
-		w.pacers[id] = &pacer{id: id, running: make(slots.Slots, maxRunsPerActor)}
+		w.pacers[id] = &pacer{id: id, running: make(slots.Slots, maxEvaluationsPerActor)}
 	}
 	return w.pacers[id]
 }
@@ -79,40 +79,40 @@ func (p *pacer) rest(d time.Duration) {
 	p.restsUntil = time.Now().Add(min(d, maxRest))
 }
 
-// runSlot is the permission for one run.
-type runSlot struct {
+// evaluationSlot is the permission for one evaluation.
+type evaluationSlot struct {
 	*feed
-	// locks is true if the run may lock its actors.
+	// locks is true if the evaluation may lock its actors.
 	locks bool
 	began time.Time
-	// slow releases the node's token of a run without locks.
+	// slow releases the node's token of an evaluation without locks.
 	slow *time.Timer
 }
 
-// enter waits until a run may begin. It returns false if ctx ends first. Otherwise the caller has to leave the slot.
-func (f *feed) enter(ctx context.Context, wantsLocks bool) (runSlot, bool) {
+// enter waits until an evaluation may begin. It returns false if ctx ends first. Otherwise the caller has to leave the slot.
+func (f *feed) enter(ctx context.Context, wantsLocks bool) (evaluationSlot, bool) {
 	if pause := f.pacer.untilTick(); pause > 0 && !sleep.For(ctx, pause) || ctx.Err() != nil {
-		return runSlot{}, false
+		return evaluationSlot{}, false
 	}
 	if wantsLocks {
 		patient, cancel := context.WithTimeout(ctx, lockPatience)
 		defer cancel()
 		if f.watches.locking.Take(patient) {
-			return runSlot{feed: f, locks: true, began: time.Now()}, true
+			return evaluationSlot{feed: f, locks: true, began: time.Now()}, true
 		}
 	}
 	if !f.pacer.running.Take(ctx) {
-		return runSlot{}, false
+		return evaluationSlot{}, false
 	}
 	if !f.watches.running.Take(ctx) {
 		f.pacer.running.Release()
-		return runSlot{}, false
+		return evaluationSlot{}, false
 	}
-	return runSlot{feed: f, slow: time.AfterFunc(slowRun, f.watches.running.Release)}, true
+	return evaluationSlot{feed: f, slow: time.AfterFunc(slowEvaluation, f.watches.running.Release)}, true
 }
 
-// leave ends a run with this result.
-func (s runSlot) leave(r actor.WatchResult) {
+// leave ends an evaluation with this result.
+func (s evaluationSlot) leave(r actor.WatchResult) {
 	if wait := max(r.Waited, r.NodeWait); wait >= longWait {
 		s.pacer.rest(wait)
 	}
@@ -124,7 +124,7 @@ func (s runSlot) leave(r actor.WatchResult) {
 	switch {
 	case !s.slow.Stop():
 	case r.NodeWait >= longWait: // the feeds of many different actors have to slow down, too
-		s.slow.Reset(min(r.NodeWait/8, slowRun))
+		s.slow.Reset(min(r.NodeWait/8, slowEvaluation))
 	default:
 		s.watches.running.Release()
 	}

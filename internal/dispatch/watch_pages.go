@@ -68,7 +68,7 @@ func (f *feed) publishIfRoom(u *Update, isPersonal bool) bool {
 	return true
 }
 
-// awaitRoom reserves room for the page of the feed's next run, unless ctx ends.
+// awaitRoom reserves room for the page of the feed's next evaluation, unless ctx ends.
 func (f *feed) awaitRoom(ctx context.Context, size int) {
 	p := &f.watches.pages
 	select {
@@ -113,7 +113,7 @@ func (p *largePages) hold(f *feed, page heldPage) bool {
 	return free >= 0
 }
 
-// drop takes the room and the large page from a feed. A reader that still needs the page asks for a run. The caller holds p.mu.
+// drop takes the room and the large page from a feed. A reader that still needs the page asks for an evaluation. The caller holds p.mu.
 func (p *largePages) drop(f *feed) {
 	p.free += p.held[f].size
 	delete(p.held, f)

@@ -31,7 +31,7 @@ type watches struct {
 	questions atomic.Int64
 	checks    stampChecks
 	awaited   awaitedStamps
-	runSlots
+	evaluationSlots
 	counts watchCounts
 	pages  largePages
 	// warned has the time of the last warning of noteLives for each method.
@@ -40,15 +40,15 @@ type watches struct {
 
 func (w *watches) init() {
 	w.pages.init()
-	w.feeds, w.pacers, w.runSlots = make(map[feedID]*feed), make(map[pacerID]*pacer), newRunSlots()
+	w.feeds, w.pacers, w.evaluationSlots = make(map[feedID]*feed), make(map[pacerID]*pacer), newEvaluationSlots()
 	w.checks.latest, w.awaited.byStamp = make(map[string]*stampCheck), make(map[transaction.Stamp]*awaitedStamp)
 }
 
-// feedID is equal for watches that share their runs.
+// feedID is equal for watches that share their evaluations.
 type feedID struct {
 	method       *rpc.Method
 	key, request string
-	// headers describes those of the runs. It is empty if they have none.
+	// headers describes those of the evaluations. It is empty if they have none.
 	headers string
 	// only is set if no other reader may share the feed.
 	only *Reader
@@ -65,7 +65,7 @@ type Reader struct {
 	feed    *feed
 	// firstRequest is the encoded request with which a log begins.
 	firstRequest string
-	// first is the number of the first run of the feed that has begun after the reader came.
+	// first is the number of the first evaluation of the feed that has begun after the reader came.
 	first uint64
 	// last is the latest update that the reader has taken or left out.
 	last *Update
@@ -141,7 +141,7 @@ func describeHeaders(headers map[string]string) string {
 	return fmt.Sprintf("%q", headers) // sorted by their names
 }
 
-// join moves the reader to the feed with its ID, and asks for a run. The reader takes no result of an earlier run, which could be
+// join moves the reader to the feed with its ID, and asks for an evaluation. The reader takes no result of an earlier evaluation, which could be
 // older than what it knows. isNew is true if the watch begins.
 func (r *Reader) join(isNew bool) {
 	w := &deref(r.read.Pid.from).watches

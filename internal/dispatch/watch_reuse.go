@@ -12,9 +12,9 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
-// This file gives watched handlers the replies that the same calls had in other runs. If many watches read the same actors, a change
+// This file gives watched handlers the replies that the same calls had in other evaluations. If many watches read the same actors, a change
 // of one of them then runs the handlers of the others only a few times. A reply comes with its stamps, and the feed checks all stamps
-// of a run. So an outdated reply costs a run, but never reaches a reader.
+// of an evaluation. So an outdated reply costs an evaluation, but never reaches a reader.
 
 const (
 	// A node keeps two generations of replies. It drops the older one after reuseTime, or when the newer one has maxReusedBytes.

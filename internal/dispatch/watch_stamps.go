@@ -28,7 +28,7 @@ const (
 	maxSharedCheck, checkPatience = 4096, 2 * time.Millisecond
 )
 
-// errStampEnded is the cause of the failure of a run whose stamps do not hold.
+// errStampEnded is the cause of the failure of an evaluation whose stamps do not hold.
 var errStampEnded = errors.New("an actor was changed after the watch had read it")
 
 // bySession returns the numbers of the stamps for each node.
@@ -40,7 +40,7 @@ func bySession(stamps []transaction.Stamp) map[string][]uint64 {
 	return all
 }
 
-// stampCheck is one question about the stamps of some runs. The mutex of watches.checks guards numbers and isSent.
+// stampCheck is one question about the stamps of some evaluations. The mutex of watches.checks guards numbers and isSent.
 type stampCheck struct {
 	numbers []uint64
 	isSent  bool
@@ -87,8 +87,8 @@ func (c *stampCheck) await(ctx context.Context) bool {
 	}
 }
 
-// joinCheck adds stamps to the next check of their node. Runs that end while a check is on its way share the next one. No run joins a
-// check that was sent already, because its answer may be older than the last call of the run.
+// joinCheck adds stamps to the next check of their node. Evaluations that end while a check is on its way share the next one. No evaluation joins a
+// check that was sent already, because its answer may be older than the last call of the evaluation.
 func (d *Dispatcher) joinCheck(session string, numbers []uint64) *stampCheck {
 	all := &d.watches.checks
 	all.mu.Lock()
@@ -127,7 +127,7 @@ func distinct(numbers []uint64) []uint64 {
 	return slices.Compact(numbers)
 }
 
-// answerNow reports whether these nodes answer, or have left. Writers must not wait for the locks of a run that hangs.
+// answerNow reports whether these nodes answer, or have left. Writers must not wait for the locks of an evaluation that hangs.
 func (d *Dispatcher) answerNow(ctx context.Context, sessions []string) bool {
 	return !slices.ContainsFunc(sessions, func(session string) bool {
 		_, fail := d.askAboutStamps(ctx, session, nil, 0)

@@ -59,7 +59,7 @@ type Update struct {
 	Forms sync.Map
 }
 
-// newUpdate returns the update for the result of a run. next is Read.Next.
+// newUpdate returns the update for the result of an evaluation. next is Read.Next.
 func newUpdate(reply proto.Message, err error, next protowire.Number) *Update {
 	u := &Update{Err: err}
 	if err == nil {

@@ -10,13 +10,13 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file waits for the end of stamps. The feeds of a node share the question about a stamp, and the question outlasts their runs.
+// This file waits for the end of stamps. The feeds of a node share the question about a stamp, and the question outlasts their evaluations.
 // So after a change, a node asks only about the new stamps, however many feeds have read the actor.
 
 const (
 	// A question is renewed after firstStampWait, and then after twice the time up to maxStampWait. That repairs a lost answer.
 	firstStampWait, maxStampWait = time.Second, 30 * time.Second
-	// maxEndedStamps bounds the ended stamps that a run names. With more, it reuses no replies.
+	// maxEndedStamps bounds the ended stamps that an evaluation names. With more, it reuses no replies.
 	maxEndedStamps = 64
 )
 
@@ -51,7 +51,7 @@ type stampWait struct {
 
 	ended     []transaction.Stamp
 	hasFailed bool
-	// mayReuse is true if the result has several stamps, and no run has begun since.
+	// mayReuse is true if the result has several stamps, and no evaluation has begun since.
 	mayReuse bool
 }
 
@@ -162,7 +162,7 @@ func (w *stampWait) hasFailedAtOnce() bool {
 	return w.hasFailed && time.Since(w.began) < firstStampWait
 }
 
-// reuse returns which earlier replies the next run may reuse. Only the first run after a change reuses any.
+// reuse returns which earlier replies the next evaluation may reuse. Only the first evaluation after a change reuses any.
 func (w *stampWait) reuse() (watch transaction.Watch) {
 	w.all.mu.Lock()
 	defer w.all.mu.Unlock()

@@ -13,7 +13,7 @@ const startAttempts = 3
 // repeat runs a part of the start that writes to a store, and runs it again after an error. Each write of a start goes through it,
 // because a single broken connection must not end the program.
 //
-// write must be right whether its earlier run was applied, was lost, or is applied later. So it reads first, and writes under a
+// write must be right whether its earlier attempt was applied, was lost, or is applied later. So it reads first, and writes under a
 // condition. Stores have no common error for an unknown outcome, so a refusal is repeated, too, and comes again.
 func (n *Parts) repeat(ctx context.Context, write func(context.Context) error) error {
 	pauses := sleep.Backoff{First: 50 * time.Millisecond, Longest: time.Second}

@@ -19,7 +19,7 @@ const (
 	layoutEvery = 4
 )
 
-// readServer identifies one run of one server. Every role may ask, and a pooler passes the question on. The timeline is not enough,
+// readServer identifies one start of one server. Every role may ask, and a pooler passes the question on. The timeline is not enough,
 // because a server that starts on an old copy of the disk keeps it.
 const readServer = `select extract(epoch from pg_catalog.pg_postmaster_start_time())::text`
 

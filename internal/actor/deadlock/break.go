@@ -134,7 +134,7 @@ func (p party) followsMessages() bool {
 	return slices.ContainsFunc(p.calls, (*linkv1.Wait).GetFollowsMessages)
 }
 
-// isOneTransaction reports whether a transaction waits only for itself, so that another run would do the same. A message is not
+// isOneTransaction reports whether a transaction waits only for itself, so that another attempt would do the same. A message is not
 // part of it.
 func (c cycle) isOneTransaction(parties []party) bool {
 	first := parties[0].held.holder.GetTransaction()
@@ -160,14 +160,14 @@ func undoFirst(p, q party) int {
 		cmp.Compare(b.GetRandom(), a.GetRandom()), cmp.Compare(p.calls[0].GetId(), q.calls[0].GetId()))
 }
 
-// A nested transaction is undone this often at most, because the handlers that wait for it may form the same deadlock in each run.
+// A nested transaction is undone this often at most, because the handlers that wait for it may form the same deadlock in each attempt.
 // That is likely if the deadlock has a handler without a transaction. Between transactions, load is the usual cause.
 const (
 	maxUndosBesideHandler = 1
 	maxUndos              = 16
 )
 
-// isWorthUndoing reports whether the party has a transaction whose next run may get through.
+// isWorthUndoing reports whether the party has a transaction whose next attempt may get through.
 func (p party) isWorthUndoing(isAlone bool, all []party) bool {
 	root := p.held.holder.GetRootTurn()
 	switch {

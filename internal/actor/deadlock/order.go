@@ -45,7 +45,7 @@ func IsRelay(w *linkv1.Wait) bool { return w.GetFollowsMessages() && w.GetActor(
 func (x step) isFollower() bool { return IsRelay(x.wait) && x.wait.GetCallSession() == "" }
 
 // breakOrder breaks a deadlock that begins with b.Follower. A holder gives way if one can. Otherwise the messages need the end of the very
-// handler or hook that waits for them. No run can keep that order, so the call passes them.
+// handler or hook that waits for them. No attempt can keep that order, so the call passes them.
 func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c cycle, isConfirmed bool) {
 	if !isConfirmed {
 		b.gaveWay = time.Time{}

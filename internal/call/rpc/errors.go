@@ -111,7 +111,7 @@ func Refuse(code connect.Code, format string, args ...any) *Failure {
 }
 
 // Unstorable returns the failure of a call whose reply or state cannot be stored or sent. It
-// becomes the stored reply, because another run of the handler would have the same result.
+// becomes the stored reply, because another attempt of the handler would have the same result.
 func Unstorable(code connect.Code, format string, args ...any) *Failure {
 	f := Refuse(code, format, args...)
 	f.Outcome, f.Final = guarantee.NotCommitted, true

@@ -128,7 +128,7 @@ type Method struct {
 }
 
 // CallRetry returns the retry options for the attempts of a call. The options of a one-way method
-// are not for these attempts, but for the runs of its handler.
+// are not for these attempts, but for the attempts of its handler.
 func (s *Method) CallRetry() guarantee.RetryPolicy {
 	if s.OneWay {
 		return guarantee.RetryPolicy{}

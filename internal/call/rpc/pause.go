@@ -12,12 +12,12 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file has the errors with which a failed run names its pause.
+// This file has the errors with which a failed attempt names its pause.
 
-// MaxNamedPause is the longest pause that a failed run can name.
+// MaxNamedPause is the longest pause that a failed attempt can name.
 const MaxNamedPause = 24 * time.Hour
 
-// pausingError is an error that names the pause before the next run.
+// pausingError is an error that names the pause before the next attempt.
 type pausingError struct {
 	error
 	pause *cajunv1.NamedPause
@@ -26,7 +26,7 @@ type pausingError struct {
 // Unwrap returns the error.
 func (e *pausingError) Unwrap() error { return e.error }
 
-// WithPause returns err with the pause before the next run. It returns err itself if that is nil, or if the pause is not positive.
+// WithPause returns err with the pause before the next attempt. It returns err itself if that is nil, or if the pause is not positive.
 func WithPause(err error, pause time.Duration, wholeQueue bool) error {
 	if err == nil || pause <= 0 {
 		return err

@@ -77,7 +77,7 @@ func compare(a, b *adminv1.StoredWork) int {
 // isWork reports whether a part can have messages, timers or processes.
 func isWork(p declared.Part) bool { return p == declared.Whole || p.Method() != "" && !p.IsReplies() }
 
-// counter is one run of Count.
+// counter is one call of Count.
 type counter struct {
 	store state.Store
 	table *placement.Table

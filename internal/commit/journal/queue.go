@@ -253,7 +253,7 @@ func (q *Queue) Blocker() uint64 {
 	return q.blocking[0]
 }
 
-// Opens returns the time before which no run of the queue begins, or UntilResumed. q may be nil.
+// Opens returns the time before which no attempt of the queue begins, or UntilResumed. q may be nil.
 func (q *Queue) Opens() int64 {
 	switch {
 	case q == nil:
@@ -282,7 +282,7 @@ func (qs *queues) areAtRest() bool {
 	return !slices.ContainsFunc(qs.byMethod, func(q *Queue) bool { return !q.IsAtRest() })
 }
 
-// remembersUntil returns the time up to which a queue has to remember earlier runs, or 0.
+// remembersUntil returns the time up to which a queue has to remember earlier attempts, or 0.
 func (qs *queues) remembersUntil() (until int64) {
 	for _, q := range qs.byMethod {
 		if runs := q.GetRuns(); len(runs) > 0 {

@@ -13,7 +13,7 @@ const (
 	MaxTurn = 768 << 10
 	// MaxItem is the maximum size of a message or timer in bytes. A turn that records the outcome of a stored item must
 	// always fit into a commit. So such a commit may exceed MaxTurn by two items and some notes. The second item is a
-	// timer's next run.
+	// timer's next attempt.
 	MaxItem        = 112 << 10
 	maxWithReserve = MaxTurn + 2*MaxItem + 16<<10
 	// MaxChanges is the maximum number of items that one turn may change.

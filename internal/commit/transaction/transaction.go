@@ -44,9 +44,9 @@ type Info struct {
 	// LockReads is true if the transaction also locks actors that it only reads.
 	LockReads bool
 	Preview   Preview
-	// SkipsNumbers makes Append leave gaps, so that a preview sees which values derive from its numbers. Such a run is never stored.
+	// SkipsNumbers makes Append leave gaps, so that a preview sees which values derive from its numbers. Such an attempt is never stored.
 	SkipsNumbers bool
-	// Watch is nil unless the transaction is a run of a watch. Nodes before protocol 4 must not get it.
+	// Watch is nil unless the transaction is an evaluation of a watch. Nodes before protocol 4 must not get it.
 	Watch *Watch
 }
 

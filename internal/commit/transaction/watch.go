@@ -2,17 +2,17 @@ package transaction
 
 import linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 
-// Watch describes a run of a watch. That is a transaction which only reads, and whose calls return stamps in place of parts.
+// Watch describes an evaluation of a watch. That is a transaction which only reads, and whose calls return stamps in place of parts.
 type Watch struct {
-	// Reuses is true if handlers may get the replies that their calls had in earlier runs, except those with a stamp in Ended.
+	// Reuses is true if handlers may get the replies that their calls had in earlier evaluations, except those with a stamp in Ended.
 	Reuses bool
 	Ended  []Stamp
 	// IsLog is true if the watch is that of a log.
 	IsLog bool
 }
 
-// IsWatchWithoutLocks reports whether the transaction is a run of a watch without locks. Such a run makes no other transaction run again, and
-// no writer waits while it calls other actors.
+// IsWatchWithoutLocks reports whether the transaction is an evaluation of a watch without locks. Such an evaluation makes no other transaction
+// run again, and no writer waits while it calls other actors.
 func (i *Info) IsWatchWithoutLocks() bool { return i.Watch != nil && !i.LockReads }
 
 // Stamp names the state of an actor until its next turn that may change it.
@@ -22,7 +22,7 @@ type Stamp struct {
 	Number  uint64
 }
 
-// Seen is what a result in a run of a watch depends on.
+// Seen is what a result in an evaluation of a watch depends on.
 type Seen struct {
 	Stamps []Stamp
 	// IsPolled is true if the result also depends on something without a stamp, such as an index.

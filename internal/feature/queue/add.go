@@ -51,9 +51,9 @@ func (m *Method) Add(a feature.Actor, t *Turn, message *statev1.Message, from st
 }
 
 // Adopt puts a timer, an accepted message or a dead letter into the queue of the method, instead of running it.
-func (m *Method) Adopt(a feature.Actor, run storedtask.Run) *rpc.Failure {
+func (m *Method) Adopt(a feature.Actor, task storedtask.Attempt) *rpc.Failure {
 	t := new(Turn)
-	if fail := (tasks{a.Tasks()}).move(t, m.Rules, m.NameInUse(a.Journal()), run); fail != nil {
+	if fail := (tasks{a.Tasks()}).move(t, m.Rules, m.NameInUse(a.Journal()), task); fail != nil {
 		return fail
 	}
 	a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: t.Changes, Rows: t.Rows.Changes()})
@@ -141,27 +141,27 @@ func (r tasks) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 
 // move puts a stored task into the queue of its method, instead of running it. That is a timer, an accepted message, or a dead
 // letter whose retry is due. The retry goes to the front, and the others to the end of the queue with the name method.
-func (r tasks) move(t *Turn, rules *statev1.QueueRules, method string, run storedtask.Run) *rpc.Failure {
-	row, number, _ := r.Row(run)
-	if r.Journal.Dead(run.Inbox) != nil {
+func (r tasks) move(t *Turn, rules *statev1.QueueRules, method string, task storedtask.Attempt) *rpc.Failure {
+	row, number, _ := r.Row(task)
+	if r.Journal.Dead(task.Inbox) != nil {
 		method = row.GetMessage().GetMethod()
 		if q := r.Journal.Queue(method); q == nil || q.Queue == nil {
 			t.Changes = t.Changes.WithQueue(method, &statev1.Queue{Rules: rules})
 		} else if number < q.GetDroppedBelow() {
 			number = r.NextNumber()
 		}
-		t.Changes = append(t.Changes, journal.RemoveDead(run.Inbox), journal.PutFront(number, row))
+		t.Changes = append(t.Changes, journal.RemoveDead(task.Inbox), journal.PutFront(number, row))
 		return nil
 	}
 	element := proto.CloneOf(row)
-	if element.Message.Method = method; run.Timer == "" {
-		t.Changes = append(t.Changes, r.AfterMessage(run)...)
+	if element.Message.Method = method; task.Timer == "" {
+		t.Changes = append(t.Changes, r.AfterMessage(task)...)
 		return r.push(t, rules, element)
 	}
 	if fail := r.roomInQueue(nil, rules, method); fail != nil {
-		t.Changes = r.AfterFailure(run, &attempt.Failure{Reason: fail.Message, Waits: true, Pause: fullPause})
+		t.Changes = r.AfterFailure(task, &attempt.Failure{Reason: fail.Message, Waits: true, Pause: fullPause})
 		return nil
 	}
-	t.Changes = append(t.Changes, r.AfterTick(run)...)
-	return r.push(t, rules, &statev1.StoredTask{Message: element.GetMessage(), Sender: run.CallID, CallId: run.CallID, DueNanos: run.Due, Ticks: run.Ticks})
+	t.Changes = append(t.Changes, r.AfterTick(task)...)
+	return r.push(t, rules, &statev1.StoredTask{Message: element.GetMessage(), Sender: task.CallID, CallId: task.CallID, DueNanos: task.Due, Ticks: task.Ticks})
 }

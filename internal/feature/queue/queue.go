@@ -9,8 +9,8 @@
 //  3. Queues.Next returns it when it is stored, because the turn that has added it could still be undone (run.go). From there on it is an
 //     accepted message, so retries, dead letters and the marks of crashes are the same. After a crash, the new owner stores each element
 //     in the front before it runs, so that it can count further crashes.
-//  4. Queues.Begin lets it run if the rate allows that. Before runs begin, the actor stores a grant that counts them at a time in the near
-//     future, and it uses the grant only before that time. So the next owner never knows too few runs (package rate).
+//  4. Queues.Begin lets it run if the rate allows that. Before attempts begin, the actor stores a grant that counts them at a time in the near
+//     future, and it uses the grant only before that time. So the next owner never knows too few attempts (package rate).
 //
 // The dead letter of a strict queue stays in memory, and closes the queue. A rate closes it until a stored time, so the actor can leave
 // memory meanwhile. request.go and status.go are for operators.
@@ -40,7 +40,7 @@ type Method struct {
 	Rules *statev1.QueueRules
 	// IsDeclared is true if the method has the option queue.
 	IsDeclared bool
-	// Runs counts the runs that its queues have begun.
+	// Runs counts the attempts that its queues have begun.
 	Runs atomic.Uint64
 }
 

@@ -16,7 +16,7 @@ import (
 
 // This file decides which element runs next, and whether the rate lets it begin.
 
-// postEvery is the number of runs after which a busy queue posts its status at the latest, and postAfter the time.
+// postEvery is the number of attempts after which a busy queue posts its status at the latest, and postAfter the time.
 const postEvery, postAfter = 64, 100 * time.Millisecond
 
 // Queues is what an actor in memory knows about its queues, besides their rows. Only the goroutine of its activation uses it.
@@ -35,7 +35,7 @@ type Queues struct {
 	isAwaited atomic.Bool
 	// taken counts the elements that were taken from backlogs, up to maxReadAhead.
 	taken int
-	// runs counts the runs of each method since the time posted.
+	// runs counts the attempts of each method since the time posted.
 	runs   map[string]int
 	posted int64
 }
@@ -101,23 +101,23 @@ func (qs *Queues) isStored(number uint64, row *statev1.StoredTask) bool {
 
 // Begin reports whether the turn of an element from Next may run now. Then the caller has to call End after it. runsHandler is false if the
 // turn only starts a process, or fails at once. After a failure, the actor has to be loaded again.
-func (qs *Queues) Begin(run storedtask.Run, runsHandler bool) (mayRun bool, fail *rpc.Failure) {
-	if qs.latest = run.Method; !runsHandler {
+func (qs *Queues) Begin(task storedtask.Attempt, runsHandler bool) (mayRun bool, fail *rpc.Failure) {
+	if qs.latest = task.Method; !runsHandler {
 		return true, nil
 	}
-	if meter := qs.meter(run.Method); meter != nil && !meter.Begin(run.Inbox, qs.actor.Now()) {
-		if fail := qs.grant(run.Method, meter, run.Inbox); fail != nil || !meter.Begin(run.Inbox, qs.actor.Now()) {
+	if meter := qs.meter(task.Method); meter != nil && !meter.Begin(task.Inbox, qs.actor.Now()) {
+		if fail := qs.grant(task.Method, meter, task.Inbox); fail != nil || !meter.Begin(task.Inbox, qs.actor.Now()) {
 			return false, fail
 		}
 	}
-	qs.countRun(run.Method)
+	qs.countRun(task.Method)
 	return true, nil
 }
 
-// End ends the run of a handler. It needs no lock.
-func (qs *Queues) End(run storedtask.Run) {
-	if meter := qs.meters[run.Method]; meter != nil {
-		meter.End(run.Inbox, qs.actor.Now())
+// End ends the attempt of a handler. It needs no lock.
+func (qs *Queues) End(task storedtask.Attempt) {
+	if meter := qs.meters[task.Method]; meter != nil {
+		meter.End(task.Inbox, qs.actor.Now())
 	}
 }
 
@@ -136,7 +136,7 @@ func (qs *Queues) meter(method string) *rate.Meter {
 // ForgetRuns is for a deletion of the actor that has removed the counts of its rates. It needs no lock.
 func (qs *Queues) ForgetRuns() { clear(qs.meters) }
 
-// grant lets a meter allow the runs of some elements that are due, as far as the rate does, and waits until all writes are stored. If the
+// grant lets a meter allow the attempts of some elements that are due, as far as the rate does, and waits until all writes are stored. If the
 // rate allows none, the queue closes until it does.
 func (qs *Queues) grant(method string, meter *rate.Meter, due ...uint64) *rpc.Failure {
 	a, j := qs.actor, qs.actor.Journal()

@@ -14,7 +14,7 @@ import (
 
 // This file describes queues to operators.
 
-// statusOf describes a queue of an actor, without its runs per second.
+// statusOf describes a queue of an actor, without its attempts per second.
 func statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
 	line := j.Line(q.Method)
 	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(line)),
@@ -78,17 +78,17 @@ type queueID struct{ key, method string }
 // posted is a queue on the board.
 type posted struct {
 	status *statev1.QueueStatus
-	// Runs are counted in two spans of time, so that old ones stop counting.
+	// Attempts are counted in two spans of time, so that old ones stop counting.
 	before, latest span
 }
 
-// span has the runs since a time.
+// span has the attempts since a time.
 type span struct {
 	since int64
 	runs  int
 }
 
-// rateSpan is the shortest time over which the runs per second are averaged, unless the queue is newer.
+// rateSpan is the shortest time over which the attempts per second are averaged, unless the queue is newer.
 const rateSpan = 10 * time.Second
 
 // post replaces the status of a queue. runs is how many have begun since the call before.
@@ -114,7 +114,7 @@ func (b *Board) post(key string, s *statev1.QueueStatus, runs int) {
 	p.status, p.latest.runs = s, p.latest.runs+runs
 }
 
-// perSecond returns how many runs have begun per second lately. p may be nil.
+// perSecond returns how many attempts have begun per second lately. p may be nil.
 func (p *posted) perSecond(now int64) float64 {
 	if p == nil {
 		return 0
@@ -126,7 +126,7 @@ func (p *posted) perSecond(now int64) float64 {
 	return float64(p.before.runs+p.latest.runs) / time.Duration(max(now-p.before.since, shortest)).Seconds()
 }
 
-// runsPerSecond returns how many runs of a queue have begun per second lately.
+// runsPerSecond returns how many attempts of a queue have begun per second lately.
 func (b *Board) runsPerSecond(key, method string, now int64) float64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -136,7 +136,7 @@ func (b *Board) runsPerSecond(key, method string, now int64) float64 {
 // Posted is a queue on the board.
 type Posted struct {
 	Key string
-	// Latest is the status at the time of its post, without the runs per second. Nobody modifies it.
+	// Latest is the status at the time of its post, without the attempts per second. Nobody modifies it.
 	Latest *statev1.QueueStatus
 	// Now is the time of the list, and RunsPerSecond the value then.
 	Now           int64

@@ -77,7 +77,7 @@ func hasRevision(request any) bool {
 	return false
 }
 
-// atStart removes what earlier runs have left, and lets a server that was full take writes again.
+// atStart removes what earlier starts have left, and lets a server that was full take writes again.
 func (u *upkeep) atStart(ctx context.Context) error {
 	u.removeOldFiles()
 	// etcd keeps a copy of a file of the log whose torn end it has cut off.

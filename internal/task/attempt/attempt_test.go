@@ -34,10 +34,10 @@ func TestFates(t *testing.T) {
 		want   Fate
 	}{
 		"no further attempt": {&statev1.RetryState{Attempts: 1}, GiveUp},
-		"few attempts":       {&statev1.RetryState{Attempts: maxQueuedRuns - 1, RetryNanos: 1}, Retry},
-		"many attempts":      {&statev1.RetryState{Attempts: maxQueuedRuns, RetryNanos: 1}, StepAside},
+		"few attempts":       {&statev1.RetryState{Attempts: maxQueuedAttempts - 1, RetryNanos: 1}, Retry},
+		"many attempts":      {&statev1.RetryState{Attempts: maxQueuedAttempts, RetryNanos: 1}, StepAside},
 		"a long time":        {&statev1.RetryState{Attempts: 1, RetryNanos: 1, HeldNanos: int64(maxQueuedTime) + 1}, StepAside},
-		"a strict order":     {&statev1.RetryState{Attempts: maxQueuedRuns, RetryNanos: 1, Blocks: true}, Retry},
+		"a strict order":     {&statev1.RetryState{Attempts: maxQueuedAttempts, RetryNanos: 1, Blocks: true}, Retry},
 	} {
 		if got := FateOf(c.record); got != c.want {
 			t.Errorf("%s: the fate is %d, want %d", name, got, c.want)

@@ -12,7 +12,7 @@ import (
 // This file has the rules for poison messages: stored work that crashes its node. That can also be a timer or a process.
 //
 //  1. Healthy work stores nothing before it runs. So after a crash, all work that was due is a suspect.
-//  2. A suspect stores a mark before each run. The result of the run replaces the mark.
+//  2. A suspect stores a mark before each attempt. The result of the attempt replaces the mark.
 //  3. A mark that is there after another crash is a failed attempt.
 //  4. From then on the suspect runs apart from others like it, see Line. So crashes tell it from innocent work.
 
@@ -116,7 +116,7 @@ func WithRetry(row *statev1.StoredTask, t *statev1.RetryState) *statev1.StoredTa
 	return next
 }
 
-// Crash returns the failure of a run whose node has crashed. t is the record before that run.
+// Crash returns the failure of an attempt whose node has crashed. t is the record before that run.
 func Crash(t *statev1.RetryState) *Failure {
 	return &Failure{Crashed: true, Outcome: guarantee.MaybeExecuted, Timeout: 1, Reason: fmt.Sprintf(
 		"its node crashed while it ran (crash %d): it may kill its node, for example because it needs too much memory or "+

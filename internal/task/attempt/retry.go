@@ -23,11 +23,11 @@ import (
 const RetryPeriod = 24 * time.Hour
 
 const (
-	// maxQueuedRuns and maxQueuedTime bound how long a failing message blocks the messages behind it. The message
-	// leaves its queue after maxQueuedRuns runs, or if its next run would begin later than maxQueuedTime after
-	// the first run. Time in which the receiver could not handle messages does not count.
-	maxQueuedRuns = 10
-	maxQueuedTime = time.Minute
+	// maxQueuedAttempts and maxQueuedTime bound how long a failing message blocks the messages behind it. The message
+	// leaves its queue after maxQueuedAttempts attempts, or if its next attempt would begin later than maxQueuedTime after
+	// the first attempt. Time in which the receiver could not handle messages does not count.
+	maxQueuedAttempts = 10
+	maxQueuedTime     = time.Minute
 	// MaxReason bounds the stored text of a failure, in bytes.
 	MaxReason = 1 << 10
 )
@@ -48,9 +48,9 @@ type Failure struct {
 	Reason  string
 	Outcome guarantee.Outcome
 	// Timeout is the longest time that the handler can have run. It is 0 if the failure does not depend on the
-	// message, for example because the receiver cannot be reached. Such a failure is no failed run of the handler.
+	// message, for example because the receiver cannot be reached. Such a failure is no failed attempt of the handler.
 	Timeout time.Duration
-	// Crashed is true if the node has crashed during the run. See Crash.
+	// Crashed is true if the node has crashed during the attempt. See Crash.
 	Crashed bool
 	// Unmarked is true if no attempt was made, because of Delivery.NeedsMark.
 	Unmarked bool
@@ -125,7 +125,7 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failu
 	}
 	pause := policy.Pause(int(max(next.GetAttempts(), 1)), rand.Float64())
 	if hasPeriod && left > 0 {
-		pause = min(pause, left) // the last run is at the end of the period
+		pause = min(pause, left) // the last attempt is at the end of the period
 	}
 	pause = cmp.Or(f.Pause, pause)
 	next.RetryNanos = clock.Now() + int64(pause)
@@ -158,7 +158,7 @@ func FateOf(t *statev1.RetryState) Fate {
 	switch {
 	case t.GetRetryNanos() == 0:
 		return GiveUp
-	case !t.GetBlocks() && (t.GetAttempts() >= maxQueuedRuns || time.Duration(t.GetHeldNanos()) > maxQueuedTime):
+	case !t.GetBlocks() && (t.GetAttempts() >= maxQueuedAttempts || time.Duration(t.GetHeldNanos()) > maxQueuedTime):
 		return StepAside
 	}
 	return Retry

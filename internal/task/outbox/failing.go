@@ -12,7 +12,7 @@ type Failing struct {
 	// Kind, Key and Method name the receiver.
 	Kind, Key, Method string
 	Count             int
-	// Attempts is the highest number of runs of the handler that have failed. It is 0 for messages that cannot be
+	// Attempts is the highest number of attempts of the handler that have failed. It is 0 for messages that cannot be
 	// delivered.
 	Attempts int
 	Reason   string

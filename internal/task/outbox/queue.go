@@ -82,7 +82,7 @@ type entry struct {
 	skipped bool
 	// mayHaveRun is true if the message was due when the owner before crashed.
 	mayHaveRun bool
-	// marking is true if a mark for the next run was passed on, and ready if it is stored.
+	// marking is true if a mark for the next attempt was passed on, and ready if it is stored.
 	marking, ready bool
 	whereabouts    Whereabouts
 	// removal removes the row of a message that is delivered or given up. It is nil before.
@@ -94,7 +94,7 @@ type entry struct {
 }
 
 // schedule gives the queue to a worker after a pause, unless it is busy or empty. The pause is longer if the
-// handler of the first message has failed and its next run is due later. o.mu is held.
+// handler of the first message has failed and its next attempt is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
 	o := q.outbox
 	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.isAwaited()) || q.isHeld() {
@@ -117,7 +117,7 @@ func (q *queue) schedule(pause time.Duration) {
 	q.start()
 }
 
-// rearm sets the timer again if it waits for the next run of a failed handler. o.mu is held.
+// rearm sets the timer again if it waits for the next attempt of a failed handler. o.mu is held.
 func (q *queue) rearm() {
 	if len(q.waiting) == 0 || q.timer == nil {
 		return
@@ -230,12 +230,12 @@ func (e *entry) noteOutcome(outcome guarantee.Outcome) {
 	case guarantee.MaybeExecuted:
 		e.repeat = true
 	case guarantee.NotCommitted, guarantee.Answered:
-		// Under EXACTLY_ONCE the receiver has looked for an earlier run and found none.
+		// Under EXACTLY_ONCE the receiver has looked for an earlier attempt and found none.
 		e.repeat = e.repeat && guarantee.Level(e.message.GetLevel()) < guarantee.ExactlyOnce
 	}
 }
 
-// handlerFailed plans the next run of a failed handler, or makes the message a dead letter.
+// handlerFailed plans the next attempt of a failed handler, or makes the message a dead letter.
 func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	o := q.outbox
 	t := attempt.AddFailure(o.Clock, first.message, first.retry, failure)
@@ -254,7 +254,7 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 		return
 	}
 	if o.HasCrashed(first.retry) && !journal.HasFailed(t) {
-		t = o.Marked(t) // at once, because a turn may wait for the next run. See MarkedForCall.
+		t = o.Marked(t) // at once, because a turn may wait for the next attempt. See MarkedForCall.
 	}
 	q.storeRetry(first, t, q.leaveLine(first, nil))
 	q.release(0)

@@ -90,7 +90,7 @@ func (q *queue) storeRetry(e *entry, t *statev1.RetryState, stored func()) {
 	o.Shard.Store(q.id.sender, Update{Changes: []journal.Change{change}, DeadLetter: q.id.deadLetter, Stored: stored})
 }
 
-// leaveLine returns the function for the commit that ends the present run of a message. That calls then, which may be nil.
+// leaveLine returns the function for the commit that ends the present attempt of a message. That calls then, which may be nil.
 func (q *queue) leaveLine(e *entry, then func()) func() {
 	if !attempt.IsMarked(e.retry) {
 		return then

@@ -15,8 +15,8 @@ import (
 type Origin struct {
 	// Sender and CallID are stored with a message. Without them, the actor is the sender, and the call gets a new ID.
 	Sender, CallID string
-	// Run is the task that the handler runs, if any.
-	Run Run
+	// Attempt is the task that the handler runs, if any.
+	Attempt Attempt
 	// Pending is the number of changes that the same turn has made before. The journal does not count them yet.
 	Pending int
 	// HoldsMany is true if the receivers of a broadcast would wait with the message. So max_length does not refuse it.
@@ -53,8 +53,8 @@ func (r Rules) setTimer(m *statev1.Message, from Origin) (none journal.Change, _
 		if fail := r.roomForTimer(from.Pending); fail != nil {
 			return none, fail
 		}
-	} else if run := from.Run; run.Timer == name && run.Due == old.GetDueNanos() {
-		old = timer.After(old, run.Next, r.NextNumber()) // the turn is the call of this timer
+	} else if current := from.Attempt; current.Timer == name && current.Due == old.GetDueNanos() {
+		old = timer.After(old, current.Next, r.NextNumber()) // the turn is the call of this timer
 	}
 	if name := old.GetMessage().GetMethod(); r.IsSameMethod(name, m.GetMethod()) {
 		m.Method = name // so that it counts as the same call

@@ -48,7 +48,7 @@ func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail 
 		next.Since = 0
 	case fate == attempt.StepAside && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
 		next.Since = cmp.Or(next.GetSince(), r.now()/1e6)
-	case isPassed && row.GetInbox(): // it was a dead letter before this run
+	case isPassed && row.GetInbox(): // it was a dead letter before this attempt
 		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
 		return append(changes, journal.RemoveFront(number), journal.PutDead(number, next))
 	default:

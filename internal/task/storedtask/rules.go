@@ -2,7 +2,7 @@
 // in, and the changes for a commit come out. Package actor runs the tasks, and stores the changes.
 //
 //   - add.go adds a message or a timer that is for the actor itself, within the limits of limits.go.
-//   - run.go removes a task after its run, plans a retry, or makes it a dead letter.
+//   - attempt.go removes a task after its attempt, plans a retry, or makes it a dead letter.
 //   - operator.go pauses and cancels, and dead.go resends and discards.
 //   - queue.go and unschedule.go decide what failures, Unschedule and deletions do to the elements of queues.
 package storedtask

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
 )
 
-// Run is one run of a handler of a message, or of the step of a process.
+// Run is one attempt of a handler of a message, or of the step of a process.
 type Run struct {
 	Key, Method string
 	Number      int64

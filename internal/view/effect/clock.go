@@ -7,13 +7,13 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/difference"
 )
 
-// clock tells which times in an effect derive from the time of its run.
+// clock tells which times in an effect derive from the time of its attempt.
 type clock struct {
-	// began and ended contain the clocks of all nodes during the run.
+	// began and ended contain the clocks of all nodes during the attempt.
 	began, ended time.Time
 	// ahead is how far the cluster's time is ahead of these. Handlers read that one with cajun.Now.
 	ahead time.Duration
-	// given has the times in the request and in the states before the run, in Unix nanoseconds. They derive from nothing.
+	// given has the times in the request and in the states before the attempt, in Unix nanoseconds. They derive from nothing.
 	given map[int64]bool
 	// isLearning is true while these are read.
 	isLearning bool
@@ -26,7 +26,7 @@ const (
 	longTime = 100 * 365 * 24 * time.Hour
 )
 
-// text returns "now" for the time of the run, and a text such as "now+15m" for whole minutes from then. Otherwise it returns "".
+// text returns "now" for the time of the attempt, and a text such as "now+15m" for whole minutes from then. Otherwise it returns "".
 func (c *clock) text(t time.Time) string {
 	if c.isLearning {
 		c.given[t.UnixNano()] = true
@@ -49,7 +49,7 @@ func (c *clock) text(t time.Time) string {
 	return "now" + difference.ShortDuration(d)
 }
 
-// roundDistance returns how far t is from a run, if that is a round duration.
+// roundDistance returns how far t is from an attempt, if that is a round duration.
 func roundDistance(t, began, ended time.Time) (time.Duration, bool) {
 	if t.Sub(ended).Abs() > longTime {
 		return 0, false

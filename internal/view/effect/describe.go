@@ -29,7 +29,7 @@ import (
 // maxBytes bounds an effect that can be approved, because an approval for operators is stored.
 const maxBytes = 200 << 10
 
-// description has the decoded changes of a run.
+// description has the decoded changes of an attempt.
 type description struct {
 	actors []changedActor
 	clock  *clock
@@ -120,7 +120,7 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 	return a, nil
 }
 
-// learn reads what the run has begun with.
+// learn reads what the attempt has begun with.
 func (d *description) learn() {
 	d.clock.isLearning = true
 	defer func() { d.clock.isLearning = false }()

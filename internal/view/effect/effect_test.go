@@ -326,7 +326,7 @@ func TestUnapprovable(t *testing.T) {
 			return nil
 		},
 	}, func(s *site) {
-		for script, want := range map[string]string{"random": "the field pin of lab.v1.Account differs in each run", "key": "the key of an actor",
+		for script, want := range map[string]string{"random": "the field pin of lab.v1.Account differs in each attempt", "key": "the key of an actor",
 			"unknown": "does not know", "large": "more than 200 KiB"} {
 			if e := s.preview(run(script)); e.GetId() != "" || !strings.Contains(e.GetRefusal(), want) {
 				s.Errorf("%s: %q, with the ID %q", script, e.GetRefusal(), e.GetId())

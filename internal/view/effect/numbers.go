@@ -14,21 +14,21 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// next stands for the first number that a run appends to a log.
+// next stands for the first number that an attempt appends to a log.
 const next = "next"
 
-// numbers adds to a clock which integers derive from the numbers that the run has appended. Others may append while a person reads, so
+// numbers adds to a clock which integers derive from the numbers that the attempt has appended. Others may append while a person reads, so
 // these are written relative to the first one. An integer may be equal to such a number by chance. So it derives from it only if it
-// has moved with it in a probe, which is a run in which Append gives other numbers.
+// has moved with it in a probe, which is an attempt in which Append gives other numbers.
 type numbers struct {
 	*clock
 	// logs has the collections with appended rows.
 	logs []appendedLog
 	// actor is the one whose values are written.
 	actor string
-	// found is filled by this run. probed is that of the probe, or nil.
+	// found is filled by this attempt. probed is that of the probe, or nil.
 	found, probed *integers
-	// earlier has the integers of a run that has ended at least its timeUnit ago. It may be nil.
+	// earlier has the integers of an attempt that has ended at least its timeUnit ago. It may be nil.
 	earlier map[integer]bool
 	// isForPeople is false for the text that is signed.
 	isForPeople bool
@@ -46,7 +46,7 @@ type appendedLog struct {
 	actor string
 }
 
-// integers has the integers in the changes of a run.
+// integers has the integers in the changes of an attempt.
 type integers struct {
 	// matches has those that may derive from an appended number, and others has the rest. Both are empty without appended rows.
 	matches map[match]int64
@@ -116,7 +116,7 @@ func (n *numbers) Number(value int64, field protoreflect.FullName) string {
 const maxUnixSeconds = 1e11
 
 // asTime returns a text such as "now+15m" for an integer that moves with the clock, and otherwise "". An amount may look like a time, but
-// the earlier run had the same one.
+// the earlier attempt had the same one.
 func (n *numbers) asTime(value int64, field protoreflect.FullName) string {
 	i, text := integer{n.actor, field, value}, n.number(value)
 	if n.found.all[i] = true; text == "" || n.earlier[i] {
@@ -170,7 +170,7 @@ func (n *numbers) enter(c *changedCollection, row protoreflect.Message) {
 
 func (n *numbers) leave() { n.own.field = "" }
 
-// trimmed returns the last deleted number as a text such as "next-1000", if a run appends to a log and deletes its beginning. It returns
+// trimmed returns the last deleted number as a text such as "next-1000", if an attempt appends to a log and deletes its beginning. It returns
 // "" for other ranges, and if the limit does not move with the appended numbers.
 func (n *numbers) trimmed(c *changedCollection, span state.Span) string {
 	if len(c.appended) == 0 || span.From != "" || span.To == state.EndOfKeys {

@@ -2,11 +2,11 @@
 //
 //  1. Runner.Try makes the call in the transaction of a preview (package actor). Its actors stay locked.
 //  2. describe compares their states and rows, and lists their messages, timers and statements. A time that derives from the present
-//     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each run.
+//     is written relative to it (clock.go), and so is an appended number (numbers.go). So equal changes have an equal text in each attempt.
 //     If other values look like appended numbers, a probe finds out whether they are, and the call runs again (series.show).
 //     If integers look like times, it runs again up to a second later, which tells them from amounts.
 //  3. The transaction is stored if the ID of an approval is a signature of this text (id.go). Otherwise it is undone.
-//  4. A second run tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
+//  4. A second attempt tells whether the text is the same each time. Then the caller gets it with a new ID, for a person to read.
 package effect
 
 import (
@@ -48,35 +48,35 @@ var ErrNoPreview = actor.ErrNoPreview
 // errUndo ends a transaction that is not to be stored.
 var errUndo = errors.New("effect: the changes are not approved")
 
-// run is what one run of a transaction has changed.
-type run struct {
+// attempt is what one attempt of a transaction has changed.
+type attempt struct {
 	parts []transaction.Part
 	// visible has no values of hidden fields. whole has them, and only its signature leaves the node.
 	visible, whole *effectv1.Effect
 	integers       *integers
 }
 
-// errUnprobed ends a run that cannot be described without a probe.
-var errUnprobed = errors.New("effect: the run needs a probe")
+// errUnprobed ends an attempt that cannot be described without a probe.
+var errUnprobed = errors.New("effect: the attempt needs a probe")
 
-// errUntimed ends a run with integers that may be times or amounts.
-var errUntimed = errors.New("effect: the run has to be repeated later")
+// errUntimed ends an attempt with integers that may be times or amounts.
+var errUntimed = errors.New("effect: the attempt has to be repeated later")
 
-// series is the runs of the same calls, which fn makes.
+// series is the attempts of the same calls, which fn makes.
 type series struct {
 	*Runner
 	name string
 	fn   func(context.Context) error
-	// request may be nil. probed is nil until a run needs a probe. See numbers.
+	// request may be nil. probed is nil until an attempt needs a probe. See numbers.
 	request proto.Message
 	probed  *integers
-	// earlier is nil until a run has integers that look like times. See numbers.asTime.
+	// earlier is nil until an attempt has integers that look like times. See numbers.asTime.
 	earlier map[integer]bool
-	// timeout is that of each run, or 0.
+	// timeout is that of each attempt, or 0.
 	timeout time.Duration
 }
 
-// once makes one run.
+// once makes one attempt.
 func (r *series) once(ctx context.Context, preview transaction.Preview, fn func(context.Context) error) error {
 	if r.timeout > 0 {
 		var cancel context.CancelFunc
@@ -87,10 +87,10 @@ func (r *series) once(ctx context.Context, preview transaction.Preview, fn func(
 }
 
 // describeAndDecide calls fn in the transaction of a preview, and stores it if decide returns nil.
-func (r *series) describeAndDecide(ctx context.Context, preview transaction.Preview, decide func(context.Context, *run) error) error {
+func (r *series) describeAndDecide(ctx context.Context, preview transaction.Preview, decide func(context.Context, *attempt) error) error {
 	var untimed *integers
 	err := r.once(ctx, preview, func(ctx context.Context) error {
-		result, err := r.describeRun(ctx)
+		result, err := r.describeAttempt(ctx)
 		switch {
 		case err != nil:
 			return err
@@ -114,12 +114,12 @@ func (r *series) describeAndDecide(ctx context.Context, preview transaction.Prev
 	return r.describeAndDecide(ctx, preview, decide)
 }
 
-// probe returns the integers of a run in which Append skips numbers. If that fails, there are none, so an approval binds all values.
+// probe returns the integers of an attempt in which Append skips numbers. If that fails, there are none, so an approval binds all values.
 func (r *series) probe(ctx context.Context) *integers {
-	var result *run
+	var result *attempt
 	err := r.once(ctx, transaction.StrictPreview, func(ctx context.Context) (err error) {
 		actor.SkipNumbers(ctx)
-		result, err = r.describeRun(ctx)
+		result, err = r.describeAttempt(ctx)
 		return cmp.Or(err, errUndo)
 	})
 	if !errors.Is(err, errUndo) {
@@ -128,13 +128,13 @@ func (r *series) probe(ctx context.Context) *integers {
 	return result.integers
 }
 
-// describeRun calls fn, and describes its changes.
-func (r *series) describeRun(ctx context.Context) (*run, error) {
+// describeAttempt calls fn, and describes its changes.
+func (r *series) describeAttempt(ctx context.Context) (*attempt, error) {
 	began := time.Now()
 	if err := r.fn(ctx); err != nil {
 		return nil, err
 	}
-	result := &run{parts: actor.PreviewParts(ctx)}
+	result := &attempt{parts: actor.PreviewParts(ctx)}
 	d, err := newDescription(ctx, r.Kinds, result.parts, r.request, began)
 	if err != nil {
 		return nil, err
@@ -144,7 +144,7 @@ func (r *series) describeRun(ctx context.Context) (*run, error) {
 	return result, nil
 }
 
-// StoreIf runs fn as one transaction, and stores it if check returns nil. The ID of the effect is the same in all runs with this name
+// StoreIf runs fn as one transaction, and stores it if check returns nil. The ID of the effect is the same in all attempts with this name
 // and these changes.
 func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Context) error, check func(*effectv1.Effect) error) error {
 	if name == "" {
@@ -154,8 +154,8 @@ func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Conte
 	if err != nil {
 		return err
 	}
-	runs := &series{Runner: r, name: name, fn: fn}
-	return runs.describeAndDecide(ctx, transaction.StrictPreview, func(_ context.Context, result *run) error {
+	attempts := &series{Runner: r, name: name, fn: fn}
+	return attempts.describeAndDecide(ctx, transaction.StrictPreview, func(_ context.Context, result *attempt) error {
 		if result.visible.GetRefusal() == "" {
 			result.visible.Id = hex.EncodeToString(key.sign([]byte(name), result.whole))
 		}
@@ -171,8 +171,8 @@ func (r *Runner) Preview(ctx context.Context, name string, fn func(context.Conte
 	return e, nil
 }
 
-// randomPart returns what differs between two runs that have begun with the same actors, or "".
-func randomPart(first, second *run) string {
+// randomPart returns what differs between two attempts that have begun with the same actors, or "".
+func randomPart(first, second *attempt) string {
 	for _, p := range first.parts {
 		if slices.ContainsFunc(second.parts, func(q transaction.Part) bool {
 			return p.Commit.Actor == q.Commit.Actor && (p.Commit.Version != q.Commit.Version || p.Commit.Fence != q.Commit.Fence)

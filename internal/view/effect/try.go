@@ -57,7 +57,7 @@ type TryResult struct {
 	Effect *effectv1.Effect
 	// Reply is nil if the effect is unknown, and the call has not run.
 	Reply proto.Message
-	// IsStored is true if this or an earlier run is stored. IsReplayed is true for an earlier one.
+	// IsStored is true if this or an earlier attempt is stored. IsReplayed is true for an earlier one.
 	IsStored, IsReplayed bool
 	// Existed and Exists have the changed actors that have a state or rows before and after the transaction.
 	Existed, Exists []state.Actor
@@ -71,13 +71,13 @@ func (r TryResult) IsEmpty() bool { return !r.Effect.GetIsUnknown() && len(r.Eff
 // trial is a Proposal on its way.
 type trial struct {
 	Proposal
-	runs series
-	key  secret
+	attempts series
+	key      secret
 	// approval has the name of the call, also if nothing is approved. identity is a hash of it, the principal and the call.
 	approval id
 	identity []byte
 	result   TryResult
-	latest   *run
+	latest   *attempt
 	// hasNoStore is true if the actor cannot remember the call.
 	hasNoStore bool
 }
@@ -102,11 +102,11 @@ func (r *Runner) Try(ctx context.Context, c Proposal) (TryResult, error) {
 		return t.result, err
 	}
 	first := t.latest
-	if err := t.run(ctx, preview, func(*run) bool { return false }); err != nil || t.result.IsStored || t.result.IsEmpty() {
+	if err := t.run(ctx, preview, func(*attempt) bool { return false }); err != nil || t.result.IsStored || t.result.IsEmpty() {
 		return t.result, err
 	}
 	if part := randomPart(first, t.latest); part != "" {
-		Refuse(t.result.Effect, part+" differs in each run: let the handler derive it from cajun.CallFrom(ctx).ID")
+		Refuse(t.result.Effect, part+" differs in each attempt: let the handler derive it from cajun.CallFrom(ctx).ID")
 	}
 	if t.result.Effect.GetRefusal() == "" {
 		t.sign(t.latest.whole)
@@ -130,7 +130,7 @@ func (r *Runner) newTrial(ctx context.Context, c Proposal) (t *trial, err error)
 		name = "id " + string(t.approval.name[:])
 	}
 	t.identity, err = c.Identity(name)
-	t.runs = series{Runner: r, name: hex.EncodeToString(t.identity), fn: t.call, request: c.Request, timeout: c.Method.Spec().Options.Timeout}
+	t.attempts = series{Runner: r, name: hex.EncodeToString(t.identity), fn: t.call, request: c.Request, timeout: c.Method.Spec().Options.Timeout}
 	return t, err
 }
 
@@ -146,19 +146,19 @@ func (c Proposal) Identity(name string) ([]byte, error) {
 	return journal.RequestHash(fmt.Sprintf("%q %q %q %q", c.Principal, c.Method.Descriptor().FullName(), c.Key, name), request)
 }
 
-// call makes the call of one run.
+// call makes the call of one attempt.
 func (t *trial) call(ctx context.Context) error {
 	if t.isRemembered() {
-		ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+t.runs.name)
+		ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+t.attempts.name)
 	}
-	reply, err := t.Method.Call(ctx, t.runs.Runner, t.Key, proto.Clone(t.Request))
+	reply, err := t.Method.Call(ctx, t.attempts.Runner, t.Key, proto.Clone(t.Request))
 	t.result = TryResult{Reply: reply.Message}
 	return err
 }
 
 // run makes the call, and stores it if accept returns true.
-func (t *trial) run(ctx context.Context, preview transaction.Preview, accept func(*run) bool) error {
-	err := t.runs.describeAndDecide(ctx, preview, func(ctx context.Context, latest *run) error {
+func (t *trial) run(ctx context.Context, preview transaction.Preview, accept func(*attempt) bool) error {
+	err := t.attempts.describeAndDecide(ctx, preview, func(ctx context.Context, latest *attempt) error {
 		t.latest = latest
 		if t.note(); !t.result.IsReplayed && !accept(t.latest) {
 			return errUndo
@@ -177,7 +177,7 @@ func (t *trial) run(ctx context.Context, preview transaction.Preview, accept fun
 // isRemembered reports whether the call has an idempotency key.
 func (t *trial) isRemembered() bool { return !t.Method.NoSideEffects() && !t.hasNoStore }
 
-// note adds the latest run to the result.
+// note adds the latest attempt to the result.
 func (t *trial) note() {
 	t.result.Effect, t.result.IsReplayed = t.latest.visible, t.isRemembered()
 	for _, p := range t.latest.parts {
@@ -195,8 +195,8 @@ func (t *trial) note() {
 	}
 }
 
-// accepts reports whether a run is to be stored. One without changes is not, so that its reply is not kept for a day.
-func (t *trial) accepts(r *run) bool {
+// accepts reports whether an attempt is to be stored. One without changes is not, so that its reply is not kept for a day.
+func (t *trial) accepts(r *attempt) bool {
 	switch {
 	case t.IsUnasked && !t.Method.NoSideEffects():
 		return true
@@ -214,15 +214,15 @@ func (t *trial) sign(whole *effectv1.Effect) {
 
 // tryUnknown is Try for an actor without a state. Nobody can undo its call, so it runs only after the approval of its request.
 func (t *trial) tryUnknown(ctx context.Context) (TryResult, error) {
-	err := t.run(ctx, transaction.StrictPreview, func(*run) bool { return false }) // returns the reply of an equal call, or is refused
+	err := t.run(ctx, transaction.StrictPreview, func(*attempt) bool { return false }) // returns the reply of an equal call, or is refused
 	t.hasNoStore = t.IsOperator && connect.CodeOf(err) == connect.CodeFailedPrecondition && rpc.OutcomeOf(err) == guarantee.NotExecuted
 	if !errors.Is(err, ErrNoPreview) && !t.hasNoStore {
 		return t.result, err
 	}
 	whole, visible := &effectv1.Effect{IsUnknown: true}, &effectv1.Effect{IsUnknown: true}
 	visible.Text = Text(visible)
-	if t.result.Effect = visible; t.accepts(&run{whole: whole, visible: visible}) {
-		err = t.run(ctx, transaction.UnaskedPreview, func(*run) bool { return true })
+	if t.result.Effect = visible; t.accepts(&attempt{whole: whole, visible: visible}) {
+		err = t.run(ctx, transaction.UnaskedPreview, func(*attempt) bool { return true })
 		t.result.Effect = visible
 		return t.result, err
 	}

@@ -70,7 +70,7 @@ func Run(ctx context.Context, dir string, flags Flags, stderr io.Writer) error {
 	return nil
 }
 
-// setSignatures adds the option signatures to each run of protoc-gen-cajun. The plugin checks the value, and uses the last one.
+// setSignatures adds the option signatures to each invocation of protoc-gen-cajun. The plugin checks the value, and uses the last one.
 func (p *Project) setSignatures(value string) error {
 	if value == "" || p.Gen == nil {
 		return nil
@@ -141,7 +141,7 @@ func (p *Project) located(text string) string {
 	return text
 }
 
-// job is one run of a plugin.
+// job is one invocation of a plugin.
 type job struct {
 	plugin  Plugin
 	request *pluginpb.CodeGeneratorRequest

@@ -23,7 +23,7 @@ const heartbeat = 5 * time.Second
 // errNoReader means that the output is a pipe whose reader has ended, as head does.
 var errNoReader = errors.New("nobody reads the output")
 
-// callWatch is a run of cajun call --watch.
+// callWatch is an invocation of cajun call --watch.
 type callWatch struct {
 	*session
 	// request has the position behind the last printed result.

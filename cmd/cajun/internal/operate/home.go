@@ -44,7 +44,7 @@ func oneHome(_ *cobra.Command, args []string) error {
 	return errors.New("name one home as OPTION/NAME, such as tenant/acme: the name is not empty, and has no slash")
 }
 
-// homeSession is one run of a command about a home.
+// homeSession is one invocation of a command about a home.
 type homeSession struct {
 	*session
 	home homeclient.Home

@@ -91,7 +91,7 @@ func (g *globals) connect(cmd *cobra.Command) (*remote.Client, error) {
 	return remote.New(config)
 }
 
-// session is one run of a command.
+// session is one invocation of a command.
 type session struct {
 	*remote.Client
 	ctx    context.Context

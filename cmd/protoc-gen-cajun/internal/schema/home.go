@@ -26,7 +26,7 @@ func (in where) home(options *cajunv1.Actor) string {
 }
 
 // checkHomes refuses kinds that have the same option home and differ in their shards, because their homes would not be together.
-// It sees only the files of this run and their imports. A node compares its kinds with those of the whole cluster.
+// It sees only the files of this invocation and their imports. A node compares its kinds with those of the whole cluster.
 func checkHomes(protos *protoFiles, found *Problems) {
 	shardsOf := func(service *protogen.Service) uint32 {
 		return cmp.Or(actorOptions(service).GetShards(), defaultShards)

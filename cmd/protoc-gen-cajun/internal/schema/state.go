@@ -43,7 +43,7 @@ func (p *protoFiles) named(in where, name, suffix string) *protogen.Message {
 	case ok && m.Desc.IsMapEntry():
 		return refuse("is the entry of a map field: write the full name of a message, such as %q", example)
 	case ok && !sees(in.file, m.Desc.ParentFile()):
-		// The file is known only because another file of this run imports it.
+		// The file is known only because another file of this invocation imports it.
 		return refuse("is declared in a file that this one does not import: add import %q", m.Desc.ParentFile().Path())
 	case ok:
 		return m

@@ -1,11 +1,11 @@
-// Package rate limits how many runs of a queue begin in a time, also across crashes and moves of its actor.
+// Package rate limits how many attempts of a queue begin in a time, also across crashes and moves of its actor.
 //
-// The owner of the actor counts the runs in memory. The next owner must not know fewer, so no run begins without a grant: a stored
-// record that counts some runs as begun at a time in the near future. A grant ends before that time, also for an owner that was only
+// The owner of the actor counts the attempts in memory. The next owner must not know fewer, so no attempt begins without a grant: a stored
+// record that counts some attempts as begun at a time in the near future. A grant ends before that time, also for an owner that was only
 // paused. So the next owner may wait a little too long, and never too short.
 //
-// A run reaches an outside service a little after its begin, and this delay varies. The service would then see more runs in a period
-// than have begun in one. So a run counts as begun when it ends, if that is within a margin.
+// An attempt reaches an outside service a little after its begin, and this delay varies. The service would then see more attempts in a period
+// than have begun in one. So an attempt counts as begun when it ends, if that is within a margin.
 package rate
 
 import (
@@ -19,34 +19,34 @@ import (
 )
 
 const (
-	// slots is the number of times in a period that a meter keeps apart. Runs within one slot count as begun with the last of them.
+	// slots is the number of times in a period that a meter keeps apart. Attempts within one slot count as begun with the last of them.
 	slots = 32
-	// maxMargin bounds the margin. maxShare is the number of runs at once from which it does not shrink any more.
+	// maxMargin bounds the margin. maxShare is the number of attempts at once from which it does not shrink any more.
 	maxMargin, maxShare = time.Second, 8
 	// minLease is the time for which a grant holds, unless commits take longer.
 	minLease = time.Second
 )
 
-// Meter counts the runs of one queue. All times are nanoseconds of the cluster's time. Its methods must not be called concurrently.
+// Meter counts the attempts of one queue. All times are nanoseconds of the cluster's time. Its methods must not be called concurrently.
 type Meter struct {
 	count       int
 	per, margin int64
-	// ended has the runs that have ended, in the order of their times. running has the latest times of the others, by their numbers.
+	// ended has the attempts that have ended, in the order of their times. running has the latest times of the others, by their numbers.
 	ended   []runs
 	running map[uint64]int64
-	// The grant allows left more runs until a time. used is how many have begun with it.
+	// The grant allows left more attempts until a time. used is how many have begun with it.
 	left, used int
 	until      int64
 	lease      time.Duration
 }
 
-// runs are some runs that count as begun at a time.
+// attempts are some attempts that count as begun at a time.
 type runs struct {
 	at    int64
 	count int
 }
 
-// New returns the meter of a queue with a rate, and with these stored runs.
+// New returns the meter of a queue with a rate, and with these stored attempts.
 func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
 	m := &Meter{count: int(rules.GetRateCount()), per: rules.GetRatePerNanos(), running: make(map[uint64]int64), lease: minLease}
 	m.margin = min(m.per/int64(min(max(rules.GetAtOnce(), 1), maxShare)), int64(maxMargin))
@@ -56,7 +56,7 @@ func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
 	return m
 }
 
-// with adds runs to a list. Their time may become later.
+// with adds attempts to a list. Their time may become later.
 func (m *Meter) with(list []runs, r runs) []runs {
 	slot := max(m.per/slots, 1)
 	if n := len(list); n > 0 && r.at/slot <= list[n-1].at/slot {
@@ -66,7 +66,7 @@ func (m *Meter) with(list []runs, r runs) []runs {
 	return append(list, r)
 }
 
-// counted returns the runs that count now, in the order of their times.
+// counted returns the attempts that count now, in the order of their times.
 func (m *Meter) counted(now int64) []runs {
 	isOld := func(r runs) bool { return r.at < now-m.per }
 	m.ended = slices.DeleteFunc(m.ended, isOld)
@@ -80,7 +80,7 @@ func (m *Meter) counted(now int64) []runs {
 	return all
 }
 
-// Granted returns how many runs can begin now without another grant.
+// Granted returns how many attempts can begin now without another grant.
 func (m *Meter) Granted(now int64) int {
 	if now > m.until {
 		return 0
@@ -88,8 +88,8 @@ func (m *Meter) Granted(now int64) int {
 	return m.left
 }
 
-// Grant replaces the grant by one for some runs that are due now, and for some of those that wait. It sets the fields of a row, which
-// must be stored before Begin. If the rate allows no run now, the row says when it does, and Grant returns false.
+// Grant replaces the grant by one for some attempts that are due now, and for some of those that wait. It sets the fields of a row, which
+// must be stored before Begin. If the rate allows no attempt now, the row says when it does, and Grant returns false.
 func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bool {
 	all, free := m.counted(now), m.count
 	for _, r := range all {
@@ -99,11 +99,11 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 	for i, excess := 0, -free; excess >= 0; i++ {
 		at := all[i].at
 		if at > now && m.mayEndBefore(at) {
-			at = now // the next grant finds out when the run has ended
+			at = now // the next grant finds out when the attempt has ended
 		}
 		row.RatedNanos, excess = nanos.Add(at+1, time.Duration(m.per)), excess-all[i].count
 	}
-	// Runs that are granted and never begin count after a crash. So a grant grows only with the use of the one before.
+	// Attempts that are granted and never begin count after a crash. So a grant grows only with the use of the one before.
 	m.left, m.used = max(0, min(free, max(due, int(min(uint64(2*m.used), waiting))))), 0
 	m.until = now + int64(m.lease)
 	if m.left > 0 {
@@ -120,7 +120,7 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 	return m.left > 0
 }
 
-// mayEndBefore reports whether a run that goes on counts at this time, unless it ends earlier.
+// mayEndBefore reports whether an attempt that goes on counts at this time, unless it ends earlier.
 func (m *Meter) mayEndBefore(at int64) bool {
 	return slices.Contains(slices.Collect(maps.Values(m.running)), at)
 }
@@ -128,7 +128,7 @@ func (m *Meter) mayEndBefore(at int64) bool {
 // Stored notes how long the commit of a grant has taken, because the next grant has to outlast its own.
 func (m *Meter) Stored(took time.Duration) { m.lease = max(minLease, 2*took) }
 
-// Begin counts a run with this number, and reports whether it may begin.
+// Begin counts an attempt with this number, and reports whether it may begin.
 func (m *Meter) Begin(number uint64, now int64) bool {
 	if m.Granted(now) == 0 {
 		return false
@@ -138,7 +138,7 @@ func (m *Meter) Begin(number uint64, now int64) bool {
 	return true
 }
 
-// End notes that a run has ended, if it has begun.
+// End notes that an attempt has ended, if it has begun.
 func (m *Meter) End(number uint64, now int64) {
 	if at, hasBegun := m.running[number]; hasBegun {
 		delete(m.running, number)
@@ -146,7 +146,7 @@ func (m *Meter) End(number uint64, now int64) {
 	}
 }
 
-// EndUnless is End for all runs that do not go on.
+// EndUnless is End for all attempts that do not go on.
 func (m *Meter) EndUnless(goesOn func(number uint64) bool, now int64) {
 	for number := range m.running {
 		if !goesOn(number) {

@@ -14,12 +14,12 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file has what differs in a run of a watch. It is a transaction that all calls join, and that stores nothing.
+// This file has what differs in an evaluation of a watch. It is a transaction that all calls join, and that stores nothing.
 
-// WatchRun is one run of a watch.
-type WatchRun struct {
+// Evaluation is one evaluation of a watch.
+type Evaluation struct {
 	transaction.Watch
-	// Age is the same in all runs until one counts. Locks is true if the run locks the actors that it reads.
+	// Age is the same in all evaluations until one counts. Locks is true if the evaluation locks the actors that it reads.
 	Age   transaction.Age
 	Locks bool
 	// Call makes the watched call. Check gets what it has seen, while the actors are still locked.
@@ -27,37 +27,37 @@ type WatchRun struct {
 	Check func(context.Context, transaction.Seen) *rpc.Failure
 }
 
-// WatchResult describes a run that has ended.
+// WatchResult describes an evaluation that has ended.
 type WatchResult struct {
 	transaction.Seen
-	// Fail is the reason why the run does not count, or nil. Its Rerun is rpc.Conflict if a writer or another run was in the way.
+	// Fail is the reason why the evaluation does not count, or nil. Its Rerun is rpc.Conflict if a writer or another evaluation was in the way.
 	Fail *rpc.Failure
 	// Waited is how long the calls have waited for their actors, and NodeWait how long work waits on the busiest of their nodes.
 	Waited, NodeWait time.Duration
 }
 
-// RunWatch makes a run.
-func (sys *System) RunWatch(ctx context.Context, run WatchRun) (r WatchResult) {
+// Evaluate makes an evaluation.
+func (sys *System) Evaluate(ctx context.Context, eval Evaluation) (r WatchResult) {
 	id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
-	f := &function{name: fmt.Sprintf("watch/%d/%x", run.Age.Began, run.Age.Random)}
-	s := newScope(transaction.Info{ID: id, Age: run.Age, LockReads: run.Locks, Watch: &run.Watch}, sys.node, f, nil)
+	f := &function{name: fmt.Sprintf("watch/%d/%x", eval.Age.Began, eval.Age.Random)}
+	s := newScope(transaction.Info{ID: id, Age: eval.Age, LockReads: eval.Locks, Watch: &eval.Watch}, sys.node, f, nil)
 	f.scope, s.place = s, transaction.RootPlace(1)
 	f.Context, f.stop = context.WithCancelCause(ctx)
 	defer f.stop(rpc.ErrTurnEnded)
-	if run.Locks {
+	if eval.Locks {
 		sys.transactions.Open(id, s)
 		defer sys.Decide(id, transaction.Decision{})
 	}
-	run.Call(f)
+	eval.Call(f)
 	r.Seen = *s.closeWatched()
 	r.Waited, r.NodeWait = time.Duration(s.waited.Load()), max(time.Duration(s.nodeWait.Load()), sys.gate.NodeWait())
 	if r.Fail = f.retried(); r.Fail == nil {
-		r.Fail = run.Check(ctx, r.Seen)
+		r.Fail = eval.Check(ctx, r.Seen)
 	}
 	return r
 }
 
-// isWatched reports whether a call belongs to a run of a watch.
+// isWatched reports whether a call belongs to an evaluation of a watch.
 func (c *call) isWatched() bool { return c.sort() == watchTurn }
 
 func notWatchable(m *rpc.Method) *rpc.Failure {
@@ -65,7 +65,7 @@ func notWatchable(m *rpc.Method) *rpc.Failure {
 		m.Path())
 }
 
-// joinWatched makes a call a part of the run, whatever its level is.
+// joinWatched makes a call a part of the evaluation, whatever its level is.
 func joinWatched(o *rpc.Call) *rpc.Failure {
 	if !o.Method.Replies() || !o.Method.Options.NoSideEffects || o.Task.Kind != link.TaskCall {
 		return notWatchable(o.Method)
@@ -74,7 +74,7 @@ func joinWatched(o *rpc.Call) *rpc.Failure {
 	return nil
 }
 
-// endWatched is endJoined for a run of a watch. The result contains the stamps of the actor and of the handler's own calls.
+// endWatched is endJoined for an evaluation of a watch. The result contains the stamps of the actor and of the handler's own calls.
 func (c *call) endWatched(r rpc.Result) rpc.Result {
 	a := c.activation
 	e, retry := c.turn.end()
@@ -122,7 +122,7 @@ func (s *Scope) closeWatched() *transaction.Seen {
 	return cmp.Or(s.seen, new(transaction.Seen))
 }
 
-// See adds to what the handler depends on in a run of a watch.
+// See adds to what the handler depends on in an evaluation of a watch.
 func (s *Scope) See(seen transaction.Seen) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,7 +135,7 @@ func (s *Scope) See(seen transaction.Seen) {
 	s.seen.Add(seen)
 }
 
-// addSeen is Returned for a run of a watch. seen is nil if the call has no result of its handler.
+// addSeen is Returned for an evaluation of a watch. seen is nil if the call has no result of its handler.
 func (s *Scope) addSeen(seen *transaction.Seen, fail *rpc.Failure) *rpc.Failure {
 	if seen != nil {
 		s.See(*seen)
@@ -150,7 +150,7 @@ func (s *Scope) addSeen(seen *transaction.Seen, fail *rpc.Failure) *rpc.Failure 
 }
 
 // noteFailure takes the failure of a call that has no stamp. The handler may ignore it, and nothing would tell the watch when the
-// call works again. So a failure that can pass ends the run, and after another one the watch polls.
+// call works again. So a failure that can pass ends the evaluation, and after another one the watch polls.
 func (s *Scope) noteFailure(fail *rpc.Failure) *rpc.Failure {
 	isRefusal := fail.Outcome == guarantee.NotExecuted && fail.Code != connect.CodeUnavailable
 	if !fail.IsTransient() && (isRefusal || fail.Code == connect.CodeInternal) {

@@ -1,0 +1,136 @@
+package storedtask
+
+import (
+	"cmp"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
+	"github.com/cajun-go/cajun/internal/task/timer"
+)
+
+// Attempt names the stored task that a turn runs: a message that the actor has accepted, a dead letter of such a message, a tick of
+// a timer, or a step of a process. No caller waits for the turn.
+type Attempt struct {
+	// Inbox is the number of the message, dead letter or element of a queue, or 0. Added is the time at which an element was added.
+	Inbox uint64
+	Added int64
+	// Method is the name under which the message is stored.
+	Method string
+	// Sender is that of the message, and MadeBy the name of the timer that has made it, if any.
+	Sender, MadeBy string
+	// Timer is the name of the timer, and Due is the time of the tick. The call stands for this number of Ticks, and Next
+	// is the time of the tick after them. See timer.Ticks.
+	Timer            string
+	Due, Ticks, Next int64
+	// Step is the name of a process's step.
+	Step string
+	// CallID is the ID of the call. It is empty if the turn runs no stored task.
+	CallID string
+}
+
+// AttemptOf names the attempt of a message or dead letter with this number. A timer may have made it.
+func AttemptOf(number uint64, row *statev1.StoredTask) Attempt {
+	return Attempt{Inbox: number, Added: row.GetAddedNanos(), Method: row.GetMessage().GetMethod(), Sender: row.GetSender(),
+		MadeBy: row.GetMessage().GetTimer(), CallID: row.GetCallId(), Due: row.GetDueNanos(), Ticks: row.GetTicks()}
+}
+
+// Row returns the row of an attempt with its number, and a function that replaces the row.
+func (r Rules) Row(task Attempt) (row *statev1.StoredTask, number uint64, put func(*statev1.StoredTask) journal.Change) {
+	if row := r.Journal.Dead(task.Inbox); row != nil {
+		return row, task.Inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutDead(task.Inbox, next) }
+	}
+	if row := r.Journal.InboxRow(task.Inbox); row != nil {
+		return row, task.Inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutInbox(task.Inbox, next) }
+	}
+	if row := r.Journal.Front(task.Inbox); row != nil {
+		return row, task.Inbox, func(next *statev1.StoredTask) journal.Change { return journal.PutFront(task.Inbox, next) }
+	}
+	row = r.Journal.TimerNamed(task.Timer)
+	return row, row.GetSequence(), func(next *statev1.StoredTask) journal.Change { return journal.PutTimer(task.Timer, next) }
+}
+
+// AfterMessage returns the changes after the handler of a message or dead letter has succeeded.
+func (r Rules) AfterMessage(task Attempt) []journal.Change {
+	if r.Journal.Dead(task.Inbox) != nil {
+		return []journal.Change{journal.RemoveDead(task.Inbox)}
+	}
+	if r.Journal.Front(task.Inbox) != nil {
+		return []journal.Change{journal.RemoveFront(task.Inbox)}
+	}
+	return []journal.Change{journal.RemoveInbox(task.Inbox)}
+}
+
+// AfterTick returns the change that moves a timer to its next due time after its call, or removes it. There is none if the timer
+// has been replaced meanwhile.
+func (r Rules) AfterTick(task Attempt) []journal.Change {
+	row := r.Journal.TimerNamed(task.Timer)
+	if row == nil || row.GetDueNanos() != task.Due {
+		return nil
+	}
+	return []journal.Change{journal.PutTimer(task.Timer, timer.After(row, task.Next, r.NextNumber()))}
+}
+
+// AfterFailure returns the changes after an attempt has failed. The task is retried, or becomes a dead letter. A failure without a
+// timeout gets that of the task.
+func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Change {
+	j := r.Journal
+	dead, inbox, tick := j.Dead(task.Inbox), j.InboxRow(task.Inbox), j.TimerNamed(task.Timer)
+	front := j.Front(task.Inbox)
+	row := cmp.Or(dead, inbox, front, tick)
+	if row == nil || row == tick && row.GetDueNanos() != task.Due {
+		return nil
+	}
+	m, hasRoom := row.GetMessage(), j.Counts().DeadInInbox < MaxInbox
+	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
+	if row == front {
+		return r.afterFailureInFront(task.Inbox, row, fail)
+	}
+	next, fate := attempt.After(r.Outbox.Clock, row, fail)
+	t := next.GetRetry()
+	switch row {
+	case dead:
+		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
+		return []journal.Change{journal.PutDead(task.Inbox, next)}
+	case inbox:
+		if fate == attempt.StepAside && hasRoom || fate == attempt.GiveUp {
+			return []journal.Change{journal.RemoveInbox(task.Inbox), r.NewDeadLetter(task.Inbox, next)}
+		}
+		return []journal.Change{journal.PutInbox(task.Inbox, next)}
+	}
+	hasRoom = j.HasArchive() || hasRoom && r.RoomFor(proto.Size(tick)) == nil
+	if fate == attempt.GiveUp && (task.Next == timer.Unknown || !hasRoom) {
+		fate = attempt.Retry
+		t.RetryNanos = r.now() + int64(attempt.RetryPolicy(m).MaxBackoff) // until there is room for a dead letter
+		if fail.Crashed {
+			t.RetryNanos = max(t.RetryNanos, r.now()+int64(attempt.RetryPeriod))
+		}
+	}
+	if fate != attempt.GiveUp {
+		return []journal.Change{journal.PutTimer(task.Timer, next)}
+	}
+	letter := &statev1.StoredTask{Message: m, Retry: t, Sender: task.CallID, CallId: task.CallID, DueNanos: task.Due, Ticks: task.Ticks}
+	return append(r.AfterTick(task), r.NewDeadLetter(r.NextNumber(), letter))
+}
+
+// NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.
+func (r Rules) NewDeadLetter(number uint64, row *statev1.StoredTask) journal.Change {
+	row.Since, row.Inbox = r.now()/1e6, true
+	r.Outbox.LogDeadLetter(row, 1)
+	return journal.PutDead(number, row)
+}
+
+// ResendDue sends the actor's dead letters to other actors again that are due. It returns the time at which the next one is
+// due, or 0.
+func (r Rules) ResendDue(now int64) (next int64) {
+	for r.Outbox.CanRetry(r.Key) {
+		number, row, next := r.Journal.Retry(now, false)
+		if row == nil {
+			return next
+		}
+		r.Outbox.Retry(r.Key, number, row)
+	}
+	return 0
+}
