@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/feature/rows"
 	"github.com/cajun-go/cajun/internal/feature/timers"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
 )
 
 // This file lists the features, and shows them an actor. Package feature describes what they may do. Queues and broadcasts also take part
@@ -41,6 +42,12 @@ func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf)} {
 		maps.Copy(k.requests, some)
 	}
+}
+
+// isForOperators reports whether a task is a request of operators. All kinds have the same ones.
+func (k *Hosted) isForOperators(task link.TaskKind) bool {
+	_, isRequest := k.requests[task]
+	return isRequest || task == link.TaskDelete || task == link.TaskListDead
 }
 
 // record lets the history complete a write. That is done at most once, however often it is called.

@@ -11,9 +11,6 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// callerRow is the prefix of the names of rows that store the calls of one session. The session follows it.
-const callerRow = "c/"
-
 // callers holds the answered calls of sessions. A call with an idempotency key is in keys instead.
 type callers struct {
 	// sessions is ordered by name. Most actors have one caller, for which a map would take three times the memory.

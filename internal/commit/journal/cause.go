@@ -1,6 +1,6 @@
 package journal
 
-// Cause is why an actor is written. Cause.rule has all that follows from it. The zero value is no cause.
+// Cause is why an actor is written. Cause.rule has what follows from it, if the write is stored. The zero value is no cause.
 type Cause uint8
 
 const (

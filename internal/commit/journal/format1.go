@@ -18,8 +18,6 @@ import (
 // it does anything else. See statev1.IntentRow.
 
 const (
-	// unfinishedRow is the name of the row with an unfinished turn.
-	unfinishedRow = "n/"
 	// turnsSuffix ends the names of callers whose calls were made by the turns of a shard.
 	turnsSuffix = "/turns"
 	// UnfinishedTask is the number of an unfinished turn among the accepted messages. No message has it, because

@@ -28,10 +28,6 @@ const (
 	maxExpires = 1<<63 - 1
 )
 
-// keyRow is the prefix of the names of rows that store one call with an idempotency key. The result of keyName
-// follows it.
-const keyRow = "k/"
-
 // keys holds the answered calls with idempotency keys.
 type keys struct {
 	rows map[string]*statev1.KeyRow // by keyName

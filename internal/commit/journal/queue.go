@@ -21,12 +21,6 @@ import (
 //
 // Package storedtask moves elements between them.
 
-// Prefixes of the names of rows that store queues. Releases before protocol 4 do not load actors with such rows.
-const (
-	queueRow = "q/" // + method
-	frontRow = "w/" // + sequence: an element in the front
-)
-
 // MaxQueuedProcesses is the number of an actor's processes, with the dead letters in memory, at which its queues start no further
 // ones. The rest of the actor's room is for its other methods.
 const MaxQueuedProcesses = 768

@@ -13,12 +13,8 @@ import (
 // This file stores the state of an actor with processes or collections in a row beside the record. A commit always replaces the record, but
 // it only writes the rows that have changed. So a step or an append does not write the state again.
 
-const (
-	// StateRow is the name of the row with the state. The SQL views of package pgstate read it, too.
-	StateRow = "v/"
-	// minApart is the size in bytes from which a state is stored in a row. A row costs about as much as a small state.
-	minApart = 512
-)
+// minApart is the size in bytes from which a state is stored in a row. A row costs about as much as a small state.
+const minApart = 512
 
 // isApart reports whether the next commit stores this state in a row.
 func (a *Actor) isApart(encoded []byte) bool {

@@ -9,4 +9,6 @@
 // A receiver stores a receipt with the effect: the number of the broadcast, and a hash of the sender's key. The receipts from the first
 // four shards are in its record, so that it writes one row. Each request has the lowest number that the shard may still repeat, and the
 // receiver forgets the receipts below it. Package journal has the receipts.
+//
+// An operator ends a broadcast by discarding it like a dead letter. Package storedtask does that.
 package broadcast
