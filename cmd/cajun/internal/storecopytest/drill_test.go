@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,7 +30,7 @@ func TestBackup(t *testing.T) {
 	pgtest.Connect(t, database).Do(`create role manager login createrole;
 		alter database postgres owner to manager; alter database second owner to manager`)
 	manager := pgtest.Connect(t, as("manager", database))
-	roles := pgtest.SQL(t, "../../../../docs/stores.md")
+	roles := slices.DeleteFunc(pgtest.SQL(t, "../../../../docs/stores.md"), func(sql string) bool { return !strings.HasPrefix(sql, "create role") })
 	manager.Do(roles[0] + `create table additions (key text, total bigint, primary key (key, total));
 		grant insert on additions to cajun; grant create on schema public to cajun`)
 	pgtest.Connect(t, as("cajun", database)).Do("create table of_the_nodes (n serial)")
