@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
@@ -53,7 +54,8 @@ func (e *effects) roomToSend() *rpc.Failure {
 		return nil
 	}
 	return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
-		"the turn has sent %d messages, and no more are taken: use cajun.SendAll, or let an actor send the rest", storedtask.MaxSends)
+		"the turn has sent %d messages, and no more are taken: use cajun.SendAll, or let an actor send the rest", storedtask.MaxSends).
+		WithCause(process.ErrTurnIsFull)
 }
 
 // add puts a message among what the turn's commit stores. e.mu is held.

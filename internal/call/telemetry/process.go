@@ -10,7 +10,7 @@ import (
 var (
 	processes = Metric{"cajun.processes", "{process}", Sum,
 		"Processes that run, and those that wait while their actor is in memory."}
-	failedRuns = Metric{"cajun.process.failures", "{run}", Counter, "Runs of processes that have failed."}
+	failedRuns = Metric{"cajun.process.failures", "{run}", Counter, "Attempts of steps and runs of processes that have failed."}
 	stepTimes  = Metric{"cajun.process.step.duration", "s", Histogram, "Time of the steps of processes, without their commits."}
 )
 
@@ -43,7 +43,7 @@ func (p *ProcessCounters) Add(running, waiting int64) {
 	}
 }
 
-// Failed counts a failed run.
+// Failed counts a failed attempt of a step, or another failure of a run.
 func (p *ProcessCounters) Failed() {
 	if p != nil {
 		p.failures.Add(1)

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -123,12 +124,14 @@ func (r tasks) change(w *journal.Write, rules *statev1.QueueRules, task link.Tas
 		w.Then(resent.After)
 		return nil
 	}
-	row = proto.CloneOf(row)
-	if row.Retry.RetryNanos = min(row.GetRetry().GetRetryNanos(), r.Outbox.Clock.Now()); r.Journal.Front(number) != nil {
-		w.Change(journal.PutFront(number, row))
-	} else {
-		w.Change(journal.PutProcess(number, row))
+	now := r.Outbox.Clock.Now()
+	if r.Journal.Front(number) == nil {
+		w.Change(journal.PutProcess(number, process.Hurried(number, row, r.Journal, now)))
+		return nil
 	}
+	row = proto.CloneOf(row)
+	row.Retry.RetryNanos = min(row.GetRetry().GetRetryNanos(), now)
+	w.Change(journal.PutFront(number, row))
 	return nil
 }
 

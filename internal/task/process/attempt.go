@@ -56,7 +56,9 @@ func (s *step) withAttempt(ctx context.Context) context.Context {
 
 // Step runs f beside the actor, and stores its result. The key is the same in all runs.
 func (b *Branch) Step(name string, f func(ctx context.Context, key string) ([]byte, error), read Read) error {
-	row, err := b.do(name, statev1.Step_KIND_STEP, read, func(s *step) bool { return s.conclude(s.call(f)) })
+	row, err := b.do(name, statev1.Step_KIND_STEP, read, func(s *step) bool {
+		return s.attempts(func() bool { return s.conclude(s.call(f)) })
+	})
 	return cmp.Or(err, errorOf(name, row))
 }
 
@@ -77,10 +79,10 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	}
 	if r.method.Admit != nil {
 		defer r.method.Admit(s.ctx)()
-		if s.ctx.Err() != nil {
-			<-p.Places.steps
-			return nil, errStopped
-		}
+	}
+	if s.ctx.Err() != nil {
+		<-p.Places.steps
+		return nil, errStopped
 	}
 	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
 	timeout := cmp.Or(time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
@@ -114,15 +116,33 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 //
 //go:noinline
 func (r *Run) runStep(returned chan<- outcome, f func() ([]byte, error)) {
-	o := outcome{err: errors.New("it has ended its goroutine without a result")}
+	var o outcome
+	hasReturned := false
 	defer func() {
 		if cause := recover(); cause != nil {
 			o.err = r.panicked(cause)
+		} else if !hasReturned {
+			o.err = r.whyExited(ownID())
 		}
 		<-r.process.Places.steps
 		returned <- o
 	}()
 	o.value, o.err = f()
+	hasReturned = true
+}
+
+// whyExited returns the error of a step whose function has ended its goroutine.
+func (r *Run) whyExited(goroutine uint64) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	defer delete(r.innerFailures, goroutine)
+	switch {
+	case r.innerFailures[goroutine] != nil:
+		return r.innerFailures[goroutine]
+	case r.over != nil && r.ofSteps[goroutine]: // a step inside of it has met the end of the run
+		return errStopped
+	}
+	return errors.New("it has ended its goroutine without a result")
 }
 
 // conclude stores the result of a function, and reports whether it is one. An error that is not final fails the attempt.
@@ -131,12 +151,14 @@ func (s *step) conclude(value []byte, err error) bool {
 	switch final := new(Final); {
 	case err != nil && s.isLost():
 		return false
-	case err != nil && (s.ctx.Err() != nil || errors.Is(err, errStopped)):
+	case err != nil && (s.ctx.Err() != nil || errors.Is(err, errStopped)), errors.Is(err, ErrRunEnded) && s.run.hasEnded():
 		return s.succeeded(errStopped)
 	case errors.As(err, &final) && final.mistake:
 		return s.succeeded(fmt.Errorf("%s: %w", s.name, err))
 	case final.err != nil, s.isCancelled(err):
 		failure = storedFailure(err)
+	case errors.Is(err, ErrTurnIsFull) && s.kind == statev1.Step_KIND_TURN:
+		return s.succeeded(Mistake("%s: %w", s.name, err))
 	case err != nil:
 		s.fail(err)
 		return false
@@ -161,9 +183,12 @@ func tooLarge(name string, value []byte) error {
 		len(value), MaxResult)
 }
 
+// ErrTurnIsFull is the cause of a refusal because a turn has sent too many messages. Each further attempt would send them again.
+var ErrTurnIsFull = errors.New("the turn has sent too many messages")
+
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
 func (b *Branch) Turn(name string, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
-	row, err := b.do(name, statev1.Step_KIND_TURN, read, func(s *step) bool { return s.turn(f) })
+	row, err := b.do(name, statev1.Step_KIND_TURN, read, func(s *step) bool { return s.attempts(func() bool { return s.turn(f) }) })
 	return cmp.Or(err, errorOf(name, row))
 }
 

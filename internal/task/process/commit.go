@@ -27,23 +27,25 @@ func (s *step) store(value []byte, failure *statev1.Failure) bool {
 
 // storeStep stores the step that result returns in the turn. It returns when the step is stored, also after an outage, or with the
 // reason why the run must end.
-func (r *Run) storeStep(name string, result func() *statev1.Step) (*statev1.Step, error) {
+func (r *Run) storeStep(name string, result func() *statev1.Step) (ended *statev1.Step, err error) {
+	err = r.insist("the result of a step", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+		ended = result()
+		return r.progressChanges(a, row, name, ended)
+	})
+	return ended, err
+}
+
+// insist is commit for something that must be stored, also after an outage. An error is the reason why the run must end.
+func (r *Run) insist(what string, f changer) error {
 	for attempt := 1; ; attempt++ {
-		var ended *statev1.Step
-		err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-			ended = result()
-			return r.progressChanges(a, row, name, ended)
-		})
-		switch {
-		case err == nil:
-			return ended, nil
-		case errors.Is(err, errStopped), IsFinal(err):
-			return nil, err
+		err := r.commit("", f)
+		if err == nil || errors.Is(err, errStopped) || IsFinal(err) {
+			return err
 		}
-		r.process.Logger.Warn("the result of a step cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
+		r.process.Logger.Warn(what+" cannot be stored; trying again", "kind", r.method.Spec.Kind.Name,
 			"method", r.method.Spec.Name, "error", err)
 		if !backoff.Wait(r.ctx, attempt) {
-			return nil, errStopped
+			return errStopped
 		}
 	}
 }
@@ -62,18 +64,22 @@ func (s *step) save(row *statev1.Step) {
 	s.row, s.run.unsaved[s.name] = row, row
 }
 
-// progressChanges returns the changes that store a step. They also forget the failures of earlier runs. It returns an error if the
-// actor has no room for the step.
+// progressChanges returns the changes that store a step. They also forget the failures of earlier runs, but not those of
+// steps that wait. It returns an error if the actor has no room for the step.
 func (r *Run) progressChanges(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) ([]journal.Change, error) {
 	if err := a.Room(proto.Size(s)); err != nil {
 		return nil, Mistake("the result of the step %q cannot be stored: %w", name, err)
 	}
 	changes := []journal.Change{journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s})}
-	if row.GetRetry() == nil && row.GetWaitsNanos() == 0 {
+	r.mu.Lock()
+	delete(r.plans, name) // a further failure has its count from the begin of the attempt
+	retry := whileAwake(r.firstPlan(), nil)
+	r.mu.Unlock()
+	if proto.Equal(row.GetRetry(), retry) && row.GetWaitsNanos() == 0 {
 		return changes, nil
 	}
 	next := proto.CloneOf(row)
-	next.Retry, next.WaitsNanos = nil, 0
+	next.Retry, next.WaitsNanos = retry, 0
 	return append(changes, journal.PutProcess(r.process.number, next)), nil
 }
 
@@ -187,10 +193,10 @@ func (r *Run) forgetUnsaved(saved map[string]*statev1.Step) {
 	}
 }
 
-// stepChanges returns the changes that store steps, except for those that have ended meanwhile.
+// stepChanges returns the changes that store steps, except for those that have ended or failed meanwhile.
 func (r *Run) stepChanges(a Actor, steps map[string]*statev1.Step) (changes []journal.Change) {
 	for name, s := range steps {
-		if a.Step(r.process.number, name).GetEndedNanos() == 0 {
+		if stored := a.Step(r.process.number, name); stored.GetEndedNanos() == 0 && stored.GetFailures() <= s.GetFailures() {
 			changes = append(changes, journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s}))
 		}
 	}

@@ -62,6 +62,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
 	next.hasRested = r.hasRested || r.over == errWaits
+	next.plans, next.retried, next.admitted = maps.Clone(r.plans), r.retried, r.admitted
 	r.mu.Unlock()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -92,12 +93,14 @@ func (r *Run) conclude(end error) error {
 	for attempt := 1; ; attempt++ {
 		var dead *statev1.StoredTask
 		err := r.commit("", func(ctx context.Context, a Actor, row *statev1.StoredTask) (changes []journal.Change, err error) {
-			switch end {
-			case errDone:
+			switch pause, isPause := end.(*paused); {
+			case isPause:
+				changes, dead, err = r.pauseChanges(a, row, pause)
+			case end == errDone:
 				changes = r.process.ended(r.process.number, row, steps, a.ForgetPast(), false)
-			case errWaits:
+			case end == errWaits:
 				changes, err = r.sleepChanges(a, row, true)
-			case errYields:
+			case end == errYields:
 				changes, err = r.awakeChanges(ctx, a, row)
 			default:
 				changes, dead = r.failureChanges(a, row, end)
@@ -149,27 +152,42 @@ const roomPause = 5 * time.Second
 // failureChanges returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
 // too. The steps of a dead letter stay, so that it can continue.
 func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
-	p := r.process
 	r.method.Metrics.Failed()
+	t, changes := r.addFailure(a, row, cause)
+	next := attempt.WithRetry(row, t)
+	if final := new(Final); errors.As(cause, &final) {
+		next.Retry.RetryNanos, next.FailedStep = 0, final.step
+	}
+	more, dead := r.retryChanges(next)
+	return append(changes, more...), dead
+}
+
+// addFailure returns the record of a row with one more failure, and the change of its queue if there is one.
+func (r *Run) addFailure(a Actor, row *statev1.StoredTask, cause error) (*statev1.RetryState, []journal.Change) {
 	fail := &attempt.Failure{Reason: cause.Error(), Timeout: time.Second}
 	fail.Pause, fail.PausesQueue = rpc.HandlerError(cause).NamedPause()
 	next, changes := a.AddFailure(row, fail)
-	next.WaitsNanos = 0
-	if final := new(Final); errors.As(cause, &final) {
-		next.Retry.RetryNanos, next.FailedStep = 0, final.step
-	} else if errors.Is(cause, rpc.ErrMemoryFull) { // the run does not count, because the process is not the reason
-		reason := next.GetRetry().GetReason()
-		next.Retry = attempt.Unmarked(row.GetRetry())
-		next.Retry.Reason, next.Retry.RetryNanos = reason, p.Clock.Now()+int64(roomPause)
+	if !errors.Is(cause, rpc.ErrMemoryFull) || IsFinal(cause) {
+		return next.GetRetry(), changes
 	}
-	if attempt.FateOf(next.GetRetry()) != attempt.GiveUp {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		if due := r.nextDue(); due > p.Clock.Now() { // a wait beside the step that fails must end in time
-			next.Retry.RetryNanos = min(next.Retry.RetryNanos, due)
-		}
-		return append(changes, journal.PutProcess(p.number, next)), nil
+	t := attempt.Unmarked(row.GetRetry()) // the attempt does not count, because the process is not the reason
+	t.Reason, t.RetryNanos = next.GetRetry().GetReason(), r.process.Clock.Now()+int64(roomPause)
+	return t, changes
+}
+
+// retryChanges returns the changes that store the row of a process after a failure. It modifies the row, and returns it as dead if the
+// retries have ended.
+func (r *Run) retryChanges(next *statev1.StoredTask) (changes []journal.Change, dead *statev1.StoredTask) {
+	p := r.process
+	if next.WaitsNanos = 0; attempt.FateOf(next.GetRetry()) == attempt.GiveUp {
+		next.Since, next.Inbox = p.Clock.Now()/1e6, true
+		return []journal.Change{journal.RemoveProcess(p.number), journal.PutDead(p.number, next)}, next
 	}
-	next.Since, next.Inbox = p.Clock.Now()/1e6, true
-	return append(changes, journal.RemoveProcess(p.number), journal.PutDead(p.number, next)), next
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	_, isPause := r.over.(*paused)
+	if due := r.nextDue(); due > p.Clock.Now() || due != 0 && isPause { // a wait must end in time
+		next.Retry.RetryNanos = min(next.Retry.RetryNanos, due)
+	}
+	return []journal.Change{journal.PutProcess(p.number, next)}, nil
 }

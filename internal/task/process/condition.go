@@ -20,9 +20,10 @@ import (
 type condition struct {
 	name string
 	row  *statev1.Step
-	// check is the function of the program, and run has made it. Both are nil if no run has reached the wait yet.
+	// check is the function of the program, and step has got it in run. All are nil if no run has reached the wait yet.
 	check Check
 	run   *Run
+	step  *step
 	// isLost is true if a search has not found it. isUnseen is true if a turn could not check it, so its process must look itself.
 	// isOver is true if a turn had no room to store that its time is over. Processes.mu guards all three.
 	isLost, isUnseen, isOver bool
@@ -166,6 +167,9 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 	for _, name := range names {
 		_, isInTime := e.InTime[WaitID{p.number, name}]
 		ended, ok := p.check(name, a, now, e.IsLate || isInTime)
+		if ended != nil {
+			p.stepOf(name).expectEnd()
+		}
 		switch size := e.bytes + proto.Size(ended); {
 		case ended == nil && ok:
 			continue
@@ -188,6 +192,16 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 	}
 	e.Wakes = e.Wakes || wakes
 	return hasEnded, wakes
+}
+
+// stepOf returns the step of a wait in the latest run that has reached it, or nil.
+func (p *process) stepOf(name string) *step {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if c := p.conditions[name]; c != nil {
+		return c.step
+	}
+	return nil
 }
 
 // markUnseen notes that the process has to look at a wait itself. It returns false if the wait has ended meanwhile.

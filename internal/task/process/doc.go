@@ -1,7 +1,7 @@
 // Package process runs processes: one-way methods that may take months.
 //
 // The code of a process runs beside its actor. It consists of steps, whose results are stored under their names. A run
-// begins at the top, and skips the steps that have a result. It ends when the code returns, when a step fails, or when the
+// begins at the top, and skips the steps that have a result. It ends when the code returns, or when the
 // process only waits. So a waiting process has no goroutine, and its actor need not be in memory.
 //
 //   - A process and its steps are rows of the actor, see package journal. The actor stores each of them in a turn.
@@ -14,7 +14,7 @@
 //  2. Branch.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
 //     step does not run before stored ones (unknown.go).
 //  3. A step runs a function (attempt.go), waits (wait.go), or chooses a branch (first.go). Its result is stored (commit.go).
-//     The result of the last step needs no commit before the end (held.go).
+//     The result of the last step needs no commit before the end (held.go). A step that fails waits for its next attempt (retry.go).
 //  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go).
 //  5. Run.conclude stores how it has ended (conclude.go).
 //

@@ -28,12 +28,17 @@ type Branch struct {
 	isChosen bool
 	// over ends when First has chosen a branch, here or further outside. It is nil outside of First.
 	over context.Context
+	// outer is the branch that has called First, or nil. gate is nil unless First has yet to choose.
+	outer *Branch
+	gate  *gate
 
 	// last is the time at which the latest step of the branch has got its result. result is what the branch has returned, if
 	// hasReturned is true. run.mu guards them.
 	last        int64
 	result      error
 	hasReturned bool
+	// hasArrived is true from arrive to depart. run.mu guards it.
+	hasArrived bool
 }
 
 // Key returns the key of the actor.
@@ -72,6 +77,7 @@ func (s *step) drop() {
 	r := s.run
 	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool { return other == s })
 	r.failing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s })
+	delete(r.plans, s.name)
 	if r.over == nil && s.row.GetDueNanos() != 0 && s.row.GetEndedNanos() == 0 {
 		row := proto.CloneOf(s.row)
 		row.EndedNanos, row.Elapsed = r.nextTime(), true
@@ -100,7 +106,8 @@ func (b *Branch) First(name string, branches []func(*Branch) error) (int, error)
 	case chosen != nil:
 		return index, chosen.result
 	}
-	return index, branches[index](&Branch{run: b.run, ctx: b.ctx, first: name, index: uint32(index), isChosen: true, over: b.over})
+	return index, branches[index](&Branch{run: b.run, ctx: b.ctx, first: name, index: uint32(index), isChosen: true, over: b.over,
+		outer: b})
 }
 
 // choose runs the branches, and returns the first one after the others have ended. It returns nil if the run ends before.
@@ -118,12 +125,16 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 	}
 	over, end := context.WithCancel(outside)
 	all, ended := make([]*Branch, len(branches)), make(chan struct{}, len(branches))
+	g := &gate{branches: all, missing: len(all), open: make(chan struct{})}
+	for i := range all {
+		all[i] = &Branch{run: r, ctx: ctx, first: s.name, index: uint32(i), over: over, outer: s.Branch, gate: g}
+	}
 	r.mu.Lock()
+	s.depart()
 	r.own, r.mayHaveSpawned = r.own+len(all), true
 	s.setWorking(false)
 	r.mu.Unlock()
 	for i, f := range branches {
-		all[i] = &Branch{run: r, ctx: ctx, first: s.name, index: uint32(i), over: over}
 		go all[i].runBranch(f, ended)
 	}
 	var chosen *Branch
@@ -154,12 +165,15 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 // once. So it waits for those that are between steps, and compares the times of their results.
 func (s *step) earliest(all []*Branch) (chosen *Branch) {
 	r := s.run
+	r.choosing.Add(1)
+	defer r.nudge()
+	defer r.choosing.Add(-1)
 	for began := time.Now(); ; {
 		r.mu.Lock()
 		isBusy := make(map[*Branch]bool)
 		for other := range r.active {
-			isBusy[other.Branch] = isBusy[other.Branch] || other.isWaiting || other.failure != nil || other.isWorking && isAttempted(other.row.GetKind()) ||
-				other.kind == statev1.Step_KIND_FIRST
+			isBusy[other.Branch] = isBusy[other.Branch] || other.isWaiting || other.isFailing || other.isAtGate ||
+				other.isWorking && isAttempted(other.row.GetKind()) || other.kind == statev1.Step_KIND_FIRST
 		}
 		isClear := true
 		for _, b := range all {
@@ -200,6 +214,7 @@ func (b *Branch) runBranch(f func(*Branch) error, ended chan<- struct{}) {
 			r.finishLocked(fmt.Errorf("a branch of %q has called runtime.Goexit: return an error instead", b.first))
 		default:
 			b.result, b.hasReturned = result, true
+			b.depart()
 		}
 		r.own--
 		r.since = time.Now()

@@ -145,6 +145,8 @@ type goroutines struct {
 	strands map[uint64]int64
 	// ofSteps tells which of them run the function of a step. The goroutines that they start do not belong to the run.
 	ofSteps map[uint64]bool
+	// innerFailures has the failures of the steps that they have begun, until the step around takes them.
+	innerFailures map[uint64]error
 	// hasForeign is true if a goroutine of the program has begun a step. hasPlain is true if such a goroutine belongs to no group.
 	hasForeign, hasPlain bool
 	// hasJoined is true if a step has returned outside of the method's goroutine.
@@ -189,7 +191,7 @@ func (g *goroutines) noteCaller(c caller) {
 		return
 	}
 	if g.strands == nil {
-		g.strands, g.ofSteps = make(map[uint64]int64), make(map[uint64]bool)
+		g.strands, g.ofSteps, g.innerFailures = make(map[uint64]int64), make(map[uint64]bool), make(map[uint64]error)
 	}
 	if c.role == inStep {
 		g.ofSteps[c.id] = true

@@ -35,15 +35,17 @@ func (s *Processes) Cancel(key string, number uint64, row *statev1.StoredTask, j
 	return changes, func() { s.End(key, errCancelled, number) }
 }
 
-// Retry returns the change that brings the next run of a failed process forward to now.
-func (s *Processes) Retry(number uint64, row *statev1.StoredTask) ([]journal.Change, *rpc.Failure) {
+// Retry returns the change that brings the next run of a failed process forward to now, and the next attempts of its steps.
+func (s *Processes) Retry(number uint64, row *statev1.StoredTask, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
 	now := s.Clock.Now()
-	if row.GetRetry().GetRetryNanos() <= now {
+	waits := row.GetRetry().GetRetryNanos() > now
+	for _, plan := range plansOf(row, maps.Collect(j.Steps(number))) {
+		waits = waits || plan.GetFailedNanos() > row.GetRetriedNanos()
+	}
+	if !waits {
 		return nil, rpc.FailedPrecondition("the process %d does not wait for another run after a failure", number)
 	}
-	next := proto.CloneOf(row)
-	next.Retry.RetryNanos = now
-	return []journal.Change{journal.PutProcess(number, next)}, nil
+	return []journal.Change{journal.PutProcess(number, Hurried(number, row, j, now))}, nil
 }
 
 // Allow returns the changes that let a process or its dead letter run the unknown steps before which it has stopped.

@@ -20,7 +20,7 @@ func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int6
 		return cmp.Or(cmp.Compare(steps[x].GetBeganNanos(), steps[y].GetBeganNanos()), cmp.Compare(x, y))
 	}) {
 		s := proto.CloneOf(steps[name])
-		s.Name, s.Value = name, nil
+		s.Name, s.Value, s.Retry = name, nil, nil
 		if s.Failure != nil {
 			s.Failure = &statev1.Failure{Code: s.GetFailure().GetCode()}
 		}

@@ -100,7 +100,12 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 		switch {
 		case p != nil && p.run != nil:
 			if run := p.run; run.hasWaited.Load() { // it may have ended when everything is stored
-				ready = append(ready, func(error) { run.wakeWaits() })
+				ready = append(ready, func(err error) {
+					if err == nil {
+						run.noteRetried(row.GetRetriedNanos())
+					}
+					run.wakeWaits()
+				})
 			}
 		case s.isDraining():
 		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark

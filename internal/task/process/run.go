@@ -28,6 +28,8 @@ type Method struct {
 
 	// needsErrors is true after a run could not end, because its code has waited for a goroutine that a step has ended.
 	needsErrors atomic.Bool
+	// hasInnerSteps is true after errRepeated. Each retry then gets a new run.
+	hasInnerSteps atomic.Bool
 }
 
 // Run is one run of a process. The next run begins at the top, and skips the steps that have a result.
@@ -43,6 +45,8 @@ type Run struct {
 	search *search
 	// hasWaited is true after a wait has begun. Until then, nobody needs to call wakeWaits.
 	hasWaited atomic.Bool
+	// choosing counts the steps of First that have a branch which has returned.
+	choosing atomic.Int32
 	// nudged makes watch look at the run again.
 	nudged chan struct{}
 	// conditions is held while another turn calls a condition of this run. They are outdated when the code has gone on
@@ -57,11 +61,11 @@ type Run struct {
 	held *heldStep
 	replay
 	goroutines
-	// active has the steps that have begun and not returned, and working counts those that run code or a turn. failing has those
-	// whose attempt has failed, and waits counts those that wait for the actor or for a time.
-	active         map[*step]bool
-	working, waits int
-	failing        []*step
+	retries
+	// active has the steps that have begun and not returned. working counts those that run code or a turn, waits those that wait for
+	// the actor or for a time, and atGates those that wait for other branches.
+	active                  map[*step]bool
+	working, waits, atGates int
 	// added is the number of the used names that were not stored before the run, and stored the number of those that were.
 	added, stored int
 	// since is the time at which the latest step has begun or ended.
@@ -117,10 +121,11 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	r := &Run{process: p, method: p.Method(row.GetMessage().GetMethod()), row: row, steps: steps, stored: len(steps),
 		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]bool)}, active: make(map[*step]bool),
 		nudged: make(chan struct{}, 1), changed: make(chan struct{}), closed: make(chan struct{}), since: time.Now(),
-		latest: row.GetAllowedNanos()}
+		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos())}
 	for _, s := range steps {
-		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos())
+		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetRetry().GetFailedNanos())
 	}
+	r.plans, r.retried, r.admitted = plansOf(row, steps), row.GetRetriedNanos(), r.latest
 	r.ctx, r.cancel = context.WithCancelCause(p.Context)
 	return r
 }
@@ -134,7 +139,7 @@ func (r *Run) execute() error {
 	r.label, r.labelled = newLabel()
 	go (&Branch{run: r, ctx: ctx}).runCode()
 	r.watch()
-	if final, ok := errors.AsType[*Final](r.over); ok && final.mistake { // other steps may wait for the one that cannot begin
+	if final, ok := errors.AsType[*Final](r.over); ok && final.mistake || r.over == errRepeated { // other steps may wait for the one that cannot begin
 		cancel()
 	}
 	r.awaitSteps()
@@ -211,6 +216,12 @@ func (r *Run) finishLocked(err error) {
 		close(r.closed)
 		r.nudge()
 	}
+}
+
+func (r *Run) hasEnded() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.over != nil
 }
 
 // nudge makes watch look at the run again.

@@ -3,7 +3,6 @@ package process
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"time"
 	"unicode/utf8"
 
@@ -38,14 +37,13 @@ type step struct {
 	source uint32
 	// began is the begin of this attempt.
 	began int64
+	// earlier is the record of the attempts that have failed before it, or nil.
+	earlier *statev1.RetryState
 	// The step is in the queue until all stored steps that began before until are reached. Then ready is closed.
 	until int64
 	ready chan struct{}
-	// isWorking and isWaiting say in which counter of the run the step is.
-	isWorking, isWaiting bool
-	// failure is the error of its attempt, which has ended at the time failedAt.
-	failure  error
-	failedAt time.Time
+	// These say in which counter of the run the step is.
+	isWorking, isWaiting, isFailing, isAtGate bool
 	// released is closed when the step may leave a run that has ended.
 	released chan struct{}
 }
@@ -143,6 +141,9 @@ func (s *step) check() error {
 		return nil // it has the same answer each time
 	case s.name == "" || len(s.name) > MaxName || !utf8.ValidString(s.name):
 		return Mistake("the name of a step is %.300q: use 1 to %d bytes of UTF-8", s.name, MaxName)
+	case r.used[s.name] && r.hasRetried:
+		r.method.hasInnerSteps.Store(true)
+		return errRepeated
 	case r.used[s.name]:
 		return Mistake("two steps have the name %q: give each step a name of its own, in loops with a number", s.name)
 	case s.row == nil && r.stored+r.added >= MaxStored:
@@ -177,7 +178,7 @@ func (s *step) start() bool {
 	if r.process.isDraining() && r.search == nil && s.kind != statev1.Step_KIND_MARK {
 		r.finishLocked(errStopped)
 	}
-	if r.hasRested && r.working == 0 && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
+	if r.hasRested && r.working+r.atGates == 0 && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
 		r.finishLocked(errYields)
 	}
 	if r.over != nil || s.isLost() || r.search != nil && s.kind != statev1.Step_KIND_MARK && s.kind != statev1.Step_KIND_FIRST {
@@ -235,7 +236,7 @@ func (s *step) ended(value []byte, failure *statev1.Failure) *statev1.Step {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	row := proto.CloneOf(s.row)
-	row.Value, row.Failure, row.EndedNanos = value, failure, r.nextTime()
+	row.Value, row.Failure, row.EndedNanos, row.Retry = value, failure, r.nextTime(), nil
 	return row
 }
 
@@ -249,6 +250,7 @@ func (s *step) end() bool {
 		r.steps[s.name], r.hasProgressed = s.row, true
 	}
 	r.since, r.latest, r.isAsleep = time.Now(), max(r.latest, s.row.GetEndedNanos()), false
+	delete(r.plans, s.name)
 	r.hasForeignResult = r.hasForeignResult || s.role.isOfProgram()
 	s.setWorking(false)
 	if s.role != inCode && s.role != inStep && len(r.active) > 1 {
@@ -290,16 +292,4 @@ func (s *step) exit(ran bool) bool {
 		r.created = goroutinesCreated()
 	}
 	return true
-}
-
-// fail notes that an attempt of the step has failed. The run ends soon, and the step runs again in the next one.
-func (s *step) fail(err error) {
-	r := s.run
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	row := proto.CloneOf(s.row)
-	row.Failures++
-	r.unsaved[s.name] = row
-	s.failure, s.failedAt = fmt.Errorf("%s: %w", s.name, err), time.Now()
-	r.failing = append(r.failing, s)
 }

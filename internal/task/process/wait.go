@@ -45,7 +45,7 @@ func (s *step) wait(limit Limit, check Check) bool {
 		row.DueNanos = limit(r.process.Clock.Now())
 		s.save(row)
 	}
-	c := &condition{name: s.name, row: s.row, check: check, run: r}
+	c := &condition{name: s.name, row: s.row, check: check, run: r, step: s}
 	if r.search != nil {
 		r.reportCondition(c)
 		return false
@@ -73,6 +73,10 @@ func (r *Run) changes() <-chan struct{} {
 func (r *Run) wakeWaits() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.wakeWaitsLocked()
+}
+
+func (r *Run) wakeWaitsLocked() {
 	close(r.changed)
 	r.changed = make(chan struct{})
 }
@@ -125,27 +129,35 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 	r.mu.Lock()
 	s.setWorking(false)
 	s.isWaiting = true
-	r.waits++
+	if r.waits++; changed == r.changed { // otherwise it has to look again at once
+		s.arrive()
+	}
 	r.nudge()
 	r.mu.Unlock()
-	due := time.NewTimer(r.process.Clock.Until(s.row.GetDueNanos()))
-	defer due.Stop()
-	select {
-	case <-changed:
-	case <-due.C:
-	case <-r.closed:
-	case <-s.ctx.Done():
-	}
+	s.sleep(r.process.Clock.Until(s.row.GetDueNanos()), changed)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.over != nil || s.ctx.Err() != nil {
 		return false
 	}
-	r.hasRested = r.hasRested || r.working == 0
+	r.hasRested = r.hasRested || r.working+r.atGates == 0
+	s.depart()
 	s.setWorking(true)
 	s.isWaiting = false
 	r.waits--
 	return true
+}
+
+// sleep returns after d, when changed is closed, or when the run or the branch has ended.
+func (s *step) sleep(d time.Duration, changed <-chan struct{}) {
+	due := time.NewTimer(d)
+	defer due.Stop()
+	select {
+	case <-changed:
+	case <-due.C:
+	case <-s.run.closed:
+	case <-s.ctx.Done():
+	}
 }
 
 // nextDue returns the earliest time at which a wait of the run ends by itself, or 0 if it has none. r.mu is held.
@@ -161,16 +173,29 @@ func (r *Run) nextDue() (next int64) {
 // sleepChanges returns the changes that store the waits of a process. If isIdle is true, nobody runs it before one of them has ended.
 // It returns again if that has happened meanwhile.
 func (r *Run) sleepChanges(a Actor, row *statev1.StoredTask, isIdle bool) ([]journal.Change, error) {
-	p := r.process
-	waits := make(map[string]bool)
+	if !r.hasOnlyOpenWaits(a, isIdle) {
+		return nil, again{}
+	}
 	r.mu.Lock()
-	next, isSaved, hasEnded := proto.CloneOf(row), len(r.unsaved) == 0, false
+	defer r.mu.Unlock()
+	next := proto.CloneOf(row)
 	if isIdle {
 		next.WaitsNanos = r.nextDue()
 	}
 	if r.isSurelyIdle() { // no goroutine can fail any more
 		next.Retry = nil
 	}
+	if len(r.unsaved) == 0 && proto.Equal(next, row) {
+		return nil, nil
+	}
+	return []journal.Change{journal.PutProcess(r.process.number, next)}, nil
+}
+
+// hasOnlyOpenWaits reports whether no wait of the run has ended behind its back. If isIdle is true, the process also forgets the conditions
+// of all other waits.
+func (r *Run) hasOnlyOpenWaits(a Actor, isIdle bool) bool {
+	p, waits, hasEnded := r.process, make(map[string]bool), false
+	r.mu.Lock()
 	for s := range r.active {
 		if s.row.GetDueNanos() == 0 || s.row.GetEndedNanos() != 0 {
 			continue
@@ -182,11 +207,5 @@ func (r *Run) sleepChanges(a Actor, row *statev1.StoredTask, isIdle bool) ([]jou
 		}
 	}
 	r.mu.Unlock()
-	switch {
-	case isIdle && !p.keepOnly(waits), hasEnded:
-		return nil, again{}
-	case isSaved && proto.Equal(next, row):
-		return nil, nil
-	}
-	return []journal.Change{journal.PutProcess(p.number, next)}, nil
+	return (!isIdle || p.keepOnly(waits)) && !hasEnded
 }

@@ -15,7 +15,7 @@ import (
 
 const (
 	// shortHold is how long a run stays in memory while it only waits, so that a quick answer needs no new run. It is also how
-	// long goroutines get to reach stored steps, and to go on beside a step that has failed.
+	// long goroutines get to reach stored steps, and to go on beside a step that waits for its next attempt.
 	shortHold = 200 * time.Millisecond
 	// longHold is the longest time that code may take between two steps while other goroutines wait.
 	longHold = 2 * time.Second
@@ -82,19 +82,20 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		}
 		return left <= 0
 	}
-	isIdle := r.working == 0 && len(r.queue) == 0 && len(r.active) > 0
+	isIdle := r.working+r.atGates == 0 && len(r.queue) == 0 && len(r.active) > 0
 	switch {
 	case r.result != nil && r.result != errDone:
 		r.finishLocked(r.result)
 	case r.result != nil && r.hasForgotten():
 		r.finishLocked(errUnwaited)
-	case r.result != nil && r.working+len(r.queue)+len(r.failing) == 0: // goroutines that only wait are not needed any more
+	case r.result != nil && r.working+r.atGates+len(r.queue)+len(r.failing) == 0: // goroutines that only wait are not needed any more
 		if hasPassed(r.byGoroutines(0, time.Millisecond, time.Millisecond), r.since) {
 			r.finishLocked(errDone)
 		}
-	case len(r.failing) > 0 && hasPassed(r.byGoroutines(0, startTime, shortHold), r.failing[0].failedAt),
-		len(r.failing) > 0 && isIdle && r.isRoutine() && hasPassed(startTime, r.since):
-		r.finishLocked(r.failing[0].failure)
+	case len(r.failing) > 0 && isIdle:
+		if r.choosing.Load() == 0 && hasPassed(r.idleBeforePause(), r.since) {
+			r.finishLocked(r.pause())
+		}
 	case len(r.failing) == 0 && r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
 		r.finishLocked(errStopped)
 	case len(r.queue) > 0 && pause == 0 && hasPassed(r.patience(), r.since):
@@ -108,7 +109,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 				r.finishLocked(errWaits)
 			}
 		}
-	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
+	case !isIdle || r.waits == 0 || r.stays.Equal(r.since):
 	case hasPassed(r.byGoroutines(shortHold, longHold, longHold), r.since):
 		return pause, r.endIdle
 	case !r.isAsleep && hasPassed(r.byGoroutines(0, startTime, settleTime), r.since):
@@ -186,7 +187,7 @@ func (r *Run) endIdle() (wait time.Duration) {
 		}
 	}
 	r.mu.Lock()
-	isIdle, stays := r.since.Equal(since) && r.working == 0, blocked.has(r)
+	isIdle, stays := r.since.Equal(since) && r.working+r.atGates == 0, blocked.has(r)
 	if isIdle && stays {
 		r.stays, r.isAsleep = since, true
 	} else if isIdle {

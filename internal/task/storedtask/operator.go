@@ -73,7 +73,7 @@ func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then fun
 	case task.Kind == link.TaskCancelProcess:
 		changes, then = r.cancelProcess(number, row)
 	case task.Kind == link.TaskRetryProcess:
-		changes, fail = r.Processes.Retry(number, row)
+		changes, fail = r.Processes.Retry(number, row, j)
 	default:
 		changes, fail = r.Processes.SkipWait(number, row, j)
 	}

@@ -252,7 +252,9 @@ func (x *text) value(f protoreflect.FieldDescriptor, v protoreflect.Value) strin
 		entry := v.Message().Interface().(*statev1.IndexEntry)
 		return fmt.Sprintf("%s=%x", entry.GetIndex(), entry.GetValue())
 	case "state":
-		return x.decode(v.Bytes(), stateOf(x.actor))
+		if f.Kind() == protoreflect.BytesKind {
+			return x.decode(v.Bytes(), stateOf(x.actor))
+		}
 	case "row":
 		return x.decode(v.Bytes(), new(statev1.CallerRow))
 	case "birth":

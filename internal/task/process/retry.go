@@ -1,0 +1,272 @@
+package process
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
+)
+
+// This file retries steps. A retry is a wait of its step: a failed attempt stores the plan for the next one in the row of the step, and the
+// other goroutines go on. When all of them only wait, the run ends with a pause.
+//
+// The next attempt belongs to a new run, which gives its function fresh variables. Only the attempt of another step keeps a run from ending.
+// Then the retry is made in the same run.
+//
+// The row of the process repeats the plan that is due first. Operators, queues and nodes of v0.4.0 read only that. Whoever removes it, as
+// Resend does, ends all plans.
+
+// retries is what a run knows about failed attempts.
+type retries struct {
+	// plans has the plans that hold, by the names of their steps. retried is that of the process's row.
+	plans   map[string]*statev1.StepRetry
+	retried int64
+	// admitted is Run.latest when the process got its place, which may have been in a run that this one has replaced.
+	admitted int64
+	// failing has the steps that wait for their next attempt.
+	failing []*step
+	// attempting counts the attempts that run. attemptBegan is closed when the next one begins, unless it is nil.
+	attempting   int
+	attemptBegan chan struct{}
+	// hasAttempted is true after the first attempt of this run, and hasRetried after a second one of the same step.
+	hasAttempted, hasRetried bool
+}
+
+// paused ends a run whose goroutines only wait, at least one of them for the next attempt of a step.
+type paused struct{ plans []*statev1.StepRetry }
+
+func (*paused) Error() string { return "the process waits for the next attempt of a step" }
+
+// errRepeated ends a run in which a name has come twice after a retry. The function of the step that was retried may have steps in its
+// goroutines. A new run tells that from a mistake.
+var errRepeated = fmt.Errorf("%w", again{})
+
+// plansOf returns the plans that hold for a stored process. A node of v0.4.0 keeps the plan of a step when it makes another attempt.
+func plansOf(row *statev1.StoredTask, steps map[string]*statev1.Step) (plans map[string]*statev1.StepRetry) {
+	if row.GetRetry().GetReason() == "" {
+		return nil
+	}
+	plans = make(map[string]*statev1.StepRetry)
+	for name, s := range steps {
+		if plan := s.GetRetry(); plan != nil && s.GetEndedNanos() == 0 && plan.GetFailures() == s.GetFailures() {
+			plans[name] = plan
+		}
+	}
+	return plans
+}
+
+// dueOf returns the time of the next attempt, or 0 if the retries have ended. retried is that of the process's row.
+func dueOf(plan *statev1.StepRetry, retried int64) int64 {
+	if plan.GetFailedNanos() <= retried {
+		return plan.GetFailedNanos()
+	}
+	return plan.GetState().GetRetryNanos()
+}
+
+// attempts calls try when an attempt of the step is due, until the step has a result. It reports whether it has one.
+func (s *step) attempts(try func() bool) bool {
+	for isRetry := false; s.awaitRetry(isRetry) && s.awaitRivals(); isRetry = true {
+		failures := s.row.GetFailures()
+		s.earlier = s.earlierFailures()
+		s.run.countAttempt(1)
+		hasResult := try()
+		if s.run.countAttempt(-1); hasResult || s.row.GetFailures() == failures || s.role == inStep {
+			return hasResult
+		}
+	}
+	return false
+}
+
+// countAttempt notes the begin of an attempt with 1, and its end with -1.
+func (r *Run) countAttempt(n int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.attempting, r.hasAttempted = r.attempting+n, true; n > 0 && r.attemptBegan != nil {
+		close(r.attemptBegan)
+		r.attemptBegan = nil
+	}
+}
+
+// fail stores that an attempt of the step has failed, with the plan for the next one.
+func (s *step) fail(err error) {
+	r := s.run
+	cause, row := fmt.Errorf("%s: %w", s.name, err), proto.CloneOf(s.row)
+	row.Failures++
+	if s.role == inStep { // the next attempt needs one of the step around it, so that step gets the failure
+		s.save(row)
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.innerFailures[s.id] = cause
+		return
+	}
+	r.method.Metrics.Failed()
+	var stored *statev1.Step
+	if s.succeeded(r.insist("the failure of a step", func(_ context.Context, a Actor, process *statev1.StoredTask) ([]journal.Change, error) {
+		state, changes := r.addFailure(a, attempt.WithRetry(process, s.earlier), cause)
+		state.Crashes, state.Outlasted = 0, 0 // they belong to the process
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		stored = proto.CloneOf(row)
+		stored.Retry = &statev1.StepRetry{State: state, FailedNanos: r.nextTime(), Failures: row.GetFailures()}
+		if r.plans == nil {
+			r.plans = make(map[string]*statev1.StepRetry)
+		}
+		r.plans[s.name] = stored.GetRetry() // within the turn, or else the next result of another step would hide it
+		next := attempt.WithRetry(process, whileAwake(r.firstPlan(), process.GetRetry()))
+		next.WaitsNanos = 0
+		return append(changes, journal.PutStep(r.process.number, s.name, &statev1.StoredTask{Step: stored}), journal.PutProcess(r.process.number, next)), nil
+	})) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		delete(r.unsaved, s.name)
+		s.row, r.steps[s.name] = stored, stored
+	}
+}
+
+// earlierFailures returns the record of the failed attempts before this one. The process counts some that no step does: crashes, and those
+// on a node of v0.4.0. They count for this step, unless another one fails, too.
+func (s *step) earlierFailures() *statev1.RetryState {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	own, all := r.plans[s.name].GetState(), r.row.GetRetry()
+	isAlone := len(r.plans) == 0 || len(r.plans) == 1 && own != nil
+	if isAlone && !r.hasProgressed && all.GetAttempts() > own.GetAttempts() {
+		return all
+	}
+	return own
+}
+
+// firstPlan returns the plan that is due first, or nil. It leaves out the steps that the code has passed without reaching them. r.mu is held.
+func (r *Run) firstPlan() (first *statev1.StepRetry) {
+	for name, plan := range r.plans {
+		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.used[name] || r.isAhead(name)) {
+			first = plan
+		}
+	}
+	return first
+}
+
+// whileAwake returns the record that a process shows of a step's plan while other goroutines go on, or nil without a plan. The process is
+// due, so that a crash does not make these wait. It keeps the crashes and the mark of the record before, which may be nil.
+func whileAwake(plan *statev1.StepRetry, before *statev1.RetryState) *statev1.RetryState {
+	if plan == nil {
+		return nil
+	}
+	t := proto.CloneOf(plan.GetState())
+	t.RetryNanos, t.Crashes, t.Outlasted, t.RunningEpoch = plan.GetFailedNanos(), before.GetCrashes(), before.GetOutlasted(), before.GetRunningEpoch()
+	return t
+}
+
+// awaitRetry returns true when an attempt of the step may begin, and false when its run or its branch has ended. isRetry is true if the
+// step has had an attempt in this run.
+func (s *step) awaitRetry(isRetry bool) bool {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	plan := r.plans[s.name]
+	needsQueue := r.method.Spec.Options.Queue != nil && plan.GetFailedNanos() > r.admitted // its rate counts each retry
+	if plan == nil || !isRetry && !needsQueue && r.untilDue(plan) == 0 {
+		return true
+	}
+	r.hasWaited.Store(true)
+	r.failing, s.isFailing, r.since = append(r.failing, s), true, time.Now()
+	s.setWorking(false)
+	s.arrive()
+	for r.over == nil && s.ctx.Err() == nil {
+		left, wake := r.untilDue(plan), r.changed
+		switch r.nudge(); {
+		case left > 0:
+		case r.method.Spec.Options.Queue != nil, r.process.isDraining(), isRetry && (len(r.ofSteps) > 0 || r.method.hasInnerSteps.Load()):
+			left = never
+		case isRetry && r.attempting == 0:
+			if r.attemptBegan == nil {
+				r.attemptBegan = make(chan struct{})
+			}
+			left, wake = never, r.attemptBegan
+		default:
+			r.failing, s.isFailing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s }), false
+			r.since, r.hasRetried, s.began = time.Now(), r.hasRetried || isRetry, r.nextTime()
+			s.setWorking(true)
+			return true
+		}
+		r.mu.Unlock()
+		s.sleep(left, wake)
+		r.mu.Lock()
+	}
+	return false
+}
+
+// never is the time until something that does not come.
+const never time.Duration = math.MaxInt64
+
+// untilDue returns the time until the next attempt of a plan. r.mu is held.
+func (r *Run) untilDue(plan *statev1.StepRetry) time.Duration {
+	switch due := dueOf(plan, r.retried); {
+	case due == 0:
+		return never
+	case due == plan.GetFailedNanos():
+		return 0
+	default:
+		return max(0, r.process.Clock.Until(due))
+	}
+}
+
+// noteRetried ends the pauses of the steps that have failed until this time, when they look again.
+func (r *Run) noteRetried(until int64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.retried = max(r.retried, until)
+}
+
+// idleBeforePause returns how long a run with a failing step has to be idle before it ends. r.mu is held.
+func (r *Run) idleBeforePause() time.Duration {
+	parallel := longHold
+	if r.hasAttempted && r.isRoutine() {
+		parallel = startTime
+	} else if r.hasAttempted && !r.hasProgressed || r.untilDue(r.firstPlan()) == 0 {
+		parallel = shortHold
+	}
+	return r.byGoroutines(0, startTime, parallel)
+}
+
+// pause returns the end of a run whose failing steps only wait. r.mu is held.
+func (r *Run) pause() *paused {
+	p := new(paused)
+	for _, s := range r.failing {
+		p.plans = append(p.plans, r.plans[s.name])
+	}
+	return p
+}
+
+// pauseChanges returns the changes after a run that has ended with a pause, like failureChanges. It returns again if a wait has ended
+// meanwhile.
+func (r *Run) pauseChanges(a Actor, row *statev1.StoredTask, p *paused) (changes []journal.Change, dead *statev1.StoredTask, err error) {
+	if !r.hasOnlyOpenWaits(a, true) {
+		return nil, nil, again{}
+	}
+	due := func(plan *statev1.StepRetry) int64 { return dueOf(plan, row.GetRetriedNanos()) }
+	first := slices.MinFunc(p.plans, func(x, y *statev1.StepRetry) int { return cmp.Compare(due(x), due(y)) })
+	t := attempt.Unmarked(whileAwake(first, row.GetRetry()))
+	t.RetryNanos = due(first)
+	changes, dead = r.retryChanges(attempt.WithRetry(row, t))
+	return changes, dead, nil
+}
+
+// Hurried returns the row of a process whose next run and whose next attempts are due now.
+func Hurried(number uint64, row *statev1.StoredTask, j *journal.Actor, now int64) *statev1.StoredTask {
+	next := proto.CloneOf(row)
+	next.Retry.RetryNanos = min(row.GetRetry().GetRetryNanos(), now)
+	for _, s := range j.Steps(number) {
+		next.RetriedNanos = max(next.RetriedNanos, s.GetRetry().GetFailedNanos())
+	}
+	return next
+}

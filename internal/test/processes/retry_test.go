@@ -1,0 +1,281 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+var errBusy = errors.New("429")
+
+// failing runs a step whose first attempts fail. A pause of 0 is that of the retry policy.
+func (s *services) failing(p *process, name string, failures int, pause time.Duration) error {
+	return p.Step(name, func(_ context.Context, key string) error {
+		if s.call(name, key) <= failures {
+			return cajun.RetryIn(errBusy, pause)
+		}
+		return nil
+	})
+}
+
+// slow runs a step that takes this time. Only an attempt that is not cut counts as a call.
+func (s *services) slow(p *process, name string, d time.Duration) error {
+	return p.Step(name, func(ctx context.Context, key string) error {
+		if !sleep.For(ctx, d) {
+			return ctx.Err()
+		}
+		s.call(name, key)
+		return nil
+	})
+}
+
+// pages runs 8 steps of a second.
+func (s *services) pages(p *process) (err error) {
+	for i := 0; i < 8 && err == nil; i++ {
+		err = s.slow(p, "page "+fmt.Sprint(i), time.Second)
+	}
+	return err
+}
+
+func together(fs ...func() error) error {
+	var g errgroup.Group
+	for _, f := range fs {
+		g.Go(f)
+	}
+	return g.Wait()
+}
+
+// want lets some time pass, and compares the calls of services.
+func (s *services) want(t *testing.T, after time.Duration, calls map[string]int) {
+	t.Helper()
+	time.Sleep(after)
+	for name, want := range calls {
+		if got := s.count(name); got != want {
+			t.Errorf("%s was called %d times, want %d", name, got, want)
+		}
+	}
+}
+
+// TestPauseBelongsToItsStep lets other goroutines go on, and wakes the process in each way. The step keeps its pause.
+func TestPauseBelongsToItsStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, pid := startOne(t, func(p *process) error {
+			return together(func() error { return s.failing(p, "tool", 1, time.Hour) }, func() error { return s.pages(p) },
+				func() error { p.Sleep("reminder", time.Minute); return s.note(p, "remind") },
+				func() error { cajun.Wait(p, "approval", day, approved); return s.note(p, "thank") })
+		}, mode)
+		s.want(t, 3500*time.Millisecond, map[string]int{"tool": 1, "page 2": 1})
+		if reason := failure(t, c, pid); reason != "tool: 429" {
+			t.Errorf("while the others go on, operators see the failure %q", reason)
+		}
+		crash(c)
+		s.want(t, 2*time.Minute, map[string]int{"tool": 1, "page 7": 1, "remind": 1})
+		answer(t, pid, true)
+		s.want(t, 57*time.Minute, map[string]int{"tool": 1, "thank": 1})
+		s.want(t, 2*time.Minute, map[string]int{"tool": 2})
+	})
+}
+
+func TestRetryBesideASlowStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, _ := startOne(t, func(p *process) error {
+			return together(func() error { return s.failing(p, "soon", 2, time.Second) }, func() error { return s.failing(p, "late", 2, time.Hour) },
+				func() error { return s.slow(p, "model", 4*time.Minute) })
+		}, mode)
+		s.want(t, time.Minute, map[string]int{"soon": 3, "late": 1, "model": 0})
+		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
+			t.Fatal(err)
+		}
+		s.want(t, time.Second, map[string]int{"late": 2}) // an operator ends one pause, and not the next one
+		s.want(t, 10*time.Minute, map[string]int{"late": 2, "model": 1})
+		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
+			t.Fatal(err)
+		}
+		s.want(t, time.Second, map[string]int{"late": 3})
+	})
+}
+
+func limit(attempts int) cajun.MethodOptions {
+	return cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxAttempts: attempts}}
+}
+
+// startWith starts a process whose method has these options, on a cluster with one node.
+func startWith(t *testing.T, options cajun.MethodOptions, f func(*process) error, mode cajun.Option) *cajuntest.Cluster {
+	t.Helper()
+	kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+	method := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", options)
+	c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
+		cajun.HandleProcess(method, func(p *process, _ *wrapperspb.Int64Value) error { return f(p) })))
+	if err := method.Send(t.Context(), cajun.NewPid(c.Client(), kind, "17"), wrapperspb.Int64(1)); err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// TestAttemptsCountPerStep has a limit of three. Neither the results nor the failures of other steps change the count of one.
+func TestAttemptsCountPerStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c := startWith(t, limit(3), func(p *process) error {
+			return together(func() error { return s.failing(p, "tool", 5, 10*time.Second) }, func() error { return s.pages(p) },
+				func() error { return s.failing(p, "early", 2, 3*time.Second) }, func() error { return s.failing(p, "other", 2, 7*time.Second) },
+				func() error { return s.failing(p, "late", 1, time.Hour) })
+		}, mode)
+		s.want(t, time.Minute, map[string]int{"tool": 3, "early": 3, "other": 3, "page 7": 1})
+		dead := letter(t, c)
+		if dead.Attempts != 3 || dead.Reason != "tool: 429" {
+			t.Errorf("the dead letter has %d attempts, and the reason %q", dead.Attempts, dead.Reason)
+		}
+		if err := c.Client().Resend(t.Context(), dead); err != nil {
+			t.Fatal(err)
+		}
+		s.want(t, time.Minute, map[string]int{"tool": 6, "late": 2})
+	})
+}
+
+// TestRateCountsEachRetry has a rate of one run per minute. The retry would be due in the first run.
+func TestRateCountsEachRetry(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
+			return together(func() error { return s.failing(p, "tool", 1, time.Second) }, func() error { return s.slow(p, "model", 10*time.Second) })
+		}, mode)
+		s.want(t, 50*time.Second, map[string]int{"tool": 1, "model": 1})
+		s.want(t, 30*time.Second, map[string]int{"tool": 2})
+	})
+}
+
+// TestRetriesOfStepsInSteps lets the inner step fail, or the outer one after it. The function of the outer one may use a goroutine.
+func TestRetriesOfStepsInSteps(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		for _, c := range []struct{ inner, outer, goroutines int }{{1, 0, 0}, {0, 1, 0}, {0, 1, 1}} {
+			s := newServices()
+			_, pid := startOne(t, func(p *process) error {
+				return errors.Join(together(func() error { return s.slow(p, "model", 20*time.Second) }, func() error {
+					return p.Step("outer", func(_ context.Context, key string) (err error) {
+						inner := func() { err = s.failing(p, "inner", c.inner, 10*time.Second) }
+						if c.goroutines == 0 {
+							inner()
+						} else {
+							var wg sync.WaitGroup
+							wg.Go(inner)
+							wg.Wait()
+						}
+						if err == nil && s.call("outer", key) <= c.outer {
+							return cajun.RetryIn(errBusy, 10*time.Second)
+						}
+						return err
+					})
+				}), setEnd(p, 1))
+			}, mode)
+			s.want(t, 9*time.Second, map[string]int{"inner": 1, "outer": c.outer})
+			await(t, pid, "end")
+			if s.want(t, 0, map[string]int{"inner": 1 + c.inner, "model": 1}); c.goroutines == 0 { // otherwise a new run repeats the attempt
+				s.want(t, 0, map[string]int{"outer": 1 + c.outer})
+			}
+		}
+	})
+}
+
+// TestRepeatedNameCutsOnce has an inner step in a goroutine, which a retry in the same run finds twice. That must not happen at each retry.
+func TestRepeatedNameCutsOnce(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		startWith(t, limit(4), func(p *process) error {
+			return together(func() error { return s.failing(p, "tool", 99, time.Second) }, func() error { return s.slow(p, "model", 20*time.Second) },
+				func() error {
+					return p.Step("outer", func(context.Context, string) error {
+						_ = together(func() error { return s.note(p, "inner") })
+						return cajun.RetryIn(errBusy, 10*time.Second)
+					})
+				})
+		}, mode)
+		s.want(t, 35*time.Second, map[string]int{"model": 1})
+		s.want(t, time.Hour, map[string]int{"tool": 4})
+	})
+}
+
+// TestOperatorKeepsTheCount ends one pause of two steps with a limit.
+func TestOperatorKeepsTheCount(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c := startWith(t, limit(4), func(p *process) error {
+			return together(func() error { return s.failing(p, "a", 99, time.Minute) }, func() error { return s.failing(p, "b", 99, time.Minute) })
+		}, mode)
+		s.want(t, 150*time.Second, map[string]int{"a": 3, "b": 3})
+		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
+			t.Fatal(err)
+		}
+		s.want(t, time.Second, map[string]int{"a": 4, "b": 4})
+		s.want(t, time.Hour, map[string]int{"a": 4, "b": 4})
+	})
+}
+
+// TestRetryHasFreshVariables uses up a variable in each attempt. No other step runs, so each attempt has a run of its own.
+func TestRetryHasFreshVariables(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		startOne(t, func(p *process) error {
+			isUsed := false
+			return together(func() error { return stopped(p) }, func() error {
+				return p.Step("upload", func(_ context.Context, key string) error {
+					if s.call(fmt.Sprint("used ", isUsed), key) > 3 {
+						return nil
+					}
+					isUsed = true
+					return cajun.RetryIn(errBusy, time.Millisecond)
+				})
+			})
+		}, mode)
+		s.want(t, time.Minute, map[string]int{"used false": 4, "used true": 0})
+	})
+}
+
+// TestSlowCodeBesideAPause needs 300 ms between a wait and the next step.
+func TestSlowCodeBesideAPause(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		_, pid := startOne(t, func(p *process) error {
+			return together(func() error { return s.failing(p, "tool", 99, time.Hour) }, func() error {
+				_ = stopped(p)
+				time.Sleep(300 * time.Millisecond)
+				return s.note(p, "end")
+			})
+		}, mode)
+		s.want(t, time.Minute, map[string]int{"end": 0})
+		answer(t, pid, true)
+		s.want(t, time.Minute, map[string]int{"end": 1})
+	})
+}
+
+// TestTooManyMessagesInATurn has a turn that no attempt can get through.
+func TestTooManyMessagesInATurn(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		c, _ := startOne(t, func(p *process) error {
+			return p.Turn("spawn", func(ctx context.Context, o *order) (err error) {
+				for i := 0; i < 100 && err == nil; i++ {
+					err = fulfil.Send(ctx, cajun.NewPid(o.self, orders, fmt.Sprint("child ", i)), wrapperspb.Int64(1))
+				}
+				return err
+			})
+		})
+		if dead := letter(t, c); dead.Attempts != 1 || !strings.Contains(dead.Reason, "cajun.SendAll") {
+			t.Errorf("the dead letter has %d attempts, and the reason %q", dead.Attempts, dead.Reason)
+		}
+	})
+}
