@@ -62,7 +62,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
 	next.hasRested = r.hasRested || r.over == errWaits
-	next.plans, next.retried, next.admitted = maps.Clone(r.plans), r.retried, r.admitted
+	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()
 	p.mu.Lock()
 	defer p.mu.Unlock()

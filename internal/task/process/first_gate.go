@@ -15,6 +15,8 @@ type gate struct {
 	// missing counts the branches that have not arrived. open is closed while it is 0.
 	missing int
 	open    chan struct{}
+	// looked is the time of the latest stopWaitingAt.
+	looked time.Time
 }
 
 // arrive notes that the branch waits, or has an attempt to make. r.mu is held.
@@ -50,6 +52,7 @@ func (s *step) expectEnd() {
 	}
 	s.run.mu.Lock()
 	defer s.run.mu.Unlock()
+	s.expectsEnd = true
 	s.depart()
 	s.run.wakeWaitsLocked()
 }
@@ -64,50 +67,60 @@ func (b *Branch) closedGate() *gate {
 	return nil
 }
 
-// awaitRivals returns true when an attempt of the step may begin, and false when its run or its branch has ended.
+// awaitRivals returns true when an attempt of the step may begin, and false when its run or its branch has ended. It also holds the
+// attempt back while the run has to end for an overdue step.
 func (s *step) awaitRivals() bool {
-	if s.outer == nil {
-		return true
-	}
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for s.arrive(); s.closedGate() != nil; s.arrive() {
-		g, began := s.closedGate(), time.Now()
-		open := g.open
+	for began := time.Now(); ; {
+		s.arrive()
+		g, left, wake := s.closedGate(), never, r.changed
+		switch {
+		case r.process.isDraining():
+			r.finishLocked(errStopped)
+		case g != nil:
+			left, wake = settleTime, g.open
+		case !r.isEnding() || s.role == inStep:
+			return true
+		}
 		s.setWorking(false)
 		s.isAtGate, r.atGates = true, r.atGates+1
 		r.mu.Unlock()
-		s.sleep(longHold, open)
+		s.sleep(left, wake)
 		r.mu.Lock()
-		if s.isAtGate, r.atGates, r.since = false, r.atGates-1, time.Now(); r.over != nil || s.ctx.Err() != nil {
+		if s.isAtGate, r.atGates = false, r.atGates-1; r.over != nil || s.ctx.Err() != nil {
 			return false
 		}
-		if s.setWorking(true); time.Since(began) >= longHold {
-			r.stopWaitingAt(g)
+		if s.setWorking(true); g != nil && g.missing > 0 && time.Since(began) >= settleTime && time.Since(g.looked) >= settleTime {
+			r.stopWaitingAt(g, time.Since(began) >= longHold)
 		}
 	}
-	return true
 }
 
-// stopWaitingAt lets the branches of a gate count as arrived that stay outside of steps, for example at a channel. r.mu is held.
-func (r *Run) stopWaitingAt(g *gate) {
-	looks := make(map[*Branch]bool)
-	mark := func(s *step) {
+// stopWaitingAt lets the branches of a gate count as arrived that do not come by themselves. These are the ones whose other goroutines
+// still wait or work, and if isLate is true, also those that stay outside of steps, for example at a channel. r.mu is held.
+func (r *Run) stopWaitingAt(g *gate, isLate bool) {
+	g.looked = time.Now()
+	mayEnd, rests := make(map[*Branch]bool), make(map[*Branch]bool)
+	mark := func(set map[*Branch]bool, s *step) {
 		for b := s.Branch; b != nil; b = b.outer {
-			looks[b] = true
+			set[b] = true
 		}
 	}
 	for s := range r.active {
-		if s.isWorking && s.kind == statev1.Step_KIND_WAIT {
-			mark(s)
+		switch {
+		case s.expectsEnd, s.mayEnd:
+			mark(mayEnd, s)
+		case s.isWaiting || s.isFailing || s.isAtGate || s.isWorking && s.kind != statev1.Step_KIND_FIRST && s.kind != statev1.Step_KIND_MARK:
+			mark(rests, s)
 		}
 	}
 	for _, s := range r.queue {
-		mark(s)
+		mark(mayEnd, s)
 	}
 	for _, b := range g.branches {
-		if !looks[b] {
+		if !mayEnd[b] && (isLate || rests[b]) {
 			b.arrive()
 		}
 	}

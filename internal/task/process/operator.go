@@ -54,7 +54,7 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 		return nil, rpc.FailedPrecondition("the process %d has not stopped before an unknown step, so there is nothing to allow", number)
 	}
 	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
-	changes := []journal.Change{journal.PutProcess(number, restartedRow(row, latestPlace(number, j)))}
+	changes := []journal.Change{journal.PutProcess(number, restartedRow(row, latestPlace(number, j), latestFailure(number, j)))}
 	if j.Dead(number) != nil {
 		changes = append(changes, journal.RemoveDead(number))
 	}
@@ -64,16 +64,18 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 // Continue returns the changes that let the process of a dead letter continue. The step whose final error it has returned runs
 // again, although later steps may be stored.
 func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journal.Change {
+	restarted := latestFailure(number, j)
 	if failed := dead.GetFailedStep(); failed != "" {
-		return []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j))), journal.RemoveStep(number, failed)}
+		return []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j), restarted)), journal.RemoveStep(number, failed)}
 	}
-	return []journal.Change{journal.PutProcess(number, restartedRow(dead, dead.GetAllowedNanos()))}
+	return []journal.Change{journal.PutProcess(number, restartedRow(dead, dead.GetAllowedNanos(), restarted))}
 }
 
-// restartedRow returns the row of a process without its failures. New steps may run before the places up to allowed.
-func restartedRow(row *statev1.StoredTask, allowed int64) *statev1.StoredTask {
+// restartedRow returns the row of a process without its failures, and those of its steps up to restarted. New steps may run before the
+// places up to allowed.
+func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
-		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed}
+		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

@@ -19,10 +19,10 @@ import (
 // other goroutines go on. When all of them only wait, the run ends with a pause.
 //
 // The next attempt belongs to a new run, which gives its function fresh variables. Only the attempt of another step keeps a run from ending.
-// Then the retry is made in the same run.
+// Then the retry is made in the same run, unless a queue has to admit it, or its function has steps.
+// Such a step is overdue: the others soon begin no further attempt, so that the run can end.
 //
-// The row of the process repeats the plan that is due first. Operators, queues and nodes of v0.4.0 read only that. Whoever removes it, as
-// Resend does, ends all plans.
+// The row of the process repeats the plan that is due first. Operators, queues and nodes of v0.4.0 read only that.
 
 // retries is what a run knows about failed attempts.
 type retries struct {
@@ -31,11 +31,17 @@ type retries struct {
 	retried int64
 	// admitted is Run.latest when the process got its place, which may have been in a run that this one has replaced.
 	admitted int64
-	// failing has the steps that wait for their next attempt.
-	failing []*step
+	// counted has the names of the steps that had plans then, but at most two.
+	counted []string
+	// failing has the steps that wait for their next attempt. overdue counts those that only wait for the end of the run, the first one
+	// since overdueAt.
+	failing   []*step
+	overdue   int
+	overdueAt time.Time
 	// attempting counts the attempts that run. attemptBegan is closed when the next one begins, unless it is nil.
 	attempting   int
 	attemptBegan chan struct{}
+	attemptEnded time.Time
 	// hasAttempted is true after the first attempt of this run, and hasRetried after a second one of the same step.
 	hasAttempted, hasRetried bool
 }
@@ -49,18 +55,31 @@ func (*paused) Error() string { return "the process waits for the next attempt o
 // goroutines. A new run tells that from a mistake.
 var errRepeated = fmt.Errorf("%w", again{})
 
-// plansOf returns the plans that hold for a stored process. A node of v0.4.0 keeps the plan of a step when it makes another attempt.
+// plansOf returns the plans that hold for a stored process. A node of v0.4.0 keeps the plan of a step when it makes another attempt,
+// and only removes the record of the process when it resends it.
 func plansOf(row *statev1.StoredTask, steps map[string]*statev1.Step) (plans map[string]*statev1.StepRetry) {
 	if row.GetRetry().GetReason() == "" {
 		return nil
 	}
 	plans = make(map[string]*statev1.StepRetry)
 	for name, s := range steps {
-		if plan := s.GetRetry(); plan != nil && s.GetEndedNanos() == 0 && plan.GetFailures() == s.GetFailures() {
+		plan, isOpen := s.GetRetry(), s.GetEndedNanos() == 0 && steps[s.GetFirst()].GetEndedNanos() == 0
+		if isOpen && plan.GetFailedNanos() > row.GetRestartedNanos() && plan.GetFailures() == s.GetFailures() {
 			plans[name] = plan
 		}
 	}
 	return plans
+}
+
+// retriesOf returns the retries of the first run of a stored process. latest is that of the run.
+func retriesOf(row *statev1.StoredTask, steps map[string]*statev1.Step, latest int64) retries {
+	t := retries{plans: plansOf(row, steps), retried: row.GetRetriedNanos(), admitted: latest}
+	for name := range t.plans {
+		if t.counted = append(t.counted, name); len(t.counted) == 2 {
+			break
+		}
+	}
+	return t
 }
 
 // dueOf returns the time of the next attempt, or 0 if the retries have ended. retried is that of the process's row.
@@ -89,9 +108,14 @@ func (s *step) attempts(try func() bool) bool {
 func (r *Run) countAttempt(n int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.attempting, r.hasAttempted = r.attempting+n, true; n > 0 && r.attemptBegan != nil {
+	if r.attempting, r.hasAttempted = r.attempting+n, true; n < 0 {
+		r.attemptEnded = time.Now()
+	} else if r.attemptBegan != nil {
 		close(r.attemptBegan)
 		r.attemptBegan = nil
+	}
+	if r.overdue > 0 {
+		r.nudge()
 	}
 }
 
@@ -138,7 +162,7 @@ func (s *step) earlierFailures() *statev1.RetryState {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	own, all := r.plans[s.name].GetState(), r.row.GetRetry()
-	isAlone := len(r.plans) == 0 || len(r.plans) == 1 && own != nil
+	isAlone := len(r.counted) == 0 || slices.Equal(r.counted, []string{s.name})
 	if isAlone && !r.hasProgressed && all.GetAttempts() > own.GetAttempts() {
 		return all
 	}
@@ -181,11 +205,12 @@ func (s *step) awaitRetry(isRetry bool) bool {
 	r.failing, s.isFailing, r.since = append(r.failing, s), true, time.Now()
 	s.setWorking(false)
 	s.arrive()
+	defer s.setOverdue(false)
 	for r.over == nil && s.ctx.Err() == nil {
 		left, wake := r.untilDue(plan), r.changed
 		switch r.nudge(); {
-		case left > 0:
-		case r.method.Spec.Options.Queue != nil, r.process.isDraining(), isRetry && (len(r.ofSteps) > 0 || r.method.hasInnerSteps.Load()):
+		case left > 0 && left != never:
+		case left == never, r.method.Spec.Options.Queue != nil, isRetry && (len(r.ofSteps) > 0 || r.method.hasInnerSteps.Load()):
 			left = never
 		case isRetry && r.attempting == 0:
 			if r.attemptBegan == nil {
@@ -198,12 +223,31 @@ func (s *step) awaitRetry(isRetry bool) bool {
 			s.setWorking(true)
 			return true
 		}
+		s.setOverdue(left == never)
 		r.mu.Unlock()
 		s.sleep(left, wake)
 		r.mu.Lock()
 	}
 	return false
 }
+
+// setOverdue notes whether a failing step only waits for the end of the run. r.mu is held.
+func (s *step) setOverdue(is bool) {
+	switch r := s.run; {
+	case is && !s.isOverdue:
+		if r.overdue++; r.overdue == 1 {
+			r.overdueAt = time.Now()
+		}
+	case !is && s.isOverdue:
+		if r.overdue--; r.overdue == 0 && r.atGates > 0 {
+			r.wakeWaitsLocked() // and the attempts that it has held back
+		}
+	}
+	s.isOverdue = is
+}
+
+// isEnding reports whether no attempt begins any more, because a step has been overdue for a while. r.mu is held.
+func (r *Run) isEnding() bool { return r.overdue > 0 && time.Since(r.overdueAt) >= shortHold }
 
 // never is the time until something that does not come.
 const never time.Duration = math.MaxInt64
@@ -232,7 +276,7 @@ func (r *Run) idleBeforePause() time.Duration {
 	parallel := longHold
 	if r.hasAttempted && r.isRoutine() {
 		parallel = startTime
-	} else if r.hasAttempted && !r.hasProgressed || r.untilDue(r.firstPlan()) == 0 {
+	} else if r.hasAttempted && !r.hasProgressed {
 		parallel = shortHold
 	}
 	return r.byGoroutines(0, startTime, parallel)
@@ -264,9 +308,14 @@ func (r *Run) pauseChanges(a Actor, row *statev1.StoredTask, p *paused) (changes
 // Hurried returns the row of a process whose next run and whose next attempts are due now.
 func Hurried(number uint64, row *statev1.StoredTask, j *journal.Actor, now int64) *statev1.StoredTask {
 	next := proto.CloneOf(row)
-	next.Retry.RetryNanos = min(row.GetRetry().GetRetryNanos(), now)
-	for _, s := range j.Steps(number) {
-		next.RetriedNanos = max(next.RetriedNanos, s.GetRetry().GetFailedNanos())
-	}
+	next.Retry.RetryNanos, next.RetriedNanos = min(row.GetRetry().GetRetryNanos(), now), latestFailure(number, j)
 	return next
+}
+
+// latestFailure returns the time of the latest failure of a process's steps, or 0.
+func latestFailure(number uint64, j *journal.Actor) (latest int64) {
+	for _, s := range j.Steps(number) {
+		latest = max(latest, s.GetRetry().GetFailedNanos())
+	}
+	return latest
 }

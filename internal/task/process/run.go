@@ -63,7 +63,7 @@ type Run struct {
 	goroutines
 	retries
 	// active has the steps that have begun and not returned. working counts those that run code or a turn, waits those that wait for
-	// the actor or for a time, and atGates those that wait for other branches.
+	// the actor or for a time, and atGates those whose attempts are held back.
 	active                  map[*step]bool
 	working, waits, atGates int
 	// added is the number of the used names that were not stored before the run, and stored the number of those that were.
@@ -121,11 +121,11 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	r := &Run{process: p, method: p.Method(row.GetMessage().GetMethod()), row: row, steps: steps, stored: len(steps),
 		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]bool)}, active: make(map[*step]bool),
 		nudged: make(chan struct{}, 1), changed: make(chan struct{}), closed: make(chan struct{}), since: time.Now(),
-		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos())}
+		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos(), row.GetRestartedNanos())}
 	for _, s := range steps {
 		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetRetry().GetFailedNanos())
 	}
-	r.plans, r.retried, r.admitted = plansOf(row, steps), row.GetRetriedNanos(), r.latest
+	r.retries = retriesOf(row, steps, r.latest)
 	r.ctx, r.cancel = context.WithCancelCause(p.Context)
 	return r
 }

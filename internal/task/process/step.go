@@ -43,7 +43,9 @@ type step struct {
 	until int64
 	ready chan struct{}
 	// These say in which counter of the run the step is.
-	isWorking, isWaiting, isFailing, isAtGate bool
+	isWorking, isWaiting, isFailing, isOverdue, isAtGate bool
+	// expectsEnd is true for a wait from expectEnd until it looks again. mayEnd is true during that look, and during the first one.
+	expectsEnd, mayEnd bool
 	// released is closed when the step may leave a run that has ended.
 	released chan struct{}
 }

@@ -51,8 +51,8 @@ func (s *step) wait(limit Limit, check Check) bool {
 		return false
 	}
 	r.hasWaited.Store(true)
-	for {
-		changed := r.changes()
+	for isFirst := true; ; isFirst = false {
+		changed := s.beginLook(isFirst)
 		if ended, err := s.look(c); ended || err != nil {
 			return s.succeeded(err)
 		}
@@ -62,10 +62,12 @@ func (s *step) wait(limit Limit, check Check) bool {
 	}
 }
 
-// changes returns a channel that is closed when waits have to look again.
-func (r *Run) changes() <-chan struct{} {
+// beginLook returns a channel that is closed when the wait has to look again.
+func (s *step) beginLook(isFirst bool) <-chan struct{} {
+	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	s.mayEnd, s.expectsEnd = isFirst || s.expectsEnd || r.process.Clock.Now() >= s.row.GetDueNanos(), false
 	return r.changed
 }
 
@@ -128,8 +130,8 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 	r := s.run
 	r.mu.Lock()
 	s.setWorking(false)
-	s.isWaiting = true
-	if r.waits++; changed == r.changed { // otherwise it has to look again at once
+	s.isWaiting, s.mayEnd = true, false
+	if r.waits++; !s.expectsEnd {
 		s.arrive()
 	}
 	r.nudge()
@@ -141,7 +143,9 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 		return false
 	}
 	r.hasRested = r.hasRested || r.working+r.atGates == 0
-	s.depart()
+	if r.process.Clock.Now() >= s.row.GetDueNanos() {
+		s.depart()
+	}
 	s.setWorking(true)
 	s.isWaiting = false
 	r.waits--

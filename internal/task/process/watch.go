@@ -75,6 +75,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		return 0, nil
 	}
 	pause = r.dequeue()
+	isDequeuing := pause > 0
 	hasPassed := func(d time.Duration, since time.Time) bool {
 		left := d - time.Since(since)
 		if left > 0 && (pause == 0 || left < pause) {
@@ -92,13 +93,12 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		if hasPassed(r.byGoroutines(0, time.Millisecond, time.Millisecond), r.since) {
 			r.finishLocked(errDone)
 		}
-	case len(r.failing) > 0 && isIdle:
-		if r.choosing.Load() == 0 && hasPassed(r.idleBeforePause(), r.since) {
-			r.finishLocked(r.pause())
-		}
-	case len(r.failing) == 0 && r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
+	case r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
 		r.finishLocked(errStopped)
-	case len(r.queue) > 0 && pause == 0 && hasPassed(r.patience(), r.since):
+	case len(r.failing) > 0 && r.choosing.Load() == 0 && (isIdle && hasPassed(r.idleBeforePause(), r.since) ||
+		r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.overdueAt) && hasPassed(shortHold, r.attemptEnded)):
+		r.finishLocked(r.pause())
+	case len(r.queue) > 0 && !isDequeuing && hasPassed(r.patience(), r.since):
 		r.unstall()
 		r.since = time.Now()
 		r.nudge()
@@ -109,7 +109,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 				r.finishLocked(errWaits)
 			}
 		}
-	case !isIdle || r.waits == 0 || r.stays.Equal(r.since):
+	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
 	case hasPassed(r.byGoroutines(shortHold, longHold, longHold), r.since):
 		return pause, r.endIdle
 	case !r.isAsleep && hasPassed(r.byGoroutines(0, startTime, settleTime), r.since):
