@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -303,6 +304,15 @@ func (r *Run) pauseChanges(a Actor, row *statev1.StoredTask, p *paused) (changes
 	t.RetryNanos = due(first)
 	changes, dead = r.retryChanges(attempt.WithRetry(row, t))
 	return changes, dead, nil
+}
+
+// NextAttempt returns when a failing process is retried, in Unix nanoseconds. The row of one that runs meanwhile does not tell that.
+func NextAttempt(number uint64, row *statev1.StoredTask, j *journal.Actor) (next int64) {
+	for _, plan := range plansOf(row, maps.Collect(j.Steps(number))) {
+		due := dueOf(plan, row.GetRetriedNanos())
+		next = min(cmp.Or(next, due), cmp.Or(due, next))
+	}
+	return max(next, row.GetRetry().GetRetryNanos())
 }
 
 // Hurried returns the row of a process whose next run and whose next attempts are due now.

@@ -82,6 +82,10 @@ func TestPauseBelongsToItsStep(t *testing.T) {
 		if reason := failure(t, c, pid); reason != "tool: 429" {
 			t.Errorf("while the others go on, operators see the failure %q", reason)
 		}
+		shown, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
+		if err != nil || time.Until(shown.GetProcesses()[0].GetNextRun().AsTime()).Round(time.Minute) != time.Hour {
+			t.Errorf("operators see the processes %v (error %v)", shown.GetProcesses(), err)
+		}
 		crash(c)
 		s.want(t, 2*time.Minute, map[string]int{"tool": 1, "page 7": 1, "remind": 1})
 		answer(t, pid, true)
