@@ -1,10 +1,12 @@
 package prometheus_test
 
 import (
-	"io"
 	"net/http"
+	"net/http/httptest"
 	"regexp"
 	"testing"
+
+	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
@@ -16,15 +18,9 @@ func TestEtcdMetrics(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer server.Close()
-	answer, err := http.Get(server.Config().Endpoints[0] + "/metrics")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer answer.Body.Close()
-	text, err := io.ReadAll(answer.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
+	page := httptest.NewRecorder() // an embedded etcd serves no HTTP, but it fills the registry that a server shows
+	promhttp.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/metrics", nil))
+	text := page.Body.Bytes()
 	found := 0
 	for _, a := range alerts(t) {
 		for _, metric := range regexp.MustCompile(`\b(etcd|go)_\w+`).FindAllString(a.Expr, -1) {
