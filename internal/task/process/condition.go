@@ -20,9 +20,8 @@ import (
 type condition struct {
 	name string
 	row  *statev1.Step
-	// check is the function of the program, and step has got it in run. All are nil if no run has reached the wait yet.
+	// check is the function of the program, and step has got it. Both are nil if no run has reached the wait yet.
 	check Check
-	run   *Run
 	step  *step
 	// isLost is true if a search has not found it. isUnseen is true if a turn could not check it, so its process must look itself.
 	// isOver is true if a turn had no room to store that its time is over. Processes.mu guards all three.
@@ -254,12 +253,13 @@ func (p *process) check(name string, a Actor, now int64, isLate bool) (ended *st
 
 // lookSafely is look for a turn that does not belong to the process. It returns ok as false if the code panics or fails.
 func (c *condition) lookSafely(a Actor, now int64) (ended *statev1.Step, ok, isOutdated bool) {
-	if c.run == nil {
+	if c.step == nil {
 		return nil, false, true
 	}
-	c.run.conditions.RLock()
-	defer c.run.conditions.RUnlock()
-	if c.run.isOutdated {
+	r := c.step.run
+	r.conditions.RLock()
+	defer r.conditions.RUnlock()
+	if r.isOutdated {
 		return nil, false, true
 	}
 	defer func() {

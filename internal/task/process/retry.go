@@ -309,8 +309,9 @@ func (r *Run) pauseChanges(a Actor, row *statev1.StoredTask, p *paused) (changes
 // NextAttempt returns when a failing process is retried, in Unix nanoseconds. The row of one that runs meanwhile does not tell that.
 func NextAttempt(number uint64, row *statev1.StoredTask, j *journal.Actor) (next int64) {
 	for _, plan := range plansOf(row, maps.Collect(j.Steps(number))) {
-		due := dueOf(plan, row.GetRetriedNanos())
-		next = min(cmp.Or(next, due), cmp.Or(due, next))
+		if due := dueOf(plan, row.GetRetriedNanos()); due != 0 && (next == 0 || due < next) {
+			next = due
+		}
 	}
 	return max(next, row.GetRetry().GetRetryNanos())
 }

@@ -45,7 +45,7 @@ func (s *step) wait(limit Limit, check Check) bool {
 		row.DueNanos = limit(r.process.Clock.Now())
 		s.save(row)
 	}
-	c := &condition{name: s.name, row: s.row, check: check, run: r, step: s}
+	c := &condition{name: s.name, row: s.row, check: check, step: s}
 	if r.search != nil {
 		r.reportCondition(c)
 		return false
