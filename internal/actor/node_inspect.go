@@ -262,3 +262,11 @@ const (
 	// NoticeSuspended means that the node's lease was not confirmed in time, so all its actors wait.
 	NoticeSuspended
 )
+
+// FullStore returns the error of the state store while that is full, and otherwise nil.
+func (in Inspector) FullStore() error {
+	if in.journal == nil {
+		return nil
+	}
+	return in.journal.Full()
+}

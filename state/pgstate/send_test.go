@@ -33,6 +33,24 @@ func TestRefusedForGood(t *testing.T) {
 	}
 }
 
+// TestFullDisk checks that a commit fails with ErrFull, also in one of its statements, and that it works again later.
+func TestFullDisk(t *testing.T) {
+	s := open(t, newSchema(t))
+	mustSeal(t, s, older)
+	failing(t, s.schema, "53100", 1)
+	plain, withSQL := aCommit(older, 0, "r"), aCommit(older, 0, "r")
+	withSQL.Statements = []state.Statement{{SQL: "do $$ begin raise disk_full; end $$"}}
+	for _, c := range []state.Commit{plain, withSQL} {
+		if err := s.Commit(deadline(t), []state.Commit{c}); !errors.Is(err, state.ErrFull) {
+			t.Errorf("Commit = %v, want ErrFull", err)
+		}
+		wantRecord(t, s, older, 0, "")
+	}
+	if err := s.Commit(deadline(t), []state.Commit{plain}); err != nil {
+		t.Error(err)
+	}
+}
+
 // failing installs a trigger that makes inserts into the records of a schema fail with code. After the given number of
 // failures, inserts succeed.
 func failing(t *testing.T, schema, code string, times int) *raw {
@@ -62,7 +80,6 @@ func TestRepeats(t *testing.T) {
 		"deadlock":              {"40P01", 2, 3, false},
 		"read only":             {"25006", 1, 2, false},
 		"without end":           {"40001", 1000, pgclient.MaxAttempts, true},
-		"disk full":             {"53100", 1, 1, true},
 		"completion unknown":    {"40003", 1, 1, true},
 		"cancelled":             {"57014", 1, 1, true},
 	} {

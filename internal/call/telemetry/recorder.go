@@ -1,7 +1,6 @@
 package telemetry
 
 import (
-	"cmp"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -33,8 +32,6 @@ type Recorder struct {
 type commits struct {
 	times, sizes histogram
 	failed       atomic.Uint64
-	// failure is nil unless the latest one has failed.
-	failure atomic.Pointer[error]
 	// timed and sized pass the values to OpenTelemetry.
 	timed, sized series
 }
@@ -102,22 +99,11 @@ func (r *Recorder) Committed(size int, took time.Duration, err error) {
 	c := &r.commits
 	if err != nil {
 		c.failed.Add(1)
-		c.failure.Store(new(err))
-	} else if c.failure.Load() != nil {
-		c.failure.Store(nil)
 	}
 	c.times.add(&durations, int64(took))
 	c.sizes.add(&sizes, int64(size))
 	c.timed.record(int64(took))
 	c.sized.record(int64(size))
-}
-
-// CommitFailure returns the error of the latest transaction of the state store, or nil.
-func (r *Recorder) CommitFailure() error {
-	if r == nil {
-		return nil
-	}
-	return *cmp.Or(r.commits.failure.Load(), new(error))
 }
 
 // hosted returns the kinds of the node.

@@ -99,3 +99,6 @@ func (a *Actor) WakeFor(job func(*Actor) int64) {
 	a.shard.LatestWake = job
 	a.doubtAgenda()
 }
+
+// Transact makes one transaction of the store.
+func (j *Journal) Transact(commits []state.Commit) error { return j.commit(commits) }
