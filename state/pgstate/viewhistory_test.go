@@ -129,3 +129,39 @@ message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"];
 		}
 	}
 }
+
+// TestViewOfHistoryAfterRollback lets a program repair the view that does not know a hidden field.
+func TestViewOfHistoryAfterRollback(t *testing.T) {
+	s := newSite(t)
+	first := declareHistory(t, "message State { int32 a = 1; }")
+	last := declareHistory(t, "message State { int32 a = 1; In in = 2; } message In { string pin = 1 [debug_redact = true]; }")
+	s.show(first)
+	s.putRows(first, "go", `number: 1 changes {field: "a" new: "1"} changes {field: "in.pin" new: "4711"}`)
+	s.wantRest(s.show(last), last)
+	s.db.exec("drop view " + s.views + ".room_history")
+	s.wantRest(s.show(first), first)
+	s.want(s.db, "select new from {v}.room_history order by field", "1\n(hidden)")
+}
+
+func TestViewOfPastHistory(t *testing.T) {
+	s := newSite(t)
+	without := func(fields string) state.Table {
+		history := declareHistory(t, "message State {"+fields+"}")
+		return state.Table{Kind: history.Kind, Name: history.Name, State: history.Collection.Recorded[0], PastHistory: history.Collection}
+	}
+	const query, shown, hidden = "select new from {v}.room_history order by field", "int32 a = 1; int32 pin = 2;", "int32 a = 1; int32 pin = 2 [debug_redact = true];"
+	s.show(without(hidden))
+	s.want(s.db, query, "does not exist")
+	on := declareHistory(t, "message State {"+shown+"}")
+	running := s.show(on)
+	s.putRows(on, "go", `number: 1 changes {field: "a" new: "1"} changes {field: "pin" new: "4711"}`)
+	s.show(without(shown))
+	s.want(s.db, query, "1\n4711")
+	s.show(without(hidden))
+	s.want(s.db, query, "1\n(hidden)")
+	s.wantRest(running, on)
+	s.show(without(shown + "int32 b = 3 [debug_redact = true];")) // it may be an older program
+	s.want(s.db, query, "1\n(hidden)")
+	s.show(declareHistory(t, "message State {"+shown+"int32 c = 4; }"))
+	s.want(s.db, query, "1\n4711")
+}

@@ -107,6 +107,11 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	if !isStale && (m.newest() != own.ID || m.Used == d.ID) {
 		return nil
 	}
+	return c.change(t, m, d, isNew)
+}
+
+// change returns the change that gives the views of a table a definition.
+func (c *catalog) change(t state.Table, m mark, d view.Definition, isNew bool) *viewChange {
 	m.Kind, m.Shown, m.HasCopy, m.Used, m.Names, m.Schema = view.Identity(t), d.Shown, t.HasCopy, d.ID, d.Names, c.Schema
 	return &viewChange{mark: m, definition: d, isNew: isNew}
 }

@@ -178,6 +178,28 @@ func TestViewOfRowsHidesFields(t *testing.T) {
 	s.want(s.db, "select count(*)::text from "+s.store.schema+".meta where starts_with(name, 'hidden')", "0") // they are for indexes of the state
 }
 
+func TestViewOfRemovedRows(t *testing.T) {
+	s := newSite(t)
+	const all = "select coalesce(string_agg(text, ''), 'none') from {v}.report"
+	rows := declareRows(t, 1, "messages", "int64 card = 1; string text = 2;")
+	kind := func(option string) state.Table { // the file still has the message of the rows
+		table := declare(t, rows.Kind, "int64 card = 1; string text = 2"+option+"; message Room { int32 n = 1 [debug_redact = true]; }")
+		table.State = table.State.Messages().Get(0)
+		return table
+	}
+	s.putRows(rows, "go", `card: 4711 text: "a"`)
+	running := s.show(rows)
+	s.db.exec(fmt.Sprintf("create view %s.report as select text from %[1]s.room_messages", s.views))
+	s.show(kind(""))
+	s.want(s.db, all, "a")
+	s.show(kind(" [debug_redact = true]"))
+	s.wantRest(running, rows)
+	s.want(s.db, all, "none")
+	s.want(s.db, "select count(*)::text from {v}.room_messages", "0")
+	s.show(declareRows(t, 1, "messages", "int64 card = 1; string text = 2 [debug_redact = true];"))
+	s.want(s.db, "select to_jsonb(m)::text from {v}.room_messages m", `{"key": "go", "card": 4711}`)
+}
+
 // TestViewOfRowsPlans counts the rows that PostgreSQL reads, and those that it decodes.
 func TestViewOfRowsPlans(t *testing.T) {
 	s := newSite(t)

@@ -79,12 +79,12 @@ func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool
 	for _, t := range tables {
 		id, err := view.Identity(t), error(nil)
 		if c.plan(t, !v.found[id]) != nil {
-			err = v.update(ctx, t)
+			err = v.update(ctx, t, (*catalog).plan)
 			failures = append(failures, err)
 		}
 		v.found[id] = v.warn(ctx, id, outdated, err) == nil || v.found[id]
 	}
-	if len(failures) > 0 || len(c.leftovers()) > 0 {
+	if failures = append(failures, v.hideInRemoved(ctx, c, tables)...); len(failures) > 0 || len(c.leftovers()) > 0 {
 		failures = append(failures, v.warn(ctx, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
 		if c, err = v.read(ctx); err != nil {
 			return false, errors.Join(append(failures, err)...)
@@ -151,11 +151,11 @@ func (v *views) inTurn(ctx context.Context, do func(context.Context, pgx.Tx, *ca
 }
 
 // update creates or replaces the views of a table, unless another node has just done that.
-func (v *views) update(ctx context.Context, t state.Table) error {
+func (v *views) update(ctx context.Context, t state.Table, plan func(*catalog, state.Table, bool) *viewChange) error {
 	var r *replacement
 	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
 		r = &replacement{catalog: c, tx: tx, table: t}
-		planned := c.plan(t, !v.found[view.Identity(t)])
+		planned := plan(c, t, !v.found[view.Identity(t)])
 		if planned == nil {
 			return nil
 		}

@@ -228,7 +228,7 @@ func TestViewWaitsForNoQuery(t *testing.T) {
 	reader := admin(t)
 	reader.exec("begin; select * from " + s.views + ".account")
 	next := declare(t, "a.Account", "int64 amount = 1;")
-	if err := s.keeper().update(deadline(t), next); pgclient.Code(err) != lockNotAvailable {
+	if err := s.keeper().update(deadline(t), next, (*catalog).plan); pgclient.Code(err) != lockNotAvailable {
 		t.Errorf("the node has not given up: %v", err)
 	}
 	var node sync.WaitGroup
@@ -250,7 +250,7 @@ func TestViewWithoutRights(t *testing.T) {
 	t.Cleanup(func() { admin(t).exec("drop owned by " + role + " cascade; drop role " + role) })
 	s.store = open(t, s.store.schema, func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["role"] = role })
 	table := declare(t, "a.Account", "int64 cents = 1;")
-	_, statement, ok := strings.Cut(fmt.Sprint(s.keeper().update(deadline(t), table)), "let an administrator run: ")
+	_, statement, ok := strings.Cut(fmt.Sprint(s.keeper().update(deadline(t), table, (*catalog).plan)), "let an administrator run: ")
 	if !ok {
 		t.Fatal("the error has no statement")
 	}

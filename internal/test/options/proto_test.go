@@ -54,7 +54,7 @@ func TestSQLCopy(t *testing.T) {
 				t.Fatal(err)
 			}
 			synctest.Wait()
-			if len(store.tables) != 1 || store.tables[0].HasCopy != want {
+			if len(store.tables) != 1 || store.tables[0].HasCopy != want || store.tables[0].PastHistory == nil {
 				t.Errorf("with sql_copy: %v, the store gets %+v", want, store.tables)
 			}
 		})

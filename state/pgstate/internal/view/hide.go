@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -28,6 +29,9 @@ const ownPaths = "{paths}"
 // paths has the ways to the hidden fields, in the form that hide.sql describes.
 type paths map[string]string
 
+// pathPrefix begins an entry of the paths among the hidden fields. With these, a program also hides fields that it does not know.
+const pathPrefix = "path "
+
 // toHidden is where a hidden field leads.
 const toHidden = "-"
 
@@ -51,6 +55,16 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 		fields += fmt.Sprintln(s.field.FullName(), s.field.Number(), s.isHidden)
 	}
 	p := pathsOf(steps, history)
+	for _, name := range g.alsoHidden {
+		if path, ok := strings.CutPrefix(name, pathPrefix); ok {
+			from, rest, _ := strings.Cut(path, " ")
+			field, to, _ := strings.Cut(rest, " ")
+			p.add(protoreflect.FullName(from), field, to)
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(p)) {
+		g.hidden = append(g.hidden, pathPrefix+key+" "+p[key])
+	}
 	if len(p) == 0 {
 		return change, fields
 	}
@@ -142,4 +156,31 @@ func pathsOf(all []step, history *state.CollectionTable) paths {
 		}
 	}
 	return p
+}
+
+// HiddenNear returns the hidden fields in the files of some messages and in their imports, in the form of Definition.Shown.
+func HiddenNear(messages []protoreflect.MessageDescriptor) []string {
+	g, seen := new(generator), make(map[string]bool)
+	var addAll func(protoreflect.MessageDescriptors)
+	addAll = func(all protoreflect.MessageDescriptors) {
+		for i := range all.Len() {
+			g.fields(all.Get(i))
+			addAll(all.Get(i).Messages())
+		}
+	}
+	var addFile func(protoreflect.FileDescriptor)
+	addFile = func(f protoreflect.FileDescriptor) {
+		if seen[f.Path()] {
+			return
+		}
+		seen[f.Path()] = true
+		addAll(f.Messages())
+		for i := range f.Imports().Len() {
+			addFile(f.Imports().Get(i))
+		}
+	}
+	for _, m := range messages {
+		addFile(m.ParentFile())
+	}
+	return g.hidden
 }

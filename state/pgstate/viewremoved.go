@@ -1,0 +1,88 @@
+package pgstate
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
+)
+
+// The view of a collection or of a history stays if a program no longer declares it, because the rows stay, too. This file keeps
+// the fields that the program hides out of such views.
+
+// hideInRemoved changes the views of removed collections and histories. It returns the result of each change that it has tried.
+func (v *views) hideInRemoved(ctx context.Context, c *catalog, tables []state.Table) (results []error) {
+	const text = "the view of a removed collection or history may still show hidden fields; the node tries again"
+	for _, t := range c.removed(tables) {
+		id, err := view.Identity(t), error(nil)
+		if c.planRemoved(t, !v.found[id]) != nil {
+			err = v.update(ctx, t, (*catalog).planRemoved)
+			if results = append(results, err); err == nil && t.Collection.IsHidden {
+				v.log.Warn("the view of a removed collection is now empty, because it showed a field with debug_redact; declare the "+
+					"collection again to see its other fields", "kind", t.Name, "collection", t.Collection.Number)
+			}
+		}
+		v.found[id] = v.warn(ctx, id, text, err) == nil || v.found[id]
+	}
+	return results
+}
+
+// removed returns tables for the views that belong to one of the kinds, and that no table describes. The program does not know the
+// message of a removed collection. So if such a view shows a hidden field, its table hides the whole collection.
+func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
+	for _, r := range c.relations {
+		kind, digits, _ := strings.Cut(r.origin.Kind, "/")
+		number, err := strconv.ParseUint(digits, 10, 32)
+		at := slices.IndexFunc(tables, func(t state.Table) bool { return view.Identity(t) == kind })
+		describes := func(t state.Table) bool { return view.Identity(t) == r.origin.Kind }
+		if err != nil || at < 0 || slices.ContainsFunc(tables, describes) || slices.ContainsFunc(removed, describes) {
+			continue
+		}
+		t := tables[at]
+		t.HasCopy = false
+		if m, _ := c.markOf(r.origin.Kind); number == rowspec.HistoryNumber {
+			t.State, t.Collection = rowspec.HistoryWith(0).Row, t.PastHistory
+		} else if len(without(m.Shown, view.HiddenNear(messagesOf(tables)))) < len(m.Shown) {
+			t.Collection = &state.CollectionTable{Number: uint32(number), Name: "removed", IsHidden: true}
+		}
+		if t.Collection != nil {
+			removed = append(removed, t)
+		}
+	}
+	return removed
+}
+
+// messagesOf returns the messages that some tables name.
+func messagesOf(tables []state.Table) (messages []protoreflect.MessageDescriptor) {
+	for _, t := range tables {
+		messages = append(messages, t.State)
+		for _, c := range []*state.CollectionTable{t.Collection, t.PastHistory} {
+			if c != nil {
+				messages = append(messages, c.Recorded...)
+			}
+		}
+	}
+	return messages
+}
+
+// planRemoved is plan for a result of removed. The node cannot tell whether its program is newer than the one that has made the
+// view, so it only hides more. It then counts as the newest program, so that nodes of release v0.4.0 leave the view alone.
+func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
+	if !isStart || len(c.viewsOf(view.Identity(t))) == 0 {
+		return nil
+	}
+	m, _ := c.markOf(view.Identity(t))
+	own, d := c.Define(t, nil), c.Define(t, m.Hidden)
+	added := without(own.Hidden, m.Hidden)
+	if len(own.Hidden) == 0 || len(added) == 0 && m.Used == d.ID {
+		return nil
+	}
+	m.Definitions, m.Hidden = withNewest(m.Definitions, own.ID), slices.Concat(m.Hidden, added)
+	return c.change(t, m, d, false)
+}
