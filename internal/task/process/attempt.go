@@ -59,7 +59,7 @@ func (b *Branch) Step(name string, f func(ctx context.Context, key string) ([]by
 	row, err := b.do(name, statev1.Step_KIND_STEP, read, func(s *step) bool {
 		return s.attempts(func() bool { return s.conclude(s.call(f)) })
 	})
-	return cmp.Or(err, errorOf(name, row))
+	return cmp.Or(err, b.run.errorOf(name, row))
 }
 
 // outcome is what the function of a step has returned.
@@ -189,7 +189,7 @@ var ErrTurnIsFull = errors.New("the turn has sent too many messages")
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
 func (b *Branch) Turn(name string, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
 	row, err := b.do(name, statev1.Step_KIND_TURN, read, func(s *step) bool { return s.attempts(func() bool { return s.turn(f) }) })
-	return cmp.Or(err, errorOf(name, row))
+	return cmp.Or(err, b.run.errorOf(name, row))
 }
 
 // turn is the work of Turn.

@@ -108,7 +108,7 @@ func failureOf(err error) *rpc.Failure {
 }
 
 // errorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones.
-func errorOf(name string, s *statev1.Step) error {
+func (r *Run) errorOf(name string, s *statev1.Step) error {
 	f := s.GetFailure()
 	if f == nil {
 		return nil
