@@ -57,6 +57,7 @@ type Kind = rpc.Kind
 //	Immutable     bool                     // local calls pass pointers to requests and replies, and no copies
 //	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
 //	Queue         *QueueOptions            // the rules of the method's queue, or nil without one
+//	Process       bool                     // the method is a process with a reply
 type MethodOptions = rpc.MethodOptions
 
 // QueueOptions are the rules of a method's queue in its proto file. The fields are:

@@ -155,6 +155,8 @@ type callExtras struct {
 	stream *streamRequest
 	// converts is true if a local caller has another type for the reply than the host.
 	converts bool
+	// awaitedReply is set by the turn of a call that waits for a process, until its answer.
+	awaitedReply *awaitedReply
 }
 
 // origin is what a turn runs for.
@@ -206,6 +208,12 @@ func (c *call) isWithdrawn() bool { return c.state.Load() == callWithdrawn }
 
 // answer sends the result to the caller.
 func (c *call) answer(r rpc.Result) {
+	if c.awaitedReply != nil && r.Fail == nil {
+		c.answerWhenEnded()
+		return
+	} else if c.awaitedReply != nil {
+		c.endAwait()
+	}
 	open := c.method.spec.Streams && c.turn.startStream(r.Fail)
 	switch {
 	case c.inline:

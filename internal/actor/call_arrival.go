@@ -74,6 +74,10 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 	spec, req := c.method.spec, o.Request
 	c.req, c.copyReply = req, !o.Method.Options.Immutable
 	if !o.Task.Kind.NamesMethod() {
+		if req == nil && len(o.Payload) > 0 { // a stored message
+			c.req = c.method.newRequest()
+			return rpc.DecodeStoredRequest(spec, o.Payload, c.req)
+		}
 		return nil // the actor's handlers do not get the request
 	}
 	if spec != o.Method && !spec.OneWay && !o.Method.OneWay && spec.Reply() != o.Method.Reply() {

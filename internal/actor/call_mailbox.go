@@ -56,6 +56,11 @@ func (a *activation) hasQueuedCalls() bool {
 // will not run.
 func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 	spec := c.method.spec
+	if c.awaitsProcess() {
+		if fail := c.prepareAwait(); fail != nil {
+			return fail
+		}
+	}
 	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams && !c.method.queue.IsDeclared &&
 		(s.kind.newState == nil || spec.Options.NoSideEffects)
 	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
@@ -115,7 +120,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	if !a.shard.admits(c.mayPassDrain()) {
 		return false, a.shard.notOwner()
 	}
-	if c.repeat {
+	if c.repeat && !c.awaitsProcess() { // each attempt waits for the process itself
 		if original := a.findOriginal(c); original != nil {
 			c.original.Store(original)
 			c.next, original.joined = original.joined, c

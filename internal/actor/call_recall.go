@@ -140,12 +140,16 @@ func (c *call) replay(stored *statev1.Reply) rpc.Result {
 		return err == nil && bytes.Equal(hash, stored.GetRequestHash())
 	}
 	if !bytes.Equal(c.hash, stored.GetRequestHash()) && !slices.ContainsFunc(c.method.otherNames(), wasCalled) {
-		return rpc.Result{Fail: rpc.Refuse(connect.CodeInvalidArgument,
-			"call %s was made before with another request: use a new key for a new call", c.CallID)}
+		return rpc.Failed(anotherRequest(c.CallID))
 	}
 	r := storedResult(stored)
 	r.Replayed = !c.repeat
 	return r
+}
+
+// anotherRequest refuses a call that has the ID of an earlier one.
+func anotherRequest(id guarantee.CallID) *rpc.Failure {
+	return rpc.Refuse(connect.CodeInvalidArgument, "call %s was made before with another request: use a new key for a new call", id)
 }
 
 // admitCaller refuses calls of sessions that are not members. The actor may have deleted the
@@ -191,6 +195,9 @@ func (d *durable) admitCaller(c *call) *rpc.Failure {
 func (c *call) isRemembered() bool {
 	if c.unfinished != nil {
 		return c.unfinished.isRemembered()
+	}
+	if c.awaitsProcess() {
+		return false // the end of the process stores the reply, and a start that is refused may be repeated
 	}
 	return c.isDeduplicated && (c.Level == guarantee.ExactlyOnce || c.turn.scope() != nil)
 }

@@ -172,6 +172,7 @@ func (c *call) nextAttempt() *call {
 		method: c.method, req: cmp.Or(c.requestCopy, c.req), Envelope: c.Envelope, repeat: c.repeat, copyReply: c.copyReply,
 		nested: c.nested, entry: c.entry, replyTo: c.replyTo, began: time.Now(),
 	}
+	c.endAwait()
 	extras := *c.callExtras
 	next.callExtras, extras.requestCopy = &extras, nil // the next attempt may change the copy, so it needs another one
 	next.attempt++

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/feature/archive"
 	"github.com/cajun-go/cajun/internal/feature/history"
 	"github.com/cajun-go/cajun/internal/feature/keys"
+	"github.com/cajun-go/cajun/internal/feature/notices"
 	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/internal/feature/rows"
 	"github.com/cajun-go/cajun/internal/feature/timers"
@@ -37,9 +38,10 @@ func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 	k.recorder = history.NewRecorder(state, k.collections)
 	queuesOf := func(a feature.Actor) *queue.Queues { return (*durable)(a.(*locked)).queues() }
 	k.jobs = []feature.Job{rows.Upkeep(k.collections), keys.Sweep(), archive.AddProcesses(), archive.ForgetProcesses(),
-		queue.Refill(queuesOf), k.queues.Upkeep()}
+		notices.Send(func(a feature.Actor) notices.Replied { return a.(*locked).activation.replied }), queue.Refill(queuesOf), k.queues.Upkeep()}
 	k.requests = make(feature.Requests)
-	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf)} {
+	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf),
+		notices.Requests(archive.FetchForAnswer)} {
 		maps.Copy(k.requests, some)
 	}
 }

@@ -93,6 +93,8 @@ func (h *Host) Check(hasState bool) error {
 	for _, handler := range h.Handlers {
 		if m := handler.spec; handler.code != nil && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
+		} else if m.Options.Process != (handler.code != nil && m.Replies()) {
+			return fmt.Errorf("cajun: %s needs both the option Process and HandleProcessWithReply, or neither", m.Path())
 		}
 	}
 	checkQueues := queue.Check(func(yield func(*rpc.Method, bool) bool) {
@@ -189,7 +191,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 	for _, handler := range host.Handlers {
 		m := newHostedMethod(handler)
 		k.methods[handler.spec.Name], m.hasRows = m, len(k.collections) > 0
-		if m.spec.OneWay {
+		if m.spec.OneWay || m.process != nil {
 			m.queue.Rules, m.queue.IsDeclared = queue.Rules(m.spec.Options.Queue, m.process != nil), m.spec.Options.Queue != nil
 		}
 	}

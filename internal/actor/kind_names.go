@@ -23,9 +23,10 @@ func Declare(h Host) *declared.Kind {
 	for _, handler := range h.Handlers {
 		spec := handler.spec
 		m := declared.Method{Name: spec.Name, Aliases: spec.Aliases, IsProcess: handler.code != nil, Queue: spec.Options.Queue}
-		if spec.OneWay {
+		if spec.OneWay || m.IsProcess {
 			m.Request = spec.Request().Descriptor()
-		} else if spec.Replies() && !spec.Options.NoSideEffects {
+		}
+		if spec.Replies() && !spec.Options.NoSideEffects {
 			m.Reply = spec.Reply().Descriptor()
 		}
 		// A later handler replaces an earlier one.

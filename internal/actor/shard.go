@@ -60,6 +60,7 @@ type Shard struct {
 	failing   storedtask.Failing
 	queues    queue.Board
 	processes *process.Processes
+	awaited   awaitedReplies
 
 	mu     sync.Mutex
 	actors map[string]*activation

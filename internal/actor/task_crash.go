@@ -199,7 +199,7 @@ func (d *durable) screenProcess(number uint64, row *statev1.StoredTask) {
 		next.WaitsNanos = 0
 		changes := []journal.Change{journal.PutProcess(number, next)}
 		if attempt.FateOf(next.GetRetry()) == attempt.GiveUp {
-			changes = []journal.Change{journal.RemoveProcess(number), d.tasks().NewDeadLetter(number, next)}
+			changes = append(a.shard.processes.GiveUp(next), journal.RemoveProcess(number), d.tasks().NewDeadLetter(number, next))
 		}
 		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
 		return

@@ -27,14 +27,18 @@ import (
 // This file starts processes, and runs their steps as turns. Package process runs their code.
 
 // processCode is the function of a process.
-type processCode = func(b *process.Branch, req proto.Message) error
+type processCode = func(b *process.Branch, req proto.Message) (proto.Message, error)
 
-// NewProcess returns a Handler of a one-way method that starts a process. The call only stores the start. So a process
+// NewProcess returns a Handler of a method that starts a process. The call only stores the start. So a process
 // begins in the same way after a call, a message and a timer.
 func NewProcess(m *rpc.Method, f processCode) Handler {
 	start := func(ctx context.Context, _ any, req proto.Message) (proto.Message, error) {
 		t := TurnFrom(ctx)
-		return nil, t.change("a process", func(e *effects) *rpc.Failure { return t.call.startProcess(e, req) }).Err()
+		fail := t.change("a process", func(e *effects) *rpc.Failure { return t.call.startProcess(e, req) })
+		if fail != nil || !m.Replies() {
+			return nil, fail.Err()
+		}
+		return m.Reply().New().Interface(), nil // no caller gets it
 	}
 	return Handler{spec: m, run: start, code: f}
 }
@@ -55,21 +59,43 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if c.origin != originElement { // an element starts in the line of its own queue
 		m.Method = c.method.queue.NameInUse(e.durable.journal)
 	}
-	have, stopped := e.durable.journal.Counts(), e.durable.journal.StoppedProcesses()
-	switch {
-	case c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()):
+	if c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()) {
 		return nil
-	case have.Processes+stopped >= storedtask.MaxProcesses:
-		// A stopped process can continue. Other dead letters do not count, because they may be starts that wait for this room.
-		return rpc.Refuse(connect.CodeResourceExhausted, "%s has %d processes, %d of them as dead letters, and no more are taken: "+
-			"use more actors, and see DeadLetters for what fails", a.self.Kind(), have.Processes+stopped, stopped)
 	}
-	if fail := e.durable.tasks().RoomFor(proto.Size(row)); fail != nil {
+	if row.Awaiter = c.awaiter(); c.awaitsProcess() {
+		if found, fail := c.attach(e.durable); found {
+			return fail
+		}
+	} else if row.Awaiter != nil {
+		m.Headers = maps.Clone(m.GetHeaders())
+		delete(m.Headers, process.AwaiterHeader)
+	}
+	if fail := c.roomForProcess(e.durable, row); fail != nil && row.GetAwaiter().GetStep() != "" && !fail.Final {
+		// A message that waits would hold back the cancellations behind it.
+		postponed := &statev1.Answer{Awaiter: row.GetAwaiter(), IsPostponed: true}
+		e.changes = append(e.changes, a.shard.processes.Post(process.Notices{Answers: []*statev1.Answer{postponed}})...)
+		return nil
+	} else if fail != nil {
 		return fail
 	}
 	e.changes = append(e.changes, journal.PutProcess(a.shard.outbox.Sequencer.Next(), row))
-	c.noteTask(e, m, link.Task{})
+	if c.noteTask(e, m, link.Task{}); c.awaitsProcess() {
+		c.beginAwait()
+	}
 	return nil
+}
+
+// roomForProcess refuses the start of a process for which the actor has no room. The caller holds d.participant.
+func (c *call) roomForProcess(d *durable, row *statev1.StoredTask) *rpc.Failure {
+	if have, stopped := d.journal.Counts(), d.journal.StoppedProcesses(); have.Processes+stopped >= storedtask.MaxProcesses {
+		// A stopped process can continue. Other dead letters do not count, because they may be starts that wait for this room.
+		return rpc.Refuse(connect.CodeResourceExhausted, "%s has %d processes, %d of them as dead letters, and no more are taken: "+
+			"use more actors, and see DeadLetters for what fails", d.activation.self.Kind(), have.Processes+stopped, stopped)
+	}
+	if fail := d.tasks().RoomFor(proto.Size(row)); fail != nil || row.GetAwaiter() == nil {
+		return fail
+	}
+	return c.roomToAwait(d, row.GetMessage().GetMethod())
 }
 
 // isUpkeepOfProcess reports whether the turn only stores how far a process has come. No handler runs in it.
@@ -153,8 +179,8 @@ func (a *processActor) Store(changes ...journal.Change) error {
 	if len(changes) == 0 {
 		return nil
 	}
-	if a.hasQueues.Load() && slices.ContainsFunc(changes, journal.Change.EndsProcess) {
-		a.activation.wakeBackground() // the start of the next element can share the commit
+	if slices.ContainsFunc(changes, journal.Change.EndsProcess) && (a.hasQueues.Load() || a.turn.call.method.spec.Options.Process) {
+		a.activation.wakeBackground() // the reply and the start of the next element can share the commit
 	}
 	return a.turn.withEffects(func(e *effects) *rpc.Failure {
 		e.changes = append(e.changes, changes...)
@@ -184,12 +210,15 @@ type processShard struct{ *Shard }
 
 func newProcesses(s *Shard) *process.Processes {
 	n := s.node
-	return process.New(process.Config{Shard: processShard{s}, Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
+	return process.New(process.Config{Shard: processShard{s}, Kind: s.id.Kind, Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
 		Options: s.kind.processes, Logger: n.Logger, Trace: n.Tracer, DeadLetter: func(row *statev1.StoredTask) { s.outbox.LogDeadLetter(row, 1) }})
 }
 
 // Wake implements process.Shard.
 func (s processShard) Wake(key string) { s.addWork(key, func(*activation) {}) }
+
+// NextNumber implements process.Shard.
+func (s processShard) NextNumber() uint64 { return s.outbox.Sequencer.Next() }
 
 // Identify implements process.Shard. The number of a process is unique in its shard, also after a restore. The result has
 // no personal data, and fits into a header.
@@ -201,6 +230,13 @@ func (s processShard) Identify(key string, number uint64, step string) string {
 // Turn implements process.Shard. The turn is an ordinary call, so it can call other actors, and run again after a conflict.
 func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message, t process.TurnWork) *rpc.Failure {
 	spec := s.kind.methods[of.GetMethod()].spec
+	if spec.Start != nil {
+		spec = spec.Start // the turn has no reply
+	}
+	if t.Timeout != 0 {
+		own := *spec
+		own.Options.Timeout, spec = t.Timeout, &own
+	}
 	c := &call{nested: true, reached: true, began: time.Now(), callExtras: &callExtras{origin: originProcess,
 		storedTask: storedtask.Attempt{CallID: t.ID, Step: t.Step}}}
 	if t.Step != "" {
@@ -209,7 +245,11 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 	c.Level = guarantee.AtLeastOnce
 	c.method = newHostedMethod(Handler{spec: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {
 		turn := TurnFrom(ctx)
-		turn.call.renewDeadline(time.Now())
+		if turn.call.renewDeadline(time.Now()); t.Timeout != 0 {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, t.Timeout)
+			defer cancel()
+		}
 		var d *durable
 		if fail := turn.change("a step", func(e *effects) *rpc.Failure { d = e.durable; return nil }); fail != nil {
 			return nil, fail.Err()

@@ -82,6 +82,9 @@ func (d *durable) addEnds(turn *journal.Write, ends process.Ends) (wakes bool) {
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
+	ends.Changes = slices.DeleteFunc(ends.Changes, func(c journal.Change) bool { // a cancellation wakes its process, too
+		return slices.ContainsFunc(turn.Changes, func(own journal.Change) bool { return own.CancelsProcess() && own.IsAboutSame(c) })
+	})
 	turn.Changes, turn.UseReserve = d.tasks().Wake(append(turn.Changes, ends.Changes...), ends.Woken), true
 	return true
 }

@@ -26,6 +26,9 @@ func (d *durable) queues() *queue.Queues {
 
 // isQueued reports whether the messages of a method enter a queue. d may be nil.
 func (d *durable) isQueued(m *hostedMethod) bool {
+	if m.spec.Options.Process { // its callers must find it, so it waits as a process
+		return false
+	}
 	if m.queue.Rules == nil || m.queue.IsDeclared || d == nil || !d.hasQueues.Load() {
 		return m.queue.IsDeclared
 	}

@@ -33,7 +33,7 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
-	if o.Task.Kind != link.TaskAccept {
+	if o.Task.Kind != link.TaskAccept && o.Task.Kind != link.TaskChildRequest {
 		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.Now())
 	}
 	return t.change("a message that is stored", func(e *effects) *rpc.Failure {
@@ -63,6 +63,9 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	a, d := c.activation, e.durable
 	tasks, out := d.tasks(), a.shard.outbox
 	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
+	if o.ActorID == a.id() && o.Task.Kind == link.TaskChildRequest {
+		return e.cancelProcesses(c, o.Request)
+	}
 	if o.ActorID == a.id() && !isEndless && !(o.Task.Kind == link.TaskAccept && e.sendsToItself()) {
 		method := a.shard.kind.methods[m.GetMethod()]
 		if method != nil {

@@ -23,7 +23,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if t.IsOver() {
 		return nil, turnHasEnded()
 	}
-	if k := o.Task.Kind; k != link.TaskCall && t.call.activation.shard.kind.isForOperators(k) {
+	if k := o.Task.Kind; k != link.TaskCall && k != link.TaskChildRequest && t.call.activation.shard.kind.isForOperators(k) {
 		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters or queues, or delete other actors: use another " +
 			"context than the handler's, such as that of a step")
 	}

@@ -135,7 +135,7 @@ func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task 
 			return errCaptured
 		}
 	}
-	return rpc.Refuse(connect.CodeInvalidArgument, "the call was not made, because a function for Schedule, SendAll, QueueOf or Watch "+
+	return rpc.Refuse(connect.CodeInvalidArgument, "the call was not made, because a function for Schedule, SendAll, QueueOf, Watch, Await or Cancel "+
 		"only names one method: make other calls outside of it").Err()
 }
 

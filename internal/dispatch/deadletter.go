@@ -13,6 +13,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -98,7 +99,7 @@ func (d *Dispatcher) decodeDeadLetter(kind, key string, row *statev1.StoredTask)
 	m, t := row.GetMessage(), row.GetRetry()
 	l := DeadLetter{
 		Kind: kind, Key: key, ID: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: d.methodName(m.GetKind(), m.GetMethod()),
-		Request: m.GetPayload(),
+		Request: process.RequestOf(m),
 		Reason:  t.GetReason(), Attempts: int(t.GetAttempts()), MaybeExecuted: t.GetMaybe(),
 		Since: time.UnixMilli(row.GetSince()),
 	}

@@ -105,7 +105,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	o.outcome, o.sequencer, o.Began = guarantee.NotExecuted, &d.sequencer, time.Now()
 	var bounded bool
 	if o.Deadline, bounded = ctx.Deadline(); !bounded {
-		o.Deadline, o.OwnDeadline = o.Began.Add(cmp.Or(spec.Options.Timeout, d.CallTimeout)), true
+		o.Deadline, o.OwnDeadline = o.Began.Add(spec.CallTimeout(d.CallTimeout)), true
 	}
 	if principal := rpc.InheritedPrincipal(ctx); principal != "" {
 		o.options.headers, o.options.isSet = rpc.AddPrincipal(o.options.headers, principal), true
@@ -125,6 +125,8 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "before the call was made")
 	}
 	switch turn, scope := actor.Inside(ctx); {
+	case (turn != nil || scope != nil) && spec.Options.Process && !spec.OneWay:
+		return rpc.HandlerAwaitsProcess(spec)
 	case turn != nil:
 		o.turn = turn
 		o.joined, fail = turn.Join(ctx, &o.Call)

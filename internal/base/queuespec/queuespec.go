@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
 
@@ -52,5 +54,10 @@ func Of(q *cajunv1.Queue) *Options {
 		Per: q.GetRate().GetPer().AsDuration(), MaxLength: int(int32(q.GetMaxLength()))}
 }
 
-// IsOneWay reports whether a method with these options is one-way. A process and a queue include that option.
-func IsOneWay(m *cajunv1.Method) bool { return m.GetOneWay() || m.GetProcess() || m.GetQueue() != nil }
+// IsOneWay reports whether a method with these options has no reply. A process has one unless it returns google.protobuf.Empty.
+func IsOneWay(d protoreflect.MethodDescriptor, m *cajunv1.Method) bool {
+	if m.GetProcess() && !m.GetOneWay() {
+		return d.Output().FullName() == "google.protobuf.Empty"
+	}
+	return m.GetOneWay() || m.GetQueue() != nil
+}

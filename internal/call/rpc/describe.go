@@ -29,7 +29,7 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 	options, _ := proto.GetExtension(native, cajunv1.E_Method).(*cajunv1.Method)
 	retry := options.GetRetry()
 	spec := Method{Kind: kind, Name: string(method.Name()), Aliases: options.GetAliases()}
-	spec.OneWay, spec.Streams = queuespec.IsOneWay(options), method.IsStreamingServer()
+	spec.OneWay, spec.Streams = queuespec.IsOneWay(method, options), method.IsStreamingServer()
 	spec.Options = MethodOptions{
 		Delivery: levelOf(options.GetDelivery()),
 		Timeout:  options.GetTimeout().AsDuration(),
@@ -40,6 +40,7 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 		NoSideEffects: native.GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS,
 		Immutable:     options.GetImmutable(),
 		Queue:         queuespec.Of(options.GetQueue()),
+		Process:       options.GetProcess() && !spec.OneWay,
 	}
 	if options.GetProcess() || options.GetQueue() != nil && spec.Declared(guarantee.Unspecified) < guarantee.AtLeastOnce {
 		spec.Options.Delivery = guarantee.ExactlyOnce

@@ -107,6 +107,8 @@ type MethodOptions struct {
 	KeyField protoreflect.FieldNumber
 	// Queue is nil unless the method has a queue.
 	Queue *queuespec.Options
+	// Process is true for a process with a reply.
+	Process bool
 }
 
 // Method describes a method to its callers and to its host.
@@ -125,12 +127,14 @@ type Method struct {
 	// RawKey is the request field with the actor's key if requests are only known in encoded form.
 	// KeyField is 0 then.
 	RawKey protoreflect.FieldDescriptor
+	// Start describes the message with which a step starts the method. It is nil unless that is a process with a reply.
+	Start *Method
 }
 
 // CallRetry returns the retry options for the attempts of a call. The options of a one-way method
-// are not for these attempts, but for the attempts of its handler.
+// are not for these attempts, but for the attempts of its handler. Those of a process are for its steps.
 func (s *Method) CallRetry() guarantee.RetryPolicy {
-	if s.OneWay {
+	if s.OneWay || s.Options.Process {
 		return guarantee.RetryPolicy{}
 	}
 	return s.Options.Retry
@@ -170,7 +174,11 @@ func (s *Method) Path() string { return s.Kind.Name + "/" + s.Name }
 
 // NewMethod describes a method with one reply. request and reply return the types of the messages.
 func NewMethod(kind *Kind, name string, opts MethodOptions, request, reply func() protoreflect.MessageType) *Method {
-	return &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, Request: request, Reply: reply}
+	m := &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, Request: request, Reply: reply}
+	if opts.Process {
+		m.Start = NewOneWay(kind, name, opts, request)
+	}
+	return m
 }
 
 // NewOneWay describes a method without a reply.
@@ -186,7 +194,24 @@ func NewStream(kind *Kind, name string, opts MethodOptions, request, event func(
 // TaskMethod describes the requests about the stored tasks of an actor, which call none of the kind's methods. Its name
 // is part of stored hashes, so it must not change.
 func TaskMethod(kind *Kind) *Method {
-	return &Method{Kind: kind, Name: "(task)", Request: TypeOf[*statev1.Message](), Reply: TypeOf[*statev1.DeadList]()}
+	return &Method{Kind: kind, Name: TaskMethodName, Request: TypeOf[*statev1.Message](), Reply: TypeOf[*statev1.DeadList]()}
+}
+
+// TaskMethodName is the name of each TaskMethod.
+const TaskMethodName = "(task)"
+
+// CallTimeout returns how long a call may take whose context has no deadline. The timeout of a process is that of its steps.
+func (s *Method) CallTimeout(otherwise time.Duration) time.Duration {
+	if s.Options.Process && !s.OneWay {
+		return guarantee.MaxCallTime
+	}
+	return orDefault(s.Options.Timeout, otherwise)
+}
+
+// HandlerAwaitsProcess refuses the call of a process with a reply from a handler or a transaction.
+func HandlerAwaitsProcess(m *Method) *Failure {
+	return FailedPrecondition("%s was not called, because it is a process, and a handler or a transaction would hold its actors until "+
+		"that has ended: start a process that calls cajun.Await", m.Path())
 }
 
 // FixedType returns a function that returns t.

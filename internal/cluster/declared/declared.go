@@ -39,7 +39,7 @@ type Kind struct {
 type Method struct {
 	Name    string
 	Aliases []string
-	// Request is nil unless the method is one-way. Reply is nil unless an idempotency key can keep it.
+	// Request is nil unless the method is one-way or a process. Reply is nil unless an idempotency key can keep it.
 	Request, Reply protoreflect.MessageDescriptor
 	IsProcess      bool
 	Queue          *queuespec.Options
@@ -105,14 +105,12 @@ func (k *Kind) Schemas(earlier Lineage) map[Part]*statev1.StateSchema {
 	for _, m := range k.Methods {
 		own := MethodIn(service, m.Name)
 		for _, name := range NamesOf(own) {
-			part, message := Requests(name), m.Request
-			if message == nil {
-				part, message = Replies(name), m.Reply
-			}
-			if message != nil {
-				s := stateschema.Describe(message)
-				s.MethodNames, s.GivenAway = slices.Sorted(slices.Values(own.GetNames())), givenAway(service, own, name, earlier.Services())
-				all[part] = s
+			for part, message := range map[Part]protoreflect.MessageDescriptor{Requests(name): m.Request, Replies(name): m.Reply} {
+				if message != nil {
+					s := stateschema.Describe(message)
+					s.MethodNames, s.GivenAway = slices.Sorted(slices.Values(own.GetNames())), givenAway(service, own, name, earlier.Services())
+					all[part] = s
+				}
 			}
 		}
 	}

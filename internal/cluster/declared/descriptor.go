@@ -77,9 +77,11 @@ func methodOf(d protoreflect.MethodDescriptor) Method {
 	native := optionsOf(d, new(descriptorpb.MethodOptions))
 	options := proto.GetExtension(native, cajunv1.E_Method).(*cajunv1.Method)
 	m := Method{Name: string(d.Name()), Aliases: options.GetAliases(), IsProcess: options.GetProcess(), Queue: queuespec.Of(options.GetQueue())}
-	if queuespec.IsOneWay(options) {
+	isOneWay := queuespec.IsOneWay(d, options)
+	if isOneWay || m.IsProcess {
 		m.Request = d.Input()
-	} else if !d.IsStreamingServer() && native.GetIdempotencyLevel() != descriptorpb.MethodOptions_NO_SIDE_EFFECTS {
+	}
+	if !isOneWay && !d.IsStreamingServer() && native.GetIdempotencyLevel() != descriptorpb.MethodOptions_NO_SIDE_EFFECTS {
 		m.Reply = d.Output()
 	}
 	return m

@@ -28,12 +28,13 @@ func Requests(hasHistory bool) feature.Requests {
 	}
 	changeSome := func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure { return changeDead(a, c, w, most) }
 	return feature.Requests{
-		link.TaskResend:        {Name: "resend dead letter", Change: changeSome},
-		link.TaskDiscard:       {Name: "discard dead letter", Change: changeSome},
-		link.TaskCancelProcess: {Name: "cancel process", Change: changeProcess},
-		link.TaskRetryProcess:  {Name: "retry process", Change: changeProcess},
-		link.TaskSkipWait:      {Name: "skip wait of process", Change: changeProcess},
-		link.TaskAllowSteps:    {Name: "allow steps of process", Change: changeProcess},
+		link.TaskResend:            {Name: "resend dead letter", Change: changeSome},
+		link.TaskDiscard:           {Name: "discard dead letter", Change: changeSome},
+		link.TaskCancelProcess:     {Name: "cancel process", Change: changeProcess},
+		link.TaskCompensateProcess: {Name: "compensate process", Change: changeProcess},
+		link.TaskRetryProcess:      {Name: "retry process", Change: changeProcess},
+		link.TaskSkipWait:          {Name: "skip wait of process", Change: changeProcess},
+		link.TaskAllowSteps:        {Name: "allow steps of process", Change: changeProcess},
 	}
 }
 
@@ -75,16 +76,25 @@ func isAscending(numbers []uint64) bool {
 }
 
 func changeProcess(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
-	archived, fail := read(a, []uint64{c.Sequence})
-	if row := archived[c.Sequence]; row.GetIsArchived() {
-		fail = fetchProcess(a, row, c.Kind)
-	}
-	if fail != nil {
+	if fail := fetchIfArchived(a, c.Sequence, c.Kind); fail != nil {
 		return fail
 	}
 	changes, then, fail := a.Tasks().ChangeProcess(c.Task)
 	w.Changes, w.UseReserve = changes, true
 	w.Then(then)
+	return fail
+}
+
+// FetchForAnswer brings a process into memory if it is in the archive, so that the answer of its child can be stored.
+func FetchForAnswer(a feature.Actor, number uint64) *rpc.Failure {
+	return fetchIfArchived(a, number, link.TaskAnswer)
+}
+
+func fetchIfArchived(a feature.Actor, number uint64, kind link.TaskKind) *rpc.Failure {
+	archived, fail := read(a, []uint64{number})
+	if row := archived[number]; row.GetIsArchived() {
+		return fetchProcess(a, row, kind)
+	}
 	return fail
 }
 
@@ -113,7 +123,7 @@ func fetchProcess(a feature.Actor, row *statev1.StoredTask, kind link.TaskKind) 
 	}
 	have := j.Counts()
 	isFull := have.Processes >= storedtask.MaxProcesses-2*journal.HeldDeadProcesses || have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3
-	if isFull && kind != link.TaskDiscard && kind != link.TaskCancelProcess {
+	if isFull && kind != link.TaskDiscard && kind != link.TaskCancelProcess && kind != link.TaskAnswer {
 		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process does not continue, because %s has %d other processes with %d bytes: "+
 			"try again when some have ended", a.Tasks().Kind, have.Processes, have.Bytes)
 		fail.Retryable = true

@@ -116,7 +116,7 @@ func Check(methods iter.Seq2[*rpc.Method, bool], hasStore bool) error {
 			return fmt.Errorf("cajun: the queue of %s is invalid: %w", m.Path(), err)
 		}
 		switch {
-		case !m.OneWay:
+		case !m.OneWay && !isProcess:
 			return fmt.Errorf("cajun: %s has a queue, and must be one-way", m.Path())
 		case !hasStore:
 			return fmt.Errorf("cajun: %s has a queue, and the node has no state store: add cajunpg.With, cajunetcd.With or WithState", m.Path())

@@ -152,6 +152,7 @@ func (r tasks) skip(w *journal.Write, number uint64, row *statev1.StoredTask) {
 	case r.Journal.Front(number) != nil:
 		w.Change(journal.RemoveFront(number), r.NewDeadLetter(number, row))
 	default:
+		w.Change(r.Processes.GiveUp(row)...)
 		w.Change(journal.RemoveProcess(number), r.NewDeadLetter(number, row))
 		r.Processes.End(r.Key, errSkipped, number) // at once, because the next process must not begin beside its run
 	}

@@ -5,9 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -29,18 +31,44 @@ type Attempt struct {
 	Elapsed time.Duration
 }
 
+// StepOptions replace the options of the method for a Step or Turn. A field that is zero leaves the option.
+type StepOptions struct {
+	Timeout time.Duration
+	Retry   guarantee.RetryPolicy
+}
+
+// check returns the mistake in the options of a step, or nil.
+func (o StepOptions) check(name string) error {
+	if min(o.Timeout, o.Retry.InitialBackoff, o.Retry.MaxBackoff) < 0 || o.Retry.MaxAttempts < 0 || o.Retry.MaxAttempts > math.MaxInt32 {
+		return Mistake("the options of the step %q are %+v: use positive values, or 0 for those of the method", name, o)
+	}
+	return nil
+}
+
 type attemptKey struct{}
+
+// attemptValue is the value of attemptKey.
+type attemptValue struct {
+	Attempt
+	id uint64
+}
+
+// AttemptID returns a number for the attempt that a context belongs to, or 0. Each later attempt in the shard has a higher one.
+func AttemptID(ctx context.Context) uint64 {
+	a, _ := ctx.Value(attemptKey{}).(attemptValue)
+	return a.id
+}
 
 // AttemptFrom returns the attempt that a context belongs to. It is the zero value outside of Step and Turn.
 func AttemptFrom(ctx context.Context) Attempt {
-	a, _ := ctx.Value(attemptKey{}).(Attempt)
-	return a
+	a, _ := ctx.Value(attemptKey{}).(attemptValue)
+	return a.Attempt
 }
 
 // withAttempt returns the context for the function of a step.
 func (s *step) withAttempt(ctx context.Context) context.Context {
 	r, clock := s.run, s.run.process.Clock
-	a := Attempt{Number: int(s.row.GetFailures()) + 1}
+	a := attemptValue{Attempt{Number: int(s.row.GetFailures()) + 1}, r.process.NextNumber()}
 	if a.Number > 1 {
 		a.Elapsed = time.Duration(max(0, clock.Now()-s.row.GetBeganNanos()))
 	}
@@ -55,9 +83,11 @@ func (s *step) withAttempt(ctx context.Context) context.Context {
 }
 
 // Step runs f beside the actor, and stores its result. The key is the same in all runs.
-func (b *Branch) Step(name string, f func(ctx context.Context, key string) ([]byte, error), read Read) error {
-	row, err := b.do(name, statev1.Step_KIND_STEP, read, func(s *step) bool {
-		return s.attempts(func() bool { return s.conclude(s.call(f)) })
+func (b *Branch) Step(name string, o StepOptions, f func(ctx context.Context, key string) ([]byte, error), read Read) error {
+	s := b.newStep(name, statev1.Step_KIND_STEP, read)
+	s.options = o
+	row, err := s.do(func(s *step) bool {
+		return s.succeeded(o.check(name)) && s.attempts(func() bool { return s.conclude(s.call(f)) })
 	})
 	return cmp.Or(err, b.run.errorOf(name, row))
 }
@@ -85,10 +115,10 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		return nil, errStopped
 	}
 	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
-	timeout := cmp.Or(time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
+	timeout := cmp.Or(s.options.Timeout, time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
 	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(s.ctx, headers)), timeout)
 	defer cancel()
-	began, key := time.Now(), p.Identify(p.key, p.number, s.name)
+	began, key := time.Now(), r.keyOf(s.name)
 	ctx, span := p.Trace.StartTurn(ctx, telemetry.Subject{Kind: m.Kind.Name, Method: m.Name, Key: p.key, ID: key, Step: s.name,
 		OneWay: true}, headers, true, true)
 	defer func() {
@@ -102,6 +132,16 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		return o.value, o.err
 	case <-ctx.Done():
 	}
+	if end, _ := ctx.Deadline(); s.isLost() && s.hasCompensations() { // these must not begin before its effect
+		timer := time.NewTimer(time.Until(end))
+		defer timer.Stop()
+		select {
+		case o := <-returned:
+			return o.value, o.err
+		case <-timer.C:
+		case <-r.codeCtx.Done():
+		}
+	}
 	select {
 	case o := <-returned:
 		return o.value, o.err
@@ -110,6 +150,14 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	p.Logger.Warn("a step ignores the end of its context; its result will be dropped", "kind", m.Kind.Name, "method", m.Name)
 	return nil, fmt.Errorf("it has not returned within its timeout of %v, and may still have its effect: pass its context on to "+
 		"what it calls: %w", timeout, ctx.Err())
+}
+
+// keyOf returns the key of a step. It differs after each Continue.
+func (r *Run) keyOf(step string) string {
+	if n := r.row.GetContinuations(); n > 0 {
+		step = fmt.Sprint(step, "\xff", n) // no name has this byte
+	}
+	return r.process.Identify(r.process.key, r.process.number, step)
 }
 
 // runStep runs the function of a step, and gives its place back. identify finds it by its name.
@@ -149,19 +197,19 @@ func (r *Run) whyExited(goroutine uint64) error {
 func (s *step) conclude(value []byte, err error) bool {
 	var failure *statev1.Failure
 	switch final := new(Final); {
-	case err != nil && s.isLost():
+	case err != nil && s.isLost(), err == errCut:
 		return false
 	case err != nil && (s.ctx.Err() != nil || errors.Is(err, errStopped)), errors.Is(err, ErrRunEnded) && s.run.hasEnded():
 		return s.succeeded(errStopped)
 	case errors.As(err, &final) && final.mistake:
 		return s.succeeded(fmt.Errorf("%s: %w", s.name, err))
-	case final.err != nil, s.isCancelled(err):
+	case final.err != nil, s.isAbandoned(err):
 		failure = storedFailure(err)
 	case errors.Is(err, ErrTurnIsFull) && s.kind == statev1.Step_KIND_TURN:
 		return s.succeeded(Mistake("%s: %w", s.name, err))
 	case err != nil:
 		s.fail(err)
-		return false
+		return s.row.GetEndedNanos() != 0
 	case len(value) > MaxResult:
 		return s.succeeded(tooLarge(s.name, value))
 	case s.hold(value):
@@ -170,9 +218,9 @@ func (s *step) conclude(value []byte, err error) bool {
 	return s.store(value, failure)
 }
 
-// isCancelled reports whether the code has cancelled the step after the final error of another one, for example with the context of
+// isAbandoned reports whether the code has cancelled the step after the final error of another one, for example with the context of
 // an errgroup. Each further attempt would end in the same way.
-func (s *step) isCancelled(err error) bool {
+func (s *step) isAbandoned(err error) bool {
 	s.run.mu.Lock()
 	defer s.run.mu.Unlock()
 	return errors.Is(err, context.Canceled) && s.role.isOfProgram() && s.run.hasRefusal
@@ -187,8 +235,10 @@ func tooLarge(name string, value []byte) error {
 var ErrTurnIsFull = errors.New("the turn has sent too many messages")
 
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
-func (b *Branch) Turn(name string, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
-	row, err := b.do(name, statev1.Step_KIND_TURN, read, func(s *step) bool { return s.attempts(func() bool { return s.turn(f) }) })
+func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
+	s := b.newStep(name, statev1.Step_KIND_TURN, read)
+	s.options = o
+	row, err := s.do(func(s *step) bool { return s.succeeded(o.check(name)) && s.attempts(func() bool { return s.turn(f) }) })
 	return cmp.Or(err, b.run.errorOf(name, row))
 }
 
@@ -196,9 +246,12 @@ func (b *Branch) Turn(name string, f func(ctx context.Context, actor any) ([]byt
 func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 	r := s.run
 	var ended *statev1.Step
-	err := r.commit(s.name, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+	err := r.commitStep(s, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		if ended = a.Step(r.process.number, s.name); ended.GetEndedNanos() != 0 {
 			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
+		}
+		if s.isCancelledIn(a, row) {
+			return nil, errCut
 		}
 		var value []byte
 		var err error

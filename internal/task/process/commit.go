@@ -38,7 +38,7 @@ func (r *Run) storeStep(name string, result func() *statev1.Step) (ended *statev
 // insist is commit for something that must be stored, also after an outage. An error is the reason why the run must end.
 func (r *Run) insist(what string, f changer) error {
 	for attempt := 1; ; attempt++ {
-		err := r.commit("", f)
+		err := r.commit(f)
 		if err == nil || errors.Is(err, errStopped) || IsFinal(err) {
 			return err
 		}
@@ -102,34 +102,38 @@ type changer func(context.Context, Actor, *statev1.StoredTask) ([]journal.Change
 // commit runs f in a turn of the actor, and returns after the changes that f returns are stored. The unsaved steps are stored
 // before or with them, because the next run would otherwise find unknown steps in the past of the process. commit returns the error
 // of f, or the reason why the turn cannot be stored. After other failures, the turn runs again.
-func (r *Run) commit(step string, f changer) error {
+func (r *Run) commit(f changer) error { return r.commitTurn(TurnWork{}, f) }
+
+// commitStep is commit for a turn that runs a function of the program.
+func (r *Run) commitStep(s *step, f changer) error {
+	return r.commitTurn(TurnWork{Step: s.name, ID: r.keyOf(s.name), Timeout: s.options.Timeout}, f)
+}
+
+func (r *Run) commitTurn(t TurnWork, f changer) error {
 	for {
 		unsaved, isAll := r.takeUnsaved()
 		if isAll {
-			return r.commitWith(unsaved, step, f)
+			return r.commitWith(unsaved, t, f)
 		}
-		if err := r.commitWith(unsaved, "", r.awakeChanges); err != nil {
+		if err := r.commitWith(unsaved, TurnWork{}, r.awakeChanges); err != nil {
 			return err
 		}
 	}
 }
 
 // commitWith is commit with these unsaved steps.
-func (r *Run) commitWith(unsaved map[string]*statev1.Step, step string, f changer) error {
+func (r *Run) commitWith(unsaved map[string]*statev1.Step, t TurnWork, f changer) error {
 	p := r.process
 	for attempt := 1; ; attempt++ {
 		var answer error
-		stores := false
-		t := TurnWork{Step: step}
-		if step != "" {
-			t.ID = p.Identify(p.key, p.number, step)
-		}
+		stores, isCancelled := false, false
 		t.Run = func(ctx context.Context, a Actor) error {
 			row := a.Process(p.number)
 			if answer = errStopped; row == nil { // the actor was deleted, or an operator has ended the process
 				return answer
 			}
 			var changes []journal.Change
+			isCancelled = row.GetCancelledNanos() != 0
 			changes, answer = f(ctx, a, row)
 			if stores = answer == nil && len(changes) > 0; stores {
 				more := slices.DeleteFunc(r.stepChanges(a, unsaved), func(c journal.Change) bool {
@@ -146,6 +150,9 @@ func (r *Run) commitWith(unsaved map[string]*statev1.Step, step string, f change
 		}
 		fail := p.Shard.Turn(r.ctx, p.key, r.row.GetMessage(), t)
 		<-p.Places.turns
+		if (fail == nil || fail.IsAnswer()) && isCancelled { // it is stored now
+			p.NoteCancelled(p.key, p.number)
+		}
 		switch {
 		case fail == nil && stores:
 			r.forgetUnsaved(unsaved)
@@ -196,7 +203,8 @@ func (r *Run) forgetUnsaved(saved map[string]*statev1.Step) {
 // stepChanges returns the changes that store steps, except for those that have ended or failed meanwhile.
 func (r *Run) stepChanges(a Actor, steps map[string]*statev1.Step) (changes []journal.Change) {
 	for name, s := range steps {
-		if stored := a.Step(r.process.number, name); stored.GetEndedNanos() == 0 && stored.GetFailures() <= s.GetFailures() {
+		if stored := a.Step(r.process.number, name); stored.GetIsCompensating() && s.GetEndedNanos() != 0 ||
+			stored.GetEndedNanos() == 0 && stored.GetFailures() <= s.GetFailures() && stored.GetChild() == nil {
 			changes = append(changes, journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s}))
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"strings"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -44,7 +45,7 @@ func (p *process) leave(waits bool) {
 	defer s.mu.Unlock()
 	p.run.cancel(nil)
 	p.metrics.Add(-1, 1)
-	if p.run = nil; !waits {
+	if p.run, p.arrivals = nil, nil; !waits {
 		s.forget(p)
 	}
 	if s.running--; s.running == 0 && s.isDraining() {
@@ -61,6 +62,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	r.mu.Lock()
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
+	next.isGuarded.Store(r.isGuarded.Load())
 	next.hasRested = r.hasRested || r.over == errWaits
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()
@@ -71,7 +73,9 @@ func (p *process) replace(r *Run, l lessons) bool {
 		return false
 	}
 	r.cancel(nil)
-	p.run = next
+	if p.run = next; p.isCancelled {
+		next.cancelCode()
+	}
 	return true
 }
 
@@ -80,7 +84,7 @@ func (r *Run) conclude(end error) error {
 	if errors.Is(end, errStopped) {
 		return end
 	}
-	if _, isUnknown := end.(*unknownStep); isUnknown && !HasStopped(r.row) {
+	if strings.HasPrefix(end.Error(), stopped) && !HasStopped(r.row) {
 		r.process.Logger.Warn(`a process has stopped before an unknown step; "cajun waiting" has the reason`, "kind",
 			r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
@@ -92,12 +96,14 @@ func (r *Run) conclude(end error) error {
 	}
 	for attempt := 1; ; attempt++ {
 		var dead *statev1.StoredTask
-		err := r.commit("", func(ctx context.Context, a Actor, row *statev1.StoredTask) (changes []journal.Change, err error) {
+		err := r.commit(func(ctx context.Context, a Actor, row *statev1.StoredTask) (changes []journal.Change, err error) {
 			switch pause, isPause := end.(*paused); {
 			case isPause:
 				changes, dead, err = r.pauseChanges(a, row, pause)
 			case end == errDone:
-				changes = r.process.ended(r.process.number, row, steps, a.ForgetPast(), false)
+				var n Notices
+				changes = append(a.ForgetPast(), r.process.ended(r.process.key, r.process.number, row, steps, r.ending, &n)...)
+				changes = append(changes, r.process.Post(n)...)
 			case end == errWaits:
 				changes, err = r.sleepChanges(a, row, true)
 			case end == errYields:
@@ -157,9 +163,22 @@ func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (cha
 	next := attempt.WithRetry(row, t)
 	if final := new(Final); errors.As(cause, &final) {
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step
+		if isCompensated(final.step, r.allSteps()) {
+			next.FailedStep = ""
+		}
 	}
 	more, dead := r.retryChanges(next)
 	return append(changes, more...), dead
+}
+
+// isCompensated reports whether a compensation has followed a failed step. That step must not run again, because the ones before it do not.
+func isCompensated(failed string, steps map[string]*statev1.Step) bool {
+	for _, s := range steps {
+		if s.GetIsCompensation() && !steps[failed].GetIsCompensation() && s.GetBeganNanos() > steps[failed].GetEndedNanos() {
+			return true
+		}
+	}
+	return false
 }
 
 // addFailure returns the record of a row with one more failure, and the change of its queue if there is one.
@@ -181,7 +200,7 @@ func (r *Run) retryChanges(next *statev1.StoredTask) (changes []journal.Change, 
 	p := r.process
 	if next.WaitsNanos = 0; attempt.FateOf(next.GetRetry()) == attempt.GiveUp {
 		next.Since, next.Inbox = p.Clock.Now()/1e6, true
-		return []journal.Change{journal.RemoveProcess(p.number), journal.PutDead(p.number, next)}, next
+		return append(p.GiveUp(next), journal.RemoveProcess(p.number), journal.PutDead(p.number, next)), next
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -57,10 +57,10 @@ func (c *condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
 }
 
 // openConditions returns the conditions of the stored waits that go on, without their functions.
-func openConditions(steps map[string]*statev1.Step) map[string]*condition {
+func openConditions(row *statev1.StoredTask, steps map[string]*statev1.Step) map[string]*condition {
 	open := make(map[string]*condition)
 	for name, s := range steps {
-		if s.GetKind() == statev1.Step_KIND_WAIT && s.GetEndedNanos() == 0 {
+		if s.GetKind() == statev1.Step_KIND_WAIT && s.GetEndedNanos() == 0 && !isCancelled(s, row, in(steps)) {
 			open[name] = &condition{name: name, row: s}
 		}
 	}
@@ -236,7 +236,7 @@ func (p *process) check(name string, a Actor, now int64, isLate bool) (ended *st
 		isLost, isOver := c != nil && c.isLost, c != nil && c.isOver
 		p.mu.Unlock()
 		switch {
-		case c == nil:
+		case c == nil, isCancelled(c.row, a.Process(p.number), func(name string) *statev1.Step { return a.Step(p.number, name) }):
 			return nil, true
 		case isLost:
 			return nil, false
@@ -295,7 +295,7 @@ func (p *process) searchConditions(a Actor) {
 	r.search = &search{missing: make(map[string]bool), done: make(chan struct{})}
 	p.mu.Lock()
 	for name, c := range p.conditions {
-		if steps[name].GetEndedNanos() == 0 {
+		if steps[name].GetEndedNanos() == 0 && !isCancelled(c.row, row, in(steps)) {
 			c.isLost, r.search.missing[name] = true, true // until the search replaces it
 		}
 	}

@@ -49,4 +49,3 @@ func (s *Processes) awaitIdle(ctx context.Context, d time.Duration) bool {
 	}
 	return false
 }
-

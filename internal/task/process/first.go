@@ -1,14 +1,10 @@
 package process
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -16,152 +12,188 @@ import (
 
 // This file waits for the first of several branches.
 
-// Branch is the code of a process in one run, or a branch of First. Steps begin in it.
-type Branch struct {
-	run *Run
-	// ctx ends with the run, and when First has chosen a branch.
-	ctx context.Context
-	// first is the name of the step that has this branch as its number index, or empty.
-	first string
-	index uint32
-	// isChosen is true if First has chosen the branch in an earlier run.
-	isChosen bool
-	// over ends when First has chosen a branch, here or further outside. It is nil outside of First.
-	over context.Context
-	// outer is the branch that has called First, or nil. gate is nil unless First has yet to choose.
-	outer *Branch
-	gate  *gate
-
-	// last is the time at which the latest step of the branch has got its result. result is what the branch has returned, if
-	// hasReturned is true. run.mu guards them.
-	last        int64
-	result      error
-	hasReturned bool
-	// hasArrived is true from arrive to depart. run.mu guards it.
-	hasArrived bool
-}
-
-// Key returns the key of the actor.
-func (b *Branch) Key() string { return b.run.process.key }
-
-// Started returns the time at which the process was started, or the due time of its timer. It is the same in all runs.
-func (b *Branch) Started() time.Time { return time.Unix(0, b.run.row.GetStartedNanos()) }
-
-// Caller returns Options.Caller.
-func (b *Branch) Caller() any { return b.run.process.Caller }
-
-// errChosen ends the contexts of the branches of First.
-var errChosen = errors.New("another branch of the process was first")
-
-// lost returns a channel that is closed when the branch is not needed any more.
-func (b *Branch) lost() <-chan struct{} {
-	if b.over == nil {
-		return nil
-	}
-	return b.over.Done()
-}
-
-func (b *Branch) isLost() bool { return b.over != nil && b.over.Err() != nil }
-
-// noteResult notes the result of a step. A wait whose time is over has got it at its due time, also if no node ran then. r.mu is held.
-func (b *Branch) noteResult(s *statev1.Step) {
-	if s.GetElapsed() || s.GetKind() == statev1.Step_KIND_SLEEP {
-		b.last = max(b.last, s.GetDueNanos())
-	} else if s.GetKind() != statev1.Step_KIND_MARK {
-		b.last = max(b.last, s.GetEndedNanos())
-	}
-}
-
-// drop ends a step of a branch that is not needed any more. r.mu is held.
-func (s *step) drop() {
-	r := s.run
-	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool { return other == s })
-	r.failing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s })
-	delete(r.plans, s.name)
-	if r.over == nil && s.row.GetDueNanos() != 0 && s.row.GetEndedNanos() == 0 {
-		row := proto.CloneOf(s.row)
-		row.EndedNanos, row.Elapsed = r.nextTime(), true
-		r.unsaved[s.name] = row
-	}
-}
-
-// First runs the branches at the same time, and returns the number and the error of the one that returns first. Later runs
-// only run this one.
+// First runs the branches at the same time, and returns the number and the error of the one that returns first. It cancels the others.
 func (b *Branch) First(name string, branches []func(*Branch) error) (int, error) {
 	var chosen *Branch
 	index := -1
-	_, err := b.do(name, statev1.Step_KIND_FIRST, func(result []byte) (err error) {
+	s := b.newStep(name, statev1.Step_KIND_FIRST, func(result []byte) (err error) {
 		if index, err = strconv.Atoi(string(result)); err != nil || index >= len(branches) {
 			index = -1
 			return fmt.Errorf("the process has stopped, because it has taken the branch %s of %q, which is not there any more", result, name)
 		}
 		return nil
-	}, func(s *step) bool {
-		chosen = s.choose(branches)
-		return chosen != nil && b.run.search == nil && s.store(strconv.AppendUint(nil, uint64(chosen.index), 10), nil)
 	})
-	switch {
-	case err != nil || index < 0:
+	_, err := s.do(func(s *step) bool {
+		chosen = s.choose(branches)
+		return chosen != nil
+	})
+	if err != nil || index < 0 {
 		return -1, ErrRunEnded
-	case chosen != nil:
-		return index, chosen.result
 	}
-	return index, branches[index](&Branch{run: b.run, ctx: b.ctx, first: name, index: uint32(index), isChosen: true, over: b.over,
-		outer: b})
+	if chosen == nil {
+		if chosen = s.repeatChoice(branches, index); chosen == nil {
+			_, _ = s.leave()
+			return -1, ErrRunEnded
+		}
+	}
+	return index, chosen.result
 }
 
-// choose runs the branches, and returns the first one after the others have ended. It returns nil if the run ends before.
+// choose runs the branches, and returns the first one after the others have ended. It returns nil if the run ends before, or if the
+// branch around is cancelled.
 func (s *step) choose(branches []func(*Branch) error) *Branch {
 	r := s.run
 	if len(branches) == 0 {
 		r.finish(Mistake("the step %q has no branches: give First at least one", s.name))
 		return nil
 	}
-	s.save(s.row)
-	ctx, cancel := context.WithCancelCause(s.ctx)
-	outside := s.over
-	if outside == nil {
-		outside = context.Background()
-	}
-	over, end := context.WithCancel(outside)
-	all, ended := make([]*Branch, len(branches)), make(chan struct{}, len(branches))
-	g := &gate{branches: all, missing: len(all), open: make(chan struct{})}
+	g, all := s.newGroup(s.role), make([]*Branch, len(branches))
+	defer g.close()
+	gate := &gate{branches: all, missing: len(all), open: make(chan struct{})}
 	for i := range all {
-		all[i] = &Branch{run: r, ctx: ctx, first: s.name, index: uint32(i), over: over, outer: s.Branch, gate: g}
+		all[i] = g.add(s, i)
+		all[i].gate = gate
 	}
-	r.mu.Lock()
-	s.depart()
-	r.own, r.mayHaveSpawned = r.own+len(all), true
-	s.setWorking(false)
-	r.mu.Unlock()
+	s.beginBranches()
 	for i, f := range branches {
-		go all[i].runBranch(f, ended)
+		g.start(all[i], f)
 	}
-	var chosen *Branch
-	select {
-	case <-ended:
-		chosen = s.earliest(all)
-	case <-r.closed:
-	case <-s.ctx.Done():
-	}
-	if chosen == nil { // the end of the run ends the branches
-		context.AfterFunc(r.ctx, func() { end(); cancel(nil) })
+	first := g.next()
+	if first == nil {
+		g.goesOn()
 		return nil
 	}
-	end()
-	cancel(errChosen)
-	timeout := time.After(lateTime)
-	for left := len(all) - 1; left > 0; left-- {
-		select {
-		case <-ended:
-		case <-timeout: // it is slow outside of steps, and cannot begin another one
-			left = 0
+	chosen := s.earliest(all)
+	if chosen != nil && (r.search != nil || !s.decide(chosen.index)) || r.hasEnded() {
+		return nil
+	}
+	if chosen != nil {
+		s.noteChoice(all)
+	}
+	g.cancel()
+	for b := first; b != nil; b = g.nextIfAny() {
+		if b != chosen && !b.isShield() || b == chosen && b.hasFailed() {
+			g.compensate(b)
 		}
 	}
+	if !g.goesOn() || chosen == nil {
+		return nil
+	}
+	s.settleChoice(chosen, all, g)
 	return chosen
 }
 
-// earliest returns the branch that was first, after one has returned. After a crash or a pause, several may be able to return at
+// beginBranches is called before a First or All starts its branches.
+func (s *step) beginBranches() {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.steps[s.name] == nil && r.unsaved[s.name] == nil {
+		r.unsaved[s.name] = s.row
+	}
+	s.depart()
+	s.setWorking(false)
+}
+
+// nextIfAny is next, and returns nil if all branches have ended.
+func (g *group) nextIfAny() *Branch {
+	if len(g.running) == 0 {
+		return nil
+	}
+	return g.next()
+}
+
+// noteChoice takes the steps of the branches out of the order of the run, because later runs have only the chosen one in it.
+func (s *step) noteChoice(all []*Branch) {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, b := range all {
+		if b.hasLost = true; r.lanes.hasEffects[b.branchID()] { // it may be on its way to these steps
+			b.noteAct()
+		}
+	}
+	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool {
+		isApart := other.isApart()
+		if isApart {
+			close(other.ready)
+		}
+		return isApart
+	})
+}
+
+// settleChoice ends a First after the compensations of its branches.
+func (s *step) settleChoice(chosen *Branch, all []*Branch, g *group) {
+	r := s.run
+	var replayed []uint32
+	r.mu.Lock()
+	for _, b := range all {
+		if b != chosen && b.hasActed && !g.running[b] {
+			replayed = append(replayed, b.index)
+		}
+	}
+	s.adopt(chosen)
+	r.mu.Unlock()
+	s.settle(replayed)
+}
+
+// repeatChoice runs the branches of a First whose choice is stored. The others come first, so the variables of the chosen one
+// last. It returns nil if the run ends.
+func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
+	g := s.newGroup(s.role)
+	defer g.close()
+	g.cancel()
+	var losers []*Branch
+	for i, f := range branches {
+		if i != index && (s.row.GetIsCompensating() || slices.Contains(s.row.GetReplayed(), uint32(i))) {
+			b := g.add(s, i)
+			b.isLane, b.hasLost, b.hasActed, losers = true, true, s.hasStoredEffects(i), append(losers, b)
+			g.start(b, f)
+		}
+	}
+	for b := g.nextIfAny(); b != nil; b = g.nextIfAny() {
+		if !b.isShield() {
+			g.compensate(b)
+		}
+	}
+	if !g.goesOn() {
+		return nil
+	}
+	chosen := s.branch(index)
+	chosen.isChosen = true
+	if s.runChosen(chosen, branches[index]); chosen.hasFailed() {
+		failed := s.newGroup(s.role)
+		defer failed.close()
+		if failed.compensate(chosen); !failed.finish() {
+			return nil
+		}
+	}
+	s.settleChoice(chosen, losers, g)
+	return chosen
+}
+
+// hasStoredEffects reports whether a branch of a First whose choice is stored may have effects.
+func (s *step) hasStoredEffects(index int) bool {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	return s.run.lanes.hasEffects[branchID{s.name, uint32(index)}] || slices.Contains(s.row.GetReplayed(), uint32(index))
+}
+
+// runChosen runs the branch of a stored choice on the goroutine of First.
+func (s *step) runChosen(chosen *Branch, f func(*Branch) error) {
+	defer func() {
+		s.run.mu.Lock()
+		defer s.run.mu.Unlock()
+		if chosen.isCut && !chosen.hasReturned { // new code has come to a step without a result, and the branch around is cancelled
+			s.adopt(chosen)
+			s.isCut, s.shield = true, chosen.shield
+		}
+	}()
+	chosen.result = f(chosen)
+	chosen.hasReturned = true
+}
+
+// earliest returns the branch that was first, after one has ended. After a crash or a pause, several may be able to return at
 // once. So it waits for those that are between steps, and compares the times of their results.
 func (s *step) earliest(all []*Branch) (chosen *Branch) {
 	r := s.run
@@ -172,8 +204,11 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 		r.mu.Lock()
 		isBusy := make(map[*Branch]bool)
 		for other := range r.active {
-			isBusy[other.Branch] = isBusy[other.Branch] || other.isWaiting || other.isFailing || other.isAtGate ||
-				other.isWorking && isAttempted(other.row.GetKind()) || other.kind == statev1.Step_KIND_FIRST
+			if other.isWaiting || other.isFailing || other.isAtGate || other.isWorking && isAttempted(other.row.GetKind()) || other.hasBranches() {
+				for b := other.Branch; b != nil && !isBusy[b]; b = b.outer {
+					isBusy[b] = true
+				}
+			}
 		}
 		isClear := true
 		for _, b := range all {
@@ -182,8 +217,8 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 			}
 			isClear = isClear && (b.hasReturned || isBusy[b])
 		}
-		isOver := r.over != nil || s.isLost()
-		isChosen := !isOver && chosen != nil && (isClear || len(r.queue) == 0 && time.Since(began) > shortHold)
+		isOver := r.over != nil || s.isLost() || chosen == nil
+		isChosen := !isOver && (isClear || len(r.queue) == 0 && time.Since(began) > shortHold)
 		s.setWorking(isChosen)
 		r.mu.Unlock()
 		if isChosen {
@@ -193,35 +228,4 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 			return nil
 		}
 	}
-}
-
-// runBranch runs a branch of First. identify finds it by its name.
-//
-//go:noinline
-func (b *Branch) runBranch(f func(*Branch) error, ended chan<- struct{}) {
-	r := b.run
-	var result error
-	hasReturned := false
-	defer func() {
-		cause := recover()
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		switch {
-		case r.over != nil || b.isLost():
-		case cause != nil:
-			r.finishLocked(r.panicked(cause))
-		case !hasReturned:
-			r.finishLocked(fmt.Errorf("a branch of %q has called runtime.Goexit: return an error instead", b.first))
-		default:
-			b.result, b.hasReturned = result, true
-			b.depart()
-		}
-		r.own--
-		r.since = time.Now()
-		r.nudge()
-		ended <- struct{}{}
-	}()
-	r.enterCode()
-	result = f(b)
-	hasReturned = true
 }

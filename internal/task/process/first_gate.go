@@ -19,12 +19,26 @@ type gate struct {
 	looked time.Time
 }
 
+// gated calls yield for the branches around this one whose First has yet to choose, from the inside out. A cancelled branch ends the
+// list, because it returns soon. But a compensation may take long, so it counts for the branches around the cancelled ones.
+func (b *Branch) gated(yield func(*Branch) bool) {
+	for isShielded := false; b != nil; b = b.outer {
+		switch isShielded = isShielded || b.isShield(); {
+		case b.isLost() && !isShielded:
+			return
+		case b.gate != nil && !b.isLost() && !yield(b):
+			return
+		}
+	}
+}
+
 // arrive notes that the branch waits, or has an attempt to make. r.mu is held.
 func (b *Branch) arrive() {
-	for ; b != nil && !b.hasArrived && !b.hasReturned && !b.isLost(); b = b.outer {
-		if b.hasArrived = true; b.gate == nil {
-			continue
+	for b := range b.gated {
+		if b.hasArrived || b.hasReturned {
+			return
 		}
+		b.hasArrived = true
 		if b.gate.missing--; b.gate.missing > 0 {
 			return
 		}
@@ -34,10 +48,11 @@ func (b *Branch) arrive() {
 
 // depart notes that the branch may return soon, because it has done so, or because one of its waits may have ended. r.mu is held.
 func (b *Branch) depart() {
-	for ; b != nil && b.hasArrived && !b.isLost(); b = b.outer {
-		if b.hasArrived = false; b.gate == nil {
-			continue
+	for b := range b.gated {
+		if !b.hasArrived {
+			return
 		}
+		b.hasArrived = false
 		if b.gate.missing++; b.gate.missing > 1 {
 			return
 		}
@@ -59,8 +74,8 @@ func (s *step) expectEnd() {
 
 // closedGate returns a gate around the branch that is closed, or nil. r.mu is held.
 func (b *Branch) closedGate() *gate {
-	for ; b != nil; b = b.outer {
-		if b.gate != nil && b.gate.missing > 0 {
+	for b := range b.gated {
+		if b.gate.missing > 0 {
 			return b.gate
 		}
 	}
@@ -81,6 +96,8 @@ func (s *step) awaitRivals() bool {
 			r.finishLocked(errStopped)
 		case g != nil:
 			left, wake = settleTime, g.open
+		case s.isLost():
+			return false
 		case !r.isEnding() || s.role == inStep:
 			return true
 		}
@@ -112,7 +129,7 @@ func (r *Run) stopWaitingAt(g *gate, isLate bool) {
 		switch {
 		case s.expectsEnd, s.mayEnd:
 			mark(mayEnd, s)
-		case s.isWaiting || s.isFailing || s.isAtGate || s.isWorking && s.kind != statev1.Step_KIND_FIRST && s.kind != statev1.Step_KIND_MARK:
+		case s.isWaiting || s.isFailing || s.isAtGate || s.isWorking && !s.hasBranches() && s.kind != statev1.Step_KIND_MARK:
 			mark(rests, s)
 		}
 	}

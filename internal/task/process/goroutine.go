@@ -25,7 +25,7 @@ const (
 	// inErrGroup is a goroutine of errgroup, and inWaitGroup one of sync.WaitGroup.Go. Their groups notice when they exit.
 	inErrGroup
 	inWaitGroup
-	// inCode is the goroutine of the process's method, and inBranch that of a branch of First.
+	// inCode is the goroutine of the process's method, and inBranch that of a branch or of compensations.
 	inCode
 	inBranch
 	// inStep runs the function of another step, and inTurn that of a turn or a wait.
@@ -36,10 +36,13 @@ const (
 // isOfProgram reports whether the program has started the goroutine.
 func (r role) isOfProgram() bool { return r <= inWaitGroup }
 
+// isOwn reports whether the run has started the goroutine for the code.
+func (r role) isOwn() bool { return r == inCode || r == inBranch }
+
 // caller is the goroutine that begins a step.
 type caller struct {
 	role role
-	// id is the number of the goroutine. It is 0 for that of the process's method.
+	// id is the number of the goroutine. It is 0 for that of the process's method. Those of branches get one from their run.
 	id uint64
 	// site is a hash of the addresses that lead to the step, so it is never stored. entry is the function that the program has started
 	// the goroutine with.
@@ -66,7 +69,7 @@ func identify() (c caller) {
 			}
 		}
 	}
-	if c.role != inCode {
+	if !c.role.isOwn() {
 		c.id = ownID()
 	}
 	return c
@@ -137,6 +140,11 @@ func goroutineID(trace []byte) uint64 {
 type goroutines struct {
 	// own counts those that the run has started for its code, and that have not ended.
 	own int
+	// resting counts those of them that wait within a step. hasLanes is true after an All.
+	resting  int
+	hasLanes bool
+	// branches counts the goroutines that it has started for branches.
+	branches uint64
 	// codeID is the number of the method's goroutine.
 	codeID uint64
 	// result is how the method has ended, or nil while it runs.
@@ -203,3 +211,11 @@ func (g *goroutines) noteCaller(c caller) {
 
 // isParallel reports whether other goroutines have begun steps.
 func (g *goroutines) isParallel() bool { return len(g.strands) > 0 }
+
+// isExact reports whether the run takes its own goroutines for all that it has. Code with All has no reason to start others.
+func (g *goroutines) isExact() bool { return g.hasLanes && !g.hasForeign && len(g.ofSteps) == 0 }
+
+// isBetweenSteps reports whether a goroutine of the run runs code, and cannot be waiting for one of the program.
+func (g *goroutines) isBetweenSteps() bool {
+	return !g.hasForeign && g.own > g.resting && g.result == nil
+}

@@ -14,8 +14,8 @@ import (
 // This file changes processes for operators. Each function returns the changes to store in a turn of the actor. The caller
 // holds the lock of the journal, and wakes the actor after the commit.
 
-// errCancelled ends the contexts of a process that an operator has ended.
-var errCancelled = errors.New("an operator has cancelled the process")
+// errEnded ends the contexts of a process that an operator has ended.
+var errEnded = errors.New("an operator has cancelled the process")
 
 // errAllowed ends a run, so that the next one runs the steps that an operator has allowed.
 var errAllowed = errors.New("an operator has allowed new steps, and the process runs again")
@@ -31,8 +31,32 @@ func (s *Processes) Cancel(key string, number uint64, row *statev1.StoredTask, j
 		steps[name] = &statev1.Step{BeganNanos: began} // its effect may have happened
 	}
 	maps.Insert(steps, j.Steps(number))
-	changes = s.ended(number, row, steps, j.ForgetPast(s.Clock.Now(), maxForgotten), true)
-	return changes, func() { s.End(key, errCancelled, number) }
+	var n Notices
+	end := cancelled("an operator has ended the process without its compensations; its steps may have had effects")
+	changes = append(j.ForgetPast(s.Clock.Now(), maxForgotten), s.ended(key, number, row, steps, end, &n)...)
+	return append(changes, s.Post(n)...), func() { s.End(key, errEnded, number) }
+}
+
+// Compensate returns the changes that cancel a process or its dead letter, so that its compensations run. The caller calls
+// NoteCancelled after their commit.
+func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journal.Actor) (changes []journal.Change) {
+	isDead, now := j.Dead(number) != nil, s.Clock.Now()
+	if row.GetCancelledNanos() != 0 && !isDead {
+		return nil
+	}
+	if isDead {
+		row, changes = restartedRow(row, row.GetAllowedNanos(), latestFailure(number, j)), []journal.Change{journal.RemoveDead(number)}
+	}
+	next := guarded(row)
+	if next.CancelledNanos, next.WaitsNanos = now, 0; next.GetRetry().GetRetryNanos() > now {
+		next.Retry.RetryNanos = now
+	}
+	return append(changes, journal.PutProcess(number, next))
+}
+
+// Drop returns the changes that cancel a process whose code has not begun.
+func (s *Processes) Drop(key string, number uint64, row *statev1.StoredTask, n *Notices) []journal.Change {
+	return s.ended(key, number, row, nil, cancelled("the process was cancelled before it had begun"), n)
 }
 
 // Retry returns the change that brings the next run of a failed process forward to now, and the next attempts of its steps.
@@ -66,7 +90,13 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journal.Change {
 	restarted := latestFailure(number, j)
 	if failed := dead.GetFailedStep(); failed != "" {
-		return []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j), restarted)), journal.RemoveStep(number, failed)}
+		changes := []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j), restarted)), journal.RemoveStep(number, failed)}
+		for s := j.Step(number, failed); s.GetFirst() != "" && len(changes) < maxForgotten; s = j.Step(number, s.GetFirst()) {
+			if j.Step(number, s.GetFirst()).GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
+				changes = append(changes, journal.RemoveStep(number, s.GetFirst()))
+			}
+		}
+		return changes
 	}
 	return []journal.Change{journal.PutProcess(number, restartedRow(dead, dead.GetAllowedNanos(), restarted))}
 }
@@ -75,7 +105,8 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 // places up to allowed.
 func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
-		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted}
+		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted, Awaiter: row.GetAwaiter(),
+		CancelledNanos: row.GetCancelledNanos(), Continuations: row.GetContinuations()}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

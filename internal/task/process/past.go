@@ -30,5 +30,5 @@ func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int6
 		past.Omitted, past.Steps = uint32(more), past.Steps[more:]
 	}
 	return &statev1.StoredTask{Message: &statev1.Message{Method: row.GetMessage().GetMethod()},
-		StartedNanos: row.GetStartedNanos(), Past: past}
+		StartedNanos: row.GetStartedNanos(), Continuations: row.GetContinuations(), Past: past}
 }

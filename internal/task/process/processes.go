@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -16,6 +17,8 @@ import (
 // Config describes a shard to its processes.
 type Config struct {
 	Shard
+	// Kind is the identity of the kind.
+	Kind string
 	// Method returns the code of a process, or nil if this node does not have the method.
 	Method func(name string) *Method
 	// Context ends when the node loses the shard.
@@ -77,6 +80,9 @@ type process struct {
 	metrics *telemetry.ProcessCounters
 	// conditions has what the process waits for, by the name of the step.
 	conditions map[string]*condition
+	// arrivals has the answers of children for the present run. isCancelled is true after NoteCancelled.
+	arrivals    map[string]*arrival
+	isCancelled bool
 	// lingering says for places in the code whether other goroutines have existed there. The lock of the run guards it.
 	lingering map[uint32]bool
 }
@@ -94,10 +100,18 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var ready []func(error)
-	running := s.countRuns(key, j)
+	running, isCancelling := s.countRuns(key, j), isCancelling(j)
 	for number, row := range j.NextProcesses {
 		p, at, method := s.byKey[key][number], j.ProcessDue(row), row.GetMessage().GetMethod()
 		switch {
+		case method == NoticeMethod:
+		case p != nil && p.run != nil && row.GetCancelledNanos() != 0 && !p.isCancelled:
+			ready = append(ready, func(err error) {
+				if err == nil {
+					s.NoteCancelled(key, number)
+				}
+			})
+			fallthrough
 		case p != nil && p.run != nil:
 			if run := p.run; run.hasWaited.Load() { // it may have ended when everything is stored
 				ready = append(ready, func(err error) {
@@ -107,7 +121,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 					run.wakeWaits()
 				})
 			}
-		case s.isDraining():
+		case s.isDraining(), isCancelling:
 		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && running[method] >= j.Queue(method).AtOnce(): // a dead letter has come back, and the end of a run wakes the actor
 		case at <= now && s.Method(method) != nil && !s.queued[key] && !admit(method, number):
@@ -137,6 +151,13 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 			f(err)
 		}
 	}
+}
+
+// isCancelling reports whether an actor has yet to cancel some of its processes. The job that does so wakes it.
+func isCancelling(j *journal.Actor) bool {
+	return slices.ContainsFunc(j.Line(NoticeMethod), func(number uint64) bool {
+		return slices.ContainsFunc(j.Process(number).GetChildRequests(), func(q *statev1.ChildRequest) bool { return q.GetKind() == "" })
+	})
 }
 
 // countRuns returns how many stored processes of an actor run, by method. s.mu is held.
@@ -210,7 +231,7 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 
 // add puts a process that does not run into memory. s.mu is held.
 func (s *Processes) add(key string, number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step) *process {
-	p := &process{Processes: s, key: key, number: number, conditions: openConditions(steps)}
+	p := &process{Processes: s, key: key, number: number, conditions: openConditions(row, steps)}
 	if s.Replay {
 		p.lingering = make(map[uint32]bool)
 	}
@@ -266,17 +287,6 @@ func (s *Processes) End(key string, cause error, numbers ...uint64) {
 			p.run.cancel(cause)
 		}
 	}
-}
-
-// ended returns the changes that remove a process after its end. They leave a record for operators.
-func (s *Processes) ended(number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step, forget []journal.Change, cancelled bool) []journal.Change {
-	changes := append(forget, journal.RemoveProcess(number), journal.RemoveSteps(number))
-	if s.KeepsPast > 0 {
-		past := pastRow(row, steps, s.Clock.Now())
-		past.Past.Cancelled = cancelled
-		changes = append(changes, journal.PutPast(number, past))
-	}
-	return changes
 }
 
 // Forget removes the waiting processes of an actor that leaves memory.

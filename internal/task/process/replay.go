@@ -45,25 +45,33 @@ type replay struct {
 // placeOf returns the time that gives a step its place among the others.
 func placeOf(s *statev1.Step) int64 { return max(s.GetBeganNanos(), s.GetResumedNanos()) }
 
-// strandOf returns the strand of a goroutine whose step begins. r.mu is held.
-func (r *Run) strandOf(c caller, began int64) int64 {
-	switch c.role {
-	case inCode:
-		return codeStrand
-	case inStep:
+// strandOf returns the strand of the goroutine whose step begins. r.mu is held.
+func (s *step) strandOf() int64 {
+	r, isApart := s.run, s.isApart()
+	switch {
+	case isApart && s.role.isOwn():
+		return laneStrand
+	case isApart, s.role == inStep:
 		return stepStrand
+	case s.role == inCode:
+		return codeStrand
 	}
-	r.strands[c.id] = cmp.Or(r.strands[c.id], began)
-	return r.strands[c.id]
+	r.strands[s.id] = cmp.Or(r.strands[s.id], s.began)
+	return r.strands[s.id]
 }
 
-// reach notes that the code has reached a step. r.mu is held.
-func (r *Run) reach(s *step) {
+// reach notes that the code has reached a step. isApart is true if that is outside of the order of the run. r.mu is held.
+func (r *Run) reach(s *step, isApart bool) {
 	if s.row == nil {
 		r.added++
 	}
-	r.used[s.name] = true
-	if s.row == nil || s.kind == statev1.Step_KIND_MARK {
+	if r.used[s.name] = true; hasEffects(s.kind) {
+		s.noteAct()
+	}
+	if s.role.isOwn() && s.row.GetStrand() != 0 {
+		s.strand = s.row.GetStrand()
+	}
+	if s.row == nil || s.kind == statev1.Step_KIND_MARK || isApart {
 		return
 	}
 	place := placeOf(s.row)
@@ -92,7 +100,7 @@ func (r *Run) reach(s *step) {
 func (r *Run) isAhead(name string) bool {
 	s := r.steps[name]
 	switch strand := s.GetStrand(); {
-	case r.used[name], strand == stepStrand, s.GetKind() == statev1.Step_KIND_MARK && !isNewSide(s):
+	case r.used[name], strand == stepStrand, strand == laneStrand, s.GetKind() == statev1.Step_KIND_MARK && !isNewSide(s):
 		return false
 	case s.GetFirst() != "" && r.steps[s.GetFirst()].GetEndedNanos() != 0:
 		return false // only one branch runs again, and nothing beside it
@@ -128,10 +136,10 @@ func (r *Run) order(s *step) {
 	case s.role == inStep:
 	case s.row == nil:
 		r.orderUnknown(s)
-	case s.role == inCode && !r.queuesCode(s), isAttempted(s.row.GetKind()) && s.row.GetEndedNanos() == 0, s.kind == statev1.Step_KIND_FIRST && s.row.GetEndedNanos() == 0:
+	case s.role == inCode && !r.queuesCode(s), isAttempted(s.row.GetKind()) && s.row.GetEndedNanos() == 0, s.hasBranches() && s.row.GetEndedNanos() == 0:
 	case s.row.GetEndedNanos() != 0:
 		r.enqueue(s, s.row.GetEndedNanos())
-	case s.row.GetDueNanos() <= r.process.Clock.Now(): // its time has ended while the process did not run
+	case s.kind != statev1.Step_KIND_CALL && s.row.GetDueNanos() <= r.process.Clock.Now(): // its time has ended while the process did not run
 		r.enqueue(s, max(r.latest, s.row.GetDueNanos()))
 	}
 	if s.role != inCode || len(r.queue) > 0 {
@@ -177,17 +185,25 @@ func (r *Run) dequeue() time.Duration {
 	return 0
 }
 
-// awaitOrder returns when the step may go on, or false when its run or its branch has ended.
+// awaitOrder returns true when the step may go on, and false when its run has ended.
 func (s *step) awaitOrder() bool {
 	if s.ready == nil {
 		return true
 	}
+	s.setRest(true)
+	defer s.setRest(false)
 	select {
 	case <-s.ready:
 		s.ready = nil
 		return true
 	case <-s.run.closed:
-	case <-s.ctx.Done():
+		return false
 	}
-	return false
+}
+
+// setRest notes whether the goroutine of the step waits.
+func (s *step) setRest(rests bool) {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	s.rest.set(s.run, rests)
 }

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 )
@@ -39,10 +40,10 @@ type retries struct {
 	failing   []*step
 	overdue   int
 	overdueAt time.Time
-	// attempting counts the attempts that run. attemptBegan is closed when the next one begins, unless it is nil.
-	attempting   int
-	attemptBegan chan struct{}
-	attemptEnded time.Time
+	// attempting counts the attempts that run. attemptBegan and attemptEnds are closed at the next begin and end of one, unless they are nil.
+	attempting                int
+	attemptBegan, attemptEnds chan struct{}
+	attemptEnded              time.Time
 	// hasAttempted is true after the first attempt of this run, and hasRetried after a second one of the same step.
 	hasAttempted, hasRetried bool
 }
@@ -65,7 +66,7 @@ func plansOf(row *statev1.StoredTask, steps map[string]*statev1.Step) (plans map
 	plans = make(map[string]*statev1.StepRetry)
 	for name, s := range steps {
 		plan, isOpen := s.GetRetry(), s.GetEndedNanos() == 0 && steps[s.GetFirst()].GetEndedNanos() == 0
-		if isOpen && plan.GetFailedNanos() > row.GetRestartedNanos() && plan.GetFailures() == s.GetFailures() {
+		if isOpen && plan.GetFailedNanos() > row.GetRestartedNanos() && plan.GetFailures() == s.GetFailures() && !isCancelled(s, row, in(steps)) {
 			plans[name] = plan
 		}
 	}
@@ -96,9 +97,9 @@ func (s *step) attempts(try func() bool) bool {
 	for isRetry := false; s.awaitRetry(isRetry) && s.awaitRivals(); isRetry = true {
 		failures := s.row.GetFailures()
 		s.earlier = s.earlierFailures()
-		s.run.countAttempt(1)
+		s.countAttempt(1)
 		hasResult := try()
-		if s.run.countAttempt(-1); hasResult || s.row.GetFailures() == failures || s.role == inStep {
+		if s.countAttempt(-1); hasResult || s.row.GetFailures() == failures || s.role == inStep {
 			return hasResult
 		}
 	}
@@ -106,11 +107,17 @@ func (s *step) attempts(try func() bool) bool {
 }
 
 // countAttempt notes the begin of an attempt with 1, and its end with -1.
-func (r *Run) countAttempt(n int) {
+func (s *step) countAttempt(n int) {
+	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	s.isAttempting = n > 0
+	s.rest.set(r, n > 0)
 	if r.attempting, r.hasAttempted = r.attempting+n, true; n < 0 {
-		r.attemptEnded = time.Now()
+		if r.attemptEnded = time.Now(); r.attemptEnds != nil {
+			close(r.attemptEnds)
+			r.attemptEnds = nil
+		}
 	} else if r.attemptBegan != nil {
 		close(r.attemptBegan)
 		r.attemptBegan = nil
@@ -120,7 +127,7 @@ func (r *Run) countAttempt(n int) {
 	}
 }
 
-// fail stores that an attempt of the step has failed, with the plan for the next one.
+// fail stores that an attempt of the step has failed, with the plan for the next one. At the end of its retries, that may be its result.
 func (s *step) fail(err error) {
 	r := s.run
 	cause, row := fmt.Errorf("%s: %w", s.name, err), proto.CloneOf(s.row)
@@ -135,7 +142,13 @@ func (s *step) fail(err error) {
 	r.method.Metrics.Failed()
 	var stored *statev1.Step
 	if s.succeeded(r.insist("the failure of a step", func(_ context.Context, a Actor, process *statev1.StoredTask) ([]journal.Change, error) {
-		state, changes := r.addFailure(a, attempt.WithRetry(process, s.earlier), cause)
+		state, changes := r.addFailure(a, s.withOwnRetry(attempt.WithRetry(process, s.earlier)), cause)
+		if attempt.FateOf(state) == attempt.GiveUp && s.endsWithError() {
+			stored = s.ended(nil, storedFailure(NewFinal(fmt.Errorf("%q has no retry left after %d attempts: %w", s.name, state.GetAttempts(), err))))
+			stored.Failures = row.GetFailures()
+			more, err := r.progressChanges(a, process, s.name, stored)
+			return append(changes, more...), err
+		}
 		state.Crashes, state.Outlasted = 0, 0 // they belong to the process
 		r.mu.Lock()
 		defer r.mu.Unlock()
@@ -156,6 +169,23 @@ func (s *step) fail(err error) {
 	}
 }
 
+// withOwnRetry modifies the row of a process, so that it has the rules for the retries of the step.
+func (s *step) withOwnRetry(row *statev1.StoredTask) *statev1.StoredTask {
+	if own := s.options.Retry; own != (guarantee.RetryPolicy{}) {
+		row.Message = proto.CloneOf(row.GetMessage())
+		m := row.GetMessage()
+		attempt.SetRetryPolicy(m, guarantee.RetryPolicy{MaxAttempts: cmp.Or(own.MaxAttempts, int(m.GetMaxAttempts())),
+			InitialBackoff: cmp.Or(own.InitialBackoff, time.Duration(m.GetInitialBackoffNanos())),
+			MaxBackoff:     cmp.Or(own.MaxBackoff, max(attempt.RetryPolicy(m).MaxBackoff, own.InitialBackoff))})
+	}
+	return row
+}
+
+// endsWithError reports whether the code gets the end of the step's retries as an error. Otherwise the process becomes a dead letter.
+func (s *step) endsWithError() bool {
+	return s.options.Retry != (guarantee.RetryPolicy{}) || s.run.method.Spec.Replies()
+}
+
 // earlierFailures returns the record of the failed attempts before this one. The process counts some that no step does: crashes, and those
 // on a node of v0.4.0. They count for this step, unless another one fails, too.
 func (s *step) earlierFailures() *statev1.RetryState {
@@ -173,7 +203,7 @@ func (s *step) earlierFailures() *statev1.RetryState {
 // firstPlan returns the plan that is due first, or nil. It leaves out the steps that the code has passed without reaching them. r.mu is held.
 func (r *Run) firstPlan() (first *statev1.StepRetry) {
 	for name, plan := range r.plans {
-		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.used[name] || r.isAhead(name)) {
+		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.used[name] || r.isAhead(name) || r.steps[name].GetStrand() == laneStrand) {
 			first = plan
 		}
 	}
@@ -206,6 +236,8 @@ func (s *step) awaitRetry(isRetry bool) bool {
 	r.failing, s.isFailing, r.since = append(r.failing, s), true, time.Now()
 	s.setWorking(false)
 	s.arrive()
+	s.rest.set(r, true)
+	defer s.rest.set(r, false)
 	defer s.setOverdue(false)
 	for r.over == nil && s.ctx.Err() == nil {
 		left, wake := r.untilDue(plan), r.changed
@@ -295,7 +327,7 @@ func (r *Run) pause() *paused {
 // pauseChanges returns the changes after a run that has ended with a pause, like failureChanges. It returns again if a wait has ended
 // meanwhile.
 func (r *Run) pauseChanges(a Actor, row *statev1.StoredTask, p *paused) (changes []journal.Change, dead *statev1.StoredTask, err error) {
-	if !r.hasOnlyOpenWaits(a, true) {
+	if !r.hasOnlyOpenWaits(a, row, true) {
 		return nil, nil, again{}
 	}
 	due := func(plan *statev1.StepRetry) int64 { return dueOf(plan, row.GetRetriedNanos()) }

@@ -1,7 +1,6 @@
 package process
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,7 +19,8 @@ import (
 // Method is the code of a process.
 type Method struct {
 	Spec *rpc.Method
-	Run  func(b *Branch, req proto.Message) error
+	// Run returns a nil reply for a one-way method.
+	Run func(b *Branch, req proto.Message) (proto.Message, error)
 	// Metrics is nil without metrics.
 	Metrics *telemetry.ProcessCounters
 	// Admit waits until the node has room for a step, or ctx ends. The result is called after the step. Admit may be nil.
@@ -41,6 +41,13 @@ type Run struct {
 	// ctx ends when the node loses the actor, or when the shard has to move.
 	ctx    context.Context
 	cancel context.CancelCauseFunc
+	// codeCtx also ends when the code has a mistake. root is the branch of the method, which cancelCode cancels.
+	codeCtx    context.Context
+	endCode    context.CancelFunc
+	root       *Branch
+	cancelCode func()
+	// needsGuard is true after needsNewNodes, and isGuarded if the guard is stored.
+	needsGuard, isGuarded atomic.Bool
 	// search is set in a run that only finds the conditions of waits. It runs no step, and stores nothing.
 	search *search
 	// hasWaited is true after a wait has begun. Until then, nobody needs to call wakeWaits.
@@ -62,6 +69,11 @@ type Run struct {
 	replay
 	goroutines
 	retries
+	lanes lanes
+	// compensates is true if the code has added a compensation.
+	compensates bool
+	// ending is how the process ends after errDone.
+	ending ending
 	// active has the steps that have begun and not returned. working counts those that run code or a turn, waits those that wait for
 	// the actor or for a time, and atGates those whose attempts are held back.
 	active                  map[*step]bool
@@ -122,25 +134,32 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]bool)}, active: make(map[*step]bool),
 		nudged: make(chan struct{}, 1), changed: make(chan struct{}), closed: make(chan struct{}), since: time.Now(),
 		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos(), row.GetRestartedNanos())}
-	for _, s := range steps {
+	for name, s := range steps {
+		r.lanes.add(name, s, steps)
 		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetRetry().GetFailedNanos())
 	}
 	r.retries = retriesOf(row, steps, r.latest)
 	r.ctx, r.cancel = context.WithCancelCause(p.Context)
+	r.codeCtx, r.endCode = context.WithCancel(r.ctx)
+	over, endOver := context.WithCancel(context.Background())
+	ctx, endCtx := context.WithCancelCause(r.codeCtx)
+	r.root, r.cancelCode = &Branch{run: r, over: over, ctx: ctx}, func() { endOver(); endCtx(errCancelled) }
+	if r.isGuarded.Store(isGuarded(row)); row.GetCancelledNanos() != 0 {
+		r.cancelCode()
+	}
 	return r
 }
 
 // execute runs the code of the process in a goroutine of its own, because the end of a run may end this goroutine. It returns
 // why the run has ended.
 func (r *Run) execute() error {
-	ctx, cancel := context.WithCancel(r.ctx)
-	defer cancel()
+	defer r.endCode()
 	r.own = 1
 	r.label, r.labelled = newLabel()
-	go (&Branch{run: r, ctx: ctx}).runCode()
+	go r.root.runCode()
 	r.watch()
 	if final, ok := errors.AsType[*Final](r.over); ok && final.mistake || r.over == errRepeated { // other steps may wait for the one that cannot begin
-		cancel()
+		r.endCode()
 	}
 	r.awaitSteps()
 	hasEnded := r.unwind()
@@ -168,18 +187,23 @@ func (r *Run) execute() error {
 //go:noinline
 func (b *Branch) runCode() {
 	r := b.run
+	var reply proto.Message
 	result := errors.New("the process has called runtime.Goexit: return an error instead")
 	defer func() {
 		cause := recover()
+		var end ending
+		if cause == nil {
+			end, result = b.endCode(reply, result)
+		}
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		if cause != nil && r.over == nil {
 			result = r.panicked(cause)
-		} else if r.deferred != nil && (result == nil || IsFinal(result)) {
+		} else if r.deferred != nil && (result == errDone || IsFinal(result)) {
 			result = again{lessons{recovers: true}}
 		}
 		r.noteSpawned()
-		r.result, r.since = cmp.Or(result, errDone), time.Now()
+		r.result, r.ending, r.since = result, end, time.Now()
 		r.own--
 		r.nudge()
 	}()
@@ -190,11 +214,38 @@ func (b *Branch) runCode() {
 	r.enterCode()
 	r.created = goroutinesCreated()
 	req := r.method.Spec.Request().New().Interface()
-	if fail := rpc.DecodeStoredRequest(r.method.Spec, r.row.GetMessage().GetPayload(), req); fail != nil {
+	if fail := rpc.DecodeStoredRequest(r.method.Spec, RequestOf(r.row.GetMessage()), req); fail != nil {
 		result = errors.New(fail.Message) // it is retried, so a rollback lets it go on
 		return
 	}
-	result = r.method.Run(b, req)
+	reply, result = r.method.Run(b, req)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	b.result, b.hasReturned = result, true
+}
+
+// endCode runs the compensations of a method that was cancelled or has failed. It returns how the run ends.
+func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
+	r := b.run
+	final, _ := errors.AsType[*Final](err)
+	r.mu.Lock()
+	isCut, hasReturned := b.isCut, b.hasReturned
+	compensates := len(b.compensations) > 0 && r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
+	r.mu.Unlock()
+	if compensates {
+		r.cancelCode() // for the goroutines that the code has left behind
+		g := b.newShield().newGroup(inCode)
+		defer g.close()
+		g.compensate(b)
+		g.finish()
+	}
+	switch {
+	case isCut:
+		return cancelled("the process was cancelled"), errDone
+	case !hasReturned:
+		return ending{}, err
+	}
+	return r.endingOf(reply, err, compensates)
 }
 
 func (r *Run) panicked(cause any) error {

@@ -2,6 +2,7 @@ package process
 
 import (
 	"context"
+	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -16,6 +17,8 @@ type Shard interface {
 	Turn(ctx context.Context, key string, m *statev1.Message, t TurnWork) *rpc.Failure
 	// Wake makes the actor call Processes.Start soon.
 	Wake(key string)
+	// NextNumber returns a number that is higher than all earlier ones of the shard, also those of earlier owners.
+	NextNumber() uint64
 	// Identify returns the ID of a step, which no other step of any process has.
 	Identify(key string, process uint64, step string) string
 }
@@ -24,7 +27,9 @@ type Shard interface {
 type TurnWork struct {
 	// Step is the name of the step that runs in the turn, and ID its key. Both are empty if the turn only stores something.
 	Step, ID string
-	Run      func(context.Context, Actor) error
+	// Timeout replaces that of the method, unless it is 0.
+	Timeout time.Duration
+	Run     func(context.Context, Actor) error
 }
 
 // Actor is an actor during one of its turns.

@@ -24,13 +24,15 @@ const (
 // Read takes the result of a step. It is nil for a step without a result. An error ends the run.
 type Read func(result []byte) error
 
-// step is one call of Step, Turn, Wait, First or IsNew.
+// step is one call of Step, Turn, Wait, Await, First, All or IsNew.
 type step struct {
 	*Branch
 	caller
 	name string
 	kind statev1.Step_Kind
 	read Read
+	// options are those of a Step or Turn.
+	options StepOptions
 	// row is the step as it is stored, or as it has begun. It is nil before an unknown step begins, and it is never changed.
 	row *statev1.Step
 	// source is the result of findSource for an unknown step.
@@ -43,17 +45,30 @@ type step struct {
 	until int64
 	ready chan struct{}
 	// These say in which counter of the run the step is.
-	isWorking, isWaiting, isFailing, isOverdue, isAtGate bool
+	isWorking, isWaiting, isFailing, isOverdue, isAtGate, isAttempting bool
+	rest                                                               resting
 	// expectsEnd is true for a wait from expectEnd until it looks again. mayEnd is true during that look, and during the first one.
 	expectsEnd, mayEnd bool
 	// released is closed when the step may leave a run that has ended.
 	released chan struct{}
 }
 
+// newStep returns a step that the calling goroutine begins.
+func (b *Branch) newStep(name string, kind statev1.Step_Kind, read Read) *step {
+	s := &step{Branch: b, caller: identify(), name: name, kind: kind, read: read}
+	s.rest.isOwn = s.role.isOwn()
+	return s
+}
+
+// hasBranches reports whether the step is a First or All.
+func (s *step) hasBranches() bool {
+	return s.kind == statev1.Step_KIND_FIRST || s.kind == statev1.Step_KIND_ALL
+}
+
 // do is the life of a step. work runs it, and returns false if the step cannot end in this run. The result of do is the ended
 // step, or what the code gets without one.
-func (b *Branch) do(name string, kind statev1.Step_Kind, read Read, work func(*step) bool) (*statev1.Step, error) {
-	s := &step{Branch: b, caller: identify(), name: name, kind: kind, read: read}
+func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
+	r := s.run
 
 	// 1. The run checks the step, and finds it among the stored ones.
 	if err := s.enter(); err == errDeferred {
@@ -62,7 +77,7 @@ func (b *Branch) do(name string, kind statev1.Step_Kind, read Read, work func(*s
 		return s.leave()
 	}
 	// 2. The step waits until the code has reached the stored steps that came before it.
-	if !s.awaitOrder() {
+	if !s.awaitOrder() || !s.mayGoOn() {
 		return s.leave()
 	}
 	// 3. It runs after the step before it is stored, unless it has a result. The results of several goroutines return in the order of
@@ -70,20 +85,30 @@ func (b *Branch) do(name string, kind statev1.Step_Kind, read Read, work func(*s
 	ran := s.row.GetEndedNanos() == 0
 	if ran && s.role != inStep {
 		leaveCode()
-		defer b.run.enterCode()
+		defer r.enterCode()
 	}
-	if ran && !(b.run.storeHeld() == nil && s.start() && work(s) && s.end() && s.awaitOrder()) {
+	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.end() && s.awaitOrder() && s.mayGoOn()) {
 		return s.leave()
 	}
 	// 4. The code gets the result.
 	if err := s.deliver(); err != nil {
-		b.run.finish(err)
+		r.finish(err)
 		return s.leave()
 	}
 	if !s.exit(ran) {
 		return s.leave()
 	}
 	return s.row, nil
+}
+
+// mayGoOn returns false if the cancellation of its branch ends the step.
+func (s *step) mayGoOn() bool {
+	if !s.isLost() {
+		return true
+	}
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	return !s.isRefused()
 }
 
 // errDeferred is the error of a step in a deferred function during a panic.
@@ -94,9 +119,21 @@ func (s *step) enter() error {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	for s.role.isOwn() && s.shield != nil {
+		s.Branch = s.shield
+	}
+	if s.role == inBranch {
+		s.id = s.goroutine()
+	}
 	s.row = cmp.Or(r.unsaved[s.name], r.steps[s.name])
-	if !r.unwound.IsZero() || s.isLost() {
+	if s.kind == statev1.Step_KIND_CALL && s.row.GetIsCancelled() && s.row.GetEndedNanos() != 0 && !s.isLost() {
+		s.row = nil // the process was resent, so the branch is not cancelled any more
+	}
+	if !r.unwound.IsZero() {
 		r.isLate = r.isLate || !s.isLost() && r.result == nil && time.Since(r.unwound) > shortHold
+		return ErrRunEnded
+	}
+	if s.isLost() && (s.isCut && !s.role.isOwn() && s.row == nil || s.isSilenced()) {
 		return ErrRunEnded
 	}
 	if s.panics && r.over == nil && !r.recovers && s.row.GetEndedNanos() == 0 {
@@ -111,8 +148,9 @@ func (s *step) enter() error {
 			r.finishLocked(err)
 		}
 	}
+	isApart := s.isApart()
 	if r.over == nil {
-		r.reach(s)
+		r.reach(s, isApart)
 	}
 	isSkipped := s.role == inCode && s.row.GetEndedNanos() != 0 && r.over == nil
 	if !isSkipped || r.doubts > 0 || HasStopped(r.row) {
@@ -121,7 +159,9 @@ func (s *step) enter() error {
 	if !isSkipped || r.queuesCode(s) {
 		r.active[s], r.since, s.released = true, time.Now(), make(chan struct{})
 	}
-	if r.over == nil {
+	if r.over == nil && isApart {
+		s.enterLane()
+	} else if r.over == nil {
 		r.order(s)
 	}
 	return r.over
@@ -137,8 +177,8 @@ func (s *step) check() error {
 		return again{lessons{recovers: true}}
 	case s.role == inTurn:
 		return Mistake("the step %q begins inside of a turn, which would wait for itself: begin it after the turn", s.name)
-	case s.role == inBranch && s.over == nil:
-		return Mistake("the step %q begins in a branch of First, but with the Process from outside: use the one that the branch gets", s.name)
+	case s.role == inBranch && (s.outer == nil || s.inAll > 0):
+		return Mistake("the step %q begins in a branch of First or All, but with the Process from outside: use the one that the branch gets", s.name)
 	case s.kind == statev1.Step_KIND_MARK && r.used[s.name] && s.row.GetKind() == s.kind:
 		return nil // it has the same answer each time
 	case s.name == "" || len(s.name) > MaxName || !utf8.ValidString(s.name):
@@ -149,11 +189,10 @@ func (s *step) check() error {
 	case r.used[s.name]:
 		return Mistake("two steps have the name %q: give each step a name of its own, in loops with a number", s.name)
 	case s.row == nil && r.stored+r.added >= MaxStored:
-		return Mistake("the process has %d steps, and no more are stored: let the last turn send a message that starts the "+
-			"next process", MaxStored)
+		return Mistake("the process has %d steps, and no more are stored: return Process.Continue after some rounds", MaxStored)
 	case s.row != nil:
 		return s.checkStored()
-	case s.role == inCode && r.hasForeignResult && s.restarts(0):
+	case s.role == inCode && !s.isCompensation && r.hasForeignResult && s.restarts(0):
 		return again{} // the goroutines have ended, so their results must come from the store
 	}
 	return nil
@@ -173,8 +212,8 @@ func (s *step) restarts(active int) bool {
 // start begins the work of a step, and reports whether the step may go on.
 func (s *step) start() bool {
 	r := s.run
-	if s.kind == statev1.Step_KIND_WAIT && s.row != nil && r.search != nil {
-		return true // the search wants its condition
+	if r.search != nil && s.row != nil && (s.kind == statev1.Step_KIND_WAIT || s.kind == statev1.Step_KIND_CALL) {
+		return true // the search wants the condition of a wait
 	}
 	r.mu.Lock()
 	if r.process.isDraining() && r.search == nil && s.kind != statev1.Step_KIND_MARK {
@@ -183,27 +222,29 @@ func (s *step) start() bool {
 	if r.hasRested && r.working+r.atGates == 0 && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
 		r.finishLocked(errYields)
 	}
-	if r.over != nil || s.isLost() || r.search != nil && s.kind != statev1.Step_KIND_MARK && s.kind != statev1.Step_KIND_FIRST {
+	if r.over != nil || s.isRefused() || r.search != nil && s.kind != statev1.Step_KIND_MARK && !s.hasBranches() {
 		r.mu.Unlock()
 		return false
 	}
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
-		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index}
+		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
 		if s.kind != statev1.Step_KIND_MARK { // see IsNew
-			s.row.Strand = r.strandOf(s.caller, s.began)
+			s.row.Strand = s.strandOf()
 		}
 	}
 	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
-	announces := isNew && isAttempted(s.row.GetKind()) && r.waits > 0
+	announces := isNew && isAttempted(s.row.GetKind()) && r.waits > 0 && !s.isLane
 	if announces {
 		r.unsaved[s.name] = s.row
 	}
+	// A run that is cancelled after a crash must come as far as this one, or it would miss the compensation of this step.
+	saves := r.compensates && s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0
 	wakes := r.isAsleep
 	r.isAsleep = false
 	s.setWorking(true)
 	r.mu.Unlock()
-	return !announces && !wakes || s.succeeded(r.commit("", r.awakeChanges))
+	return s.succeeded(r.storeGuard()) && (!announces && !saves && !wakes || s.succeeded(r.commit(r.awakeChanges)))
 }
 
 // isAttempted reports whether steps of a kind run a function that can fail.
@@ -247,7 +288,7 @@ func (s *step) end() bool {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.unsaved[s.name] != s.row && s.kind != statev1.Step_KIND_MARK {
+	if r.unsaved[s.name] != s.row && s.kind != statev1.Step_KIND_MARK && s.row.GetEndedNanos() != 0 {
 		delete(r.unsaved, s.name)
 		r.steps[s.name], r.hasProgressed = s.row, true
 	}
@@ -255,7 +296,7 @@ func (s *step) end() bool {
 	delete(r.plans, s.name)
 	r.hasForeignResult = r.hasForeignResult || s.role.isOfProgram()
 	s.setWorking(false)
-	if s.role != inCode && s.role != inStep && len(r.active) > 1 {
+	if s.role != inCode && s.role != inStep && len(r.active) > 1 && !s.isApart() {
 		r.enqueue(s, s.row.GetEndedNanos())
 	}
 	return r.over == nil
@@ -276,11 +317,14 @@ func (s *step) exit(ran bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s.Branch.noteResult(s.row)
+	for b, now := s.Branch, time.Now(); b.outer != nil; b = b.outer {
+		b.stepEnded = now
+	}
 	r.hasRefusal = r.hasRefusal || s.row.GetFailure() != nil && s.role.isOfProgram()
 	if !r.active[s] {
 		return true
 	}
-	if ran && s.role == inCode && s.kind != statev1.Step_KIND_MARK && r.over == nil && s.restarts(1) {
+	if ran && s.role == inCode && !s.isCompensation && s.kind != statev1.Step_KIND_MARK && r.over == nil && s.restarts(1) {
 		r.finishLocked(again{})
 	}
 	if r.over != nil && s.role == inCode {

@@ -76,9 +76,14 @@ func (u *unknownStep) Error() string {
 			`code again. If the step belongs to the new side, let it run with "cajun processes allow"`, stopped, u.name,
 			strings.TrimPrefix(u.mark, markPrefix))
 	}
-	return fmt.Sprintf(`%s %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, or let it `+
+	return stoppedBefore(u.name, u.latest).Error()
+}
+
+// stoppedBefore returns the reason of a process that has reached an unknown step, and not a stored one.
+func stoppedBefore(unknown, stored string) error {
+	return fmt.Errorf(`%s %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, or let it `+
 		`run with "cajun processes allow". Otherwise this run has taken another way: sort maps before loops, and use cajun.First `+
-		`in place of select`, stopped, u.name, u.latest)
+		`in place of select`, stopped, unknown, stored)
 }
 
 // blocks reports whether a stored step that is ahead keeps an unknown one from running. r.mu is held.
@@ -243,7 +248,8 @@ func (s *step) checkStored() error {
 // sortOf returns the function that makes steps of a kind.
 func sortOf(k statev1.Step_Kind) string {
 	return map[statev1.Step_Kind]string{statev1.Step_KIND_STEP: "Step", statev1.Step_KIND_TURN: "Turn", statev1.Step_KIND_WAIT: "Wait",
-		statev1.Step_KIND_SLEEP: "Sleep", statev1.Step_KIND_FIRST: "First", statev1.Step_KIND_MARK: "IsNew"}[k]
+		statev1.Step_KIND_SLEEP: "Sleep", statev1.Step_KIND_FIRST: "First", statev1.Step_KIND_MARK: "IsNew",
+		statev1.Step_KIND_ALL: "All", statev1.Step_KIND_CALL: "Await"}[k]
 }
 
 // resume makes a step that goes on the latest one again, after new steps were allowed before it. So it stops the next new
@@ -266,25 +272,33 @@ func isNewSide(s *statev1.Step) bool {
 	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true" && s.GetStrand() != 0
 }
 
+// isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.
+func (s *step) isPassed() bool {
+	if s.isApart() {
+		return s.isPast || s.laneBlocker() != ""
+	}
+	return len(s.run.blockers(s)) > 0
+}
+
 // IsNew reports whether the process had not passed this place when it first reached it with code that asks.
 func (b *Branch) IsNew(name string) (isNew bool) {
-	_, _ = b.do(markPrefix+name, statev1.Step_KIND_MARK, func(result []byte) error {
+	_, _ = b.newStep(markPrefix+name, statev1.Step_KIND_MARK, func(result []byte) error {
 		isNew = string(result) == "true"
 		return nil
-	}, func(s *step) bool {
+	}).do(func(s *step) bool {
 		r := s.run
 		r.mu.Lock()
 		// After a crash, nobody knows whether the next step of the old code has begun.
-		mayHavePassed := len(r.blockers(s)) > 0 || r.row.GetRetry().GetCrashes() > 0 && !r.hasProgressed
+		mayHavePassed := s.isPassed() || r.row.GetRetry().GetCrashes() > 0 && !r.hasProgressed
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
-			strand = r.strandOf(s.caller, s.began)
+			strand = s.strandOf()
 		}
 		r.mu.Unlock()
 		answer := s.ended(fmt.Append(nil, !mayHavePassed), nil)
 		answer.Strand = strand
 		s.save(answer)
-		return mayHavePassed || r.search != nil || s.succeeded(r.commit("", r.awakeChanges)) // so the answer stays after such a crash
+		return mayHavePassed || r.search != nil || s.succeeded(r.commit(r.awakeChanges)) // so the answer stays after such a crash
 	})
 	return isNew
 }

@@ -88,21 +88,31 @@ func (s *step) leave() (*statev1.Step, error) {
 	r := s.run
 	r.mu.Lock()
 	s.setWorking(false)
+	s.rest.set(r, true)
 	waits := r.active[s] && s.role != inStep && s.role != inTurn
+	lost := s.over.Done()
+	if r.search != nil && s.isLost() && !s.isRefused() && !s.hasBranches() {
+		lost = nil // the process itself would wait here
+	}
 	r.nudge()
 	r.mu.Unlock()
 	if waits {
 		select {
 		case <-s.released:
-		case <-s.lost():
+		case <-lost:
 		}
 	}
 	r.mu.Lock()
-	if s.isLost() {
-		s.drop()
+	if waits && r.over != nil && r.unwound.IsZero() { // the branch was cancelled, but the end of the run has come first
+		r.mu.Unlock()
+		<-s.released
+		r.mu.Lock()
 	}
-	if s.isWaiting && r.over == nil {
-		r.waits--
+	if s.rest.set(r, false); s.isLost() && r.over == nil {
+		return nil, s.cut()
+	}
+	if r.over == nil {
+		s.stopWaiting()
 	}
 	if r.over == nil {
 		delete(r.active, s)
@@ -120,7 +130,7 @@ func (s *step) leave() (*statev1.Step, error) {
 		return nil, ErrRunEnded // the goroutine belongs to the actor
 	case exits && !s.panics:
 		runtime.Goexit()
-	case s.row.GetEndedNanos() != 0 && s.row.GetKind() == s.kind && s.deliver() == nil:
+	case s.row.GetEndedNanos() != 0 && s.row.GetKind() == s.kind && !s.hasBranches() && !s.row.GetIsCancelled() && s.deliver() == nil:
 		return s.row, nil
 	}
 	return nil, ErrRunEnded
@@ -132,7 +142,7 @@ func (s *step) exits() bool {
 	switch {
 	case r.refused >= maxRefused, r.result != nil, s.role == inStep, s.role == inTurn:
 		return true
-	case s.role == inWaitGroup && s.read != nil && isAttempted(s.kind) && s.row.GetEndedNanos() == 0:
+	case s.role == inWaitGroup && s.read != nil && hasEffects(s.kind) && s.row.GetEndedNanos() == 0:
 		// Such code may ignore the error, and would crash the program with the missing result.
 		return !r.method.needsErrors.Load()
 	}

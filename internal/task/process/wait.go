@@ -33,7 +33,7 @@ func (b *Branch) Wait(name string, limit Limit, check Check, read Read) (bool, e
 	if check == nil {
 		kind = statev1.Step_KIND_SLEEP
 	}
-	row, err := b.do(name, kind, read, func(s *step) bool { return s.wait(limit, check) })
+	row, err := b.newStep(name, kind, read).do(func(s *step) bool { return s.wait(limit, check) })
 	return err == nil && !row.GetElapsed(), err
 }
 
@@ -51,14 +51,45 @@ func (s *step) wait(limit Limit, check Check) bool {
 		return false
 	}
 	r.hasWaited.Store(true)
-	for isFirst := true; ; isFirst = false {
+	for isFirst := true; !s.isLost(); isFirst = false {
 		changed := s.beginLook(isFirst)
 		if ended, err := s.look(c); ended || err != nil {
 			return s.succeeded(err)
 		}
 		if !s.awaitChange(changed) {
-			return false
+			break
 		}
+	}
+	return check != nil && s.hasEndedInTime()
+}
+
+// hasEndedInTime reports whether a turn has stored the result of a wait before its cancellation. Later runs get that result, so this one
+// must get it, too.
+func (s *step) hasEndedInTime() bool {
+	r := s.run
+	r.mu.Lock()
+	asks := r.over == nil && s.isLost() && !s.isSilenced()
+	if asks {
+		s.stopWaiting()
+		s.setWorking(true)
+	}
+	r.mu.Unlock()
+	var stored *statev1.Step
+	if !asks || !s.succeeded(r.commit(func(_ context.Context, a Actor, _ *statev1.StoredTask) ([]journal.Change, error) {
+		stored = a.Step(r.process.number, s.name)
+		return nil, nil
+	})) || stored.GetEndedNanos() == 0 {
+		return false
+	}
+	s.setRow(stored)
+	return true
+}
+
+// stopWaiting ends what awaitChange has begun. r.mu is held.
+func (s *step) stopWaiting() {
+	if s.rest.set(s.run, false); s.isWaiting {
+		s.isWaiting = false
+		s.run.waits--
 	}
 }
 
@@ -94,9 +125,12 @@ func (s *step) look(c *condition) (bool, error) {
 		return isOver, nil
 	}
 	var ended *statev1.Step
-	err := r.commit("", func(ctx context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
+	err := r.commit(func(ctx context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
 		if ended = a.Step(p.number, s.name); ended.GetEndedNanos() != 0 {
 			return nil, nil // a turn of the actor has stored the result
+		}
+		if ended = nil; s.isCancelledIn(a, row) {
+			return nil, nil
 		}
 		if p.isOver(s.name) {
 			ended = c.ended(p.Clock.Now(), nil, true)
@@ -131,6 +165,7 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 	r.mu.Lock()
 	s.setWorking(false)
 	s.isWaiting, s.mayEnd = true, false
+	s.rest.set(r, true)
 	if r.waits++; !s.expectsEnd {
 		s.arrive()
 	}
@@ -147,8 +182,7 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 		s.depart()
 	}
 	s.setWorking(true)
-	s.isWaiting = false
-	r.waits--
+	s.stopWaiting()
 	return true
 }
 
@@ -177,7 +211,7 @@ func (r *Run) nextDue() (next int64) {
 // sleepChanges returns the changes that store the waits of a process. If isIdle is true, nobody runs it before one of them has ended.
 // It returns again if that has happened meanwhile.
 func (r *Run) sleepChanges(a Actor, row *statev1.StoredTask, isIdle bool) ([]journal.Change, error) {
-	if !r.hasOnlyOpenWaits(a, isIdle) {
+	if !r.hasOnlyOpenWaits(a, row, isIdle) {
 		return nil, again{}
 	}
 	r.mu.Lock()
@@ -195,17 +229,21 @@ func (r *Run) sleepChanges(a Actor, row *statev1.StoredTask, isIdle bool) ([]jou
 	return []journal.Change{journal.PutProcess(r.process.number, next)}, nil
 }
 
-// hasOnlyOpenWaits reports whether no wait of the run has ended behind its back. If isIdle is true, the process also forgets the conditions
+// hasOnlyOpenWaits reports whether no wait of the run has ended or was cancelled behind its back. If isIdle is true, the process also forgets the conditions
 // of all other waits.
-func (r *Run) hasOnlyOpenWaits(a Actor, isIdle bool) bool {
+func (r *Run) hasOnlyOpenWaits(a Actor, row *statev1.StoredTask, isIdle bool) bool {
 	p, waits, hasEnded := r.process, make(map[string]bool), false
 	r.mu.Lock()
 	for s := range r.active {
+		if !s.hasBranches() && (s.isLost() || row.GetCancelledNanos() != 0 && !s.isCompensation) {
+			hasEnded = true
+		}
 		if s.row.GetDueNanos() == 0 || s.row.GetEndedNanos() != 0 {
 			continue
 		}
 		waits[s.name] = true
-		if stored := a.Step(p.number, s.name); stored.GetEndedNanos() != 0 || stored != nil && stored.GetDueNanos() < s.row.GetDueNanos() {
+		if stored := a.Step(p.number, s.name); stored.GetEndedNanos() != 0 || stored != nil && stored.GetDueNanos() < s.row.GetDueNanos() ||
+			stored.GetChild().GetIsPostponed() != s.row.GetChild().GetIsPostponed() {
 			r.steps[s.name], hasEnded = stored, true // an operator may have skipped it
 			delete(r.unsaved, s.name)
 		}

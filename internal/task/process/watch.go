@@ -60,6 +60,7 @@ func (r *Run) watch() {
 // byGoroutines returns one of three times: for a run that has one goroutine, that may have more, and that has more. r.mu is held.
 func (r *Run) byGoroutines(alone, unsure, parallel time.Duration) time.Duration {
 	switch {
+	case r.isExact():
 	case r.isParallel():
 		return parallel
 	case r.mayHaveSpawned:
@@ -83,7 +84,8 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		}
 		return left <= 0
 	}
-	isIdle := r.working+r.atGates == 0 && len(r.queue) == 0 && len(r.active) > 0
+	isSlow := len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since)
+	isIdle := r.working+r.atGates == 0 && len(r.queue) == 0 && len(r.active) > 0 && !isSlow
 	switch {
 	case r.result != nil && r.result != errDone:
 		r.finishLocked(r.result)
@@ -98,7 +100,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 	case len(r.failing) > 0 && r.choosing.Load() == 0 && (isIdle && hasPassed(r.idleBeforePause(), r.since) ||
 		r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.overdueAt) && hasPassed(shortHold, r.attemptEnded)):
 		r.finishLocked(r.pause())
-	case len(r.queue) > 0 && !isDequeuing && hasPassed(r.patience(), r.since):
+	case len(r.queue) > 0 && !isDequeuing && !isSlow && hasPassed(r.patience(), r.since):
 		r.unstall()
 		r.since = time.Now()
 		r.nudge()
@@ -143,7 +145,7 @@ func (r *Run) patience() time.Duration {
 // lasted beside its own steps, such as one for a cancellation. r.mu is held.
 func (r *Run) hasForgotten() bool {
 	for s := range r.active {
-		if !r.hasJoined && s.row.GetEndedNanos() == 0 && (s.row == nil || isAttempted(s.row.GetKind()) || s.row.GetBeganNanos() > s.last) {
+		if !r.hasJoined && !s.isLost() && s.row.GetEndedNanos() == 0 && (s.row == nil || hasEffects(s.row.GetKind()) || s.row.GetBeganNanos() > s.last) {
 			return true
 		}
 	}
@@ -152,7 +154,7 @@ func (r *Run) hasForgotten() bool {
 
 // fallAsleep stores the waits of a process that only waits. Its run stays in memory for a while.
 func (r *Run) fallAsleep() time.Duration {
-	err := r.commit("", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+	err := r.commit(func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		r.mu.Lock()
 		isAsleep, isIdle := r.isAsleep, r.isSurelyIdle()
 		r.mu.Unlock()
@@ -172,13 +174,13 @@ func (r *Run) fallAsleep() time.Duration {
 
 // isSurelyIdle reports whether no goroutine of a run that only waits will begin another step. r.mu is held.
 func (r *Run) isSurelyIdle() bool {
-	return r.over != nil || !r.mayHaveSpawned || r.stays.Equal(r.since)
+	return r.over != nil || !r.mayHaveSpawned || r.isExact() && !r.isBetweenSteps() || r.stays.Equal(r.since)
 }
 
 // endIdle ends a run that has only waited for some time, unless it has to stay. It returns the time until it can tell, or 0.
 func (r *Run) endIdle() (wait time.Duration) {
 	r.mu.Lock()
-	since, mayStay := r.since, r.mayHaveSpawned
+	since, mayStay := r.since, r.mayHaveSpawned && !r.isExact()
 	r.mu.Unlock()
 	var blocked sighting
 	if places := r.process.Places; mayStay && !places.isCrowded() {
@@ -216,7 +218,7 @@ func (r *Run) interrupt() {
 	}
 	r.mu.Unlock()
 	if found {
-		_ = r.commit("", r.awakeChanges) // the move must not fail because of that
+		_ = r.commit(r.awakeChanges) // the move must not fail because of that
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
 )
 
 // This file decides what the deletion of an actor does to its tasks. It ends timers and running processes, and removes the dead letters that are
@@ -74,6 +75,7 @@ func (r Rules) Clear(turn *journal.Write, keep Keep) (Cleared, *rpc.Failure) {
 // divide returns the changes that put the dead letters and processes again which stay, and describes the others. The turn has ended
 // those that it has changed.
 func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Change, cleared Cleared, _ *rpc.Failure) {
+	var notices process.Notices
 	bytes := 0
 	cleared.Unhandled = r.Journal.Counts().Archived
 	for number, row := range r.Journal.DeadLetters {
@@ -84,6 +86,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 			kept, bytes = append(kept, put), bytes+proto.Size(row)
 		default:
 			cleared.Unhandled++
+			r.Processes.NoteDeleted(r.Key, number, row, r.Journal, &notices)
 			if to, _ := r.Outbox.Shard.Receiver(row.GetMessage()); journal.KeepsNumber(row) {
 				cleared.Numbers = append(cleared.Numbers, outbox.Reservation{To: to, Sequence: number})
 			}
@@ -94,11 +97,13 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 		isNext[number] = r.Journal.Queue(row.GetMessage().GetMethod()) == nil
 	}
 	for number, row := range r.Journal.Processes {
-		waits := !r.hasBegun(number, row) && !isOfTimer(row, allTimers)
+		isDropped := slices.ContainsFunc(changes, func(c journal.Change) bool { return c.EndsProcess() && c.IsAboutSame(journal.RemoveProcess(number)) })
+		waits := !r.hasBegun(number, row) && !isOfTimer(row, allTimers) && !isDropped && row.GetMessage().GetMethod() != process.NoticeMethod
 		if waits && !isNext[number] && keep == KeepAccepted {
 			kept, bytes = append(kept, journal.PutProcess(number, row)), bytes+proto.Size(row)
 			continue
 		}
+		r.Processes.NoteDeleted(r.Key, number, row, r.Journal, &notices)
 		if cleared.Processes = append(cleared.Processes, number); waits {
 			cleared.Unhandled++
 		}
@@ -109,7 +114,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 			"end its waiting processes with \"cajun processes cancel\"",
 			r.Kind, len(kept), bytes, maxKept, maxKeptBytes)
 	}
-	return kept, cleared, nil
+	return append(kept, r.Processes.Post(notices)...), cleared, nil
 }
 
 // hasBegun reports whether the code of a process runs, or has left a trace.
@@ -117,5 +122,6 @@ func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
 	for range r.Journal.Steps(number) {
 		return true
 	}
-	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || r.Processes.Runs(r.Key, number)
+	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetContinuations() > 0 || row.GetCancelledNanos() != 0 ||
+		r.Processes.Runs(r.Key, number)
 }

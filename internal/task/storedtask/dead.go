@@ -106,17 +106,24 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 	case journal.KeepsNumber(row): // because the receiver may know it
 		r.sendAgain(d, number, &statev1.StoredTask{Message: m, Retry: &statev1.RetryState{Maybe: row.GetRetry().GetMaybe()}})
 	default:
-		reserved := out.Sequencer.Reserve(to)
-		d.after = append(d.after, func(err error) {
-			if errors.Is(err, ErrNotStaged) {
-				out.Sequencer.Finish(to, reserved.Sequence)
-			} else if err != nil {
-				out.Unconfirmed(r.Key, []outbox.Reservation{reserved})
-			}
-		})
-		r.sendAgain(d, reserved.Sequence, &statev1.StoredTask{Message: m})
+		r.sendNew(d, m)
 	}
 	return nil
+}
+
+// sendNew is sendAgain for a message that gets a new number.
+func (r Rules) sendNew(d *DeadChanges, m *statev1.Message) {
+	out := r.Outbox
+	to, _ := out.Shard.Receiver(m)
+	reserved := out.Sequencer.Reserve(to)
+	d.after = append(d.after, func(err error) {
+		if errors.Is(err, ErrNotStaged) {
+			out.Sequencer.Finish(to, reserved.Sequence)
+		} else if err != nil {
+			out.Unconfirmed(r.Key, []outbox.Reservation{reserved})
+		}
+	})
+	r.sendAgain(d, reserved.Sequence, &statev1.StoredTask{Message: m})
 }
 
 // sendAgain stores a message to another actor, and delivers it after the commit.

@@ -60,9 +60,11 @@ func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then fun
 	j, number := r.Journal, task.Sequence
 	row, dead := j.Process(number), j.Dead(number)
 	switch {
-	case row == nil && dead.GetStartedNanos() == 0:
+	case row == nil && dead.GetStartedNanos() == 0, row.GetMessage().GetMethod() == process.NoticeMethod:
 	case task.Kind == link.TaskAllowSteps:
 		changes, fail = r.Processes.Allow(number, cmp.Or(row, dead), j)
+	case task.Kind == link.TaskCompensateProcess:
+		changes, then = r.Processes.Compensate(number, cmp.Or(row, dead), j), ifStored(func() { r.Processes.NoteCancelled(r.Key, number) })
 	case row == nil && task.Kind == link.TaskCancelProcess:
 		changes, then = r.cancelProcess(number, dead)
 		changes = append(changes, journal.RemoveDead(number))

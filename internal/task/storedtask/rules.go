@@ -4,6 +4,7 @@
 //   - add.go adds a message or a timer that is for the actor itself, within the limits of limits.go.
 //   - attempt.go removes a task after its attempt, plans a retry, or makes it a dead letter.
 //   - operator.go pauses and cancels, and dead.go resends and discards.
+//   - child.go cancels processes, and passes the answers of children to their parents.
 //   - queue.go and unschedule.go decide what failures, Unschedule and deletions do to the elements of queues.
 package storedtask
 

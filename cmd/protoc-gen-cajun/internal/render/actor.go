@@ -27,6 +27,8 @@ type shape struct {
 
 func shapeOf(m *schema.Method) shape {
 	switch {
+	case m.Process && !m.OneWay:
+		return shape{"NewMethod", "HandleProcessWithReply", "Call", "reply, err"}
 	case m.Process:
 		return shape{"NewOneWay", "HandleProcess", "Send", "err"}
 	case m.OneWay:

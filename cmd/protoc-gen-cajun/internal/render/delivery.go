@@ -11,6 +11,9 @@ import (
 func deliveryComment(a *schema.Actor, m *schema.Method) string {
 	level := a.EffectiveDelivery(m)
 	switch {
+	case m.Process && !m.OneWay:
+		return "The method starts a process, which runs beside the actor, and returns its reply. If the call ends before, the process " +
+			"goes on, and a call with the same idempotency key waits for it again. Another process uses [cajun.Await]. A handler cannot call it."
 	case m.Queue != nil:
 		return queueComment(m)
 	case m.Process:

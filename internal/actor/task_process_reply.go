@@ -1,0 +1,212 @@
+package actor
+
+import (
+	"bytes"
+	"sync"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file lets callers wait for the reply of a process, and handlers cancel the processes of their actor.
+//
+// The turn of such a call stores the start of the process with the key of the call, and no reply. The call then waits beside the actor.
+// The end of the process stores the reply under that key. So a repeat of the call finds the reply, or else the process.
+
+const (
+	// maxAwaitTime is how long one attempt of a call waits. Its caller then makes another one, which shows that it is still there.
+	maxAwaitTime = 30 * time.Second
+	// maxAwaitingCalls bounds the attempts that wait on a node.
+	maxAwaitingCalls = 1 << 16
+	// maxAwaitedLine is how many processes of one method with a reply an actor has at most. It leaves room for those of other methods.
+	maxAwaitedLine = storedtask.MaxProcesses / 4 * 3
+)
+
+// awaitsProcess reports whether the caller waits for the reply of a process.
+func (c *call) awaitsProcess() bool {
+	return c.method.process != nil && c.method.spec.Replies() && c.task.Kind == link.TaskCall && c.origin == originCaller
+}
+
+// prepareAwait gives a call of a process with a reply an idempotency key, unless it has one.
+func (c *call) prepareAwait() *rpc.Failure {
+	switch {
+	case c.transaction != nil || len(c.Chain) > 0:
+		return rpc.HandlerAwaitsProcess(c.method.spec)
+	case c.CallID.IsZero():
+		return rpc.Refuse(connect.CodeInvalidArgument, "%s is a process, and needs an EXACTLY_ONCE call", c.method.spec.Path())
+	case c.CallID.Key == "":
+		c.CallID, c.extras().watermark = guarantee.CallID{Key: "cajun call " + c.CallID.String()}, 0
+	}
+	c.Level, c.inline = guarantee.ExactlyOnce, false
+	return nil
+}
+
+// awaiter returns who waits for the process that the call starts, or nil.
+func (c *call) awaiter() *statev1.Awaiter {
+	switch {
+	case c.awaitsProcess():
+		return &statev1.Awaiter{CallKey: c.CallID.Key, Method: c.method.identity(), RequestHash: c.hash}
+	case c.method.spec.Replies():
+		return process.DecodeAwaiter(c.Headers[process.AwaiterHeader])
+	}
+	return nil
+}
+
+// attach lets a repeated call wait for the process that an earlier one has started, and reports whether there is one. The caller holds
+// d.participant.
+func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
+	r := d.tasks()
+	isOwn := func(a *statev1.Awaiter) bool {
+		return a.GetCallKey() == c.CallID.Key && r.IsSameMethod(a.GetMethod(), c.method.identity())
+	}
+	first := r.FindAnswer(isOwn)
+	for _, name := range append([]string{c.method.identity()}, c.method.otherNames()...) {
+		for _, number := range d.journal.Line(name) {
+			if a := d.journal.Process(number).GetAwaiter(); isOwn(a) {
+				first = a
+			}
+		}
+	}
+	if first == nil {
+		return false, nil
+	}
+	if hash, _ := journal.RequestHash(first.GetMethod(), c.req); !bytes.Equal(hash, first.GetRequestHash()) {
+		return true, anotherRequest(c.CallID)
+	}
+	c.beginAwait()
+	return true, nil
+}
+
+// roomToAwait refuses one more process of a method with a reply. The caller holds d.participant.
+func (c *call) roomToAwait(d *durable, method string) *rpc.Failure {
+	most := maxAwaitedLine
+	if limit := int(c.method.queue.Rules.GetMaxLength()); limit > 0 {
+		most = min(most, limit)
+	}
+	if len(d.journal.Line(method)) < most {
+		return nil
+	}
+	return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process was not started, because %s has %d of them that run or wait: "+
+		"try again later, or use more actors", c.method.spec.Path(), most)
+}
+
+// awaitedID identifies the callers of one process in a shard.
+type awaitedID struct{ key, method, callKey string }
+
+// awaitedReply is what they wait for.
+type awaitedReply struct {
+	id awaitedID
+	// calls counts them. reply is set before done is closed.
+	calls int
+	reply *statev1.Reply
+	done  chan struct{}
+}
+
+// awaitedReplies has the replies that calls to a shard wait for.
+type awaitedReplies struct {
+	mu   sync.Mutex
+	byID map[awaitedID]*awaitedReply
+}
+
+// beginAwait is called in the turn of a call, so that it misses no reply. endAwait must follow.
+func (c *call) beginAwait() {
+	if c.awaitedReply != nil { // an interceptor has called the handler again
+		return
+	}
+	all, id := &c.activation.shard.awaited, awaitedID{c.activation.self.key, c.method.identity(), c.CallID.Key}
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.byID == nil {
+		all.byID = make(map[awaitedID]*awaitedReply)
+	}
+	if all.byID[id] == nil {
+		all.byID[id] = &awaitedReply{id: id, done: make(chan struct{})}
+	}
+	c.awaitedReply = all.byID[id]
+	c.awaitedReply.calls++
+}
+
+func (c *call) endAwait() {
+	w := c.awaitedReply
+	if w == nil {
+		return
+	}
+	all := &c.activation.shard.awaited
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if c.awaitedReply, w.calls = nil, w.calls-1; w.calls == 0 && all.byID[w.id] == w {
+		delete(all.byID, w.id)
+	}
+}
+
+// replied passes a stored reply to the calls that wait for it.
+func (a *activation) replied(to *statev1.Awaiter, reply *statev1.Reply) {
+	all, id := &a.shard.awaited, awaitedID{a.self.key, to.GetMethod(), to.GetCallKey()}
+	if m := a.shard.kind.methods[id.method]; m != nil {
+		id.method = m.identity()
+	}
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if w := all.byID[id]; w != nil {
+		w.reply = reply
+		close(w.done)
+		delete(all.byID, id)
+	}
+}
+
+// answerWhenEnded is answer for a call whose process has started.
+func (c *call) answerWhenEnded() {
+	s, w, entry := c.activation.shard, c.awaitedReply, c.entry
+	if c.entry = nil; entry != nil {
+		entry.Leave()
+	}
+	s.node.Tasks.Go(func() {
+		wait := maxAwaitTime
+		if s.node.awaitingCalls.Add(1) > maxAwaitingCalls {
+			wait = 0
+		} else if !c.turn.deadline.IsZero() {
+			wait = min(wait, time.Until(c.turn.deadline))
+		}
+		defer s.node.awaitingCalls.Add(-1)
+		timer := time.NewTimer(wait)
+		defer timer.Stop()
+		r := rpc.Failed(rpc.Lost("the process has started and goes on: call again with the same idempotency key to get its reply"))
+		select {
+		case <-w.done:
+			r = storedResult(w.reply)
+		case <-timer.C:
+		case <-s.ctx.Done():
+		}
+		c.endAwait()
+		c.answer(r)
+	})
+}
+
+// cancelProcesses adds a request to cancel processes of the actor itself to the effects of its turn. e.mu is held.
+func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
+	m, _ := request.(*statev1.Message)
+	q, d := new(statev1.ChildRequest), e.durable
+	if err := proto.Unmarshal(m.GetPayload(), q); err != nil {
+		return rpc.Unreadable(err)
+	}
+	var w journal.Write
+	d.participant.Lock()
+	// The turn of a process writes its row again.
+	d.tasks().Cancel(&w, q, c.origin == originProcess || c.sort() == hookTurn || len(e.changes) > storedtask.MaxSends/2)
+	d.participant.Unlock()
+	e.changes = append(e.changes, w.Changes...)
+	c.turn.mu.Lock()
+	defer c.turn.mu.Unlock()
+	c.turn.afterCommit = append(c.turn.afterCommit, func() { w.Callback()(nil) })
+	return nil
+}

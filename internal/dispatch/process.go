@@ -1,0 +1,92 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"reflect"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/feature/notices"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file starts the children of processes, and cancels processes.
+
+// StartChild returns the function that starts a process for a step. f only calls method, which is that of a Pid.
+func StartChild(method any, f func(context.Context) error) process.Start {
+	return func(ctx context.Context, awaiter string) (*statev1.Child, error) {
+		c, err := captureValue(ctx, method, f)
+		if err != nil {
+			return nil, process.Mistake("Await got a function that is no method of a Pid: pass the method itself, such as pid.Research")
+		}
+		if c.spec.Start == nil {
+			return nil, process.Mistake("%s is no process with a reply: call it in a Turn or a Step", c.spec.Path())
+		}
+		d, o, err := newCall(WithHeader(ctx, process.AwaiterHeader, awaiter), c.pid, c.spec.Start, c.req, link.TaskAccept)
+		if err != nil {
+			return nil, process.Mistake("%w", err)
+		}
+		defer d.recycle(o)
+		o.Task.Kind = link.TaskAccept
+		if _, err := d.call(ctx, o); err != nil {
+			return nil, finalIfLasting(err)
+		}
+		if !o.passedOn {
+			return nil, process.Mistake("an outbound interceptor has not passed the start of %s on: return what next returned, or an error", c.spec.Path())
+		}
+		return &statev1.Child{Kind: o.Kind, Key: o.Key, Method: c.spec.Name}, nil
+	}
+}
+
+// finalIfLasting makes an error the result of its step if another attempt would end in the same way.
+func finalIfLasting(err error) error {
+	switch code := connect.CodeOf(err); {
+	case code == connect.CodeInvalidArgument, code == connect.CodePermissionDenied, code == connect.CodeUnauthenticated, errors.Is(err, rpc.ErrTooLarge):
+		return process.NewFinal(err)
+	}
+	return err
+}
+
+// Cancel cancels the processes of a method of a Pid. If ctx has an idempotency key, it only cancels the one of that call.
+func Cancel(ctx context.Context, method any) error {
+	options := callOptionsFrom(ctx)
+	q := &statev1.ChildRequest{Cancels: true}
+	key := options.key
+	options.key = nil
+	ctx = options.in(ctx)
+	c, ok := captureAny(ctx, method)
+	switch {
+	case !ok:
+		return rpc.Refuse(connect.CodeInvalidArgument, "Cancel got no method of a Pid: pass the method itself, such as pid.Fulfil").Err()
+	case key != nil && c.spec.Start == nil:
+		return rpc.Refuse(connect.CodeInvalidArgument, "nothing was cancelled, because only a process with a reply keeps the key of its "+
+			"call, and %s is none: leave out the idempotency key to cancel all its processes", c.spec.Path()).Err()
+	case key != nil:
+		if fail := (&callKey{key: key.key}).bind(""); fail != nil {
+			return fail.Err()
+		}
+		q.Awaiter = &statev1.Awaiter{CallKey: key.key}
+	}
+	q.Method = queueName(Queue{c.pid, c.spec})
+	_, err := c.pid.invokeTask(ctx, rpc.TaskMethod(c.spec.Kind), notices.Request(q), link.Task{Kind: link.TaskChildRequest})
+	return err
+}
+
+// captureAny is captureValue for a method of any shape.
+func captureAny(ctx context.Context, method any) (captured, bool) {
+	t := reflect.TypeOf(method)
+	if t == nil || t.Kind() != reflect.Func || t.NumIn() != 2 || t.In(0) != reflect.TypeFor[context.Context]() ||
+		t.In(1).Kind() != reflect.Pointer || !t.In(1).Implements(reflect.TypeFor[proto.Message]()) {
+		return captured{}, false
+	}
+	c, err := captureValue(ctx, method, func(ctx context.Context) error {
+		reflect.ValueOf(method).Call([]reflect.Value{reflect.ValueOf(ctx), reflect.New(t.In(1).Elem())})
+		return nil
+	})
+	return c, err == nil
+}

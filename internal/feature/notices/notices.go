@@ -1,0 +1,147 @@
+// Package notices sends what processes have to tell each other and their callers: how one has ended, and that one is cancelled.
+//
+// Any write can end a process, and most of them cannot send messages. So it only adds a row with process.Notices, which the job of this
+// package sends, mostly within the same commit. A parent gets a message. Callers get a stored reply under their idempotency key.
+package notices
+
+import (
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
+)
+
+// maxRows is the number of rows that one step of the job changes at most, and maxMessages that of the messages of one write.
+const maxRows, maxMessages = 256, storedtask.MaxSends / 4
+
+// Replied is called when the reply for the callers of a process is stored.
+type Replied func(to *statev1.Awaiter, reply *statev1.Reply)
+
+// Send returns the job that sends notices. of returns the function for the callers of an actor.
+func Send(of func(feature.Actor) Replied) feature.Job {
+	return feature.Job{Name: "notices of processes", Sort: feature.Urgent,
+		Due: func(j *journal.Actor) feature.Due { return feature.DueIf(len(j.Line(process.NoticeMethod)) > 0) },
+		Step: func(a feature.Actor) error {
+			for i, blocked := 0, 0; i < maxRows; i++ {
+				line := a.Journal().Line(process.NoticeMethod)
+				if blocked >= len(line) && blocked > 0 {
+					return feature.Pause(time.Second) // the outbox is full
+				} else if blocked >= len(line) {
+					break
+				}
+				if w := sendSome(a.Tasks(), line[blocked], of(a)); !w.ChangesItems() {
+					blocked++
+				} else if a.Submit(w) != nil {
+					break
+				}
+			}
+			return nil
+		}}
+}
+
+// sendSome returns the write that sends the first notices of a row. It has no changes if these have to wait.
+func sendSome(r storedtask.Rules, number uint64, replied Replied) journal.Write {
+	w, row := journal.Write{Cause: journal.ByUpkeep, Wakes: true}, r.Journal.Process(number)
+	answers, requests := row.GetAnswers(), row.GetChildRequests()
+	switch {
+	case len(answers) > 0 && answers[0].GetAwaiter().GetCallKey() != "":
+		reply(&w, answers[0], replied)
+		answers = answers[1:]
+	case len(requests) > 0 && requests[0].GetKind() == "":
+		r.Cancel(&w, requests[0], false)
+		requests = requests[1:]
+	case r.RoomInOutbox(maxMessages) != nil:
+		return w
+	case len(answers) > 0:
+		for n := 0; n < maxMessages && len(answers) > 0 && answers[0].GetAwaiter().GetCallKey() == ""; n, answers = n+1, answers[1:] {
+			to := answers[0].GetAwaiter()
+			r.Send(&w, message(to.GetKind(), to.GetKey(), link.TaskAnswer, to, answers[0]))
+		}
+	default:
+		for n := 0; n < maxMessages && len(requests) > 0 && requests[0].GetKind() != ""; n, requests = n+1, requests[1:] {
+			request(r, &w, proto.CloneOf(requests[0]))
+		}
+	}
+	if len(answers)+len(requests) == 0 {
+		w.Change(journal.RemoveProcess(number))
+	} else {
+		w.Change(journal.PutProcess(number, &statev1.StoredTask{Message: row.GetMessage(), StartedNanos: row.GetStartedNanos(),
+			Answers: answers, ChildRequests: requests}))
+	}
+	return w
+}
+
+// reply lets a write store an answer as the reply to a call.
+func reply(w *journal.Write, a *statev1.Answer, replied Replied) {
+	to, stored := a.GetAwaiter(), &statev1.Reply{RequestHash: a.GetAwaiter().GetRequestHash(), Payload: a.GetPayload(), Failure: proto.CloneOf(a.GetFailure())}
+	if f := stored.GetFailure(); f != nil {
+		f.Causes, f.Outcome = nil, uint32(rpc.EncodeOutcome(guarantee.Answered))
+	}
+	w.Call, w.Method, w.Reply = guarantee.CallID{Key: to.GetCallKey()}, to.GetMethod(), stored
+	w.OnStored(func() { replied(to, stored) })
+}
+
+// request lets a write send a request to a child, and modifies it. A start that has failed and is retried could come after a
+// cancellation, so the write drops it.
+func request(r storedtask.Rules, w *journal.Write, q *statev1.ChildRequest) {
+	dead, isOnItsWay := r.FindMessage(link.TaskDeliver, q.GetAwaiter())
+	if dead != 0 && q.GetCancels() {
+		if dropped, fail := r.ChangeDeadLetters(link.TaskDiscard, []uint64{dead}, nil); fail == nil {
+			w.Change(dropped.Changes...)
+			w.Then(dropped.After)
+			isOnItsWay = false
+		}
+	}
+	q.IsDelivered = !isOnItsWay
+	r.Send(w, message(q.GetKind(), q.GetKey(), link.TaskChildRequest, q.GetAwaiter(), q))
+}
+
+// message returns a message between a step and its child.
+func message(kind, key string, task link.TaskKind, step *statev1.Awaiter, content proto.Message) *statev1.Message {
+	payload, _ := proto.Marshal(Request(content)) // it has only bytes
+	return &statev1.Message{Kind: kind, Key: key, Method: rpc.TaskMethodName, Task: uint32(task), Level: uint32(guarantee.ExactlyOnce),
+		Payload: payload, Headers: map[string]string{process.AwaiterHeader: process.EncodeAwaiter(step)}}
+}
+
+// Request returns the request of a task with an Answer or a ChildRequest.
+func Request(content proto.Message) *statev1.Message {
+	payload, _ := proto.MarshalOptions{Deterministic: true}.Marshal(content) // its texts were stored or checked before
+	return &statev1.Message{Payload: payload}
+}
+
+// Requests returns the requests that receive notices. fetch brings a process into memory if it is in the archive.
+func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure) feature.Requests {
+	return feature.Requests{
+		link.TaskAnswer: {Change: func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
+			answer := new(statev1.Answer)
+			if err := proto.Unmarshal(c.Payload, answer); err != nil {
+				return rpc.Unreadable(err)
+			}
+			if parent := answer.GetAwaiter().GetProcess(); a.Journal().Process(parent) == nil {
+				if fail := fetch(a, parent); fail != nil {
+					return fail
+				}
+			}
+			w.Cause, w.UseReserve = journal.ByRequest, true
+			a.Tasks().TakeAnswer(w, answer)
+			return nil
+		}},
+		link.TaskChildRequest: {Change: func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
+			q := new(statev1.ChildRequest)
+			if err := proto.Unmarshal(c.Payload, q); err != nil {
+				return rpc.Unreadable(err)
+			}
+			w.Cause, w.UseReserve = journal.ByRequest, true
+			a.Tasks().Cancel(w, q, false)
+			return nil
+		}},
+	}
+}

@@ -1,0 +1,134 @@
+package process
+
+import (
+	"fmt"
+	"strconv"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file waits for all of several branches.
+
+// All runs the branches in their order, at most limit at the same time, or all if that is 0. It returns the first error, after it has
+// cancelled the other branches.
+func (b *Branch) All(name string, limit int, branches []func(*Branch) error) (failure error) {
+	s, hasRun := b.newStep(name, statev1.Step_KIND_ALL, nil), false
+	run := func(s *step) (ok bool) {
+		hasRun = true
+		failure, ok = s.runAll(limit, branches)
+		return ok
+	}
+	if _, err := s.do(run); err != nil {
+		return ErrRunEnded
+	}
+	if !hasRun && !run(s) {
+		_, _ = s.leave()
+		return ErrRunEnded
+	}
+	return failure
+}
+
+// runAll runs the branches of an All, whose result may be stored. It returns false if the run ends, or the branch around is cancelled.
+func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error, ok bool) {
+	r := s.run
+	if limit < 0 {
+		r.finish(Mistake("the limit of the step %q is %d: give All a positive one, or 0 for none", s.name, limit))
+		return nil, false
+	}
+	g := s.newGroup(s.role)
+	defer g.close()
+	defer s.enterAll()()
+	lanes, ok := s.runLanes(g, limit, branches)
+	if !ok {
+		return nil, false
+	}
+	isWhole := len(lanes) == len(branches)
+	r.mu.Lock()
+	for _, b := range lanes {
+		isWhole = isWhole && b.hasReturned && b.result == nil
+		s.last = max(s.last, b.last)
+		s.adopt(b)
+	}
+	r.mu.Unlock()
+	failed, hasFailed := s.failedLane()
+	switch isStored := s.row.GetEndedNanos() != 0; {
+	case hasFailed && failed < len(lanes) && lanes[failed].result != nil:
+		failure = lanes[failed].result
+	case !isWhole && s.isLost():
+		return nil, false
+	case hasFailed, !isWhole:
+		r.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code", s.name))
+		return nil, false
+	case !isStored && !s.isPast:
+		s.save(s.ended(nil, nil)) // each run finds that again, so it needs no commit
+	}
+	s.settle(nil)
+	return failure, true
+}
+
+// enterAll is called before an All starts its branches, and its result after their end.
+func (s *step) enterAll() (exit func()) {
+	r := s.run
+	s.beginBranches()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.hasLanes = true
+	if !s.role.isOwn() {
+		return func() {}
+	}
+	s.inAll++
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		s.inAll--
+	}
+}
+
+// failedLane returns the number of the branch whose error is the stored result of an All.
+func (s *step) failedLane() (index int, hasFailed bool) {
+	index, err := strconv.Atoi(string(s.row.GetValue()))
+	return index, err == nil
+}
+
+// runLanes returns the branches that have begun, after their compensations. Only one that returns nil makes room for the next one, also
+// after a cancellation. So a later run enters each branch that may have begun an attempt.
+func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (lanes []*Branch, ok bool) {
+	failed, hasFailed := s.failedLane()
+	if hasFailed {
+		g.cancel()
+	}
+	room, begun := limit, max(s.storedLanes(), failed+1) // a deployment may have lowered the limit
+	for {
+		for len(lanes) < len(branches) && (limit == 0 || room > 0 || len(lanes) < begun && g.over.Err() != nil) {
+			b := g.add(s, len(lanes))
+			b.isLane, b.isChosen = true, s.row.GetEndedNanos() != 0 && !hasFailed
+			g.start(b, branches[len(lanes)])
+			lanes, room = append(lanes, b), room-1
+		}
+		switch b := g.nextIfAny(); {
+		case b == nil:
+			return lanes, g.goesOn()
+		case b.isShield():
+		case b.hasReturned && b.result == nil:
+			room++
+		default:
+			if b.hasReturned && s.row.GetEndedNanos() == 0 && !s.isLost() {
+				if s.run.search != nil || !s.decide(b.index) {
+					return nil, false
+				}
+				hasFailed = true
+				g.cancel()
+			}
+			if b.hasFailed() {
+				g.compensate(b)
+			}
+		}
+	}
+}
+
+// storedLanes returns the number of the branches up to the last one with a stored step.
+func (s *step) storedLanes() int {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	return s.run.lanes.counts[s.name]
+}

@@ -1,0 +1,237 @@
+package process
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/nanos"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file has the step that starts another process, its child, and waits for the reply.
+//
+// One turn stores the step and the message that starts the child. The end of the child sends an answer, which the actor stores as the
+// result of the step. So neither needs a run. A node of v0.4.0 or a restore can end a child without an answer, so the step
+// asks for it from time to time.
+
+// AwaiterHeader is the header of the messages between a step and its child. Its value is the result of EncodeAwaiter.
+const AwaiterHeader = "cajun-awaiter"
+
+// EncodeAwaiter returns an awaiter as text.
+func EncodeAwaiter(a *statev1.Awaiter) string {
+	encoded, _ := proto.MarshalOptions{Deterministic: true}.Marshal(a) // its texts are keys and names, which are UTF-8
+	return base64.RawStdEncoding.EncodeToString(encoded)
+}
+
+// DecodeAwaiter returns the step that a text names, or nil.
+func DecodeAwaiter(text string) *statev1.Awaiter {
+	a := new(statev1.Awaiter)
+	if encoded, err := base64.RawStdEncoding.DecodeString(text); err != nil || proto.Unmarshal(encoded, a) != nil || a.GetStep() == "" {
+		return nil
+	}
+	return a
+}
+
+// awaiter returns the part of an awaiter that names a process.
+func (s *Processes) awaiter(key string, number uint64) *statev1.Awaiter {
+	return &statev1.Awaiter{Kind: s.Kind, Key: key, Process: number}
+}
+
+// requestAbout returns the request of a step about its child.
+func requestAbout(parent *statev1.Awaiter, step string, child *statev1.Child, cancels bool) *statev1.ChildRequest {
+	a := proto.CloneOf(parent)
+	a.Step, a.StartedNanos = step, child.GetStartedNanos()
+	return &statev1.ChildRequest{Kind: child.GetKind(), Key: child.GetKey(), Awaiter: a, Cancels: cancels}
+}
+
+// Start sends the message that starts a child, in the turn of ctx. The message has AwaiterHeader with this value.
+type Start func(ctx context.Context, awaiter string) (*statev1.Child, error)
+
+// Await starts a child, and passes its reply to read.
+func (b *Branch) Await(name string, start Start, read Read) error {
+	row, err := b.newStep(name, statev1.Step_KIND_CALL, read).do(func(s *step) bool { return s.await(start) })
+	return cmp.Or(err, b.run.errorOf(name, row))
+}
+
+// await is the work of Await. After a cancellation it goes on until the child has ended, because that may have compensations.
+func (s *step) await(start Start) bool {
+	r, own := s.run, s.Branch
+	defer s.moveTo(own)
+	for s.row.GetEndedNanos() == 0 {
+		child, isDue := s.row.GetChild(), r.process.Clock.Now() >= s.row.GetDueNanos()
+		isStarted, isCancelled := child != nil && !child.GetIsPostponed(), own.isLost()
+		if isCancelled && isStarted && s.Branch == own {
+			s.moveTo(own.newShield())
+		}
+		ok := true
+		switch {
+		case r.search != nil, isCancelled && !isStarted:
+			return false
+		case !isStarted && isDue:
+			ok = s.attempts(func() bool { return s.startChild(start) })
+		case isStarted && (isDue || isCancelled && !s.row.GetIsCancelled()):
+			ok = s.askChild(isCancelled)
+		default:
+			ok = s.awaitAnswer()
+		}
+		if !ok && (r.hasEnded() || !own.isLost() || r.ctx.Err() != nil) {
+			return false
+		}
+	}
+	return true
+}
+
+// moveTo lets a step belong to another branch.
+func (s *step) moveTo(b *Branch) {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	if s.run.over == nil {
+		s.Branch = b
+	}
+}
+
+// nextQuestion returns when a step asks for a child that it has started at this time.
+func nextQuestion(started, now int64) int64 {
+	return nanos.Add(now, min(max(7*time.Duration(min(now-started, int64(24*time.Hour))), 10*time.Minute), 24*time.Hour))
+}
+
+// startChild is one attempt to store the start of the child.
+func (s *step) startChild(start Start) bool {
+	r, p := s.run, s.run.process
+	var next *statev1.Step
+	err := r.commitStep(s, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+		if next = a.Step(p.number, s.name); next.GetChild().GetStartedNanos() > s.began {
+			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
+		}
+		if s.isCancelledIn(a, row) {
+			return nil, errCut
+		}
+		r.mu.Lock()
+		now := r.nextTime()
+		r.mu.Unlock()
+		about := requestAbout(p.awaiter(p.key, p.number), s.name, &statev1.Child{StartedNanos: now}, false)
+		var child *statev1.Child
+		var err error
+		if runInTurn(func() { child, err = start(ctx, EncodeAwaiter(about.GetAwaiter())) }); err != nil {
+			return nil, err
+		}
+		if child.GetKind() == p.Kind && child.GetKey() == p.key && child.GetMethod() == r.method.Spec.Name {
+			return nil, Mistake("the child has the same actor and method, so it would wait for its parent: use another actor, or Continue")
+		}
+		next, child.StartedNanos = proto.CloneOf(s.row), now
+		next.Child, next.Retry, next.DueNanos = child, nil, nextQuestion(now, now)
+		return r.progressChanges(a, row, s.name, next)
+	})
+	if err != nil {
+		return s.conclude(nil, err)
+	}
+	s.noteStored(next)
+	return true
+}
+
+// noteStored replaces the row of a step by the stored one.
+func (s *step) noteStored(row *statev1.Step) {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.unsaved, s.name)
+	s.row, r.steps[s.name], r.isAsleep = row, row, false
+}
+
+// askChild cancels the child, or asks whether it still exists.
+func (s *step) askChild(cancels bool) bool {
+	r, p := s.run, s.run.process
+	var next *statev1.Step
+	err := r.insist("the request to a child", func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+		if next = a.Step(p.number, s.name); next.GetEndedNanos() != 0 || next.GetChild().GetIsPostponed() {
+			return nil, nil
+		}
+		next = proto.CloneOf(next)
+		next.IsCancelled, next.DueNanos = cancels, nextQuestion(next.GetChild().GetStartedNanos(), p.Clock.Now())
+		request := requestAbout(p.awaiter(p.key, p.number), s.name, next.GetChild(), cancels)
+		changes := append(p.Post(Notices{Requests: []*statev1.ChildRequest{request}}), journal.PutStep(p.number, s.name, &statev1.StoredTask{Step: next}))
+		return append(changes, Wake(p.number, row, 0)...), nil
+	})
+	if err == nil {
+		s.noteStored(next)
+	}
+	return s.succeeded(err)
+}
+
+// Wake returns the change that ends the sleep of a process, and its pause after a failure if now is not 0.
+func Wake(number uint64, row *statev1.StoredTask, now int64) []journal.Change {
+	retries := now != 0 && row.GetRetry().GetRetryNanos() > now
+	if !retries && row.GetWaitsNanos() == 0 {
+		return nil
+	}
+	row = proto.CloneOf(row)
+	if row.WaitsNanos = 0; retries {
+		row.Retry.RetryNanos = now
+	}
+	return []journal.Change{journal.PutProcess(number, row)}
+}
+
+// arrival is where the answer of a child meets the step that waits for it.
+type arrival struct {
+	// row is the step with the answer, or nil. arrived is closed when it is set.
+	row     *statev1.Step
+	arrived chan struct{}
+}
+
+// arrivalOf returns the arrival of a step. p.mu is held.
+func (p *process) arrivalOf(step string) *arrival {
+	if p.arrivals == nil {
+		p.arrivals = make(map[string]*arrival)
+	}
+	if p.arrivals[step] == nil {
+		p.arrivals[step] = &arrival{arrived: make(chan struct{})}
+	}
+	return p.arrivals[step]
+}
+
+// NoteAnswer gives the run of a process a step whose answer is stored.
+func (s *Processes) NoteAnswer(to *statev1.Awaiter, row *statev1.Step) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.byKey[to.GetKey()][to.GetProcess()]; p != nil && p.run != nil {
+		a := p.arrivalOf(to.GetStep())
+		if a.row == nil {
+			close(a.arrived)
+		}
+		a.row = row
+	}
+}
+
+// awaitAnswer returns true when the step has an answer or is due, and false when its run or its branch has ended.
+func (s *step) awaitAnswer() bool {
+	r, p := s.run, s.run.process
+	p.mu.Lock()
+	a := p.arrivalOf(s.name)
+	p.mu.Unlock()
+	goesOn := s.awaitChange(a.arrived)
+	if r.hasEnded() {
+		return false // the answer is left for the next run
+	}
+	p.mu.Lock()
+	row := a.row
+	delete(p.arrivals, s.name)
+	if row == nil {
+		p.arrivals[s.name] = a
+	}
+	p.mu.Unlock()
+	r.mu.Lock()
+	s.stopWaiting()
+	if s.setWorking(true); row != nil {
+		s.depart()
+	}
+	r.mu.Unlock()
+	if row.GetChild().GetStartedNanos() == s.row.GetChild().GetStartedNanos() {
+		s.noteStored(row)
+	}
+	return goesOn
+}

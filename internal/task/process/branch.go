@@ -1,0 +1,262 @@
+package process
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file has the branches of a run, and the goroutines that the run starts for them.
+
+// Branch is where steps begin: the code of a process in one run, a branch of First or All, or a compensation.
+type Branch struct {
+	run *Run
+	// over ends when the branch is cancelled, here or further outside. ctx also ends with the run.
+	over, ctx context.Context
+	// outer is the branch around this one, or nil. gate is nil unless First has yet to choose.
+	outer *Branch
+	gate  *gate
+	// first is the name of the First or All that has this branch as its number index, or empty.
+	first string
+	index uint32
+	// isChosen is true if the branch has returned in an earlier run, and that is stored.
+	isChosen bool
+	// isLane is true if the steps of the branch have an order of their own, see lane.go.
+	isLane bool
+	// isCompensation is true in a compensation and in all its branches. isPast is true if the compensations of the branch have ended in
+	// an earlier run.
+	isCompensation, isPast bool
+
+	// run.mu guards the other fields.
+	cancellation
+	// last is the time at which the latest step of the branch has got its result. result is what the branch has returned, if
+	// hasReturned is true.
+	last        int64
+	result      error
+	hasReturned bool
+	// hasArrived is true from arrive to depart.
+	hasArrived bool
+	// strand is that of the latest stored step that the goroutine of the branch has reached, or 0.
+	strand int64
+	// number stands for the number of that goroutine, or is 0.
+	number uint64
+	// inAll counts the calls of All that the goroutine of the branch is in.
+	inAll int
+}
+
+// Key returns the key of the actor.
+func (b *Branch) Key() string { return b.run.process.key }
+
+// Started returns the time at which the process was started, or the due time of its timer. It is the same in all runs.
+func (b *Branch) Started() time.Time { return time.Unix(0, b.run.row.GetStartedNanos()) }
+
+// Caller returns Options.Caller.
+func (b *Branch) Caller() any { return b.run.process.Caller }
+
+// noteResult notes the result of a step. A wait whose time is over has got it at its due time, also if no node ran then. r.mu is held.
+func (b *Branch) noteResult(s *statev1.Step) {
+	if s.GetElapsed() || s.GetKind() == statev1.Step_KIND_SLEEP {
+		b.last = max(b.last, s.GetDueNanos())
+	} else if s.GetKind() != statev1.Step_KIND_MARK {
+		b.last = max(b.last, s.GetEndedNanos())
+	}
+}
+
+// goroutine returns a number for the goroutine of the branch, which no goroutine of Go has. r.mu is held.
+func (b *Branch) goroutine() uint64 {
+	for b.number == 0 && b.outer != nil {
+		b = b.outer
+	}
+	return b.number
+}
+
+// isWithin reports whether the branch is another one, or is inside of it.
+func (b *Branch) isWithin(other *Branch) bool {
+	for ; b != nil && b != other; b = b.outer {
+	}
+	return b != nil
+}
+
+// branch returns a branch of a First or All, which is cancelled with the branch around it.
+func (s *step) branch(index int) *Branch {
+	return &Branch{run: s.run, over: s.over, ctx: s.ctx, outer: s.Branch, first: s.name, index: uint32(index), isLane: s.isLane,
+		isCompensation: s.isCompensation, isPast: s.isPast || s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating()}
+}
+
+// stuckTime is how long a run waits for one of its own goroutines that is outside of steps. It may be blocked at a channel.
+const stuckTime = time.Minute
+
+// group has the goroutines of the branches of one First or All, and of their compensations. One goroutine uses it.
+type group struct {
+	run *Run
+	// over and ctx are those of the branches. cancel ends both.
+	over, ctx context.Context
+	cancel    func()
+	// running has the branches whose end next has not returned.
+	running map[*Branch]bool
+	// isStuck is true if next has given up.
+	isStuck bool
+
+	// run.mu guards the other fields. ended has the branches that have ended, and wake a token after each of them.
+	rest  resting
+	ended []*Branch
+	wake  chan struct{}
+}
+
+// newGroup returns a group within a branch, for the goroutine with this role. The caller calls close.
+func (b *Branch) newGroup(r role) *group {
+	g := &group{run: b.run, running: make(map[*Branch]bool), rest: resting{isOwn: r.isOwn()}, wake: make(chan struct{}, 1)}
+	var endOver context.CancelFunc
+	var endCtx context.CancelCauseFunc
+	g.over, endOver = context.WithCancel(b.over)
+	g.ctx, endCtx = context.WithCancelCause(b.ctx)
+	g.cancel = func() { endOver(); endCtx(errNotNeeded) }
+	return g
+}
+
+// close cancels what is left of the branches. If the run has ended, that is left to its end, because their steps may finish.
+func (g *group) close() {
+	if g.run.hasEnded() {
+		context.AfterFunc(g.run.ctx, g.cancel)
+	} else {
+		g.cancel()
+	}
+}
+
+// add returns a branch of a step that the group cancels.
+func (g *group) add(s *step, index int) *Branch {
+	b := s.branch(index)
+	b.over, b.ctx = g.over, g.ctx
+	return b
+}
+
+// start runs a branch in a goroutine.
+func (g *group) start(b *Branch, f func(*Branch) error) {
+	r := g.run
+	r.mu.Lock()
+	r.own, r.mayHaveSpawned, g.running[b] = r.own+1, true, true
+	r.branches++
+	b.number = math.MaxUint64 - r.branches
+	r.mu.Unlock()
+	go b.runBranch(f, g)
+}
+
+// next returns the next branch that ends. It returns nil when the run has ended, or when the cancelled branches are stuck.
+func (g *group) next() *Branch {
+	r := g.run
+	timer := time.NewTimer(lateTime)
+	defer timer.Stop()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	defer g.rest.set(r, false)
+	for began := time.Now(); r.over == nil; {
+		if len(g.ended) > 0 {
+			b := g.ended[0]
+			g.ended = g.ended[1:]
+			delete(g.running, b)
+			return b
+		}
+		if g.isStuck = g.hasWaitedInVain(began); g.isStuck {
+			return nil
+		}
+		lost := g.over.Done()
+		if g.over.Err() != nil {
+			lost = nil
+			timer.Reset(lateTime)
+		}
+		g.rest.set(r, true)
+		r.mu.Unlock()
+		select {
+		case <-g.wake:
+		case <-lost:
+			began = time.Now()
+		case <-timer.C:
+		case <-r.closed:
+		}
+		r.mu.Lock()
+	}
+	return nil
+}
+
+// hasWaitedInVain reports whether the cancelled branches have stayed outside of steps since a time. r.mu is held.
+func (g *group) hasWaitedInVain(since time.Time) bool {
+	r, waited := g.run, time.Since(since)
+	if g.over.Err() == nil || waited < lateTime {
+		return false
+	}
+	for b := range g.running {
+		isPatient := b.hasActed || !b.hasLost
+		if isPatient && min(waited, time.Since(b.stepEnded)) < stuckTime || r.hasStepIn(b) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasStepIn reports whether a step of a branch has begun and not returned. r.mu is held.
+func (r *Run) hasStepIn(b *Branch) bool {
+	for s := range r.active {
+		if s.isWithin(b) {
+			return true
+		}
+	}
+	return false
+}
+
+// runBranch runs a branch. identify finds it by its name.
+//
+//go:noinline
+func (b *Branch) runBranch(f func(*Branch) error, g *group) {
+	r := b.run
+	var result error
+	hasReturned := false
+	defer func() {
+		cause := recover()
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		switch {
+		case r.over != nil, b.isCut && cause == nil, !hasReturned && !b.hasActed && b.isLost():
+		case cause != nil:
+			r.finishLocked(r.panicked(cause))
+		case !hasReturned:
+			r.finishLocked(fmt.Errorf("a branch of %q has called runtime.Goexit: return an error instead", b.first))
+		default:
+			b.result, b.hasReturned = result, true
+			if b.gate != nil {
+				b.depart()
+			}
+		}
+		r.own--
+		r.since, g.ended = time.Now(), append(g.ended, b)
+		g.rest.set(r, false) // so the run is never idle between the two goroutines
+		select {
+		case g.wake <- struct{}{}:
+		default:
+		}
+		r.nudge()
+	}()
+	r.enterCode()
+	result = f(b)
+	hasReturned = true
+}
+
+// resting tells whether a goroutine waits within Cajun. If all goroutines that a run has started rest, none runs code between steps.
+type resting struct{ isOwn, isResting bool }
+
+// set begins or ends the rest. r.mu is held.
+func (t *resting) set(r *Run, rests bool) {
+	switch {
+	case !t.isOwn || t.isResting == rests:
+	case rests:
+		r.resting++
+		if r.own > 1 {
+			r.nudge()
+		}
+	default:
+		r.resting--
+	}
+	t.isResting = rests
+}

@@ -1,0 +1,319 @@
+package process
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strconv"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file cancels branches, and runs their compensations. It is the same for a branch that loses in First, for those of an All
+// that fails, and for the whole process.
+//
+//  1. The cancellation is stored: in the row of the First or All, or in that of the process.
+//  2. The contexts of the branch end. Its steps still return stored results, and the first one without a result ends its goroutine.
+//     So each later run comes to the same place, with the same variables and compensations.
+//  3. The deferred functions and then the compensations run. Their steps belong to a shield, which is a branch that nothing cancels.
+
+var (
+	// errNotNeeded ends the contexts of the branches of First and All.
+	errNotNeeded = errors.New("the branch is cancelled, because another one was first or has failed")
+	// errCancelled ends the contexts of a process that is cancelled.
+	errCancelled = errors.New("the process was cancelled")
+	// errCut is the answer of a turn that has found its step cancelled.
+	errCut = errors.New("the step was cancelled")
+)
+
+// cancellation is what a branch needs for its cancellation.
+type cancellation struct {
+	compensations []compensation
+	// hasActed is true if the branch has a compensation, or has come to a step with effects.
+	hasActed bool
+	// hasLost is true if First has chosen in this run. isCut is true if a step has had no result because the branch is cancelled.
+	hasLost, isCut bool
+	// cuts counts these steps.
+	cuts int
+	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
+	shield *Branch
+	// stepEnded is the time at which the latest step in the branch has returned.
+	stepEnded time.Time
+}
+
+// compensation is a function of Compensate, with the branch whose Process it may use.
+type compensation struct {
+	run func(*Branch) error
+	of  *Branch
+}
+
+// Compensate adds a function that runs if the branch is cancelled, or returns an error. If it returns nil, the branch around it takes over.
+func (b *Branch) Compensate(f func(*Branch) error) {
+	r := b.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	b.compensations, r.compensates = append(b.compensations, compensation{f, b}), true
+	b.noteAct()
+}
+
+// noteAct notes that the branch may have effects. r.mu is held.
+func (b *Branch) noteAct() {
+	for ; b != nil && !b.hasActed; b = b.outer {
+		b.hasActed = true
+	}
+}
+
+// adopt takes over the compensations of an inner branch. r.mu is held.
+func (b *Branch) adopt(inner *Branch) {
+	b.compensations, inner.compensations = append(b.compensations, inner.compensations...), nil
+}
+
+// hasCompensations reports whether a compensation may follow the cancellation of the branch.
+func (b *Branch) hasCompensations() bool {
+	b.run.mu.Lock()
+	defer b.run.mu.Unlock()
+	for ; b != nil; b = b.outer {
+		if len(b.compensations) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func (b *Branch) isLost() bool { return b.over.Err() != nil }
+
+// hasFailed reports whether the compensations of a branch that has ended have to run, even if nothing has cancelled it.
+func (b *Branch) hasFailed() bool {
+	return !b.hasReturned || b.result != nil && !errors.As(b.result, new(*continuation))
+}
+
+// newShield returns a branch for the steps that follow the end of this one. In the past, it only has stored results.
+func (b *Branch) newShield() *Branch {
+	shield := &Branch{run: b.run, over: context.Background(), ctx: b.run.codeCtx, outer: b, isLane: true, isCompensation: true, isPast: b.isPast}
+	if b.isPast {
+		over, end := context.WithCancel(shield.over)
+		end()
+		shield.over = over
+	}
+	return shield
+}
+
+// isShield reports whether newShield has made the branch.
+func (b *Branch) isShield() bool { return b.isCompensation && b.first == "" }
+
+// compensate starts the compensations of a branch that has ended, the latest one first.
+func (g *group) compensate(b *Branch) {
+	r := b.run
+	r.mu.Lock()
+	all, shield := b.compensations, b.newShield()
+	for _, c := range all {
+		c.of.shield, b.shield, b.compensations = shield, shield, nil
+	}
+	r.mu.Unlock()
+	if len(all) == 0 {
+		return
+	}
+	g.start(shield, func(shield *Branch) error {
+		b.awaitAttempts()
+		for _, c := range slices.Backward(all) {
+			if err := c.run(shield); err != nil && !shield.isPast {
+				r.finish(NewFinal(fmt.Errorf("a compensation has failed: %w", err)))
+				break
+			}
+		}
+		return nil
+	})
+}
+
+// awaitAttempts returns when the goroutines that a cancelled branch has left behind run no attempt any more.
+func (b *Branch) awaitAttempts() {
+	r := b.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for r.over == nil && r.hasAttemptIn(b) {
+		if r.attemptEnds == nil {
+			r.attemptEnds = make(chan struct{})
+		}
+		ended := r.attemptEnds
+		r.mu.Unlock()
+		select {
+		case <-ended:
+		case <-r.closed:
+		}
+		r.mu.Lock()
+	}
+}
+
+func (r *Run) hasAttemptIn(b *Branch) bool {
+	for s := range r.active {
+		if s.isAttempting && s.isWithin(b) {
+			return true
+		}
+	}
+	return false
+}
+
+// finish waits for the goroutines of the group, and reports whether the run goes on.
+func (g *group) finish() bool {
+	for len(g.running) > 0 && g.next() != nil {
+	}
+	return g.goesOn()
+}
+
+// goesOn reports whether the run goes on after next has returned nil, or all branches have ended. It goes on without a stuck branch of
+// First, unless that has compensations.
+func (g *group) goesOn() bool {
+	r := g.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for b := range g.running {
+		if g.isStuck && (!b.hasLost || len(b.compensations) > 0) {
+			r.finishLocked(fmt.Errorf("a cancelled branch of %q has stayed outside of steps for %v: let it wait only in steps", b.first, stuckTime))
+		}
+	}
+	return r.over == nil
+}
+
+// isRefused reports whether the cancellation of its branch ends the step before its work. r.mu is held.
+func (s *step) isRefused() bool {
+	switch {
+	case !s.isLost():
+		return false
+	case s.isSilenced(), s.row.GetIsCancelled() && s.row.GetEndedNanos() != 0:
+		return true
+	case s.row.GetEndedNanos() != 0:
+		return false
+	}
+	switch s.kind {
+	case statev1.Step_KIND_MARK:
+		return false
+	case statev1.Step_KIND_FIRST, statev1.Step_KIND_ALL: // their branches may have compensations
+		return s.row == nil
+	case statev1.Step_KIND_WAIT: // a turn may have stored its result before the cancellation
+		return s.row == nil || s.isPast || s.run.search != nil
+	case statev1.Step_KIND_CALL:
+		return s.row.GetChild() == nil || s.row.GetChild().GetIsPostponed() || s.isPast
+	}
+	return true
+}
+
+// isSilenced reports whether the step belongs to a branch that has lost, and has only waited. Later runs leave such a branch out, so
+// it gets no result any more. r.mu is held.
+func (s *step) isSilenced() bool {
+	for b := s.Branch; b != nil && !b.isShield(); b = b.outer {
+		if b.hasLost && !b.hasActed {
+			return true
+		}
+	}
+	return false
+}
+
+// cut ends a step whose branch is cancelled, and the goroutine of the branch. A goroutine of the program gets an error, because
+// another one may wait for it. The caller holds r.mu, which cut releases.
+func (s *step) cut() error {
+	r := s.run
+	s.stopWaiting()
+	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool { return other == s })
+	r.failing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s })
+	delete(r.plans, s.name)
+	delete(r.active, s)
+	if s.hasLost && s.kind != statev1.Step_KIND_CALL && s.row.GetDueNanos() != 0 && s.row.GetEndedNanos() == 0 {
+		row := proto.CloneOf(s.row) // or a node of v0.4.0 would look for its condition
+		row.EndedNanos, row.Elapsed, row.IsCancelled = r.nextTime(), true, true
+		r.unsaved[s.name] = row
+	}
+	if s.isCut, s.cuts = true, s.cuts+1; s.role.isOwn() {
+		s.shield = s.newShield()
+	}
+	exits := s.role.isOwn() || s.role == inStep || s.cuts >= maxRefused ||
+		s.role == inWaitGroup && s.read != nil && s.kind != statev1.Step_KIND_WAIT && !r.method.needsErrors.Load()
+	r.since = time.Now()
+	r.nudge()
+	r.mu.Unlock()
+	if exits && !s.panics && s.role != inTurn {
+		runtime.Goexit()
+	}
+	return ErrRunEnded
+}
+
+// maxNesting bounds the search through the steps around a stored one.
+const maxNesting = 256
+
+// isCancelled reports whether the stored rows of a process have the cancellation of a step's branch.
+func isCancelled(s *statev1.Step, process *statev1.StoredTask, stored func(name string) *statev1.Step) bool {
+	if process.GetCancelledNanos() != 0 && !s.GetIsCompensation() {
+		return true
+	}
+	for i := 0; s.GetFirst() != "" && i < maxNesting; i++ {
+		outer := stored(s.GetFirst())
+		switch result := string(outer.GetValue()); {
+		case result == "":
+		case outer.GetKind() == statev1.Step_KIND_ALL, result != strconv.Itoa(int(s.GetBranch())):
+			return true
+		}
+		s = outer
+	}
+	return false
+}
+
+// in returns the argument stored of isCancelled for some steps.
+func in(steps map[string]*statev1.Step) func(string) *statev1.Step {
+	return func(name string) *statev1.Step { return steps[name] }
+}
+
+// isCancelledIn is isCancelled for a turn of the process.
+func (s *step) isCancelledIn(a Actor, process *statev1.StoredTask) bool {
+	return s.isLost() || isCancelled(s.row, process, func(name string) *statev1.Step { return a.Step(s.run.process.number, name) })
+}
+
+// decide stores the result of a First or All before its branches are cancelled, and reports whether that has succeeded.
+func (s *step) decide(branch uint32) bool {
+	r := s.run
+	r.mu.Lock()
+	s.setWorking(true)
+	r.mu.Unlock()
+	row, err := r.storeStep(s.name, func() *statev1.Step {
+		row := s.ended(strconv.AppendUint(nil, uint64(branch), 10), nil)
+		row.IsCompensating = true
+		return row
+	})
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s.setWorking(false); err != nil {
+		r.finishLocked(err)
+		return false
+	}
+	delete(r.unsaved, s.name)
+	s.row, r.steps[s.name], r.hasProgressed, r.since, r.isAsleep = row, row, true, time.Now(), false
+	return true
+}
+
+// settle notes that the compensations behind a First or All have ended, so that no later code adds some. replayed has the branches
+// that have lost, and that later runs go through.
+func (s *step) settle(replayed []uint32) {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s.depart(); s.row.GetIsCompensating() && !s.isPast {
+		s.row = proto.CloneOf(s.row)
+		s.row.IsCompensating, s.row.Replayed = false, replayed
+		r.unsaved[s.name] = s.row
+	}
+}
+
+// NoteCancelled lets the runs of some processes know that their cancellation is stored.
+func (s *Processes) NoteCancelled(key string, numbers ...uint64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, number := range numbers {
+		if p := s.byKey[key][number]; p != nil && p.run != nil {
+			p.isCancelled = true
+			p.run.cancelCode()
+		}
+	}
+}

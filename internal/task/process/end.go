@@ -1,0 +1,193 @@
+package process
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file ends a process, and tells its awaiter and its children.
+
+// ending is how a process ends.
+type ending struct {
+	// reply is encoded. failure takes its place, unless it is nil.
+	reply       []byte
+	failure     *statev1.Failure
+	isCancelled bool
+	// next is nil unless the process continues with another request.
+	next *continuation
+}
+
+// cancelled returns the ending of a cancelled process.
+func cancelled(text string) ending {
+	return ending{failure: &statev1.Failure{Code: uint32(connect.CodeCanceled), Message: text}, isCancelled: true}
+}
+
+// continuation is the error with which the code asks to begin again.
+type continuation struct{ request []byte }
+
+func (*continuation) Error() string {
+	return "the process continues with another request: return this error from its method"
+}
+
+// Continue returns the error that lets the process begin again with a request.
+func (b *Branch) Continue(req proto.Message) error {
+	spec := b.run.method.Spec
+	if want := spec.Request().Descriptor().FullName(); req == nil || !req.ProtoReflect().IsValid() || req.ProtoReflect().Descriptor().FullName() != want {
+		return Mistake("Continue has got %T: give it a %s that is not nil", req, want)
+	}
+	req = proto.Clone(req)
+	rpc.FillKeyField(spec, b.Key(), req)
+	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(req)
+	if err == nil && len(encoded) > maxReply {
+		err = fmt.Errorf("it has %d bytes, and at most %d are stored", len(encoded), maxReply)
+	}
+	if err != nil {
+		return Mistake("the request for Continue cannot be stored: %w", err)
+	}
+	return &continuation{encoded}
+}
+
+// maxReply is the maximum size of the reply of a process in bytes. Its row also has the awaiter.
+const maxReply = MaxResult - 4<<10
+
+// endingOf returns how the process ends after its code has returned. If it does not end, the error is the failure of the run.
+// isCompensated is true if the compensations of the method have run.
+func (r *Run) endingOf(reply proto.Message, err error, isCompensated bool) (ending, error) {
+	final, _ := errors.AsType[*Final](err)
+	switch next, continues := errors.AsType[*continuation](err); {
+	case continues:
+		return ending{next: next}, errDone
+	case final != nil && final.mistake, err != nil && !isCompensated && r.row.GetAwaiter() == nil:
+		return ending{}, err
+	case err != nil:
+		failure := storedFailure(err)
+		if final != nil { // the code gets the error of a step as one for callers
+			failure.InternalText = failure.InternalText || r.allSteps()[final.step].GetFailure().GetInternalText()
+		}
+		return ending{failure: failure}, errDone
+	case !r.method.Spec.Replies():
+		return ending{}, errDone
+	case reply == nil || !reply.ProtoReflect().IsValid():
+		return ending{}, Mistake("the process has returned neither a reply nor an error: return an empty message instead of nil")
+	}
+	encoded, err := proto.Marshal(reply)
+	if err == nil && len(encoded) > maxReply {
+		err = fmt.Errorf("it has %d bytes, and at most %d are stored", len(encoded), maxReply)
+	}
+	if err != nil {
+		return ending{}, Mistake("the reply of the process cannot be stored: %w", err)
+	}
+	return ending{reply: encoded}, errDone
+}
+
+// ended returns the changes that remove a process after its end. They leave a record for operators.
+func (s *Processes) ended(key string, number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step, e ending, n *Notices) []journal.Change {
+	changes := []journal.Change{journal.RemoveProcess(number)}
+	if steps != nil {
+		changes = append(changes, journal.RemoveSteps(number))
+	}
+	n.cancelChildren(s.awaiter(key, number), steps)
+	if e.next != nil {
+		next := restartedRow(row, 0, 0)
+		next.Message, next.Continuations = proto.CloneOf(row.GetMessage()), row.GetContinuations()+1
+		next.Message.Payload = e.next.request
+		changes[0] = journal.PutProcess(number, guarded(next)) // its steps have other keys
+		return changes
+	}
+	n.answer(row, e)
+	if s.KeepsPast > 0 {
+		past := pastRow(row, steps, s.Clock.Now())
+		if past.Past.Cancelled = e.isCancelled; e.failure != nil && !e.isCancelled {
+			past.Past.Failure = &statev1.Failure{Code: e.failure.GetCode()}
+		}
+		changes = append(changes, journal.PutPast(number, past))
+	}
+	return changes
+}
+
+// GiveUp returns the changes that tell the awaiter of a process that it has become a dead letter. It modifies the row, because
+// nobody waits for the reply after a Resend.
+func (s *Processes) GiveUp(row *statev1.StoredTask) []journal.Change {
+	var n Notices
+	n.answer(row, ending{failure: &statev1.Failure{Code: uint32(connect.CodeInternal), InternalText: true,
+		Message: "the process is a dead letter, and may have had effects; an operator can let it go on: " + row.GetRetry().GetReason()}})
+	row.Awaiter = nil
+	return s.Post(n)
+}
+
+// NoteDeleted adds the notices for a process whose actor is deleted, or the ones that such a row has yet to send.
+func (s *Processes) NoteDeleted(key string, number uint64, row *statev1.StoredTask, j *journal.Actor, n *Notices) {
+	n.Answers, n.Requests = append(n.Answers, row.GetAnswers()...), append(n.Requests, row.GetChildRequests()...)
+	n.answer(row, ending{failure: &statev1.Failure{Code: uint32(connect.CodeNotFound),
+		Message: "the actor of the process was deleted before the process had ended; its steps may have had effects"}})
+	n.cancelChildren(s.awaiter(key, number), maps.Collect(j.Steps(number)))
+}
+
+// Notices are what processes have to tell others. A row with the method NoticeMethod keeps them until a job has sent them, because not
+// each write can send messages. Nodes of v0.4.0 leave it alone, like each process whose method they do not have.
+type Notices struct {
+	Answers  []*statev1.Answer
+	Requests []*statev1.ChildRequest
+}
+
+// NoticeMethod is the method of the rows with notices.
+const NoticeMethod = "(ended)"
+
+// answer adds the answer for the awaiter of a process, if it has one.
+func (n *Notices) answer(row *statev1.StoredTask, e ending) {
+	if to := row.GetAwaiter(); to != nil {
+		n.Answers = append(n.Answers, &statev1.Answer{Awaiter: to, Payload: e.reply, Failure: e.failure})
+	}
+}
+
+// cancelChildren adds the cancellations of the children that a process still waits for.
+func (n *Notices) cancelChildren(parent *statev1.Awaiter, steps map[string]*statev1.Step) {
+	var open []string
+	for name, s := range steps {
+		if s.GetEndedNanos() == 0 && s.GetChild() != nil && !s.GetChild().GetIsPostponed() {
+			open = append(open, name)
+		}
+	}
+	// The latest ones come first, because they may wait in a line behind the others.
+	slices.SortFunc(open, func(x, y string) int { return int(steps[y].GetBeganNanos() - steps[x].GetBeganNanos()) })
+	for _, name := range open {
+		n.Requests = append(n.Requests, requestAbout(parent, name, steps[name].GetChild(), true))
+	}
+}
+
+// maxNoticeRows bounds the rows that one write has for notices.
+const maxNoticeRows = 4
+
+// Post returns the changes that store notices. Children whose cancellations have no room go on, and their replies are dropped.
+func (s *Processes) Post(n Notices) (changes []journal.Change) {
+	var row *statev1.StoredTask
+	size := 0
+	makeRoom := func(m proto.Message) {
+		if size += proto.Size(m) + 8; row == nil || size > journal.MaxItem {
+			row, size = &statev1.StoredTask{Message: &statev1.Message{Method: NoticeMethod}, StartedNanos: s.Clock.Now()}, proto.Size(m)
+			changes = append(changes, journal.PutProcess(s.NextNumber(), row))
+		}
+	}
+	for _, a := range n.Answers {
+		makeRoom(a)
+		row.Answers = append(row.Answers, a)
+	}
+	for i, q := range n.Requests {
+		if len(changes) >= maxNoticeRows && size+proto.Size(q)+8 > journal.MaxItem {
+			s.Logger.Warn("a process has ended with too many children to cancel them all; these go on", "kind", s.Kind, "children", len(n.Requests)-i)
+			break
+		}
+		makeRoom(q)
+		row.ChildRequests = append(row.ChildRequests, q)
+	}
+	return changes
+}

@@ -1,0 +1,45 @@
+package process
+
+import (
+	"bytes"
+	"context"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+)
+
+// This file keeps nodes of release v0.4.0 from running a process that they would misread, for example because it is cancelled. Its
+// request gets a first byte with which no message begins. Each run on such a node then fails before the code begins, and is retried.
+
+const guardByte = 0
+
+// RequestOf returns the encoded request of a stored message or process.
+func RequestOf(m *statev1.Message) []byte { return bytes.TrimPrefix(m.GetPayload(), []byte{guardByte}) }
+
+func isGuarded(row *statev1.StoredTask) bool {
+	return len(RequestOf(row.GetMessage())) < len(row.GetMessage().GetPayload())
+}
+
+// guarded returns a copy of the row of a process that only this release and later ones run.
+func guarded(row *statev1.StoredTask) *statev1.StoredTask {
+	row = proto.CloneOf(row)
+	row.Message.Payload = append([]byte{guardByte}, RequestOf(row.GetMessage())...)
+	return row
+}
+
+// needsNewNodes notes that the code has taken a way which it would not take on a node of v0.4.0.
+func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
+
+// storeGuard is called before a step works. An error is the reason why the run must end.
+func (r *Run) storeGuard() error {
+	if !r.needsGuard.Load() || r.isGuarded.Load() || r.search != nil {
+		return nil
+	}
+	err := r.commit(func(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
+		return []journal.Change{journal.PutProcess(r.process.number, guarded(row))}, nil
+	})
+	r.isGuarded.Store(err == nil)
+	return err
+}

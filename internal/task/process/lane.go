@@ -1,0 +1,96 @@
+package process
+
+import (
+	"cmp"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file keeps new code from running steps in the past of a lane. A lane is a branch of All, one that has lost in First, or a
+// compensation. It is one goroutine, so its steps have an order of their own, and no step waits for those of another lane.
+
+// laneStrand is the strand of the goroutine of a lane.
+const laneStrand = -1
+
+// branchID identifies a branch of a First or All.
+type branchID struct {
+	first string
+	index uint32
+}
+
+func (b *Branch) branchID() branchID { return branchID{b.first, b.index} }
+
+// laneID identifies a goroutine of a branch.
+type laneID struct {
+	branchID
+	strand int64
+}
+
+// lanes describes the steps of branches that were stored before a run.
+type lanes struct {
+	// latest has the name of the latest step of each goroutine that keeps unknown ones from running.
+	latest map[laneID]string
+	// hasEffects is true for the branches with more than waits. counts has the number of the branches up to the last one with a step.
+	hasEffects map[branchID]bool
+	counts     map[string]int
+}
+
+// add adds a stored step. all has the steps of its process.
+func (l *lanes) add(name string, s *statev1.Step, all map[string]*statev1.Step) {
+	if s.GetFirst() == "" {
+		return
+	}
+	if l.latest == nil {
+		*l = lanes{make(map[laneID]string), make(map[branchID]bool), make(map[string]int)}
+	}
+	id, kind := laneID{branchID{s.GetFirst(), s.GetBranch()}, s.GetStrand()}, s.GetKind()
+	l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
+	if hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
+		l.hasEffects[id.branchID] = true
+	}
+	isRepairable := isAttempted(kind) && s.GetEndedNanos() == 0
+	if !isRepairable && (kind != statev1.Step_KIND_MARK || isNewSide(s)) && placeOf(s) > placeOf(all[l.latest[id]]) {
+		l.latest[id] = name
+	}
+}
+
+// hasEffects reports whether steps of a kind may change something.
+func hasEffects(k statev1.Step_Kind) bool { return isAttempted(k) || k == statev1.Step_KIND_CALL }
+
+// isApart reports whether the steps of the branch are outside of the order of the run. r.mu is held.
+func (b *Branch) isApart() bool {
+	for inner := b; inner != nil; inner = inner.outer {
+		if inner.isLane || inner.hasLost {
+			return true
+		}
+	}
+	return false
+}
+
+// laneBlocker returns the stored step that keeps an unknown one of a lane from running, or "". r.mu is held.
+func (s *step) laneBlocker() string {
+	r := s.run
+	if s.isBehindChoice() {
+		return s.first
+	}
+	name := r.lanes.latest[laneID{s.branchID(), cmp.Or(s.strand, laneStrand)}]
+	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos())
+	if name == "" || !s.role.isOwn() || r.used[name] || isAllowed {
+		return ""
+	}
+	return name
+}
+
+// enterLane is reach and order for a step of a lane. r.mu is held.
+func (s *step) enterLane() {
+	r := s.run
+	switch {
+	case s.row != nil && s.row.GetEndedNanos() == 0:
+		s.resume()
+	case s.row != nil, s.kind == statev1.Step_KIND_MARK, r.search != nil, s.isLost() && (s.isPast || s.isSilenced()):
+	default:
+		if blocker := s.laneBlocker(); blocker != "" {
+			r.finishLocked(stoppedBefore(s.name, blocker))
+		}
+	}
+}

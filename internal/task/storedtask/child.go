@@ -1,0 +1,138 @@
+package storedtask
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file cancels processes, and has the rules for the messages between a process and its children.
+
+// maxCancelled is how many processes one write cancels at most. A notice cancels the others.
+const maxCancelled = 12
+
+// Cancel adds the cancellation of the processes that a request names to a write. If isLater is true, it leaves all of them to a notice.
+func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) (found bool) {
+	var n process.Notices
+	var marked []uint64
+	q = proto.CloneOf(q)
+	q.Kind, q.Key, q.Below = "", "", cmp.Or(q.GetBelow(), r.NextNumber())
+	mayHaveBegun := make(map[uint64]bool) // a crash leaves no trace of a first attempt
+	for number := range r.Journal.NextProcesses {
+		mayHaveBegun[number] = true
+	}
+	count := 0
+	for number, row := range r.Journal.Processes {
+		if !r.isAbout(q, number, row) {
+			continue
+		}
+		if found = true; !q.GetCancels() || row.GetCancelledNanos() != 0 {
+			continue
+		}
+		if count++; isLater || count > maxCancelled {
+			n.Requests = append(n.Requests, q)
+			break
+		}
+		if mayHaveBegun[number] || r.hasBegun(number, row) {
+			w.Change(r.Processes.Compensate(number, row, r.Journal)...)
+			marked = append(marked, number)
+		} else {
+			w.Change(r.Processes.Drop(r.Key, number, row, &n)...)
+		}
+	}
+	if a := q.GetAwaiter(); !found && q.GetIsDelivered() && !r.isAnswering(a) {
+		n.Answers = append(n.Answers, &statev1.Answer{Awaiter: a, Failure: &statev1.Failure{Code: uint32(connect.CodeNotFound),
+			Message: "the child does not exist, and it is unknown whether it has run: see the dead letters of both actors"}})
+	}
+	w.Change(r.Processes.Post(n)...)
+	w.OnStored(func() { r.Processes.NoteCancelled(r.Key, marked...) })
+	return found
+}
+
+// isAbout reports whether a request names a process.
+func (r Rules) isAbout(q *statev1.ChildRequest, number uint64, row *statev1.StoredTask) bool {
+	switch want, have := q.GetAwaiter(), row.GetAwaiter(); {
+	case want.GetStep() != "":
+		return have.GetStartedNanos() == want.GetStartedNanos() && proto.Equal(have, want)
+	case want != nil && have.GetCallKey() != want.GetCallKey():
+		return false
+	}
+	return number < q.GetBelow() && r.IsSameMethod(row.GetMessage().GetMethod(), q.GetMethod())
+}
+
+// isAnswering reports whether an answer for an awaiter has yet to leave the actor.
+func (r Rules) isAnswering(to *statev1.Awaiter) bool {
+	_, isSent := r.FindMessage(link.TaskAnswer, to)
+	return isSent || r.FindAnswer(func(a *statev1.Awaiter) bool { return proto.Equal(a, to) }) != nil
+}
+
+// FindAnswer returns the first awaiter among the notices for which matches is true, or nil.
+func (r Rules) FindAnswer(matches func(*statev1.Awaiter) bool) *statev1.Awaiter {
+	for _, number := range r.Journal.Line(process.NoticeMethod) {
+		answers := r.Journal.Process(number).GetAnswers()
+		if i := slices.IndexFunc(answers, func(a *statev1.Answer) bool { return matches(a.GetAwaiter()) }); i >= 0 {
+			return answers[i].GetAwaiter()
+		}
+	}
+	return nil
+}
+
+// FindMessage looks for a message between a step and its child that the actor has yet to deliver or to handle. dead is its number if it is
+// a dead letter, and otherwise 0.
+func (r Rules) FindMessage(task link.TaskKind, step *statev1.Awaiter) (dead uint64, found bool) {
+	header := process.EncodeAwaiter(step)
+	matches := func(row *statev1.StoredTask) bool {
+		return link.TaskKind(row.GetMessage().GetTask()) == task && row.GetMessage().GetHeaders()[process.AwaiterHeader] == header
+	}
+	for _, row := range r.Journal.Sent {
+		found = found || matches(row)
+	}
+	for _, row := range r.Journal.Received {
+		found = found || matches(row)
+	}
+	for number, row := range r.Journal.DeadLetters {
+		if matches(row) && row.GetRetry().GetRetryNanos() != 0 {
+			return number, true
+		}
+	}
+	return 0, found
+}
+
+// TakeAnswer adds the answer of a child to a write, if its parent still waits for it.
+func (r Rules) TakeAnswer(w *journal.Write, a *statev1.Answer) {
+	to, now := a.GetAwaiter(), r.now()
+	step := r.Journal.Step(to.GetProcess(), to.GetStep())
+	if child := step.GetChild(); child == nil || child.GetStartedNanos() != to.GetStartedNanos() || child.GetIsPostponed() || step.GetEndedNanos() != 0 {
+		return
+	}
+	step = proto.CloneOf(step)
+	if a.GetIsPostponed() {
+		pause := int64(min(max(time.Duration(now-step.GetBeganNanos())/4, time.Second), time.Minute).Round(time.Second))
+		step.Child.IsPostponed, step.IsCancelled, step.DueNanos = true, false, now-now%pause+2*pause // so that many steps share a run
+	} else {
+		step.Value, step.Failure, step.EndedNanos = a.GetPayload(), a.GetFailure(), max(now, step.GetChild().GetStartedNanos()+1)
+		if fail := r.RoomFor(proto.Size(step)); fail != nil {
+			step.Value, step.Failure = nil, &statev1.Failure{Code: uint32(fail.Code), Message: "the child has ended, but its reply is lost: " + fail.Message}
+		}
+		step.IsCancelled = step.GetIsCancelled() && step.GetFailure() != nil // a reply may need a compensation
+	}
+	w.Change(journal.PutStep(to.GetProcess(), to.GetStep(), &statev1.StoredTask{Step: step}))
+	w.Change(process.Wake(to.GetProcess(), r.Journal.Process(to.GetProcess()), now)...)
+	w.OnStored(func() { r.Processes.NoteAnswer(to, step) })
+}
+
+// Send adds a message to another actor to a write that no handler makes.
+func (r Rules) Send(w *journal.Write, m *statev1.Message) {
+	d := new(DeadChanges)
+	r.sendNew(d, m)
+	w.Change(d.Changes...)
+	w.Then(d.After)
+}
