@@ -25,9 +25,10 @@ func perhapsRenamed(stored, field string) *refusal {
 		`otherwise keep the old field beside it`, stored, field, stored)
 }
 
-// checkJSON returns an error if v, which was read from b, has lost a whole value of b.
+// checkJSON returns an error if v, which was read from b, has lost a whole value of b. It must decide as v0.4.0 does, because
+// Encode learns from it what that version reads. So only JSON with escaped HTML passes without a look at its fields.
 func checkJSON(b []byte, v reflect.Value) error {
-	again, err := marshalJSON(v)
+	again, err := marshalEscaped(v)
 	if err != nil || bytes.Equal(again, b) {
 		return nil
 	}

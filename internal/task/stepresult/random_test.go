@@ -8,6 +8,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -100,14 +101,14 @@ func (m *maker) fill(v reflect.Value, depth int) {
 }
 
 // TestRandomResults checks for random types and values that they come back equal, or are refused for a reason. If they came back
-// equal with v0.3.0, their bytes are the same. Otherwise, that version cannot read them.
+// equal with v0.3.0, their bytes are the same but for the escapes of HTML, and it reads them. Otherwise, it cannot read them.
 func TestRandomResults(t *testing.T) {
 	samples := []any{true, false, "", "a<b", "\xff\x00", 1, int8(-128), int64(math.MaxInt64), int64(7), uint8(200), uint64(math.MaxUint64),
 		float32(0.1), 1.5, 1e300, math.NaN(), math.Inf(-1), math.Copysign(0, -1), 1 + 2i, []byte{}, []byte{0, 255}, point{1, 2},
 		json.RawMessage(`{"a":1}`), json.RawMessage(`[ 1 ]`), json.Number("12345678901234567890"), time.Second,
 		time.Unix(1e9, 5).UTC(), time.Unix(1e12, 0).UTC(), time.Unix(1e9, 0).In(berlin(t)), time.Unix(0, 0).In(time.FixedZone("X", 61)),
 		wrapperspb.Int64(math.MaxInt64), new(wrapperspb.Int64Value), (*wrapperspb.Int64Value)(nil), structpb.NewStringValue("a"), withUnknown()}
-	counts := make(map[string]int)
+	counts, escape := make(map[string]int), regexp.MustCompile(`\\+u003c`)
 	for seed := range seed.Range(t, 10_000) {
 		m := &maker{Rand: rand.New(rand.NewPCG(seed, 0)), samples: samples}
 		v := reflect.New(m.newType(3)).Elem()
@@ -127,7 +128,8 @@ func TestRandomResults(t *testing.T) {
 		if err := decode(b, back); err != nil || dump(back) != want || dump(v) != want {
 			t.Fatalf("seed %d: %v\n%s comes back as\n%s: %v", seed, v.Type(), want, dump(back), err)
 		}
-		if _, err := oldDecode(v.Type(), b); wasRight && !bytes.Equal(b, old) || !wasRight && err == nil {
+		oldBack, err = oldDecode(v.Type(), b)
+		if wasRight && (!bytes.Equal(b, escape.ReplaceAll(old, []byte("<"))) || err != nil || dump(oldBack) != want) || !wasRight && err == nil {
 			t.Fatalf("seed %d: %s has the bytes %q, and had %q", seed, want, b, old)
 		}
 		counts[fmt.Sprint("plain: ", wasRight)]++

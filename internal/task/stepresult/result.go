@@ -31,10 +31,23 @@ func Decode[T any](b []byte) (value T, err error) {
 	return value, err
 }
 
+// EncodeValue is Encode for a value whose type is known only at run time.
+func EncodeValue(v reflect.Value) ([]byte, error) { return encode(addressable(v)) }
+
+// DecodeValue is Decode for such a type.
+func DecodeValue(b []byte, t reflect.Type) (reflect.Value, error) {
+	v := reflect.New(t).Elem()
+	return v, decode(b, v)
+}
+
+// Same reports whether two values of one type are equal in all that a result keeps.
+func Same(was, back reflect.Value) bool { return same(addressable(was), addressable(back)) }
+
 func encode(v reflect.Value) ([]byte, error) {
-	plain, err := encodePlain(v)
-	fromPlain := reflect.New(v.Type()).Elem()
-	readable := err == nil && decode(plain, fromPlain) == nil
+	plain, fromPlain, readable := tryPlain(v, marshalJSON)
+	if !readable && bytes.ContainsAny(plain, "<>&") { // see checkJSON
+		plain, fromPlain, readable = tryPlain(v, marshalEscaped)
+	}
 	if readable && same(v, fromPlain) {
 		return plain, nil
 	}
@@ -70,11 +83,16 @@ func decode(b []byte, v reflect.Value) error {
 	return nil
 }
 
-func encodePlain(v reflect.Value) ([]byte, error) {
+// tryPlain returns the plain form of a value, and what comes back from it.
+func tryPlain(v reflect.Value, toJSON func(reflect.Value) ([]byte, error)) (b []byte, back reflect.Value, readable bool) {
+	var err error
 	if isGenerated(v.Type()) {
-		return proto.Marshal(v.Interface().(proto.Message))
+		b, err = proto.Marshal(v.Interface().(proto.Message))
+	} else {
+		b, err = toJSON(v)
 	}
-	return marshalJSON(v)
+	back = reflect.New(v.Type()).Elem()
+	return b, back, err == nil && decode(b, back) == nil
 }
 
 func decodePlain(b []byte, v reflect.Value) error {
@@ -89,7 +107,18 @@ func decodePlain(b []byte, v reflect.Value) error {
 	return checkMessage(b, m.ProtoReflect())
 }
 
+// marshalJSON leaves <, > and & as they are. Their escapes have six bytes each, so HTML would have three times its size.
 func marshalJSON(v reflect.Value) (b []byte, err error) {
+	defer recoverAsError(&err)
+	var out bytes.Buffer
+	encoder := json.NewEncoder(&out)
+	encoder.SetEscapeHTML(false)
+	err = encoder.Encode(v.Interface())
+	return bytes.TrimSuffix(out.Bytes(), []byte("\n")), err
+}
+
+// marshalEscaped returns the JSON that v0.4.0 writes.
+func marshalEscaped(v reflect.Value) (b []byte, err error) {
 	defer recoverAsError(&err)
 	return json.Marshal(v.Interface())
 }

@@ -357,6 +357,37 @@ func TestStoredBytes(t *testing.T) {
 	}
 }
 
+// oddTag has a key that package json ignores, so the search for renamed fields refuses its own bytes.
+type oddTag struct {
+	//lint:ignore SA5008 the test needs this tag
+	Page string `json:"a\\b"`
+}
+
+func TestHTML(t *testing.T) {
+	page := strings.Repeat("<li><b>a</b> &amp; b</li>", 1800)
+	type reply struct {
+		Page string
+		Raw  json.RawMessage
+	}
+	want := reply{page, json.RawMessage(`"<\u003c"`)}
+	back, b := through(t, want)
+	old, err := oldDecode(reflect.TypeFor[reply](), b)
+	if len(b) > len(page)+40 || !reflect.DeepEqual(back, want) || err != nil || !reflect.DeepEqual(old.Interface(), want) {
+		t.Errorf("%d bytes are stored as %d, or have changed: %v", len(page), len(b), err)
+	}
+	if back, b := through(t, []any{1, page}); len(b) > len(page)+80 || back[1] != page {
+		t.Errorf("the exact form has %d bytes", len(b))
+	}
+	const stored = `{"Page":"\u003cb\u003e\u0026"}`
+	if got, err := Decode[reply]([]byte(stored[:len(stored)-1] + `,"Raw":1}`)); err != nil || got.Page != "<b>&" {
+		t.Error(got, err)
+	}
+	if got, err := Decode[oddTag]([]byte(stored)); err != nil || got.Page != "<b>&" {
+		t.Error(got, err)
+	}
+	plain(t, oddTag{"<b>&"}) // v0.4.0 reads it only with escapes
+}
+
 func BenchmarkResult(b *testing.B) {
 	type item struct {
 		ID    string
