@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -19,6 +20,8 @@ type Final struct {
 	step string
 	// mistake is true if the code of the process must be corrected. The error is then no result of a step.
 	mistake bool
+	// causes is nil unless the error is made from a stored step.
+	causes *storedCauses
 }
 
 // NewFinal returns an error that becomes the result of a step.
@@ -50,10 +53,18 @@ func (f *Final) Error() string { return f.err.Error() }
 // Unwrap returns the error.
 func (f *Final) Unwrap() error { return f.err }
 
+// Is lets errors.Is find the errors that were in the error of a step before it was stored.
+func (f *Final) Is(target error) bool { return f.causes != nil && f.causes.is(target) }
+
+// As does the same for errors.As.
+func (f *Final) As(target any) bool {
+	return f.causes != nil && f.causes.as(reflect.ValueOf(target).Elem())
+}
+
 // maxErrorText is the maximum length of the text of a stored error in bytes.
 const maxErrorText = 16 << 10
 
-// storedFailure returns the part of an error that all runs get: the code, the text and the details.
+// storedFailure returns the part of an error that all runs get: the code, the text, the details and the causes.
 func storedFailure(err error) *statev1.Failure {
 	f := failureOf(err)
 	stored := &statev1.Failure{Code: uint32(f.Code), Message: rpc.CutText(f.Message, maxErrorText), InternalText: f.InternalText}
@@ -64,6 +75,7 @@ func storedFailure(err error) *statev1.Failure {
 		}
 		stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
 	}
+	stored.Causes = causesOf(err, min(maxCauses, MaxResult-proto.Size(stored)))
 	return stored
 }
 
@@ -117,5 +129,5 @@ func (r *Run) errorOf(name string, s *statev1.Step) error {
 	for _, d := range f.GetDetails() {
 		err = err.WithDetail(&connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
 	}
-	return &Final{err: err, step: name}
+	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, all: f.GetCauses()}}
 }
