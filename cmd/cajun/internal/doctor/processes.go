@@ -12,7 +12,7 @@ func checkProcesses(p *project) (found, hints []Finding) {
 	for _, f := range parseCode(p) {
 		steps := f.steps()
 		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps))
-		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f))
+		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f), checkInnerTurns(f, steps))
 	}
 	return found, hints
 }
@@ -45,6 +45,35 @@ func checkNames(f codeFile, steps []step) (found []Finding) {
 		}
 	}
 	return found
+}
+
+// checkInnerTurns finds a Turn in the function of a Step. It leaves out one whose name may be another one in each attempt.
+func checkInnerTurns(f codeFile, steps []step) (hints []Finding) {
+	for _, turn := range steps {
+		_, constant := text(turn.name)
+		skips := func(s step) bool {
+			return s.kind == "Step" && s.body != nil && contains(s.body, turn.call.Pos()) && (constant || !f.asksForAttempt(s))
+		}
+		if outer := slices.IndexFunc(steps, skips); turn.kind == "Turn" && outer >= 0 {
+			hints = append(hints, Finding{
+				f.at(turn.call),
+				fmt.Sprintf("hint: has a Turn inside of a step (line %d): the next attempt of the step skips the turn, so the actor "+
+					"keeps what a failed attempt has stored", f.line(steps[outer].call)),
+				"return the value from the step, and begin the turn after it; for progress, call an ordinary method of the actor",
+			})
+		}
+	}
+	return hints
+}
+
+// asksForAttempt reports whether the function of a step uses cajun.AttemptFrom.
+func (f codeFile) asksForAttempt(s step) bool {
+	for n := range ast.Preorder(s.body) {
+		if name, ok := n.(*ast.SelectorExpr); ok && f.isCajun(name.X) && name.Sel.Name == "AttemptFrom" {
+			return true
+		}
+	}
+	return false
 }
 
 // checkSelects finds a select among the statements of a process. Those in function literals mostly belong to steps, or stop

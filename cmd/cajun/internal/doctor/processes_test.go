@@ -44,6 +44,22 @@ var mistakes = map[string]struct{ code, where, wrong string }{
 	"a name of First and SleepUntil": {`p.SleepUntil("due", r.GetDue().AsTime())
 	_, err := cajun.First(p, "due", f.paid, f.late)
 	return err`, "order.go:2", `the name "due"`},
+	"a name of All and Call": {`_ = cajun.All(p, "parts", 2, f.one, f.two)
+	_, err := cajun.Call(p, "parts", f.agent.Research, r)
+	return err`, "order.go:2", `the name "parts"`},
+	"a name with options": {`_ = p.With(f.quick).Step("mail", f.mail)
+	_, err := cajun.Step(p.With(f.slow), "mail", f.send)
+	return err`, "order.go:2", `the name "mail"`},
+	"a name with options in a variable": {`_ = p.Step("mail", f.mail)
+	if r.GetAgain() {
+		p := p.With(f.quick)
+		return p.Step("mail", f.mail)
+	}
+	return nil`, "order.go:4", `the name "mail"`},
+	"a name twice in a compensation": {`return p.Compensate(func(p *cajun.Process[*order]) error {
+		_ = p.Step("void", f.void)
+		return p.Step("void", f.void)
+	})`, "order.go:3", `the name "void"`},
 	"a name in a loop": {`for _, item := range r.GetItems() {
 		if err := p.Step("reserve", f.reserve(item)); err != nil {
 			return err
@@ -188,6 +204,11 @@ func TestProcessesWithoutMistakes(t *testing.T) {
 				parts[i], _ = cajun.Step(p, fmt.Sprint("part ", i), func(_ context.Context, key string) (string, error) { return f.part(key) })
 			}
 			return f.report(parts)`,
+		"a variable of a branch": `id := ""
+			_ = cajun.All(p, "parts", 2, func(p *cajun.Process[*order]) (err error) { id, err = cajun.Step(p, "id", f.id); return err })
+			_ = p.Compensate(func(p *cajun.Process[*order]) (err error) { id, err = cajun.Step(p, "undo", f.id); return err })
+			return f.report(id)`,
+		"With of another type": `log := f.log.With("a", 1); log.Step("a", 1); log.Step("a", 1); return nil`,
 		"a key that nobody needs": `now, _ := cajun.Step(p, "now", func(context.Context, string) (string, error) { return time.Now().UTC().String(), nil })
 			return f.report(now)`,
 		"code that does not compile": `p.Step("a", f.a); p.Step("a", f.a); return }}`,
@@ -269,5 +290,29 @@ func TestSelect(t *testing.T) {
 	}
 	if _, hints := checkCode(`return p.Step("pay", func(context.Context, string) error { ` + choice + "})"); len(hints) != 0 {
 		t.Errorf("the hints for a step are %v", hints)
+	}
+}
+
+func TestProcessWithReply(t *testing.T) {
+	code := processHead + `func run(p *cajun.Process[*order], r *Task) (*Reply, error) { p.Sleep("a", 1); p.Sleep("a", 1); return nil, nil }`
+	if found, _ := checkProcesses(&project{code: []goFile{{"order.go", code}}}); len(found) != 1 {
+		t.Errorf("found %q", found)
+	}
+}
+
+func TestTurnInStep(t *testing.T) {
+	const step = `return p.Step("ask", func(ctx context.Context, key string) error { _ = key` + "\n"
+	for code, want := range map[string]int{
+		step + `return p.Turn("token", f.add) })`:                                                 1,
+		step + `for i := range 9 { cajun.Turn(p, fmt.Sprint("token ", i), f.add) } })`:            1,
+		step + `f.log(cajun.AttemptFrom(ctx)); return p.Turn("token", f.add) })`:                  1,
+		step + `return p.Turn(fmt.Sprint("token ", cajun.AttemptFrom(ctx).Number), f.add) })`:     0,
+		step + `return p.Step("inner", f.add) })`:                                                 0,
+		`cajun.First(p, "a", func(p *cajun.Process[*order]) error { return p.Turn("b", f.add) })`: 0,
+	} {
+		found, hints := checkCode(code)
+		if len(found) > 0 || len(hints) != want || want == 1 && !strings.HasPrefix(hints[0].Where, "order.go:2:") {
+			t.Errorf("%s: found %q and %q", code, found, hints)
+		}
 	}
 }

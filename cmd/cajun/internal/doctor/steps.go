@@ -22,7 +22,7 @@ type codeFile struct {
 	aliases map[string]bool   // other names of cajun.Process in this package
 }
 
-// step is a call of Step, Turn, Wait, Sleep, SleepUntil or First in a process.
+// step is a call in a process that stores something under a name.
 type step struct {
 	kind string
 	name ast.Expr
@@ -117,18 +117,39 @@ func (f codeFile) step(call *ast.CallExpr, above []ast.Node) (s step, ok bool) {
 	process, args := called.X, call.Args
 	if f.isCajun(process) && len(args) > 0 {
 		process, args = ast.Unparen(args[0]), args[1:]
-	} else if !f.isVariableOfProcess(process) {
+	} else if !f.isVariableOfProcess(withoutOptions(process)) {
 		return s, false
 	}
-	if !slices.Contains([]string{"Step", "Turn", "Wait", "Sleep", "SleepUntil", "First"}, called.Sel.Name) || len(args) < 2 {
+	if len(args) < 2 {
 		return s, false
 	}
 	s = step{kind: called.Sel.Name, name: args[0], call: call, path: append(slices.Clone(above), call)}
-	if s.kind != "First" { // its branches are code of the process, which runs again
+	switch s.kind {
+	case "Step", "Turn", "Wait":
 		s.signature, s.body = function(args[len(args)-1])
+	case "Sleep", "SleepUntil", "Call":
+	case "First", "All": // their branches are code of the process, which runs again
+	default:
+		return s, false
 	}
-	s.path = s.path[owner(process, s.path):]
+	s.path = s.path[owner(withoutOptions(process), s.path):]
 	return s, true
+}
+
+// withoutOptions returns p for p.With(options), and for a variable that is declared with it. It returns other expressions as they are.
+func withoutOptions(e ast.Expr) ast.Expr {
+	value := ast.Unparen(e)
+	if name, ok := value.(*ast.Ident); ok && name.Obj != nil {
+		if d, ok := name.Obj.Decl.(*ast.AssignStmt); ok && len(d.Lhs) == 1 && !contains(d, name.Pos()) {
+			value = d.Rhs[0]
+		}
+	}
+	if call, ok := value.(*ast.CallExpr); ok {
+		if called, ok := call.Fun.(*ast.SelectorExpr); ok && called.Sel.Name == "With" {
+			return withoutOptions(called.X)
+		}
+	}
+	return e
 }
 
 // isVariableOfProcess reports whether an expression is a variable with the type *cajun.Process.
