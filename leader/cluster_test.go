@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -415,6 +416,8 @@ func (p prober) Probe(ctx context.Context, m member.Member) error {
 type host struct {
 	mu    sync.Mutex
 	stall chan struct{} // if it is not nil, Drain waits until it is closed
+
+	isBusy atomic.Bool // see AwaitGap
 }
 
 func (h *host) Serve(state.Shard, uint64, bool) {}

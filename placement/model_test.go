@@ -294,11 +294,9 @@ func (m model) serving(s modelState, i int) []transition {
 		t := s.with(i, modelNode{late: n.late})
 		t.rec.phase = Released
 		all = append(all, transition{name: fmt.Sprintf("n%d releases to n%d", i, s.rec.target), to: t, progress: true})
-		if !s.member[s.rec.target] {
-			t := s
-			t.rec.phase, t.rec.target = Open, nobody
-			all = append(all, transition{name: fmt.Sprintf("n%d calls the move off", i), to: t, progress: true})
-		}
+		t = s
+		t.rec.phase, t.rec.target = Open, nobody // a move that waits may also yield while its target lives
+		all = append(all, transition{name: fmt.Sprintf("n%d calls the move off", i), to: t, progress: !s.member[s.rec.target]})
 	}
 	return all
 }

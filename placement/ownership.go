@@ -208,7 +208,7 @@ func (m *Manager) release(sl *slot, rec Record) {
 	m.change(sl, rec, rec.ReleasedTo(target))
 }
 
-// reopen cancels a move, because the target is gone or cannot take the shard.
+// reopen cancels a move, because the target is gone or cannot take the shard, or because the move yields to others.
 func (m *Manager) reopen(sl *slot, rec Record) {
 	var conds []metadata.Cond
 	if _, known := m.cfg.View.Get(rec.Target); !known && rec.Target != m.me {

@@ -42,6 +42,16 @@ func (p peers) excluded(kind string) bool {
 	})
 }
 
+// leaving returns the members that drain or are unreachable.
+func (p peers) leaving() (sessions []string) {
+	for m := range p.view.Snapshot().All() {
+		if m.Draining || m.Unreachable != "" {
+			sessions = append(sessions, m.Session)
+		}
+	}
+	return sessions
+}
+
 // oldestHost reports whether this node is the oldest member that hosts a kind.
 func (p peers) oldestHost(kind string) bool {
 	for other := range p.view.Snapshot().All() {

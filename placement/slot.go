@@ -35,6 +35,8 @@ type slot struct {
 	// interrupt cancels a running Drain, and wake ends a pause.
 	interrupt context.CancelFunc
 	wake      sleep.Bell
+	// gap is the latest wait before a drain. It has a cancel function while it lasts.
+	gap gapWait
 	// pauses counts the calls of pause since the node last became the owner.
 	pauses int
 	// refusals counts consecutive refusals by a fence, and refused is the time of the last one. See pauseAfterRefusal.

@@ -58,6 +58,9 @@ func (m *Manager) startLocked(sl *slot) {
 	if sl.interrupt != nil && !m.mayFinishLocked(sl) {
 		sl.interrupt()
 	}
+	if sl.gap.cancel != nil {
+		m.reviewGapLocked(sl)
+	}
 }
 
 // wakeLocked is like startLocked, but also ends the slot's pause, because the record or the members have changed.
@@ -147,7 +150,9 @@ func (m *Manager) perform(sl *slot, next step, rec Record, found bool) {
 		sl.stale = false
 		m.mu.Unlock()
 	case stepDrain:
-		m.drain(sl)
+		if m.awaitGap(sl, rec) {
+			m.drain(sl)
+		}
 	case stepRelease:
 		m.release(sl, rec)
 	case stepReopen:
@@ -184,7 +189,7 @@ func (m *Manager) nextOfServedLocked(sl *slot, rec Record) step {
 	switch {
 	case rec.Owner != m.me || rec.Epoch != sl.epoch || rec.Phase == Released:
 		return stepDrop
-	case rec.Phase == Draining && m.targetGone(sl, rec):
+	case rec.Phase == Draining && (m.targetGone(sl, rec) || m.yieldsLocked(sl, rec)):
 		return stepReopen
 	case rec.Phase == Open:
 		release = m.draining && !m.peers.othersHost(sl.shard.Kind)

@@ -134,13 +134,14 @@ type node struct {
 	parcels      parcels
 	members      membersRefresher
 	// loads has a token for each actor that is being loaded without a call.
-	loads   slots.Slots
-	agendas *agenda.Reader // nil if journal is nil
+	loads    slots.Slots
+	agendas  *agenda.Reader // nil if journal is nil
+	places   *process.Places
+	barriers sync.Map  // see barrierOf
+	waiters  sync.Pool // of *rpc.Waiter
+	warned   sync.Map  // see activation.warnOfLoss
 	// awaitingCalls counts the calls that wait for the replies of processes.
 	awaitingCalls atomic.Int64
-	places        *process.Places
-	waiters       sync.Pool // of *rpc.Waiter
-	warned        sync.Map  // see activation.warnOfLoss
 
 	// room keeps the process below its memory limit.
 	room *memory.Keeper

@@ -225,6 +225,12 @@ func (sys *System) Serve(id state.Shard, epoch uint64, afterCrash bool) {
 	}
 }
 
+// AwaitGap lets a move for balance wait until no step of a process runs. Package placement finds it by its name.
+func (sys *System) AwaitGap(ctx context.Context, id state.Shard, epoch uint64) bool {
+	s := sys.served(id)
+	return s == nil || s.epoch != epoch || s.processes.AwaitGap(ctx)
+}
+
 // Drain implements placement.Host.
 func (sys *System) Drain(ctx context.Context, id state.Shard, epoch uint64) {
 	if s := sys.served(id); s != nil && s.epoch == epoch {

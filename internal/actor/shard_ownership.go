@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/outbox"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -32,10 +33,20 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 		}})
 	s.agenda = agenda.New(n.Clock, s, s.kind.spec.Home != "")
 	s.processes = newProcesses(s)
+	s.processes.Barrier = n.barrierOf(k, id)
 	if k.spec.Home != "" {
 		s.traffic = new(traffic)
 	}
 	return s
+}
+
+// barrierOf returns the barrier for the steps of a shard. All shards of a home have the same one.
+func (n *node) barrierOf(k *Hosted, id state.Shard) *process.Barrier {
+	if k.spec.Home != "" {
+		id.Kind = "/" + k.spec.Home // no kind has a slash in its name
+	}
+	b, _ := n.barriers.LoadOrStore(id, new(process.Barrier))
+	return b.(*process.Barrier)
 }
 
 // takeOver continues the work of earlier owners, and then starts the outbox.

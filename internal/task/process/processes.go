@@ -28,6 +28,8 @@ type Config struct {
 	Go func(func())
 	// Places is shared by all shards of the node.
 	Places *Places
+	// Barrier is shared by the shards of a home.
+	Barrier *Barrier
 	Options
 	// DeadLetter is called when a process becomes a dead letter.
 	DeadLetter func(row *statev1.StoredTask)
