@@ -102,6 +102,11 @@ type outcome struct {
 // without it. It keeps its place until it returns, which bounds such goroutines.
 func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []byte, err error) {
 	r, p := s.run, s.run.process
+	leave := p.enterStep(s.ctx, s.role == inStep)
+	if leave == nil {
+		return nil, errStopped
+	}
+	defer leave()
 	select {
 	case p.Places.steps <- struct{}{}:
 	case <-s.ctx.Done():
