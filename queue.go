@@ -10,13 +10,14 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/link"
 )
 
-// Queue is the queue of one method of one actor. Its methods are for programs, tests and the steps of processes. A handler cannot call
-// them. To add an element, call the method of the actor.
+// Queue is the queue of one method of one actor. [Queue.SetLimits] is for the handlers of that actor. The other methods are for programs,
+// tests and the steps of processes, and a handler cannot call them. To add an element, call the method of the actor.
 type Queue struct{ queue dispatch.Queue }
 
 // QueueOf returns the queue of a method with the option queue. Pass the method of a Pid, such as endpoint.Deliver.
@@ -24,6 +25,27 @@ type Queue struct{ queue dispatch.Queue }
 // parameters, QueueOf runs it once with an empty request. Its calls with the given context are not made.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
 	return Queue{dispatch.QueueOf(method)}
+}
+
+// QueueOfCall is [QueueOf] for a process with a reply.
+func QueueOfCall[Req, Res proto.Message](method func(context.Context, Req) (Res, error)) Queue {
+	return Queue{dispatch.QueueOfCall(method)}
+}
+
+// QueueLimits are the limits of the queue of one actor.
+type QueueLimits struct {
+	// AtOnce is how many processes the queue has at the same time. A queue of messages does not need it.
+	AtOnce int
+	// At most Rate attempts begin in each period of the length Per.
+	Rate int
+	Per  time.Duration
+}
+
+// SetLimits gives the queue limits of its own, in place of at_once and rate of the option. It replaces all limits of an earlier call, and
+// a zero field stands for the option. Call it in a handler or a [Process.Turn] of the queue's actor. The limits are stored with that turn,
+// or undone with it, and last until the actor is deleted. Processes that have started keep their places.
+func (q Queue) SetLimits(ctx context.Context, limits QueueLimits) error {
+	return q.queue.SetLimits(ctx, queuespec.Limits(limits))
 }
 
 // QueueStatus describes a queue at one moment.
@@ -43,6 +65,8 @@ type QueueStatus struct {
 	Reason   string
 	// NextRun is the cluster's time before which no attempt begins, because of the rate or of a failure. Otherwise it is zero.
 	NextRun time.Time
+	// Limits are those in force: of the option, or of SetLimits. AtOnce is 0 for a queue of messages, and Rate is 0 without a rate.
+	Limits QueueLimits
 }
 
 // Status describes the queue.
@@ -55,6 +79,11 @@ func (q Queue) Status(ctx context.Context) (QueueStatus, error) {
 	}
 	if next := s.GetNextNanos(); next != 0 {
 		status.NextRun = time.Unix(0, next)
+	}
+	rules := s.GetRules()
+	status.Limits = QueueLimits{Rate: int(rules.GetRateCount()), Per: time.Duration(rules.GetRatePerNanos())}
+	if rules.GetIsProcess() {
+		status.Limits.AtOnce = int(rules.GetAtOnce())
 	}
 	return status, err
 }

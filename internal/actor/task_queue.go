@@ -1,9 +1,14 @@
 package actor
 
 import (
+	"context"
 	"time"
 
+	"connectrpc.com/connect/v2"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -114,5 +119,32 @@ func (c *call) enqueueInTransaction() *rpc.Failure {
 	return c.turn.change("an element of a queue", func(e *effects) *rpc.Failure {
 		c.noteTask(e, m, link.Task{})
 		return e.enqueue(c.method, m, from)
+	})
+}
+
+// SetQueueLimits adds the limits for the queue of a method to the turn that ctx belongs to, if that is one of this actor.
+func SetQueueLimits(ctx context.Context, of rpc.ActorID, method *rpc.Method, limits queuespec.Limits) *rpc.Failure {
+	t := TurnFrom(ctx)
+	if t == nil || t.call.activation.id() != of || t.call.sort() == hookTurn {
+		return rpc.FailedPrecondition("the limits of the queue for %s cannot be set here: call SetLimits in a handler of the same "+
+			"actor, with the handler's context", method.Path())
+	}
+	c := t.call
+	m := c.activation.shard.kind.methods[method.Name]
+	if m == nil || !m.queue.IsDeclared {
+		return rpc.Refuse(connect.CodeNotFound, "no limits are set, because %s does not have the option queue", method.Path())
+	}
+	return t.change("a limit of a queue", func(e *effects) *rpc.Failure {
+		if e.deletes() {
+			return afterDelete("the limit of the queue")
+		}
+		e.durable.participant.Lock()
+		defer e.durable.participant.Unlock()
+		changes, rules, fail := m.queue.SetLimits((*locked)(e.durable), e.changes, limits)
+		if e.changes = changes; fail == nil && c.isPreview() {
+			e.previewTasks = append(e.previewTasks, &linkv1.ShownTask{Message: &statev1.Message{Kind: of.Kind, Key: of.Key},
+				Queue: m.identity(), QueueRules: rules})
+		}
+		return fail
 	})
 }

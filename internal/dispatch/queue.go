@@ -8,6 +8,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 )
@@ -25,13 +27,23 @@ func QueueNamed(from Caller, kind, key, method string) Queue {
 
 // QueueOf returns the queue of a method of a generated Pid. For other functions, it returns a queue that refuses all requests.
 func QueueOf[Req proto.Message](method func(context.Context, Req) error) Queue {
+	return queueOf(method, func(ctx context.Context) error { return method(ctx, emptyRequest[Req]()) })
+}
+
+// QueueOfCall is QueueOf for a method with a reply.
+func QueueOfCall[Req, Res proto.Message](method func(context.Context, Req) (Res, error)) Queue {
 	return queueOf(method, func(ctx context.Context) error {
-		var empty Req
-		if reflect.TypeFor[Req]().Kind() == reflect.Pointer { // a method of the program may read its fields
-			empty = reflect.New(reflect.TypeFor[Req]().Elem()).Interface().(Req)
-		}
-		return method(ctx, empty)
+		_, err := method(ctx, emptyRequest[Req]())
+		return err
 	})
+}
+
+// emptyRequest returns a request that is not nil, because a method of the program may read its fields.
+func emptyRequest[Req proto.Message]() (empty Req) {
+	if reflect.TypeFor[Req]().Kind() == reflect.Pointer {
+		empty = reflect.New(reflect.TypeFor[Req]().Elem()).Interface().(Req)
+	}
+	return empty
 }
 
 func queueOf(method any, f func(context.Context) error) Queue {
@@ -55,10 +67,28 @@ func (q Queue) Change(ctx context.Context, change link.TaskKind, element uint64)
 	return reply.GetFound(), err
 }
 
+// SetLimits adds the limits of the queue to the turn of its actor that ctx belongs to.
+func (q Queue) SetLimits(ctx context.Context, limits queuespec.Limits) error {
+	if q.pid.kind == nil {
+		return noQueue()
+	}
+	d := deref(q.pid.from)
+	if d == nil {
+		return q.pid.unusable()
+	}
+	kind, _ := d.kindInfo(q.pid.kind)
+	return actor.SetQueueLimits(ctx, rpc.ActorID{Kind: kind.Identity, Key: q.pid.key}, q.method, limits).Err()
+}
+
+// noQueue returns the error of a queue for which QueueOf got another function.
+func noQueue() error {
+	return rpc.Refuse(connect.CodeInvalidArgument, "QueueOf got no method of a Pid, and would leave out the code of another "+
+		"function: pass the method itself, such as pid.Deliver").Err()
+}
+
 func (q Queue) request(ctx context.Context, task link.Task) (*statev1.DeadList, error) {
 	if q.pid.kind == nil {
-		return nil, rpc.Refuse(connect.CodeInvalidArgument, "QueueOf got no method of a Pid, and would leave out the code of another "+
-			"function: pass the method itself, such as pid.Deliver").Err()
+		return nil, noQueue()
 	}
 	task.Name = queueName(q)
 	reply, err := q.pid.invokeTask(ctx, rpc.TaskMethod(q.pid.kind), new(statev1.Message), task)

@@ -27,6 +27,12 @@ type Options struct {
 	MaxLength int
 }
 
+// Limits are what a handler sets for the queue of its actor. A field with 0 leaves the limit of the option.
+type Limits struct {
+	AtOnce, Rate int
+	Per          time.Duration
+}
+
 // Check returns an error if the rules contradict each other or their method.
 func (o *Options) Check(isProcess bool) error {
 	switch {

@@ -55,7 +55,7 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 	}
 	isStopped := func(q *Queue) bool { return q.GetPaused() || q.GetHeldNanos() != 0 }
 	c.IsDeletable = c.Queued > 0 || slices.ContainsFunc(queued.Queues(), isStopped) || len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
-		slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
+		queued.KeepsLimits() || slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
 	return c, nil
 }
 

@@ -266,6 +266,16 @@ func (q *Queue) AtOnce() int {
 	return max(int(q.GetRules().GetAtOnce()), 1)
 }
 
+// HasOwnLimits reports whether a handler has set a limit in the row of a queue.
+func HasOwnLimits(row *statev1.Queue) bool {
+	return row.GetOwnLimits().GetAtOnce() > 0 || row.GetOwnLimits().GetRateCount() > 0
+}
+
+// KeepsLimits reports whether a queue of the actor has limits that a handler has set.
+func (qs *queues) KeepsLimits() bool {
+	return slices.ContainsFunc(qs.byMethod, func(q *Queue) bool { return HasOwnLimits(q.Queue) })
+}
+
 // IsAtRest reports whether the queue has nothing to do, and nothing that an operator has to know of.
 func (q *Queue) IsAtRest() bool {
 	return len(q.front)+len(q.GetWoken()) == 0 && q.Backlog() == 0 && q.Opens() != UntilResumed

@@ -13,7 +13,7 @@
 //     future, and it uses the grant only before that time. So the next owner never knows too few attempts (package rate).
 //
 // The dead letter of a strict queue stays in memory, and closes the queue. A rate closes it until a stored time, so the actor can leave
-// memory meanwhile. request.go and status.go are for operators.
+// memory meanwhile. limits.go has the limits that handlers set. request.go and status.go are for operators.
 //
 // Package journal orders the rows. Package storedtask decides what failures, Unschedule and the deletion of the actor do to elements.
 package queue
@@ -97,7 +97,7 @@ func (k *Kind) Add(m *Method) {
 // IsDeclared reports whether a method has the option queue.
 func (k *Kind) IsDeclared() bool { return len(k.declared) > 0 }
 
-// rulesOf returns the rules for the queue with a name, or nil if the kind has no such one-way method.
+// rulesOf returns the rules of the option for the queue with a name, or nil if the kind has no such one-way method.
 func (k *Kind) rulesOf(name string) *statev1.QueueRules {
 	if m := k.byName[name]; m != nil {
 		return m.Rules

@@ -56,7 +56,7 @@ func (qs *Queues) read(method string) (proto.Message, *rpc.Failure) {
 		return nil, fail
 	}
 	r, now := tasks{qs.actor.Tasks()}, qs.actor.Now()
-	status := statusOf(r.Journal, r.queueOrNew(name, rules), now)
+	status := qs.kind.statusOf(r.Journal, r.queueOrNew(name, rules), now)
 	status.RunsPerSecond = qs.board.runsPerSecond(r.Key, name, now)
 	return &statev1.DeadList{Queue: status}, nil
 }

@@ -123,13 +123,15 @@ func (qs *Queues) End(task storedtask.Attempt) {
 
 // meter returns the meter of a queue, or nil if it has no rate.
 func (qs *Queues) meter(method string) *rate.Meter {
-	q, rules := qs.actor.Journal().Queue(method), qs.kind.rulesOf(method)
+	j := qs.actor.Journal()
+	q, rules := j.Queue(method), qs.kind.byName[method].rulesAt(j)
 	if q == nil || rules.GetRateCount() == 0 {
 		return nil
 	}
 	if qs.meters[method] == nil {
 		qs.meters[method] = rate.New(rules, q.GetRuns())
 	}
+	qs.meters[method].Follow(rules)
 	return qs.meters[method]
 }
 
@@ -210,7 +212,7 @@ func (qs *Queues) Post(now int64, isBusy bool) {
 	}
 	j, key := qs.actor.Journal(), qs.actor.Tasks().Key
 	for _, q := range j.Queues() {
-		qs.board.post(key, statusOf(j, q, now), qs.runs[q.Method])
+		qs.board.post(key, qs.kind.statusOf(j, q, now), qs.runs[q.Method])
 	}
 	clear(qs.runs)
 	qs.posted = now

@@ -15,10 +15,13 @@ import (
 // This file describes queues to operators.
 
 // statusOf describes a queue of an actor, without its attempts per second.
-func statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
+func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
 	line := j.Line(q.Method)
 	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(line)),
 		Started: uint32(min(len(line), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
+	if m := k.byName[q.Method]; m != nil && m.IsDeclared {
+		s.Rules = m.rulesAt(j)
+	}
 	if len(line) > 0 {
 		row := j.Process(line[0])
 		s.OldestNanos = cmp.Or(row.GetAddedNanos(), row.GetStartedNanos())
@@ -46,11 +49,8 @@ func statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatu
 // Describe returns the status of the queues of a stored actor, and of the empty ones that its kind declares, ordered by method.
 func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) (all []*statev1.QueueStatus) {
 	for _, q := range stored.Queues() {
-		status, m := statusOf(stored, q, now), k.byName[q.Method]
+		status, m := k.statusOf(stored, q, now), k.byName[q.Method]
 		isDeclared := m != nil && m.IsDeclared
-		if isDeclared {
-			status.Rules = m.Rules
-		}
 		if q.IsAtRest() && (!isDeclared || m.NameInUse(stored) != q.Method) { // an earlier program has left it
 			continue
 		}
@@ -59,7 +59,7 @@ func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) 
 	}
 	for _, m := range k.declared {
 		if name := m.NameInUse(stored); stored.Queue(name) == nil {
-			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.Rules, NowNanos: now})
+			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.rulesAt(stored), NowNanos: now})
 		}
 	}
 	slices.SortFunc(all, func(a, b *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), b.GetMethod()) })

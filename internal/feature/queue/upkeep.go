@@ -36,8 +36,9 @@ func (k *Kind) Upkeep() feature.Job {
 		Step: func(a feature.Actor) error {
 			k.adoptProcesses(a)
 			for i, j := 0, a.Journal(); i < len(j.Queues()); i++ {
-				if q := j.Queues()[i]; needsUpkeep(q, k.rulesOf(q.Method)) {
-					a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: tasks{a.Tasks()}.keepUp(q, k.rulesOf(q.Method)), Wakes: true})
+				q := j.Queues()[i]
+				if rules := k.rulesToStore(j, q); needsUpkeep(q, rules) {
+					a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: tasks{a.Tasks()}.keepUp(q, rules), Wakes: true})
 				}
 			}
 			return nil
@@ -49,7 +50,7 @@ func (qs *Queues) refillAll() (err error) {
 	a, j := qs.actor, qs.actor.Journal()
 	for i := 0; i < len(j.Queues()) && err == nil; i++ {
 		q := j.Queues()[i]
-		if wanted := q.Wants(a.Tasks().Outbox.AfterCrash); wanted > 0 && !needsUpkeep(q, qs.kind.rulesOf(q.Method)) { // see isStored
+		if wanted := q.Wants(a.Tasks().Outbox.AfterCrash); wanted > 0 && !needsUpkeep(q, qs.kind.rulesToStore(j, q)) { // see isStored
 			err = qs.refill(q, wanted)
 		}
 	}
@@ -89,7 +90,7 @@ func (qs *Queues) refill(q *journal.Queue, elements int) error {
 	return nil
 }
 
-// needsUpkeep reports whether keepUp has work. rules are those of the program, or nil if it lacks the method.
+// needsUpkeep reports whether keepUp has work. rules are those of Kind.rulesToStore.
 func needsUpkeep(q *journal.Queue, rules *statev1.QueueRules) bool {
 	return len(q.Dropped()) > 0 || q.HasRemovedTicks() || len(q.GetWoken()) > 0 || q.GetDroppedBelow() != 0 ||
 		rules != nil && q.GetRules() != rules && !proto.Equal(q.GetRules(), rules)
@@ -97,6 +98,13 @@ func needsUpkeep(q *journal.Queue, rules *statev1.QueueRules) bool {
 
 // keepUp returns the changes of the next step of the upkeep of a queue.
 func (r tasks) keepUp(q *journal.Queue, rules *statev1.QueueRules) (changes []journal.Change) {
+	next := q.Edit()
+	if rules != nil && !proto.Equal(q.GetRules(), rules) {
+		next.Rules, next.RatedNanos = rules, 0
+		if len(q.Dropped()) > 0 || q.HasRemovedTicks() { // the rules come first, because an element may begin after each step
+			return []journal.Change{journal.PutQueue(q.Method, next)}
+		}
+	}
 	if dropped := q.Dropped(); len(dropped) > 0 {
 		for _, number := range dropped[:min(len(dropped), journal.FrontStep)] {
 			changes = append(changes, journal.RemoveFront(number))
@@ -106,11 +114,8 @@ func (r tasks) keepUp(q *journal.Queue, rules *statev1.QueueRules) (changes []jo
 	if q.HasRemovedTicks() {
 		return r.SweepTicks(q)
 	}
-	woken, next := q.GetWoken(), q.Edit()
+	woken := q.GetWoken()
 	next.DroppedBelow = 0 // in a copy of the store, the actor may have a shard with lower numbers
-	if rules != nil && !proto.Equal(q.GetRules(), rules) {
-		next.Rules, next.RatedNanos = rules, 0
-	}
 	next.Woken = next.GetWoken()[min(len(woken), journal.FrontStep):]
 	for _, number := range woken[:min(len(woken), journal.FrontStep)] {
 		if row := proto.CloneOf(r.Journal.Process(number)); row != nil {

@@ -73,12 +73,7 @@ func (r Rules) Wake(changes journal.Pending, processes []uint64) journal.Pending
 // for a queue that stays.
 func (r Rules) DropQueues(turn *journal.Write, change func(method string, row *statev1.Queue) bool) {
 	changes := journal.Pending(turn.Changes)
-	methods := changes.Queues()
-	for _, q := range r.Journal.Queues() {
-		methods = append(methods, q.Method)
-	}
-	slices.Sort(methods)
-	for _, method := range slices.Compact(methods) {
+	for _, method := range r.queuesWith(changes) {
 		q, next := r.Journal.Queue(method), r.EditQueue(changes, method)
 		front, _ := changes.Count(method)
 		before := proto.CloneOf(next)
@@ -91,6 +86,28 @@ func (r Rules) DropQueues(turn *journal.Write, change func(method string, row *s
 		turn.Rows = turn.Rows.Without(r.Journal.Headers(), func(h collection.Header) bool { return h.Number() == collection.BacklogOf(method) })
 	}
 	turn.Changes = changes
+}
+
+// dropOwnLimits adds the removal of the limits that handlers have set to a turn. The upkeep of the queues then stores the rules of the option.
+func (r Rules) dropOwnLimits(turn *journal.Write) {
+	changes := journal.Pending(turn.Changes)
+	for _, method := range r.queuesWith(changes) {
+		if next := r.EditQueue(changes, method); journal.HasOwnLimits(next) {
+			next.OwnLimits = nil
+			changes = changes.WithQueue(method, next)
+		}
+	}
+	turn.Changes = changes
+}
+
+// queuesWith returns the methods that have a queue after some changes.
+func (r Rules) queuesWith(changes journal.Pending) []string {
+	methods := changes.Queues()
+	for _, q := range r.Journal.Queues() {
+		methods = append(methods, q.Method)
+	}
+	slices.Sort(methods)
+	return slices.Compact(methods)
 }
 
 // backToFront returns the change that lets the dead letter of a strict queue run again, before the elements that it has blocked.

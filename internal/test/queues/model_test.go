@@ -151,7 +151,7 @@ func randomRules(r *rand.Rand, isStrict, isProcess bool) rules {
 	if isProcess && !isStrict {
 		o.AtOnce = faults.Pick(r, 1, 3, 20)
 	}
-	return rules{o, isProcess, faults.Pick(r, 0, 0, 3)}
+	return rules{queue: o, isProcess: isProcess, maxAttempts: faults.Pick(r, 0, 0, 3)}
 }
 
 // note adds an event to the record, and returns its moment. m.mu is held.

@@ -1,6 +1,7 @@
 package queues_test
 
 import (
+	"cmp"
 	"context"
 
 	"google.golang.org/protobuf/proto"
@@ -18,6 +19,9 @@ type rules struct {
 	queue       *cajun.QueueOptions
 	isProcess   bool
 	maxAttempts int
+	// name replaces the letter of the method.
+	name    string
+	aliases []string
 }
 
 // program has one kind, whose state lists the jobs that are done.
@@ -49,7 +53,10 @@ func newProgram(run func(context.Context, *queuesv1.Job) error, handle func(cont
 		return new(queuesv1.Done), handle(ctx, c, job)
 	})}
 	for i, r := range all {
-		m := cajun.NewOneWay[*queuesv1.Job](p.kind, string(rune('A'+i)), cajun.MethodOptions{Queue: r.queue,
+		if r.aliases != nil {
+			p.kind.MethodAliases = map[string][]string{r.name: r.aliases}
+		}
+		m := cajun.NewOneWay[*queuesv1.Job](p.kind, cmp.Or(r.name, string(rune('A'+i))), cajun.MethodOptions{Queue: r.queue,
 			Retry: guarantee.RetryPolicy{MaxAttempts: r.maxAttempts}})
 		p.work = append(p.work, func(pid cajun.Pid) method { return queues.Sender{Method: m, Pid: pid}.Send })
 		if !r.isProcess {

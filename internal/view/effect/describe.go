@@ -15,6 +15,7 @@ import (
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -110,7 +111,7 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 		if to.kind, err = kinds.Kind(ctx, m.GetKind()); err != nil {
 			return a, err
 		}
-		if to.method, _ = to.kind.Method(m.GetMethod()); to.method != nil {
+		if to.method, _ = to.kind.Method(cmp.Or(task.GetQueue(), m.GetMethod())); to.method != nil {
 			to.request = to.method.NewRequest(false).ProtoReflect()
 			if err := difference.Decode(m.GetPayload(), to.request); err != nil {
 				return a, err
@@ -239,6 +240,10 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		return t
 	}
 	t.Method, t.Request = string(to.method.Descriptor().Name()), w.Message(to.request)
+	if rules := previewed.GetQueueRules(); rules != nil {
+		t.Type, t.Request, t.Limits = effectv1.Task_TYPE_SET_QUEUE_LIMITS, "", describeLimits(rules)
+		return t
+	}
 	if options, _ := proto.GetExtension(to.method.Descriptor().Options(), cajunv1.E_Method).(*cajunv1.Method); options.GetProcess() {
 		t.Type = effectv1.Task_TYPE_PROCESS
 	}
@@ -258,6 +263,18 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		t.Due += ", every " + difference.ShortDuration(time.Duration(m.GetEveryNanos()))
 	}
 	return t
+}
+
+// describeLimits returns the limits of a queue, such as "4 at once, rate 10/1s".
+func describeLimits(rules *statev1.QueueRules) string {
+	text := "no rate"
+	if count := rules.GetRateCount(); count > 0 {
+		text = fmt.Sprintf("rate %d/%s", count, difference.ShortDuration(time.Duration(rules.GetRatePerNanos())))
+	}
+	if rules.GetIsProcess() {
+		text = fmt.Sprintf("%d at once, %s", rules.GetAtOnce(), text)
+	}
+	return text
 }
 
 // describeStatement hides the arguments that contain a secret.

@@ -91,6 +91,8 @@ func taskLine(t *effectv1.Task) string {
 		return "sets the timer " + quoteUnlessWord(t.GetTimer()) + " " + t.GetDue() + ": " + call
 	case effectv1.Task_TYPE_REMOVE_TIMER:
 		return "removes the timer " + quoteUnlessWord(t.GetTimer()) + " of " + call
+	case effectv1.Task_TYPE_SET_QUEUE_LIMITS:
+		return "sets the limits of its queue " + t.GetMethod() + ": " + t.GetLimits()
 	case effectv1.Task_TYPE_STATEMENT:
 		return "runs " + strconv.Quote(strings.Join(strings.Fields(t.GetSql()), " ")) + " with [" + strings.Join(t.GetArguments(), ", ") + "]"
 	}

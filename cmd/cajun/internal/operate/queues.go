@@ -133,10 +133,10 @@ func queueOf(s *session, actor *adminv1.GetActorResponse, method string) (*admin
 }
 
 func queueTable(all []*adminv1.Queue) *human.Table {
-	t := human.NewTable("ACTOR", "METHOD", "LENGTH", "OLDEST", "RUNS/S", "RATE", "STATUS").WithReasons()
+	t := human.NewTable("ACTOR", "METHOD", "LENGTH", "OLDEST", "RUNS/S", "RATE", "AT ONCE", "STATUS").WithReasons()
 	for _, q := range all {
 		t.Row(actorName(q.GetKind(), q.GetKey()), q.GetMethod(), count(q.GetLength()), lasting(q.GetAge()), perSecond(q.GetRunsPerSecond()),
-			rateOf(q), withError(queueState(q), q))
+			rateOf(q), atOnceOf(q), withError(queueState(q), q))
 	}
 	return t
 }
@@ -185,6 +185,14 @@ func withError(text string, q *adminv1.Queue) string {
 func rateOf(q *adminv1.Queue) string {
 	if r := q.GetRules(); r.GetRateCount() > 0 {
 		return fmt.Sprintf("%d/%s", r.GetRateCount(), lasting(r.GetRatePer()))
+	}
+	return ""
+}
+
+// atOnceOf returns how many processes a queue may have at the same time, or nothing for a queue of messages.
+func atOnceOf(q *adminv1.Queue) string {
+	if r := q.GetRules(); r.GetIsProcess() {
+		return count(uint64(r.GetAtOnce()))
 	}
 	return ""
 }

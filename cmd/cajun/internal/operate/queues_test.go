@@ -106,7 +106,7 @@ func TestBlockedQueue(t *testing.T) {
 	c.send(c.worker("w").StrictProcess, 4)
 	c.Advance(72 * time.Hour)
 	const blocked = `blocked by element (\d+) after 1 failed run`
-	list := c.want(0, "queues", `Worker/w StrictProcess 3 3d 0 10/1s `+blocked+": .*410 Gone")
+	list := c.want(0, "queues", `Worker/w StrictProcess 3 3d 0 10/1s 1 `+blocked+": .*410 Gone")
 	first := regexp.MustCompile(blocked).FindStringSubmatch(list)[1]
 	const finding = `Worker/w StrictProcess \S+ 3d 3 queue ` + blocked + `: .*410 Gone; next: cajun queues retry queues.v1.Worker/w StrictProcess, or skip\n`
 	c.want(0, "waiting", finding, "!(?s)410 Gone.*410 Gone")
@@ -115,7 +115,7 @@ func TestBlockedQueue(t *testing.T) {
 	c.want(0, "waiting --token changes", `Worker/\(hidden\) StrictProcess`, "!410", "!next:")
 	c.want(0, "dead", " "+first+` .* 3d 1 - \(blocks its queue\)`)
 	c.want(0, "processes Worker/w", "StrictProcess 3d ago dead letter")
-	c.want(0, "show Worker/w", `\n StrictProcess 3 3d 0 10/1s `+blocked, `\n Loose 0 - 0 - empty\n`)
+	c.want(0, "show Worker/w", `\n StrictProcess 3 3d 0 10/1s 1 `+blocked, `\n Loose 0 - 0 - - empty\n`)
 	c.want(0, "queues Worker/w --method StrictProcess -o json", `"length": "3"`, `"age": "2592\d\d`, "!Loose")
 	c.want(0, "queues Relay", "No queue has elements")
 	c.want(0, "queues --method Loose", "No queue has elements")

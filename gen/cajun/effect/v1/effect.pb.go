@@ -26,12 +26,13 @@ const (
 type Task_Type int32
 
 const (
-	Task_TYPE_UNSPECIFIED  Task_Type = 0
-	Task_TYPE_MESSAGE      Task_Type = 1
-	Task_TYPE_PROCESS      Task_Type = 2
-	Task_TYPE_SET_TIMER    Task_Type = 3
-	Task_TYPE_REMOVE_TIMER Task_Type = 4
-	Task_TYPE_STATEMENT    Task_Type = 5
+	Task_TYPE_UNSPECIFIED      Task_Type = 0
+	Task_TYPE_MESSAGE          Task_Type = 1
+	Task_TYPE_PROCESS          Task_Type = 2
+	Task_TYPE_SET_TIMER        Task_Type = 3
+	Task_TYPE_REMOVE_TIMER     Task_Type = 4
+	Task_TYPE_STATEMENT        Task_Type = 5
+	Task_TYPE_SET_QUEUE_LIMITS Task_Type = 6
 )
 
 // Enum value maps for Task_Type.
@@ -43,14 +44,16 @@ var (
 		3: "TYPE_SET_TIMER",
 		4: "TYPE_REMOVE_TIMER",
 		5: "TYPE_STATEMENT",
+		6: "TYPE_SET_QUEUE_LIMITS",
 	}
 	Task_Type_value = map[string]int32{
-		"TYPE_UNSPECIFIED":  0,
-		"TYPE_MESSAGE":      1,
-		"TYPE_PROCESS":      2,
-		"TYPE_SET_TIMER":    3,
-		"TYPE_REMOVE_TIMER": 4,
-		"TYPE_STATEMENT":    5,
+		"TYPE_UNSPECIFIED":      0,
+		"TYPE_MESSAGE":          1,
+		"TYPE_PROCESS":          2,
+		"TYPE_SET_TIMER":        3,
+		"TYPE_REMOVE_TIMER":     4,
+		"TYPE_STATEMENT":        5,
+		"TYPE_SET_QUEUE_LIMITS": 6,
 	}
 )
 
@@ -348,7 +351,9 @@ type Task struct {
 	Sql       string   `protobuf:"bytes,8,opt,name=sql,proto3" json:"sql,omitempty"`
 	Arguments []string `protobuf:"bytes,9,rep,name=arguments,proto3" json:"arguments,omitempty"`
 	// The receivers of cajun.SendAll, such as ["ann", "bob"] or members[from "m"]. Then key is empty.
-	Receivers     string `protobuf:"bytes,10,opt,name=receivers,proto3" json:"receivers,omitempty"`
+	Receivers string `protobuf:"bytes,10,opt,name=receivers,proto3" json:"receivers,omitempty"`
+	// The limits of the method's queue after the call, such as "4 at once, rate 10/1s".
+	Limits        string `protobuf:"bytes,11,opt,name=limits,proto3" json:"limits,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -453,6 +458,13 @@ func (x *Task) GetReceivers() string {
 	return ""
 }
 
+func (x *Task) GetLimits() string {
+	if x != nil {
+		return x.Limits
+	}
+	return ""
+}
+
 var File_cajun_effect_v1_effect_proto protoreflect.FileDescriptor
 
 const file_cajun_effect_v1_effect_proto_rawDesc = "" +
@@ -478,7 +490,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x06Change\x12\x14\n" +
 	"\x05field\x18\x01 \x01(\tR\x05field\x12\x16\n" +
 	"\x06before\x18\x02 \x01(\tR\x06before\x12\x14\n" +
-	"\x05after\x18\x03 \x01(\tR\x05after\"\x85\x03\n" +
+	"\x05after\x18\x03 \x01(\tR\x05after\"\xb9\x03\n" +
 	"\x04Task\x12.\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1a.cajun.effect.v1.Task.TypeR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
@@ -490,14 +502,16 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x03sql\x18\b \x01(\tR\x03sql\x12\x1c\n" +
 	"\targuments\x18\t \x03(\tR\targuments\x12\x1c\n" +
 	"\treceivers\x18\n" +
-	" \x01(\tR\treceivers\"\x7f\n" +
+	" \x01(\tR\treceivers\x12\x16\n" +
+	"\x06limits\x18\v \x01(\tR\x06limits\"\x9a\x01\n" +
 	"\x04Type\x12\x14\n" +
 	"\x10TYPE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fTYPE_MESSAGE\x10\x01\x12\x10\n" +
 	"\fTYPE_PROCESS\x10\x02\x12\x12\n" +
 	"\x0eTYPE_SET_TIMER\x10\x03\x12\x15\n" +
 	"\x11TYPE_REMOVE_TIMER\x10\x04\x12\x12\n" +
-	"\x0eTYPE_STATEMENT\x10\x05B8Z6github.com/cajun-go/cajun/gen/cajun/effect/v1;effectv1b\x06proto3"
+	"\x0eTYPE_STATEMENT\x10\x05\x12\x19\n" +
+	"\x15TYPE_SET_QUEUE_LIMITS\x10\x06B8Z6github.com/cajun-go/cajun/gen/cajun/effect/v1;effectv1b\x06proto3"
 
 var (
 	file_cajun_effect_v1_effect_proto_rawDescOnce sync.Once

@@ -48,12 +48,21 @@ type runs struct {
 
 // New returns the meter of a queue with a rate, and with these stored attempts.
 func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
-	m := &Meter{count: int(rules.GetRateCount()), per: rules.GetRatePerNanos(), running: make(map[uint64]int64), lease: minLease}
-	m.margin = min(m.per/int64(min(max(rules.GetAtOnce(), 1), maxShare)), int64(maxMargin))
+	m := &Meter{running: make(map[uint64]int64), lease: minLease}
+	m.Follow(rules)
 	for _, r := range stored {
 		m.ended = m.with(m.ended, runs{r.GetAtNanos(), int(r.GetCount())})
 	}
 	return m
+}
+
+// Follow gives the meter the present rules of its queue. A change ends the grant, and the attempts that have begun count for the new rate.
+func (m *Meter) Follow(rules *statev1.QueueRules) {
+	count, per := int(rules.GetRateCount()), rules.GetRatePerNanos()
+	margin := min(per/int64(min(max(rules.GetAtOnce(), 1), maxShare)), int64(maxMargin))
+	if count != m.count || per != m.per || margin != m.margin {
+		m.count, m.per, m.margin, m.left = count, per, margin, 0
+	}
 }
 
 // with adds attempts to a list. Their time may become later.

@@ -224,6 +224,7 @@ var (
 			"cajun.effect.v1.Effect.is_unknown":     "The called actor has no state, so the call was not run. An approval covers only its request.",
 			"cajun.effect.v1.Effect.text":           "Everything, for people.",
 			"cajun.effect.v1.Task.kind":             "The receiver. The request is empty if the reader may not see it.",
+			"cajun.effect.v1.Task.limits":           "The limits of the method's queue after the call, such as \"4 at once, rate 10/1s\".",
 			"cajun.effect.v1.Task.receivers":        "The receivers of cajun.SendAll, such as [\"ann\", \"bob\"] or members[from \"m\"]. Then key is empty.",
 			"cajun.effect.v1.Task.timer":            "The name of a timer, and its due times, such as \"in 1h, every 24h\".",
 		},
