@@ -53,6 +53,7 @@ func (r Rules) RoomToKeep(keep Keep) *rpc.Failure {
 func (r Rules) Clear(turn *journal.Write, keep Keep) (Cleared, *rpc.Failure) {
 	if keep == KeepAll {
 		turn.DeleteActor(false)
+		r.dropOwnLimits(turn)
 		return Cleared{}, nil
 	}
 	kept, cleared, fail := r.divide(turn.Changes, keep)
@@ -61,6 +62,7 @@ func (r Rules) Clear(turn *journal.Write, keep Keep) (Cleared, *rpc.Failure) {
 	}
 	turn.DeleteActor(!r.Journal.IsClear())
 	turn.Changes = append(slices.DeleteFunc(slices.Clone(turn.Changes), journal.Change.IsCleared), kept...)
+	r.dropOwnLimits(turn)
 	if keep == KeepAccepted {
 		turn.Changes, fail = r.cancelTicks(turn.Changes, allTimers, nil)
 		return cleared, fail
