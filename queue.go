@@ -65,8 +65,6 @@ type QueueStatus struct {
 	Reason   string
 	// NextRun is the cluster's time before which no attempt begins, because of the rate or of a failure. Otherwise it is zero.
 	NextRun time.Time
-	// Limits are those in force: of the option, or of SetLimits. AtOnce is 0 for a queue of messages, and Rate is 0 without a rate.
-	Limits QueueLimits
 }
 
 // Status describes the queue.
@@ -80,12 +78,18 @@ func (q Queue) Status(ctx context.Context) (QueueStatus, error) {
 	if next := s.GetNextNanos(); next != 0 {
 		status.NextRun = time.Unix(0, next)
 	}
-	rules := s.GetRules()
-	status.Limits = QueueLimits{Rate: int(rules.GetRateCount()), Per: time.Duration(rules.GetRatePerNanos())}
-	if rules.GetIsProcess() {
-		status.Limits.AtOnce = int(rules.GetAtOnce())
-	}
 	return status, err
+}
+
+// Limits returns the limits in force: those of the option, or of SetLimits. AtOnce is 0 for a queue of messages, and Rate is 0 without a rate.
+func (q Queue) Limits(ctx context.Context) (QueueLimits, error) {
+	s, err := q.queue.Status(ctx)
+	rules := s.GetRules()
+	limits := QueueLimits{Rate: int(rules.GetRateCount()), Per: time.Duration(rules.GetRatePerNanos())}
+	if rules.GetIsProcess() {
+		limits.AtOnce = int(rules.GetAtOnce())
+	}
+	return limits, err
 }
 
 // Pause lets no further attempt begin until Resume. Attempts that have begun go on up to their next wait, and the queue still takes

@@ -220,12 +220,16 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 		isOver := r.over != nil || s.isLost() || chosen == nil
 		isChosen := !isOver && (isClear || len(r.queue) == 0 && time.Since(began) > shortHold)
 		s.setWorking(isChosen)
+		s.rest.set(r, !isChosen && !isOver)
 		r.mu.Unlock()
 		if isChosen {
 			return chosen
 		}
-		if isOver || !sleep.For(s.ctx, time.Millisecond) {
+		if isOver {
 			return nil
+		}
+		if !sleep.For(s.ctx, time.Millisecond) && !s.isLost() {
+			r.finish(errStopped)
 		}
 	}
 }

@@ -92,7 +92,7 @@ func (s *step) awaitRivals() bool {
 		s.arrive()
 		g, left, wake := s.closedGate(), never, r.changed
 		switch {
-		case r.process.isDraining():
+		case r.process.isDraining() && s.role != inStep:
 			r.finishLocked(errStopped)
 		case g != nil:
 			left, wake = settleTime, g.open
@@ -103,9 +103,11 @@ func (s *step) awaitRivals() bool {
 		}
 		s.setWorking(false)
 		s.isAtGate, r.atGates = true, r.atGates+1
+		s.rest.set(r, true)
 		r.mu.Unlock()
 		s.sleep(left, wake)
 		r.mu.Lock()
+		s.rest.set(r, false)
 		if s.isAtGate, r.atGates = false, r.atGates-1; r.over != nil || s.ctx.Err() != nil {
 			return false
 		}

@@ -216,7 +216,7 @@ func (s *step) start() bool {
 		return true // the search wants the condition of a wait
 	}
 	r.mu.Lock()
-	if r.process.isDraining() && r.search == nil && s.kind != statev1.Step_KIND_MARK {
+	if r.process.isDraining() && r.search == nil && s.role != inStep && s.kind != statev1.Step_KIND_MARK {
 		r.finishLocked(errStopped)
 	}
 	if r.hasRested && r.working+r.atGates == 0 && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {

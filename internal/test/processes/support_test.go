@@ -2,6 +2,7 @@ package processes
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -31,6 +32,7 @@ var (
 	approve = cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](orders, "Approve", cajun.MethodOptions{})
 	status  = cajun.NewMethod[*wrapperspb.BoolValue, *structpb.Struct](orders, "Status", cajun.MethodOptions{NoSideEffects: true})
 	signal  = cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](orders, "Signal", cajun.MethodOptions{})
+	halt    = cajun.NewMethod[*wrappedInt, *wrappedInt](orders, "Halt", cajun.MethodOptions{})
 	remove  = cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](orders, "Remove", cajun.MethodOptions{})
 )
 
@@ -39,8 +41,10 @@ type (
 		self  *cajun.Self
 		state *structpb.Struct
 	}
-	process = cajun.Process[*order]
-	code    func(*process, *wrapperspb.Int64Value) error
+	wrappedInt  = wrapperspb.Int64Value
+	wrappedBool = wrapperspb.BoolValue
+	process     = cajun.Process[*order]
+	code        func(*process, *wrapperspb.Int64Value) error
 )
 
 func newOrder(self *cajun.Self, s *structpb.Struct) (*order, error) { return &order{self, s}, nil }
@@ -78,10 +82,22 @@ func (o *order) Remove(ctx context.Context, r *wrapperspb.BoolValue) (*wrappersp
 	return r, o.self.Delete(ctx)
 }
 
+// Halt changes the state, and cancels the processes of its actor.
+func (o *order) Halt(ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
+	return n, errors.Join(o.set("halted", true), cajun.Cancel(ctx, orderPid{cajun.NewPid(o.self, orders, o.self.Key())}.Fulfil))
+}
+
+func number(n int64) *wrappedInt { return wrapperspb.Int64(n) }
+
+// orderPid is like a generated Pid.
+type orderPid struct{ cajun.Pid }
+
+func (p orderPid) Fulfil(ctx context.Context, n *wrappedInt) error { return fulfil.Send(ctx, p.Pid, n) }
+
 func host(f code) cajun.Option {
 	return cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, f), cajun.Handle(approve, (*order).Approve),
 		cajun.Handle(status, (*order).Status), cajun.Handle(remove, (*order).Remove),
-		cajun.Handle(signal, (*order).Signal))
+		cajun.Handle(signal, (*order).Signal), cajun.Handle(halt, (*order).Halt))
 }
 
 func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }

@@ -29,8 +29,8 @@ func (w world) limit(of methodOf, l limits) { w.t.Helper(); w.check(w.handle("w"
 
 func (w world) wantLimits(of method, want limits) {
 	w.t.Helper()
-	if got := w.status(of).Limits; got != want {
-		w.t.Fatalf("the limits are %+v, want %+v", got, want)
+	if got, err := cajun.QueueOf(of).Limits(w.t.Context()); got != want {
+		w.t.Fatalf("the limits are %+v, %v, want %+v", got, err, want)
 	}
 }
 

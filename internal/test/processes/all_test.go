@@ -1,0 +1,206 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+)
+
+// each returns n branches.
+func each(n int, f func(p *process, i int) error) (branches []func(*process) error) {
+	for i := range n {
+		branches = append(branches, func(p *process) error { return f(p, i) })
+	}
+	return branches
+}
+
+func TestAllWithLimit(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		var running, most atomic.Int32
+		c, pid := startOne(t, func(p *process) error {
+			squares := make([]int, 50)
+			err := cajun.All(p, "squares", 4, each(len(squares), func(p *process, i int) (err error) {
+				p.Sleep(fmt.Sprint("pause ", i), time.Duration(i%3)*time.Second/2)
+				squares[i], err = cajun.Step(p, fmt.Sprint("square ", i), func(_ context.Context, key string) (int, error) {
+					most.Store(max(most.Load(), running.Add(1)))
+					defer running.Add(-1)
+					if time.Sleep(time.Duration(1+i) * 7 * time.Millisecond); s.call(fmt.Sprint(i), key) == 1 && i%7 == 0 {
+						return 0, errBusy
+					}
+					return i * i, nil
+				})
+				return err
+			})...)
+			sum := 0
+			for _, n := range squares {
+				sum += n
+			}
+			return errors.Join(err, setEnd(p, sum))
+		}, mode)
+		time.Sleep(3 * time.Second)
+		crash(c)
+		if got := await(t, pid, "end").GetNumberValue(); got != 40425 || most.Load() > 4 || most.Load() < 2 {
+			t.Errorf("the sum is %v, and %d steps have run at once", got, most.Load())
+		}
+	})
+}
+
+// TestSlowBranch has code between two steps that takes longer than that of a goroutine may.
+func TestSlowBranch(t *testing.T) {
+	for name, run := range map[string]func(*process, ...func(*process) error) error{
+		"All": func(p *process, all ...func(*process) error) error { return cajun.All(p, "all", 0, all...) },
+		"First": func(p *process, all ...func(*process) error) error {
+			_, err := cajun.First(p, "first", all...)
+			return err
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				_, pid := startOne(t, func(p *process) error {
+					return run(p, stopped, func(p *process) error {
+						err := d.step(p, "a", 0)
+						time.Sleep(10 * time.Second)
+						return errors.Join(err, d.step(p, "b", 0))
+					})
+				}, mode)
+				d.want(t, 11*time.Second, "a, b")
+				answer(t, pid, true)
+				d.want(t, time.Minute, "a, b")
+			})
+		})
+	}
+}
+
+// TestNewStepInBranchOfAll adds a step in the past of one branch, and one at the end of another.
+func TestNewStepInBranchOfAll(t *testing.T) {
+	for _, asks := range []bool{false, true} {
+		t.Run(fmt.Sprint(asks), func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				var isNew atomic.Bool
+				c, pid := startOne(t, func(p *process) error {
+					return cajun.All(p, "all", 1, each(2, func(p *process, i int) (err error) {
+						if isNew.Load() && (!asks || p.IsNew(fmt.Sprint("fee ", i))) {
+							err = d.step(p, fmt.Sprint("fee ", i), 0)
+						}
+						err = errors.Join(err, d.step(p, fmt.Sprint("charge ", i), 0))
+						p.Sleep(fmt.Sprint("pause ", i), 30*time.Second)
+						return err
+					})...)
+				}, mode)
+				d.want(t, 5*time.Second, "charge 0")
+				isNew.Store(true)
+				if crash(c); asks {
+					d.want(t, 2*time.Minute, "charge 0, fee 1, charge 1")
+				} else if d.want(t, 2*time.Minute, "charge 0"); !strings.Contains(failure(t, c, pid), `unknown step "fee 0"`) {
+					t.Errorf("the reason is %q", failure(t, c, pid))
+				}
+			})
+		})
+	}
+}
+
+// TestResendAfterAll lets the branches go on that a failure has cancelled.
+func TestResendAfterAll(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, s := new(diary), newServices()
+		c, pid := startOne(t, func(p *process) error {
+			return cajun.All(p, "all", 0, func(p *process) error { p.Sleep("pause", 20*time.Second); return d.step(p, "other", 0) },
+				func(p *process) error {
+					return p.Step("charge", func(_ context.Context, key string) error {
+						if s.call("charge", key) == 1 {
+							return cajun.Final(errBusy)
+						}
+						return nil
+					})
+				})
+		}, mode)
+		l := letter(t, c)
+		d.want(t, time.Minute, "")
+		if err := c.Client().Resend(t.Context(), l); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, time.Minute, "other")
+		wantNoProcess(t, c, pid)
+	})
+}
+
+func TestMistakesWithAll(t *testing.T) {
+	for want, code := range map[string]func(*process) error{
+		"the Process from outside": func(p *process) error {
+			return cajun.All(p, "outer", 0, func(p *process) error {
+				return cajun.All(p, "inner", 0, func(*process) error { return newServices().note(p, "a") })
+			})
+		},
+		"the limit of the step":   func(p *process) error { return cajun.All(p, "all", -1) },
+		"the options of the step": func(p *process) error { return newServices().note(p.With(cajun.StepOptions{Timeout: -1}), "a") },
+		"Continue has got":        func(p *process) error { return p.Continue(new(wrappedBool)) },
+	} {
+		t.Run(want, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				c, _ := startOne(t, code)
+				if l := letter(t, c); !strings.Contains(l.Reason, want) {
+					t.Errorf("the reason is %q", l.Reason)
+				}
+			})
+		})
+	}
+}
+
+func TestStepOptions(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		var lastID atomic.Uint64
+		deaf := func(ctx context.Context, name string) error {
+			if id := cajun.AttemptID(ctx); id <= lastID.Swap(id) {
+				t.Errorf("the ID %d does not rise", id)
+			}
+			s.call(name, "")
+			<-ctx.Done()
+			return connect.NewError(connect.CodeUnavailable, "no answer").WithCause(errBusy)
+		}
+		c, pid := startOne(t, func(p *process) error {
+			quick := p.With(cajun.StepOptions{Timeout: time.Second, Retry: guarantee.RetryPolicy{MaxAttempts: 3, InitialBackoff: 2 * time.Second}})
+			step := quick.Step("step", func(ctx context.Context, _ string) error { return deaf(ctx, "step") })
+			turn := quick.Turn("turn", func(ctx context.Context, _ *order) error { return deaf(ctx, "turn") })
+			return errors.Join(s.failing(p, "other", 4, time.Second), setEnd(p, fmt.Sprint(connect.CodeOf(step), errors.Is(step, errBusy), turn != nil)))
+		}, mode)
+		s.want(t, 1500*time.Millisecond, map[string]int{"step": 1})
+		crash(c)
+		if got := await(t, pid, "end").GetStringValue(); got != "unavailable true true" {
+			t.Errorf("the code has got %q", got)
+		}
+		s.want(t, 0, map[string]int{"step": 3, "turn": 3, "other": 5})
+	})
+}
+
+// TestContinue checks that a process keeps its place, and that its steps get new keys.
+func TestContinue(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c, pid := start(t, func(p *process, n *wrappedInt) error {
+			p.Compensate(func(p *process) error { return d.step(p, "undo", 0) })
+			err := p.Step("round", func(_ context.Context, key string) error { d.write(fmt.Sprint(n.GetValue()), key); return nil })
+			if p.Sleep("pause", time.Second); err != nil || n.GetValue()%10 == 2 {
+				return err
+			}
+			return p.Continue(number(n.GetValue() + 1))
+		}, mode)
+		begin(t, pid, 11)
+		time.Sleep(1500 * time.Millisecond)
+		c.Kill(c.Owner(pid))
+		d.want(t, time.Minute, "4200, 4201, 4202, 11, 12")
+		wantNoProcess(t, c, pid)
+	})
+}
