@@ -102,6 +102,7 @@ func (s *server) handler() http.Handler {
 	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
 	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
 	adminv1connect.RegisterQueueServiceHandler(api, s.node.Runtime().Queues())
+	adminv1connect.RegisterProcessServiceHandler(api, s.node.Runtime().Processes())
 	adminv1connect.RegisterLiveServiceHandler(api, s.node.Runtime().Live())
 	adminv1connect.RegisterDropServiceHandler(api, s.node.Runtime().Drops())
 	mux := http.NewServeMux()

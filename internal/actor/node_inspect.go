@@ -2,6 +2,8 @@ package actor
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
@@ -132,6 +135,97 @@ func (in Inspector) Failing(yield func(outbox.Failing) bool) {
 	}
 }
 
+// Recalled has the ownerships that RecallFailing has searched.
+type Recalled struct{ ownerships map[uint64]bool }
+
+// RecallFailing lets Failing know the processes that have failed under an earlier owner, and whose actors this one has not loaded. It
+// searches each ownership once, reads one actor at a time, and activates none. It returns false after an error.
+func (in Inspector) RecallFailing(ctx context.Context, r *Recalled) (isComplete bool) {
+	if in.journal == nil {
+		return true
+	}
+	known, left := make(map[uint64]bool), make(map[string][]*Shard)
+	for s := range in.shards {
+		if r.ownerships[s.ownership] {
+			known[s.ownership] = true
+		} else {
+			left[s.id.Kind] = append(left[s.id.Kind], s)
+		}
+	}
+	r.ownerships = known
+	for kind, shards := range left {
+		listed, err := in.shardsWithProcesses(ctx, in.Kinds[kind], kind)
+		if err != nil {
+			return false
+		}
+		for _, s := range shards {
+			if listed[s.id.Number] && s.recallFailing(ctx) != nil && !s.IsGone() {
+				return false
+			}
+			known[s.ownership] = true
+		}
+	}
+	return true
+}
+
+// shardsWithProcesses returns the shards of a kind that have an agenda, or none if it has no method that starts processes.
+func (in Inspector) shardsWithProcesses(ctx context.Context, h *Hosted, identity string) (map[uint32]bool, error) {
+	listed := make(map[uint32]bool)
+	if !slices.ContainsFunc(h.MethodNames(), func(name string) bool { return h.process(name) != nil }) {
+		return listed, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
+	defer cancel()
+	for from := uint32(0); ; {
+		page, err := in.State.AgendaShards(ctx, identity, from, agenda.Page)
+		for _, number := range page {
+			listed[number], from = true, number+1
+		}
+		if err != nil || len(page) < agenda.Page {
+			return listed, err
+		}
+	}
+}
+
+// recallFailing notes the failing tasks of the actors that wait for a time.
+func (s *Shard) recallFailing(ctx context.Context) error {
+	for e, err := range s.storedAgenda {
+		if err == nil && e.Agenda.Due > journal.AtOnce && !journal.IsUpkeep(e.Agenda) {
+			err = s.recallFailingOf(ctx, e.Key)
+		}
+		if err != nil && !errors.Is(err, journal.ErrCorrupt) {
+			return err
+		}
+	}
+	return nil
+}
+
+// recallFailingOf notes the failing tasks of an actor, unless it is in memory, where it does that itself. The actor may have come and
+// gone during the read, so a second one confirms the note.
+func (s *Shard) recallFailingOf(ctx context.Context, key string) error {
+	var noted *journal.Actor
+	for noted != nil || s.find(key) == nil {
+		j, err := s.readStored(ctx, key)
+		if err != nil || noted != nil && noted.Check().Version == j.Check().Version {
+			return err
+		}
+		s.mu.Lock()
+		fails := s.actors[key] == nil && (noted != nil || hasFailing(j)) && s.failing.Set(key, j, s.node.Clock)
+		s.mu.Unlock()
+		if noted = j; !fails {
+			break
+		}
+	}
+	return nil
+}
+
+func hasFailing(j *journal.Actor) bool {
+	for range j.Failing {
+		return true
+	}
+	return false
+}
+
 // SlowSteps calls yield for the steps of processes that have run for longer than d. kind is the identity of the actor's kind.
 func (in Inspector) SlowSteps(d time.Duration) func(yield func(kind string, step process.SlowStep) bool) {
 	return func(yield func(string, process.SlowStep) bool) {
@@ -171,13 +265,16 @@ type Inspection struct {
 	State []byte
 }
 
-// Inspect reads everything about an actor whose shard this node serves. The actor need not be in memory, and Inspect
-// does not activate it.
-func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *rpc.Failure) {
+// InspectWork is Inspect without the fields Queues and State.
+func (in Inspector) InspectWork(ctx context.Context, id state.Actor) (Inspection, *rpc.Failure) {
 	s := in.served(id.Shard)
 	if s == nil {
 		return Inspection{}, in.notOwner(id.Shard.Kind, id.Shard.Number)
 	}
+	return in.inspectWork(ctx, s, id)
+}
+
+func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor) (Inspection, *rpc.Failure) {
 	found := Inspection{Status: Status{Kind: id.Shard.Kind, Key: id.Key, Shard: id.Shard.Number}}
 	if a := in.find(id); a != nil {
 		found.Status, found.InMemory = a.status(), true
@@ -186,11 +283,30 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	if in.journal == nil {
 		return found, nil
 	}
+	var err error
+	if found.Stored, err = s.readStored(ctx, id.Key); err != nil {
+		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
+	}
+	return found, nil
+}
+
+// readStored reads a copy of what the state store has of an actor.
+func (s *Shard) readStored(ctx context.Context, key string) (*journal.Actor, error) {
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	var err error
-	if found.Stored, err = s.stored.Load(ctx, id.Key); err != nil {
-		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
+	return s.stored.Load(ctx, key)
+}
+
+// Inspect reads everything about an actor whose shard this node serves. The actor need not be in memory, and Inspect
+// does not activate it.
+func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *rpc.Failure) {
+	s := in.served(id.Shard)
+	if s == nil {
+		return Inspection{}, in.notOwner(id.Shard.Kind, id.Shard.Number)
+	}
+	found, fail := in.inspectWork(ctx, s, id)
+	if found.Stored == nil {
+		return found, fail
 	}
 	if found.Queues = s.kind.queues.Describe(id.Key, found.Stored, &s.queues, in.Clock.Now()); s.kind.newState == nil {
 		return found, nil

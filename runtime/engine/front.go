@@ -43,6 +43,7 @@ type Front interface {
 	Collections() adminv1connect.CollectionServiceHandler
 	Homes() adminv1connect.HomeServiceHandler
 	Queues() adminv1connect.QueueServiceHandler
+	Processes() adminv1connect.ProcessServiceHandler
 	Live() adminv1connect.LiveServiceHandler
 	Drops() adminv1connect.DropServiceHandler
 	Renamed(request, reply proto.Message) proto.Message

@@ -130,6 +130,11 @@ func (n *Parts) Queues() adminv1connect.QueueServiceHandler {
 	return inspect.Queues{Local: n.inspector}
 }
 
+// Processes returns the part of the API for operators that shows processes. It does not check the caller.
+func (n *Parts) Processes() adminv1connect.ProcessServiceHandler {
+	return inspect.Processes{Local: n.inspector}
+}
+
 // Live returns the part of the API for operators that follows the changes of an actor. It does not check the caller.
 func (n *Parts) Live() adminv1connect.LiveServiceHandler { return inspect.Live{Local: n.inspector} }
 

@@ -33,6 +33,7 @@ func TestPage(t *testing.T) {
 		"History":     testHistory,
 		"Rows":        testRows,
 		"Queues":      testQueues,
+		"Processes":   testProcesses,
 		"Pause":       testPause,
 		"Overload":    testOverload,
 		"HostileKey":  testHostileKey,

@@ -58,10 +58,12 @@ func newShop(t testing.TB) *shop {
 		running: make(map[string]int), most: make(map[string]int)}
 	mux, server := http.NewServeMux(), connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(server, s)
+	adminv1connect.RegisterProcessServiceHandler(server, s)
 	connecthttp.Mount(mux, server)
 	outer := http.NewServeMux()
 	outer.Handle("/", ui.Handler())
 	outer.Handle("/cajun.admin.v1.AdminService/", s.count(mux))
+	outer.Handle("/cajun.admin.v1.ProcessService/", s.count(mux))
 	site := httptest.NewServer(outer)
 	t.Cleanup(site.Close)
 	t.Cleanup(site.CloseClientConnections)

@@ -7,6 +7,17 @@ import { fileURLToPath } from "node:url"
 const here = dirname(fileURLToPath(import.meta.url))
 const out = join(here, "..", "assets")
 
+// smaller removes what the minifier keeps: the indentation within templates, and sorts of charts that the page does not have.
+const smaller = {
+  name: "smaller",
+  setup: b =>
+    b.onLoad({ filter: /\.js$/ }, async ({ path }) => {
+      const without = async unused => ({ contents: (await readFile(path, "utf8")).replace(unused, "") })
+      if (path.endsWith("uPlot.esm.js")) return without(/^\t\(paths\.(stepped|bars|spline) += \w+\);$/gm)
+      if (path.startsWith(join(here, "src"))) return without(/^ +/gm)
+    }),
+}
+
 await rm(out, { recursive: true, force: true })
 await mkdir(out)
 await build({
@@ -15,6 +26,7 @@ await build({
   outdir: out,
   bundle: true,
   minify: true,
+  plugins: [smaller],
   format: "esm",
   target: ["chrome116", "firefox124", "safari17.4"],
   charset: "utf8",

@@ -20,6 +20,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/processview"
 )
 
 // The kinds of the invented cluster.
@@ -60,6 +61,7 @@ func New() *Service {
 func (s *Service) Handler() http.Handler {
 	mux, server := http.NewServeMux(), connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(server, s)
+	adminv1connect.RegisterProcessServiceHandler(server, s)
 	connecthttp.Mount(mux, server)
 	return mux
 }
@@ -199,7 +201,7 @@ func (s *Service) GetActor(_ context.Context, r *adminv1.GetActorRequest) (*admi
 		}
 		reply.RecentCalls = append(reply.RecentCalls, call)
 	}
-	reply.Processes = s.processes()
+	reply.Processes = processview.Complete(s.processes())
 	return reply, nil
 }
 
@@ -209,7 +211,7 @@ func (s *Service) processes() []*adminv1.Process {
 		{Method: "Fulfil", Started: s.at(-70 * time.Hour), Ended: s.at(-60 * time.Hour), Status: adminv1.Process_STATUS_ENDED,
 			Steps: []*adminv1.ProcessStep{{Name: "charge", Began: s.at(-70 * time.Hour), Ended: s.at(-69 * time.Hour), Error: "declined"}}},
 		{Id: 4, Method: "Fulfil", Started: s.at(-50 * time.Hour), Status: adminv1.Process_STATUS_WAITING, CanSkipWait: true, Steps: []*adminv1.ProcessStep{charge,
-			{Name: "refund decision", Began: s.at(-49 * time.Hour), Due: s.at(600 * time.Hour)}}},
+			{Name: "refund decision", Began: s.at(-49 * time.Hour), Due: s.at(600 * time.Hour), Type: adminv1.ProcessStep_TYPE_WAIT}}},
 		{Id: 5, Method: "Remind", Started: s.at(-time.Hour), Status: adminv1.Process_STATUS_FAILING, Attempts: 7,
 			Error: "mail: the server is away", NextRun: s.at(2 * time.Hour)},
 		{Id: 6, Method: "Fulfil", Started: s.at(-time.Minute), Status: adminv1.Process_STATUS_QUEUED},

@@ -1,12 +1,15 @@
 package inspect
 
 import (
+	"context"
 	"slices"
+	"sync"
 	"time"
 
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/errorsort"
 )
 
@@ -14,8 +17,8 @@ import (
 const slowStep = time.Minute
 
 // failing returns the messages that this node tries again.
-func (l *Local) failing() *adminv1.ListFailingMessagesResponse {
-	reply := &adminv1.ListFailingMessagesResponse{Unserved: l.Unserved()}
+func (l *Local) failing(ctx context.Context) *adminv1.ListFailingMessagesResponse {
+	reply := &adminv1.ListFailingMessagesResponse{More: !l.recallFailing(ctx), Unserved: l.Unserved()}
 	for f := range l.Actors.Failing {
 		reply.Messages = append(reply.Messages, &adminv1.FailingMessages{Kind: f.Kind, Key: f.Key, Method: f.Method,
 			Count: uint32(f.Count), Attempts: uint32(f.Attempts), Error: f.Reason, Since: timestampOf(f.Since),
@@ -30,6 +33,50 @@ func (l *Local) failing() *adminv1.ListFailingMessagesResponse {
 	}
 	shortenFailing(reply)
 	return reply
+}
+
+// recallTime is how long a request waits for the search of recallFailing. It is shorter than nodeTimeout.
+const recallTime = time.Second
+
+// recall is the search for failing processes that earlier owners have left.
+type recall struct {
+	mu sync.Mutex
+	// search is nil unless one runs. Only that one uses shards.
+	search *search
+	shards actor.Recalled
+}
+
+// search is one call of Inspector.RecallFailing. isComplete is valid after done is closed.
+type search struct {
+	done       chan struct{}
+	isComplete bool
+}
+
+// recallFailing reports whether the node knows the failing processes of all its shards. The search goes on after the request.
+func (l *Local) recallFailing(ctx context.Context) bool {
+	r := &l.recall
+	r.mu.Lock()
+	s := r.search
+	if s == nil {
+		s = &search{done: make(chan struct{})}
+		r.search = s
+		l.Tasks.Go(func() {
+			defer close(s.done)
+			s.isComplete = l.Actors.RecallFailing(l.Context, &r.shards)
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			r.search = nil
+		})
+	}
+	r.mu.Unlock()
+	ctx, cancel := context.WithTimeout(ctx, recallTime)
+	defer cancel()
+	select {
+	case <-s.done:
+		return s.isComplete
+	case <-ctx.Done():
+		return false
+	}
 }
 
 // maxSorts is how many sorts of errors of one method are sure to be in a reply.

@@ -62,6 +62,9 @@ func (p *homePage) export(ctx context.Context, a *homeActor) error {
 	}
 	if from, isLeft := rest(tasksPart); isLeft {
 		for task, err := range journal.ReadTasks(ctx, p.State, a.id, a.stored, from) {
+			if err == nil && task.Sort == journal.Process && isLeftover(task.StoredTask) {
+				continue
+			}
 			if err != nil || !p.add(a, tasksPart, task.Row, p.taskLine(ctx, a.id, task)) {
 				return err
 			}
@@ -199,10 +202,9 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 		letter := describeDeadLetter(state.Actor{}, t.StoredTask)
 		line.Type, value, letter.Id = "dead_letter", letter, t.Number
 	case journal.EndedProcess:
-		line.Type, value = "process", describePast(t.StoredTask)
+		line.Type, value = "process", describePast(t.Number, t.StoredTask)
 	case journal.Process:
-		line.Type, value = "process", &adminv1.Process{Id: t.Number, Method: t.GetMessage().GetMethod(), Started: timestampOfNanos(t.GetStartedNanos()),
-			Attempts: t.GetRetry().GetAttempts(), Error: t.GetRetry().GetReason()}
+		line.Type, value = "process", describeRow(t.Number, t.StoredTask)
 	case journal.Step:
 		line.Type, line.Name, value = "step", strconv.FormatUint(t.Number, 10), describeStep(t.Name, t.GetStep())
 	}
@@ -210,24 +212,24 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 	if line.Value, err = protojson.Marshal(value); t.Damage != nil || err != nil {
 		return homeclient.Line{Type: line.Type, Error: "its row is damaged"}
 	}
-	if m := t.GetMessage(); len(m.GetPayload()) > 0 {
+	if m := t.GetMessage(); len(requestIn(m)) > 0 {
 		p.addRequest(ctx, &line, of, m)
 	}
 	return line
 }
 
 // addRequest adds the request of a stored message to a line, or why it cannot be read.
-func (p *homePage) addRequest(ctx context.Context, line *homeclient.Line, of state.Actor, m *statev1.Message) {
+func (l *Local) addRequest(ctx context.Context, line *homeclient.Line, of state.Actor, m *statev1.Message) {
 	identity := of.Shard.Kind
 	if m.GetKind() != "" {
-		info, _ := p.Table.Kind(m.GetKind())
+		info, _ := l.Table.Kind(m.GetKind())
 		identity = info.Identity
 	}
 	var request protoreflect.MessageDescriptor
 	var types column.Types = protoregistry.GlobalTypes
-	if hosted := p.Actors.Kinds[identity]; hosted != nil && hosted.Method(m.GetMethod()) != nil {
+	if hosted := l.Actors.Kinds[identity]; hosted != nil && hosted.Method(m.GetMethod()) != nil {
 		request = hosted.Method(m.GetMethod()).Request().Descriptor()
-	} else if kind, err := p.Kinds.Kind(ctx, identity); err == nil {
+	} else if kind, err := l.Kinds.Kind(ctx, identity); err == nil {
 		if method, ok := kind.Method(m.GetMethod()); ok {
 			request, types = method.Descriptor().Input(), kind.Types()
 		}
@@ -236,8 +238,11 @@ func (p *homePage) addRequest(ctx context.Context, line *homeclient.Line, of sta
 		line.Error = "no node that can be asked now has the method, so the type of the request is unknown"
 		return
 	}
-	line.Request = toJSON(line, dynamicpb.NewMessage(request), m.GetPayload(), types)
+	line.Request = toJSON(line, dynamicpb.NewMessage(request), requestIn(m), types)
 }
+
+// requestIn returns the encoded request of a message. That of a process may have a zero byte before it, with which no message begins.
+func requestIn(m *statev1.Message) []byte { return bytes.TrimPrefix(m.GetPayload(), []byte{0}) }
 
 var errNoJSON = errors.New("it has a value that JSON cannot show")
 

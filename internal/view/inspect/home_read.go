@@ -121,7 +121,7 @@ func (p *homePage) count(ctx context.Context, a *homeActor) error {
 	c.Timers += uint64(a.Timers)
 	c.Messages += uint64(a.Messages)
 	c.Queued += a.Queued
-	c.Processes += uint64(a.Processes)
+	c.Processes += uint64(a.Processes - leftoversOf(ctx, p.State, a))
 	c.DeadLetters += uint64(dead)
 	return err
 }
@@ -200,4 +200,21 @@ func (l *Local) storedInHome(ctx context.Context, home state.Actor, from string,
 			}
 		}
 	}
+}
+
+// leftoversOf counts the rows of an actor that have the names of processes, and are none. The snapshot has all such rows.
+func leftoversOf(ctx context.Context, store state.Store, a *homeActor) (n int) {
+	if a.Processes == 0 {
+		return 0
+	}
+	read := 0
+	for task := range journal.ReadTasks(ctx, store, a.id, a.stored, string(journal.Process)) {
+		if isLeftover(task.StoredTask) {
+			n++
+		}
+		if read++; read == a.Processes {
+			break
+		}
+	}
+	return n
 }

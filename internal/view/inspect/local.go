@@ -79,6 +79,7 @@ type Local struct {
 	// watches counts the streams of Live.WatchCall.
 	watches atomic.Int64
 	cursors query.Cursors
+	recall  recall
 	// firstChanges has the changes that the node's first Cluster has recorded. It is nil if the node does not serve the API.
 	firstChanges atomic.Pointer[Events]
 }
@@ -164,7 +165,11 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 	case *adminv1.GetStatisticsRequest:
 		return &adminv1.GetStatisticsResponse{Methods: l.Metrics.Statistics(l.Node)}, nil
 	case *adminv1.ListFailingMessagesRequest:
-		return l.failing(), nil
+		return l.failing(ctx), nil
+	case *adminv1.ReadProcesses:
+		return l.readProcesses(ctx, r)
+	case *adminv1.GetProcessRequest:
+		return l.getProcess(ctx, r)
 	case *adminv1.ListQueuesRequest:
 		return l.listQueues(r), nil
 	case *adminv1.TakeTraffic:

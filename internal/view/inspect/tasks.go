@@ -11,6 +11,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/dispatch"
@@ -49,26 +50,26 @@ func foreignToken(token string) *rpc.Failure {
 }
 
 // kinds returns the kind with a name, or all kinds if the name is empty, in the order of their identities.
-func (c *Cluster) kinds(name string) ([]placement.KindInfo, *rpc.Failure) {
+func (l *Local) kinds(name string) ([]placement.KindInfo, *rpc.Failure) {
 	if name != "" {
-		info, fail := c.kind(name)
+		info, fail := l.kind(name)
 		return []placement.KindInfo{info}, fail
 	}
-	return c.Table.Kinds(), nil
+	return l.Table.Kinds(), nil
 }
 
 // agendas calls yield for the agendas after an actor, until yield returns false.
-func (c *Cluster) agendas(
+func (l *Local) agendas(
 	ctx context.Context, kind string, after state.Actor, yield func(state.Actor, state.Agenda) bool,
 ) *rpc.Failure {
-	if own := c.View.Find(c.Session.ID()); c.State == nil && own != nil && !own.ClientOnly {
+	if own := l.View.Find(l.Session.ID()); l.State == nil && own != nil && !own.ClientOnly {
 		return nil // a node without a state store has no actors that store messages, and neither have the others
 	}
-	if c.State == nil {
+	if l.State == nil {
 		return rpc.FailedPrecondition("node %s has no state store to look for stored messages in: ask a node that has one",
-			c.Node)
+			l.Node)
 	}
-	kinds, fail := c.kinds(kind)
+	kinds, fail := l.kinds(kind)
 	if fail != nil {
 		return fail
 	}
@@ -80,7 +81,7 @@ func (c *Cluster) agendas(
 		if info.Identity != after.Shard.Kind {
 			after = state.Actor{}
 		}
-		err := state.Agendas(ctx, c.State, info.Identity, after, func(a state.Actor, agenda state.Agenda) bool {
+		err := state.Agendas(ctx, l.State, info.Identity, after, func(a state.Actor, agenda state.Agenda) bool {
 			more = yield(a, agenda)
 			return more
 		})
@@ -166,6 +167,7 @@ func (c *Cluster) ChangeProcess(ctx context.Context, r *adminv1.ChangeProcessReq
 		adminv1.ProcessChange_PROCESS_CHANGE_RETRY:       link.TaskRetryProcess,
 		adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT:   link.TaskSkipWait,
 		adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS: link.TaskAllowSteps,
+		adminv1.ProcessChange_PROCESS_CHANGE_COMPENSATE:  link.TaskCompensateProcess,
 	}[r.GetChange()]
 	if !known {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a process", r.GetChange()).Err()
@@ -194,6 +196,8 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 			reply.Unserved = a.GetUnserved()
 		}
 	}
+	reply.Messages = slices.DeleteFunc(reply.Messages, func(m *adminv1.FailingMessages) bool { return m.GetMethod() == processview.NoProcess })
+	reply.Unserved = slices.DeleteFunc(slices.Clone(reply.Unserved), func(w *adminv1.StoredWork) bool { return w.GetMethod() == processview.NoProcess })
 	shortenFailing(reply)
 	return reply, nil
 }

@@ -34,6 +34,9 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	if queues, ok := api.(adminv1connect.QueueServiceHandler); ok {
 		adminv1connect.RegisterQueueServiceHandler(server, queues)
 	}
+	if processes, ok := api.(adminv1connect.ProcessServiceHandler); ok {
+		adminv1connect.RegisterProcessServiceHandler(server, processes)
+	}
 	if drops, ok := api.(adminv1connect.DropServiceHandler); ok {
 		adminv1connect.RegisterDropServiceHandler(server, drops)
 	}

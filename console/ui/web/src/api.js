@@ -6,6 +6,8 @@ const services = {
   ReadHistory: "CollectionService",
   ListQueues: "QueueService",
   ChangeQueue: "QueueService",
+  ListProcesses: "ProcessService",
+  GetProcess: "ProcessService",
   WatchCall: "LiveService",
   AwaitCommit: "LiveService",
 }

@@ -13,8 +13,10 @@ import { Events } from "./views/events.js"
 import { Methods } from "./views/methods.js"
 import { Nodes } from "./views/nodes.js"
 import { Overview } from "./views/overview.js"
+import { Processes } from "./views/processes.js"
 import { Queues } from "./views/queues.js"
 import { Tables } from "./views/table.js"
+import { Timeline } from "./views/timeline.js"
 import { Timers } from "./views/timers.js"
 
 const views = [
@@ -24,6 +26,7 @@ const views = [
   ["actors", "Actors", Actors],
   ["tables", "Tables", Tables],
   ["approvals", "Approvals", Approvals],
+  ["processes", "Processes", Processes],
   ["queues", "Queues", Queues],
   ["dead-letters", "Dead letters", DeadLetters],
   ["timers", "Timers", Timers],
@@ -112,6 +115,9 @@ function Pause({ cluster }) {
 function View({ route: { path, query } }) {
   if (path[0] === "actors" && path.length > 2) {
     return html`<${Actor} kind=${path[1]} name=${path.slice(2).join("/")} key=${path.join("/")} />`
+  }
+  if (path[0] === "processes" && path.length > 2) {
+    return html`<${Timeline} kind=${path[1]} name=${path[2]} id=${query.id} key=${path.join("/") + query.id} />`
   }
   if (path[0] === "actors" && path[1]) return html`<h1 class="hidden">Table</h1><${Tables} query=${{ kind: path[1] }} />`
   const [, title, Found] = views.find(([name]) => name === path[0]) ?? []

@@ -44,6 +44,8 @@ export const Until = ({ time }) => {
 
 export const Badge = ({ tone = "", children }) => html`<span class=${`badge ${tone}`}>${children}</span>`
 
+export const Fact = ({ name, children }) => html`<div><dt>${name}</dt><dd>${children}</dd></div>`
+
 export const Notice = ({ tone = "warn", children }) =>
   html`<div class=${`notice ${tone}`} role="note">${children}</div>`
 

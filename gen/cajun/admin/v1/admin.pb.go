@@ -228,6 +228,8 @@ const (
 	ProcessChange_PROCESS_CHANGE_SKIP_WAIT ProcessChange = 3
 	// A process that has stopped before an unknown step runs it now, and all other new steps at places that it has passed.
 	ProcessChange_PROCESS_CHANGE_ALLOW_STEPS ProcessChange = 4
+	// The process is cancelled, and ends when its compensations have run. Nodes before v0.5.0 refuse it.
+	ProcessChange_PROCESS_CHANGE_COMPENSATE ProcessChange = 5
 )
 
 // Enum value maps for ProcessChange.
@@ -238,6 +240,7 @@ var (
 		2: "PROCESS_CHANGE_RETRY",
 		3: "PROCESS_CHANGE_SKIP_WAIT",
 		4: "PROCESS_CHANGE_ALLOW_STEPS",
+		5: "PROCESS_CHANGE_COMPENSATE",
 	}
 	ProcessChange_value = map[string]int32{
 		"PROCESS_CHANGE_UNSPECIFIED": 0,
@@ -245,6 +248,7 @@ var (
 		"PROCESS_CHANGE_RETRY":       2,
 		"PROCESS_CHANGE_SKIP_WAIT":   3,
 		"PROCESS_CHANGE_ALLOW_STEPS": 4,
+		"PROCESS_CHANGE_COMPENSATE":  5,
 	}
 )
 
@@ -343,12 +347,14 @@ const (
 	// The latest run has failed, and another one follows.
 	Process_STATUS_FAILING Process_Status = 4
 	Process_STATUS_ENDED   Process_Status = 5
-	// An operator has ended the process.
+	// The process has ended because it was cancelled.
 	Process_STATUS_CANCELLED Process_Status = 6
 	// The process has failed again and again, or with a final error. It is a dead letter with the same ID.
 	Process_STATUS_DEAD Process_Status = 7
 	// The queue of the method lets no run begin now.
 	Process_STATUS_HELD Process_Status = 8
+	// The process was cancelled, and ends when its compensations have run.
+	Process_STATUS_CANCELLING Process_Status = 9
 )
 
 // Enum value maps for Process_Status.
@@ -363,6 +369,7 @@ var (
 		6: "STATUS_CANCELLED",
 		7: "STATUS_DEAD",
 		8: "STATUS_HELD",
+		9: "STATUS_CANCELLING",
 	}
 	Process_Status_value = map[string]int32{
 		"STATUS_UNSPECIFIED": 0,
@@ -374,6 +381,7 @@ var (
 		"STATUS_CANCELLED":   6,
 		"STATUS_DEAD":        7,
 		"STATUS_HELD":        8,
+		"STATUS_CANCELLING":  9,
 	}
 )
 
@@ -402,6 +410,147 @@ func (x Process_Status) Number() protoreflect.EnumNumber {
 // Deprecated: Use Process_Status.Descriptor instead.
 func (Process_Status) EnumDescriptor() ([]byte, []int) {
 	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22, 0}
+}
+
+type ProcessStep_Status int32
+
+const (
+	ProcessStep_STATUS_UNSPECIFIED ProcessStep_Status = 0
+	ProcessStep_STATUS_RUNNING     ProcessStep_Status = 1
+	// The step waits for the actor, a time, its branches or its child.
+	ProcessStep_STATUS_WAITING ProcessStep_Status = 2
+	// The latest attempt has failed.
+	ProcessStep_STATUS_FAILING ProcessStep_Status = 3
+	ProcessStep_STATUS_DONE    ProcessStep_Status = 4
+	// The step has ended with a final error.
+	ProcessStep_STATUS_FAILED ProcessStep_Status = 5
+	// A wait has reached its time limit.
+	ProcessStep_STATUS_TIME_OVER ProcessStep_Status = 6
+	// Its branch has lost, or its process was cancelled.
+	ProcessStep_STATUS_NOT_NEEDED ProcessStep_Status = 7
+	// The process has ended or stopped during the step.
+	ProcessStep_STATUS_UNFINISHED ProcessStep_Status = 8
+)
+
+// Enum value maps for ProcessStep_Status.
+var (
+	ProcessStep_Status_name = map[int32]string{
+		0: "STATUS_UNSPECIFIED",
+		1: "STATUS_RUNNING",
+		2: "STATUS_WAITING",
+		3: "STATUS_FAILING",
+		4: "STATUS_DONE",
+		5: "STATUS_FAILED",
+		6: "STATUS_TIME_OVER",
+		7: "STATUS_NOT_NEEDED",
+		8: "STATUS_UNFINISHED",
+	}
+	ProcessStep_Status_value = map[string]int32{
+		"STATUS_UNSPECIFIED": 0,
+		"STATUS_RUNNING":     1,
+		"STATUS_WAITING":     2,
+		"STATUS_FAILING":     3,
+		"STATUS_DONE":        4,
+		"STATUS_FAILED":      5,
+		"STATUS_TIME_OVER":   6,
+		"STATUS_NOT_NEEDED":  7,
+		"STATUS_UNFINISHED":  8,
+	}
+)
+
+func (x ProcessStep_Status) Enum() *ProcessStep_Status {
+	p := new(ProcessStep_Status)
+	*p = x
+	return p
+}
+
+func (x ProcessStep_Status) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ProcessStep_Status) Descriptor() protoreflect.EnumDescriptor {
+	return file_cajun_admin_v1_admin_proto_enumTypes[6].Descriptor()
+}
+
+func (ProcessStep_Status) Type() protoreflect.EnumType {
+	return &file_cajun_admin_v1_admin_proto_enumTypes[6]
+}
+
+func (x ProcessStep_Status) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ProcessStep_Status.Descriptor instead.
+func (ProcessStep_Status) EnumDescriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25, 0}
+}
+
+type ProcessStep_Type int32
+
+const (
+	ProcessStep_TYPE_UNSPECIFIED ProcessStep_Type = 0
+	ProcessStep_TYPE_STEP        ProcessStep_Type = 1
+	ProcessStep_TYPE_TURN        ProcessStep_Type = 2
+	ProcessStep_TYPE_WAIT        ProcessStep_Type = 3
+	ProcessStep_TYPE_SLEEP       ProcessStep_Type = 4
+	ProcessStep_TYPE_FIRST       ProcessStep_Type = 5
+	// The answer of Process.IsNew.
+	ProcessStep_TYPE_MARK ProcessStep_Type = 6
+	ProcessStep_TYPE_ALL  ProcessStep_Type = 7
+	ProcessStep_TYPE_CALL ProcessStep_Type = 8
+)
+
+// Enum value maps for ProcessStep_Type.
+var (
+	ProcessStep_Type_name = map[int32]string{
+		0: "TYPE_UNSPECIFIED",
+		1: "TYPE_STEP",
+		2: "TYPE_TURN",
+		3: "TYPE_WAIT",
+		4: "TYPE_SLEEP",
+		5: "TYPE_FIRST",
+		6: "TYPE_MARK",
+		7: "TYPE_ALL",
+		8: "TYPE_CALL",
+	}
+	ProcessStep_Type_value = map[string]int32{
+		"TYPE_UNSPECIFIED": 0,
+		"TYPE_STEP":        1,
+		"TYPE_TURN":        2,
+		"TYPE_WAIT":        3,
+		"TYPE_SLEEP":       4,
+		"TYPE_FIRST":       5,
+		"TYPE_MARK":        6,
+		"TYPE_ALL":         7,
+		"TYPE_CALL":        8,
+	}
+)
+
+func (x ProcessStep_Type) Enum() *ProcessStep_Type {
+	p := new(ProcessStep_Type)
+	*p = x
+	return p
+}
+
+func (x ProcessStep_Type) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ProcessStep_Type) Descriptor() protoreflect.EnumDescriptor {
+	return file_cajun_admin_v1_admin_proto_enumTypes[7].Descriptor()
+}
+
+func (ProcessStep_Type) Type() protoreflect.EnumType {
+	return &file_cajun_admin_v1_admin_proto_enumTypes[7]
+}
+
+func (x ProcessStep_Type) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ProcessStep_Type.Descriptor instead.
+func (ProcessStep_Type) EnumDescriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25, 1}
 }
 
 type GetClusterRequest struct {
@@ -2442,7 +2591,8 @@ type Process struct {
 	Status  Process_Status         `protobuf:"varint,3,opt,name=status,proto3,enum=cajun.admin.v1.Process_Status" json:"status,omitempty"`
 	// The end of a process that has ended.
 	Ended *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=ended,proto3" json:"ended,omitempty"`
-	// The number of failed runs since the last finished step, with the latest error and the time of the next run.
+	// The number of failed runs since the last finished step, with the latest error and the time of the next run. A process that has ended
+	// with an error has only its code.
 	Attempts uint32                 `protobuf:"varint,5,opt,name=attempts,proto3" json:"attempts,omitempty"`
 	Error    string                 `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`
 	NextRun  *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=next_run,json=nextRun,proto3" json:"next_run,omitempty"`
@@ -2457,7 +2607,19 @@ type Process struct {
 	// True if the process has stopped before an unknown step, so that PROCESS_CHANGE_ALLOW_STEPS is possible.
 	CanAllowSteps bool `protobuf:"varint,20,opt,name=can_allow_steps,json=canAllowSteps,proto3" json:"can_allow_steps,omitempty"`
 	// With STATUS_HELD, what the queue waits for.
-	HeldBy        QueueStatus `protobuf:"varint,30,opt,name=held_by,json=heldBy,proto3,enum=cajun.admin.v1.QueueStatus" json:"held_by,omitempty"`
+	HeldBy QueueStatus `protobuf:"varint,30,opt,name=held_by,json=heldBy,proto3,enum=cajun.admin.v1.QueueStatus" json:"held_by,omitempty"` // Nodes before v0.5.0 set none of the fields from here on.
+	// The ID, which this field also has after the end.
+	Number uint64 `protobuf:"varint,31,opt,name=number,proto3" json:"number,omitempty"`
+	// The actor. Only ProcessService sets it.
+	Kind string `protobuf:"bytes,32,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key  string `protobuf:"bytes,33,opt,name=key,proto3" json:"key,omitempty"`
+	// The time at which a process that has not ended was cancelled.
+	Cancelled *timestamppb.Timestamp `protobuf:"bytes,34,opt,name=cancelled,proto3" json:"cancelled,omitempty"`
+	// How often the process has continued with a new request.
+	Continuations uint64 `protobuf:"varint,35,opt,name=continuations,proto3" json:"continuations,omitempty"`
+	// Who waits for the reply: another process, or a caller.
+	Parent        *RelatedProcess `protobuf:"bytes,36,opt,name=parent,proto3" json:"parent,omitempty"`
+	HasCaller     bool            `protobuf:"varint,37,opt,name=has_caller,json=hasCaller,proto3" json:"has_caller,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2583,6 +2745,198 @@ func (x *Process) GetHeldBy() QueueStatus {
 	return QueueStatus_QUEUE_STATUS_UNSPECIFIED
 }
 
+func (x *Process) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Process) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Process) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Process) GetCancelled() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Cancelled
+	}
+	return nil
+}
+
+func (x *Process) GetContinuations() uint64 {
+	if x != nil {
+		return x.Continuations
+	}
+	return 0
+}
+
+func (x *Process) GetParent() *RelatedProcess {
+	if x != nil {
+		return x.Parent
+	}
+	return nil
+}
+
+func (x *Process) GetHasCaller() bool {
+	if x != nil {
+		return x.HasCaller
+	}
+	return false
+}
+
+// RelatedProcess is the parent or a child of a process.
+type RelatedProcess struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// Only for a child.
+	Method string `protobuf:"bytes,3,opt,name=method,proto3" json:"method,omitempty"`
+	// Only for a parent: its number, and its step that waits.
+	Number        uint64 `protobuf:"varint,4,opt,name=number,proto3" json:"number,omitempty"`
+	Step          string `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RelatedProcess) Reset() {
+	*x = RelatedProcess{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RelatedProcess) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RelatedProcess) ProtoMessage() {}
+
+func (x *RelatedProcess) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RelatedProcess.ProtoReflect.Descriptor instead.
+func (*RelatedProcess) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *RelatedProcess) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *RelatedProcess) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *RelatedProcess) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *RelatedProcess) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *RelatedProcess) GetStep() string {
+	if x != nil {
+		return x.Step
+	}
+	return ""
+}
+
+// ProcessValue is a request or the result of a step.
+type ProcessValue struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// JSON without the fields with debug_redact. It is empty if the value cannot be shown, because it is unknown which parts have that option.
+	Json string `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"`
+	// json has only the first 2,000 bytes.
+	IsCut bool `protobuf:"varint,2,opt,name=is_cut,json=isCut,proto3" json:"is_cut,omitempty"`
+	// The stored size in bytes.
+	Size          uint32 `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProcessValue) Reset() {
+	*x = ProcessValue{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProcessValue) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProcessValue) ProtoMessage() {}
+
+func (x *ProcessValue) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProcessValue.ProtoReflect.Descriptor instead.
+func (*ProcessValue) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *ProcessValue) GetJson() string {
+	if x != nil {
+		return x.Json
+	}
+	return ""
+}
+
+func (x *ProcessValue) GetIsCut() bool {
+	if x != nil {
+		return x.IsCut
+	}
+	return false
+}
+
+func (x *ProcessValue) GetSize() uint32 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
 // ProcessStep is a step of a process.
 type ProcessStep struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2592,17 +2946,36 @@ type ProcessStep struct {
 	Ended *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=ended,proto3" json:"ended,omitempty"`
 	// The time at which a wait ends without a result.
 	Due *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=due,proto3" json:"due,omitempty"`
-	// True if a wait has ended without a result.
+	// True if a wait has ended without a result. status tells why.
 	Elapsed bool `protobuf:"varint,5,opt,name=elapsed,proto3" json:"elapsed,omitempty"`
 	// The final error of the step.
-	Error         string `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`
+	Error  string             `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"` // Nodes before v0.5.0 set none of the fields from here on.
+	Status ProcessStep_Status `protobuf:"varint,7,opt,name=status,proto3,enum=cajun.admin.v1.ProcessStep_Status" json:"status,omitempty"`
+	// It is unknown until the step is stored.
+	Type ProcessStep_Type `protobuf:"varint,8,opt,name=type,proto3,enum=cajun.admin.v1.ProcessStep_Type" json:"type,omitempty"`
+	// The number of failed attempts, the error of the latest one if it is still stored, and the time of the next one.
+	Failures    uint32                 `protobuf:"varint,9,opt,name=failures,proto3" json:"failures,omitempty"`
+	LatestError string                 `protobuf:"bytes,10,opt,name=latest_error,json=latestError,proto3" json:"latest_error,omitempty"`
+	NextAttempt *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=next_attempt,json=nextAttempt,proto3" json:"next_attempt,omitempty"`
+	// The step of TYPE_FIRST or TYPE_ALL in whose branch the step is, and the number of that branch, from 0.
+	Parent string `protobuf:"bytes,12,opt,name=parent,proto3" json:"parent,omitempty"`
+	Branch uint32 `protobuf:"varint,13,opt,name=branch,proto3" json:"branch,omitempty"`
+	// TYPE_FIRST: the branch that was first. TYPE_ALL: the one that has failed. Missing after the end of the process.
+	DecidingBranch *uint32 `protobuf:"varint,14,opt,name=deciding_branch,json=decidingBranch,proto3,oneof" json:"deciding_branch,omitempty"`
+	// TYPE_CALL: the process that the step has started.
+	Child *RelatedProcess `protobuf:"bytes,15,opt,name=child,proto3" json:"child,omitempty"`
+	// The step undoes an earlier one.
+	IsCompensation bool `protobuf:"varint,16,opt,name=is_compensation,json=isCompensation,proto3" json:"is_compensation,omitempty"`
+	// Only GetProcess sets these two: the number of the parents above the step, and its result if it has one.
+	Depth         uint32        `protobuf:"varint,17,opt,name=depth,proto3" json:"depth,omitempty"`
+	Result        *ProcessValue `protobuf:"bytes,18,opt,name=result,proto3" json:"result,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ProcessStep) Reset() {
 	*x = ProcessStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2614,7 +2987,7 @@ func (x *ProcessStep) String() string {
 func (*ProcessStep) ProtoMessage() {}
 
 func (x *ProcessStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2627,7 +3000,7 @@ func (x *ProcessStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStep.ProtoReflect.Descriptor instead.
 func (*ProcessStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ProcessStep) GetName() string {
@@ -2672,6 +3045,90 @@ func (x *ProcessStep) GetError() string {
 	return ""
 }
 
+func (x *ProcessStep) GetStatus() ProcessStep_Status {
+	if x != nil {
+		return x.Status
+	}
+	return ProcessStep_STATUS_UNSPECIFIED
+}
+
+func (x *ProcessStep) GetType() ProcessStep_Type {
+	if x != nil {
+		return x.Type
+	}
+	return ProcessStep_TYPE_UNSPECIFIED
+}
+
+func (x *ProcessStep) GetFailures() uint32 {
+	if x != nil {
+		return x.Failures
+	}
+	return 0
+}
+
+func (x *ProcessStep) GetLatestError() string {
+	if x != nil {
+		return x.LatestError
+	}
+	return ""
+}
+
+func (x *ProcessStep) GetNextAttempt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.NextAttempt
+	}
+	return nil
+}
+
+func (x *ProcessStep) GetParent() string {
+	if x != nil {
+		return x.Parent
+	}
+	return ""
+}
+
+func (x *ProcessStep) GetBranch() uint32 {
+	if x != nil {
+		return x.Branch
+	}
+	return 0
+}
+
+func (x *ProcessStep) GetDecidingBranch() uint32 {
+	if x != nil && x.DecidingBranch != nil {
+		return *x.DecidingBranch
+	}
+	return 0
+}
+
+func (x *ProcessStep) GetChild() *RelatedProcess {
+	if x != nil {
+		return x.Child
+	}
+	return nil
+}
+
+func (x *ProcessStep) GetIsCompensation() bool {
+	if x != nil {
+		return x.IsCompensation
+	}
+	return false
+}
+
+func (x *ProcessStep) GetDepth() uint32 {
+	if x != nil {
+		return x.Depth
+	}
+	return 0
+}
+
+func (x *ProcessStep) GetResult() *ProcessValue {
+	if x != nil {
+		return x.Result
+	}
+	return nil
+}
+
 type StoredMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The receiver. The sender of a received message is not stored.
@@ -2694,7 +3151,7 @@ type StoredMessage struct {
 
 func (x *StoredMessage) Reset() {
 	*x = StoredMessage{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2706,7 +3163,7 @@ func (x *StoredMessage) String() string {
 func (*StoredMessage) ProtoMessage() {}
 
 func (x *StoredMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2719,7 +3176,7 @@ func (x *StoredMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredMessage.ProtoReflect.Descriptor instead.
 func (*StoredMessage) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *StoredMessage) GetKind() string {
@@ -2810,7 +3267,7 @@ type RecentCall struct {
 
 func (x *RecentCall) Reset() {
 	*x = RecentCall{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2822,7 +3279,7 @@ func (x *RecentCall) String() string {
 func (*RecentCall) ProtoMessage() {}
 
 func (x *RecentCall) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2835,7 +3292,7 @@ func (x *RecentCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecentCall.ProtoReflect.Descriptor instead.
 func (*RecentCall) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RecentCall) GetMethod() string {
@@ -2914,7 +3371,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2926,7 +3383,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2939,7 +3396,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Timer) GetKind() string {
@@ -3011,7 +3468,7 @@ type ListTimersRequest struct {
 
 func (x *ListTimersRequest) Reset() {
 	*x = ListTimersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3023,7 +3480,7 @@ func (x *ListTimersRequest) String() string {
 func (*ListTimersRequest) ProtoMessage() {}
 
 func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3036,7 +3493,7 @@ func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersRequest.ProtoReflect.Descriptor instead.
 func (*ListTimersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ListTimersRequest) GetKind() string {
@@ -3077,7 +3534,7 @@ type ListTimersResponse struct {
 
 func (x *ListTimersResponse) Reset() {
 	*x = ListTimersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3089,7 +3546,7 @@ func (x *ListTimersResponse) String() string {
 func (*ListTimersResponse) ProtoMessage() {}
 
 func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3102,7 +3559,7 @@ func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersResponse.ProtoReflect.Descriptor instead.
 func (*ListTimersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListTimersResponse) GetTimers() []*Timer {
@@ -3143,7 +3600,7 @@ type DeadLetter struct {
 
 func (x *DeadLetter) Reset() {
 	*x = DeadLetter{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3155,7 +3612,7 @@ func (x *DeadLetter) String() string {
 func (*DeadLetter) ProtoMessage() {}
 
 func (x *DeadLetter) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3168,7 +3625,7 @@ func (x *DeadLetter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetter.ProtoReflect.Descriptor instead.
 func (*DeadLetter) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *DeadLetter) GetKind() string {
@@ -3273,7 +3730,7 @@ type ListDeadLettersRequest struct {
 
 func (x *ListDeadLettersRequest) Reset() {
 	*x = ListDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3285,7 +3742,7 @@ func (x *ListDeadLettersRequest) String() string {
 func (*ListDeadLettersRequest) ProtoMessage() {}
 
 func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3298,7 +3755,7 @@ func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ListDeadLettersRequest) GetKind() string {
@@ -3355,7 +3812,7 @@ type ListDeadLettersResponse struct {
 
 func (x *ListDeadLettersResponse) Reset() {
 	*x = ListDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3367,7 +3824,7 @@ func (x *ListDeadLettersResponse) String() string {
 func (*ListDeadLettersResponse) ProtoMessage() {}
 
 func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3380,7 +3837,7 @@ func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ListDeadLettersResponse) GetDeadLetters() []*DeadLetter {
@@ -3412,7 +3869,7 @@ type ListFailingMessagesRequest struct {
 
 func (x *ListFailingMessagesRequest) Reset() {
 	*x = ListFailingMessagesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3424,7 +3881,7 @@ func (x *ListFailingMessagesRequest) String() string {
 func (*ListFailingMessagesRequest) ProtoMessage() {}
 
 func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3437,14 +3894,14 @@ func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesRequest.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 type ListFailingMessagesResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// At most 1,000, with some of each method and sort of errors. The longest failure is the first.
 	Messages []*FailingMessages `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
-	// True if there are more messages or slow steps.
+	// True if there are more messages or slow steps, or if a new owner has not looked at all its stored processes yet.
 	More bool `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`
 	// The nodes whose messages are not in the list. They do not answer, or run an older version.
 	Missing []string `protobuf:"bytes,3,rep,name=missing,proto3" json:"missing,omitempty"`
@@ -3458,7 +3915,7 @@ type ListFailingMessagesResponse struct {
 
 func (x *ListFailingMessagesResponse) Reset() {
 	*x = ListFailingMessagesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3470,7 +3927,7 @@ func (x *ListFailingMessagesResponse) String() string {
 func (*ListFailingMessagesResponse) ProtoMessage() {}
 
 func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3483,7 +3940,7 @@ func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesResponse.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ListFailingMessagesResponse) GetMessages() []*FailingMessages {
@@ -3546,7 +4003,7 @@ type StoredWork struct {
 
 func (x *StoredWork) Reset() {
 	*x = StoredWork{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3558,7 +4015,7 @@ func (x *StoredWork) String() string {
 func (*StoredWork) ProtoMessage() {}
 
 func (x *StoredWork) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3571,7 +4028,7 @@ func (x *StoredWork) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredWork.ProtoReflect.Descriptor instead.
 func (*StoredWork) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *StoredWork) GetKind() string {
@@ -3667,7 +4124,7 @@ type SlowStep struct {
 
 func (x *SlowStep) Reset() {
 	*x = SlowStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3679,7 +4136,7 @@ func (x *SlowStep) String() string {
 func (*SlowStep) ProtoMessage() {}
 
 func (x *SlowStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3692,7 +4149,7 @@ func (x *SlowStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowStep.ProtoReflect.Descriptor instead.
 func (*SlowStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *SlowStep) GetKind() string {
@@ -3761,7 +4218,7 @@ type FailingMessages struct {
 
 func (x *FailingMessages) Reset() {
 	*x = FailingMessages{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3773,7 +4230,7 @@ func (x *FailingMessages) String() string {
 func (*FailingMessages) ProtoMessage() {}
 
 func (x *FailingMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3786,7 +4243,7 @@ func (x *FailingMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingMessages.ProtoReflect.Descriptor instead.
 func (*FailingMessages) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *FailingMessages) GetKind() string {
@@ -3873,7 +4330,7 @@ type DeadLetterSelection struct {
 
 func (x *DeadLetterSelection) Reset() {
 	*x = DeadLetterSelection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3885,7 +4342,7 @@ func (x *DeadLetterSelection) String() string {
 func (*DeadLetterSelection) ProtoMessage() {}
 
 func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3898,7 +4355,7 @@ func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterSelection.ProtoReflect.Descriptor instead.
 func (*DeadLetterSelection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *DeadLetterSelection) GetKind() string {
@@ -3941,7 +4398,7 @@ type ResendDeadLettersRequest struct {
 
 func (x *ResendDeadLettersRequest) Reset() {
 	*x = ResendDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3953,7 +4410,7 @@ func (x *ResendDeadLettersRequest) String() string {
 func (*ResendDeadLettersRequest) ProtoMessage() {}
 
 func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3966,7 +4423,7 @@ func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -4000,7 +4457,7 @@ type ResendDeadLettersResponse struct {
 
 func (x *ResendDeadLettersResponse) Reset() {
 	*x = ResendDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4012,7 +4469,7 @@ func (x *ResendDeadLettersResponse) String() string {
 func (*ResendDeadLettersResponse) ProtoMessage() {}
 
 func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4025,7 +4482,7 @@ func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ResendDeadLettersResponse) GetResent() uint32 {
@@ -4054,7 +4511,7 @@ type DiscardDeadLettersRequest struct {
 
 func (x *DiscardDeadLettersRequest) Reset() {
 	*x = DiscardDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4066,7 +4523,7 @@ func (x *DiscardDeadLettersRequest) String() string {
 func (*DiscardDeadLettersRequest) ProtoMessage() {}
 
 func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4079,7 +4536,7 @@ func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -4113,7 +4570,7 @@ type DiscardDeadLettersResponse struct {
 
 func (x *DiscardDeadLettersResponse) Reset() {
 	*x = DiscardDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4125,7 +4582,7 @@ func (x *DiscardDeadLettersResponse) String() string {
 func (*DiscardDeadLettersResponse) ProtoMessage() {}
 
 func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4138,7 +4595,7 @@ func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
@@ -4165,7 +4622,7 @@ type PassivateActorRequest struct {
 
 func (x *PassivateActorRequest) Reset() {
 	*x = PassivateActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4177,7 +4634,7 @@ func (x *PassivateActorRequest) String() string {
 func (*PassivateActorRequest) ProtoMessage() {}
 
 func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4190,7 +4647,7 @@ func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorRequest.ProtoReflect.Descriptor instead.
 func (*PassivateActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *PassivateActorRequest) GetKind() string {
@@ -4217,7 +4674,7 @@ type PassivateActorResponse struct {
 
 func (x *PassivateActorResponse) Reset() {
 	*x = PassivateActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4229,7 +4686,7 @@ func (x *PassivateActorResponse) String() string {
 func (*PassivateActorResponse) ProtoMessage() {}
 
 func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4242,7 +4699,7 @@ func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorResponse.ProtoReflect.Descriptor instead.
 func (*PassivateActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *PassivateActorResponse) GetWasInMemory() bool {
@@ -4264,7 +4721,7 @@ type GetStateSchemasRequest struct {
 
 func (x *GetStateSchemasRequest) Reset() {
 	*x = GetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4276,7 +4733,7 @@ func (x *GetStateSchemasRequest) String() string {
 func (*GetStateSchemasRequest) ProtoMessage() {}
 
 func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4289,7 +4746,7 @@ func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *GetStateSchemasRequest) GetKind() string {
@@ -4326,7 +4783,7 @@ type GetStateSchemasResponse struct {
 
 func (x *GetStateSchemasResponse) Reset() {
 	*x = GetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4338,7 +4795,7 @@ func (x *GetStateSchemasResponse) String() string {
 func (*GetStateSchemasResponse) ProtoMessage() {}
 
 func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4351,7 +4808,7 @@ func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
@@ -4413,7 +4870,7 @@ type Schemas struct {
 
 func (x *Schemas) Reset() {
 	*x = Schemas{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4425,7 +4882,7 @@ func (x *Schemas) String() string {
 func (*Schemas) ProtoMessage() {}
 
 func (x *Schemas) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4438,7 +4895,7 @@ func (x *Schemas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Schemas.ProtoReflect.Descriptor instead.
 func (*Schemas) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Schemas) GetSchemas() [][]byte {
@@ -4457,7 +4914,7 @@ type ResetStateSchemasRequest struct {
 
 func (x *ResetStateSchemasRequest) Reset() {
 	*x = ResetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4469,7 +4926,7 @@ func (x *ResetStateSchemasRequest) String() string {
 func (*ResetStateSchemasRequest) ProtoMessage() {}
 
 func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4482,7 +4939,7 @@ func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *ResetStateSchemasRequest) GetKind() string {
@@ -4502,7 +4959,7 @@ type ResetStateSchemasResponse struct {
 
 func (x *ResetStateSchemasResponse) Reset() {
 	*x = ResetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4514,7 +4971,7 @@ func (x *ResetStateSchemasResponse) String() string {
 func (*ResetStateSchemasResponse) ProtoMessage() {}
 
 func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4527,7 +4984,7 @@ func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ResetStateSchemasResponse) GetWasKnown() bool {
@@ -4547,7 +5004,7 @@ type DeleteActorRequest struct {
 
 func (x *DeleteActorRequest) Reset() {
 	*x = DeleteActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4559,7 +5016,7 @@ func (x *DeleteActorRequest) String() string {
 func (*DeleteActorRequest) ProtoMessage() {}
 
 func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4572,7 +5029,7 @@ func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorRequest.ProtoReflect.Descriptor instead.
 func (*DeleteActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DeleteActorRequest) GetKind() string {
@@ -4600,7 +5057,7 @@ type DeleteActorResponse struct {
 
 func (x *DeleteActorResponse) Reset() {
 	*x = DeleteActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4612,7 +5069,7 @@ func (x *DeleteActorResponse) String() string {
 func (*DeleteActorResponse) ProtoMessage() {}
 
 func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4625,7 +5082,7 @@ func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorResponse.ProtoReflect.Descriptor instead.
 func (*DeleteActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *DeleteActorResponse) GetFound() bool {
@@ -4645,7 +5102,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4657,7 +5114,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4670,7 +5127,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -4692,7 +5149,7 @@ type DrainNodeResponse struct {
 
 func (x *DrainNodeResponse) Reset() {
 	*x = DrainNodeResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4704,7 +5161,7 @@ func (x *DrainNodeResponse) String() string {
 func (*DrainNodeResponse) ProtoMessage() {}
 
 func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4717,7 +5174,7 @@ func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeResponse.ProtoReflect.Descriptor instead.
 func (*DrainNodeResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *DrainNodeResponse) GetWasDraining() bool {
@@ -4742,7 +5199,7 @@ type GetStatisticsRequest struct {
 
 func (x *GetStatisticsRequest) Reset() {
 	*x = GetStatisticsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4754,7 +5211,7 @@ func (x *GetStatisticsRequest) String() string {
 func (*GetStatisticsRequest) ProtoMessage() {}
 
 func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4767,7 +5224,7 @@ func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsRequest.ProtoReflect.Descriptor instead.
 func (*GetStatisticsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 type GetStatisticsResponse struct {
@@ -4781,7 +5238,7 @@ type GetStatisticsResponse struct {
 
 func (x *GetStatisticsResponse) Reset() {
 	*x = GetStatisticsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4793,7 +5250,7 @@ func (x *GetStatisticsResponse) String() string {
 func (*GetStatisticsResponse) ProtoMessage() {}
 
 func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4806,7 +5263,7 @@ func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsResponse.ProtoReflect.Descriptor instead.
 func (*GetStatisticsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *GetStatisticsResponse) GetTime() *timestamppb.Timestamp {
@@ -4847,7 +5304,7 @@ type MethodStatistics struct {
 
 func (x *MethodStatistics) Reset() {
 	*x = MethodStatistics{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4859,7 +5316,7 @@ func (x *MethodStatistics) String() string {
 func (*MethodStatistics) ProtoMessage() {}
 
 func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4872,7 +5329,7 @@ func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodStatistics.ProtoReflect.Descriptor instead.
 func (*MethodStatistics) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *MethodStatistics) GetNode() string {
@@ -4930,7 +5387,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4942,7 +5399,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4955,7 +5412,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Histogram) GetLimits() []float64 {
@@ -4991,7 +5448,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5003,7 +5460,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5016,7 +5473,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *WatchEventsRequest) GetHistory() uint32 {
@@ -5042,7 +5499,7 @@ type WatchEventsResponse struct {
 
 func (x *WatchEventsResponse) Reset() {
 	*x = WatchEventsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5054,7 +5511,7 @@ func (x *WatchEventsResponse) String() string {
 func (*WatchEventsResponse) ProtoMessage() {}
 
 func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5067,7 +5524,7 @@ func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsResponse.ProtoReflect.Descriptor instead.
 func (*WatchEventsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *WatchEventsResponse) GetEvent() *Event {
@@ -5098,7 +5555,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5110,7 +5567,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5123,7 +5580,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Event) GetTime() *timestamppb.Timestamp {
@@ -5197,7 +5654,7 @@ type ListIndexesRequest struct {
 
 func (x *ListIndexesRequest) Reset() {
 	*x = ListIndexesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5209,7 +5666,7 @@ func (x *ListIndexesRequest) String() string {
 func (*ListIndexesRequest) ProtoMessage() {}
 
 func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5222,7 +5679,7 @@ func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesRequest.ProtoReflect.Descriptor instead.
 func (*ListIndexesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 type ListIndexesResponse struct {
@@ -5235,7 +5692,7 @@ type ListIndexesResponse struct {
 
 func (x *ListIndexesResponse) Reset() {
 	*x = ListIndexesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5247,7 +5704,7 @@ func (x *ListIndexesResponse) String() string {
 func (*ListIndexesResponse) ProtoMessage() {}
 
 func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5260,7 +5717,7 @@ func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesResponse.ProtoReflect.Descriptor instead.
 func (*ListIndexesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ListIndexesResponse) GetKinds() []*KindIndexes {
@@ -5293,7 +5750,7 @@ type KindIndexes struct {
 
 func (x *KindIndexes) Reset() {
 	*x = KindIndexes{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5305,7 +5762,7 @@ func (x *KindIndexes) String() string {
 func (*KindIndexes) ProtoMessage() {}
 
 func (x *KindIndexes) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5318,7 +5775,7 @@ func (x *KindIndexes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindIndexes.ProtoReflect.Descriptor instead.
 func (*KindIndexes) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *KindIndexes) GetKind() string {
@@ -5392,7 +5849,7 @@ type ActorPass struct {
 
 func (x *ActorPass) Reset() {
 	*x = ActorPass{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5404,7 +5861,7 @@ func (x *ActorPass) String() string {
 func (*ActorPass) ProtoMessage() {}
 
 func (x *ActorPass) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5417,7 +5874,7 @@ func (x *ActorPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorPass.ProtoReflect.Descriptor instead.
 func (*ActorPass) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ActorPass) GetBegan() *timestamppb.Timestamp {
@@ -5489,7 +5946,7 @@ type FailedShard struct {
 
 func (x *FailedShard) Reset() {
 	*x = FailedShard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5501,7 +5958,7 @@ func (x *FailedShard) String() string {
 func (*FailedShard) ProtoMessage() {}
 
 func (x *FailedShard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5514,7 +5971,7 @@ func (x *FailedShard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedShard.ProtoReflect.Descriptor instead.
 func (*FailedShard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *FailedShard) GetNumber() uint32 {
@@ -5556,7 +6013,7 @@ type RefreshActorsRequest struct {
 
 func (x *RefreshActorsRequest) Reset() {
 	*x = RefreshActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5568,7 +6025,7 @@ func (x *RefreshActorsRequest) String() string {
 func (*RefreshActorsRequest) ProtoMessage() {}
 
 func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5581,7 +6038,7 @@ func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsRequest.ProtoReflect.Descriptor instead.
 func (*RefreshActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *RefreshActorsRequest) GetKind() string {
@@ -5608,7 +6065,7 @@ type RefreshActorsResponse struct {
 
 func (x *RefreshActorsResponse) Reset() {
 	*x = RefreshActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5620,7 +6077,7 @@ func (x *RefreshActorsResponse) String() string {
 func (*RefreshActorsResponse) ProtoMessage() {}
 
 func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5633,7 +6090,7 @@ func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsResponse.ProtoReflect.Descriptor instead.
 func (*RefreshActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *RefreshActorsResponse) GetStarted() bool {
@@ -5651,7 +6108,7 @@ type ResumeClusterRequest struct {
 
 func (x *ResumeClusterRequest) Reset() {
 	*x = ResumeClusterRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5663,7 +6120,7 @@ func (x *ResumeClusterRequest) String() string {
 func (*ResumeClusterRequest) ProtoMessage() {}
 
 func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5676,7 +6133,7 @@ func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterRequest.ProtoReflect.Descriptor instead.
 func (*ResumeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 type ResumeClusterResponse struct {
@@ -5689,7 +6146,7 @@ type ResumeClusterResponse struct {
 
 func (x *ResumeClusterResponse) Reset() {
 	*x = ResumeClusterResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5701,7 +6158,7 @@ func (x *ResumeClusterResponse) String() string {
 func (*ResumeClusterResponse) ProtoMessage() {}
 
 func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5714,7 +6171,7 @@ func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterResponse.ProtoReflect.Descriptor instead.
 func (*ResumeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ResumeClusterResponse) GetWasPaused() bool {
@@ -5736,7 +6193,7 @@ type ChangeTimerRequest struct {
 
 func (x *ChangeTimerRequest) Reset() {
 	*x = ChangeTimerRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5748,7 +6205,7 @@ func (x *ChangeTimerRequest) String() string {
 func (*ChangeTimerRequest) ProtoMessage() {}
 
 func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5761,7 +6218,7 @@ func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerRequest.ProtoReflect.Descriptor instead.
 func (*ChangeTimerRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ChangeTimerRequest) GetKind() string {
@@ -5802,7 +6259,7 @@ type ChangeTimerResponse struct {
 
 func (x *ChangeTimerResponse) Reset() {
 	*x = ChangeTimerResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5814,7 +6271,7 @@ func (x *ChangeTimerResponse) String() string {
 func (*ChangeTimerResponse) ProtoMessage() {}
 
 func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5827,7 +6284,7 @@ func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerResponse.ProtoReflect.Descriptor instead.
 func (*ChangeTimerResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ChangeTimerResponse) GetFound() bool {
@@ -5849,7 +6306,7 @@ type ChangeProcessRequest struct {
 
 func (x *ChangeProcessRequest) Reset() {
 	*x = ChangeProcessRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5861,7 +6318,7 @@ func (x *ChangeProcessRequest) String() string {
 func (*ChangeProcessRequest) ProtoMessage() {}
 
 func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5874,7 +6331,7 @@ func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ChangeProcessRequest) GetKind() string {
@@ -5915,7 +6372,7 @@ type ChangeProcessResponse struct {
 
 func (x *ChangeProcessResponse) Reset() {
 	*x = ChangeProcessResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5927,7 +6384,7 @@ func (x *ChangeProcessResponse) String() string {
 func (*ChangeProcessResponse) ProtoMessage() {}
 
 func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5940,7 +6397,7 @@ func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ChangeProcessResponse) GetFound() bool {
@@ -5974,7 +6431,7 @@ type ReadTableRequest struct {
 
 func (x *ReadTableRequest) Reset() {
 	*x = ReadTableRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5986,7 +6443,7 @@ func (x *ReadTableRequest) String() string {
 func (*ReadTableRequest) ProtoMessage() {}
 
 func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5999,7 +6456,7 @@ func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
 func (*ReadTableRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ReadTableRequest) GetKind() string {
@@ -6088,7 +6545,7 @@ type ReadTableResponse struct {
 
 func (x *ReadTableResponse) Reset() {
 	*x = ReadTableResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6100,7 +6557,7 @@ func (x *ReadTableResponse) String() string {
 func (*ReadTableResponse) ProtoMessage() {}
 
 func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6113,7 +6570,7 @@ func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
 func (*ReadTableResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ReadTableResponse) GetColumns() []*TableColumn {
@@ -6164,7 +6621,7 @@ type TableColumn struct {
 
 func (x *TableColumn) Reset() {
 	*x = TableColumn{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6176,7 +6633,7 @@ func (x *TableColumn) String() string {
 func (*TableColumn) ProtoMessage() {}
 
 func (x *TableColumn) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6189,7 +6646,7 @@ func (x *TableColumn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
 func (*TableColumn) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *TableColumn) GetName() string {
@@ -6231,7 +6688,7 @@ type TableRow struct {
 
 func (x *TableRow) Reset() {
 	*x = TableRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6243,7 +6700,7 @@ func (x *TableRow) String() string {
 func (*TableRow) ProtoMessage() {}
 
 func (x *TableRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6256,7 +6713,7 @@ func (x *TableRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
 func (*TableRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *TableRow) GetKey() string {
@@ -6282,7 +6739,7 @@ type ListMethodsRequest struct {
 
 func (x *ListMethodsRequest) Reset() {
 	*x = ListMethodsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6294,7 +6751,7 @@ func (x *ListMethodsRequest) String() string {
 func (*ListMethodsRequest) ProtoMessage() {}
 
 func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6307,7 +6764,7 @@ func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
 func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *ListMethodsRequest) GetKind() string {
@@ -6326,7 +6783,7 @@ type ListMethodsResponse struct {
 
 func (x *ListMethodsResponse) Reset() {
 	*x = ListMethodsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6338,7 +6795,7 @@ func (x *ListMethodsResponse) String() string {
 func (*ListMethodsResponse) ProtoMessage() {}
 
 func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6351,7 +6808,7 @@ func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
 func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
@@ -6377,7 +6834,7 @@ type MethodDescription struct {
 
 func (x *MethodDescription) Reset() {
 	*x = MethodDescription{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6389,7 +6846,7 @@ func (x *MethodDescription) String() string {
 func (*MethodDescription) ProtoMessage() {}
 
 func (x *MethodDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6402,7 +6859,7 @@ func (x *MethodDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
 func (*MethodDescription) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *MethodDescription) GetName() string {
@@ -6456,7 +6913,7 @@ type CallActorRequest struct {
 
 func (x *CallActorRequest) Reset() {
 	*x = CallActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6468,7 +6925,7 @@ func (x *CallActorRequest) String() string {
 func (*CallActorRequest) ProtoMessage() {}
 
 func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6481,7 +6938,7 @@ func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
 func (*CallActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *CallActorRequest) GetKind() string {
@@ -6539,7 +6996,7 @@ type CallActorResponse struct {
 
 func (x *CallActorResponse) Reset() {
 	*x = CallActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6551,7 +7008,7 @@ func (x *CallActorResponse) String() string {
 func (*CallActorResponse) ProtoMessage() {}
 
 func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6564,7 +7021,7 @@ func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
 func (*CallActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *CallActorResponse) GetEffect() *v11.Effect {
@@ -6609,7 +7066,7 @@ type ListApprovalsRequest struct {
 
 func (x *ListApprovalsRequest) Reset() {
 	*x = ListApprovalsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6621,7 +7078,7 @@ func (x *ListApprovalsRequest) String() string {
 func (*ListApprovalsRequest) ProtoMessage() {}
 
 func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6634,7 +7091,7 @@ func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
 func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ListApprovalsRequest) GetAll() bool {
@@ -6675,7 +7132,7 @@ type ListApprovalsResponse struct {
 
 func (x *ListApprovalsResponse) Reset() {
 	*x = ListApprovalsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6687,7 +7144,7 @@ func (x *ListApprovalsResponse) String() string {
 func (*ListApprovalsResponse) ProtoMessage() {}
 
 func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6700,7 +7157,7 @@ func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
 func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ListApprovalsResponse) GetApprovals() []*Approval {
@@ -6742,7 +7199,7 @@ type Approval struct {
 
 func (x *Approval) Reset() {
 	*x = Approval{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6754,7 +7211,7 @@ func (x *Approval) String() string {
 func (*Approval) ProtoMessage() {}
 
 func (x *Approval) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6767,7 +7224,7 @@ func (x *Approval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Approval.ProtoReflect.Descriptor instead.
 func (*Approval) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Approval) GetId() string {
@@ -6875,7 +7332,7 @@ type DecideApprovalRequest struct {
 
 func (x *DecideApprovalRequest) Reset() {
 	*x = DecideApprovalRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6887,7 +7344,7 @@ func (x *DecideApprovalRequest) String() string {
 func (*DecideApprovalRequest) ProtoMessage() {}
 
 func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6900,7 +7357,7 @@ func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
 func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DecideApprovalRequest) GetId() string {
@@ -6941,7 +7398,7 @@ type DecideApprovalResponse struct {
 
 func (x *DecideApprovalResponse) Reset() {
 	*x = DecideApprovalResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6953,7 +7410,7 @@ func (x *DecideApprovalResponse) String() string {
 func (*DecideApprovalResponse) ProtoMessage() {}
 
 func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6966,7 +7423,7 @@ func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
 func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DecideApprovalResponse) GetApproval() *Approval {
@@ -7180,7 +7637,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\rCollectionRow\x12\x14\n" +
 	"\x05cells\x18\x01 \x03(\tR\x05cells\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\tR\x04json\x12\x14\n" +
-	"\x05error\x18\x03 \x01(\tR\x05error\"\xd5\x05\n" +
+	"\x05error\x18\x03 \x01(\tR\x05error\"\xe6\a\n" +
 	"\aProcess\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x124\n" +
 	"\astarted\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x126\n" +
@@ -7195,7 +7652,15 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	" \x01(\x04R\x02id\x12\"\n" +
 	"\rcan_skip_wait\x18\v \x01(\bR\vcanSkipWait\x12&\n" +
 	"\x0fcan_allow_steps\x18\x14 \x01(\bR\rcanAllowSteps\x124\n" +
-	"\aheld_by\x18\x1e \x01(\x0e2\x1b.cajun.admin.v1.QueueStatusR\x06heldBy\"\xb9\x01\n" +
+	"\aheld_by\x18\x1e \x01(\x0e2\x1b.cajun.admin.v1.QueueStatusR\x06heldBy\x12\x16\n" +
+	"\x06number\x18\x1f \x01(\x04R\x06number\x12\x12\n" +
+	"\x04kind\x18  \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18! \x01(\tB\x03\x80\x01\x01R\x03key\x128\n" +
+	"\tcancelled\x18\" \x01(\v2\x1a.google.protobuf.TimestampR\tcancelled\x12$\n" +
+	"\rcontinuations\x18# \x01(\x04R\rcontinuations\x126\n" +
+	"\x06parent\x18$ \x01(\v2\x1e.cajun.admin.v1.RelatedProcessR\x06parent\x12\x1d\n" +
+	"\n" +
+	"has_caller\x18% \x01(\bR\thasCaller\"\xd0\x01\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_QUEUED\x10\x01\x12\x12\n" +
@@ -7205,14 +7670,61 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fSTATUS_ENDED\x10\x05\x12\x14\n" +
 	"\x10STATUS_CANCELLED\x10\x06\x12\x0f\n" +
 	"\vSTATUS_DEAD\x10\a\x12\x0f\n" +
-	"\vSTATUS_HELD\x10\b\"\xe8\x01\n" +
+	"\vSTATUS_HELD\x10\b\x12\x15\n" +
+	"\x11STATUS_CANCELLING\x10\t\"\x7f\n" +
+	"\x0eRelatedProcess\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
+	"\x06method\x18\x03 \x01(\tR\x06method\x12\x16\n" +
+	"\x06number\x18\x04 \x01(\x04R\x06number\x12\x12\n" +
+	"\x04step\x18\x05 \x01(\tR\x04step\"R\n" +
+	"\fProcessValue\x12\x17\n" +
+	"\x04json\x18\x01 \x01(\tB\x03\x80\x01\x01R\x04json\x12\x15\n" +
+	"\x06is_cut\x18\x02 \x01(\bR\x05isCut\x12\x12\n" +
+	"\x04size\x18\x03 \x01(\rR\x04size\"\xd9\b\n" +
 	"\vProcessStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x120\n" +
 	"\x05began\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05began\x120\n" +
 	"\x05ended\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05ended\x12,\n" +
 	"\x03due\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\x03due\x12\x18\n" +
 	"\aelapsed\x18\x05 \x01(\bR\aelapsed\x12\x19\n" +
-	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\"\xc0\x02\n" +
+	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\x12:\n" +
+	"\x06status\x18\a \x01(\x0e2\".cajun.admin.v1.ProcessStep.StatusR\x06status\x124\n" +
+	"\x04type\x18\b \x01(\x0e2 .cajun.admin.v1.ProcessStep.TypeR\x04type\x12\x1a\n" +
+	"\bfailures\x18\t \x01(\rR\bfailures\x12&\n" +
+	"\flatest_error\x18\n" +
+	" \x01(\tB\x03\x80\x01\x01R\vlatestError\x12=\n" +
+	"\fnext_attempt\x18\v \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12\x16\n" +
+	"\x06parent\x18\f \x01(\tR\x06parent\x12\x16\n" +
+	"\x06branch\x18\r \x01(\rR\x06branch\x12,\n" +
+	"\x0fdeciding_branch\x18\x0e \x01(\rH\x00R\x0edecidingBranch\x88\x01\x01\x124\n" +
+	"\x05child\x18\x0f \x01(\v2\x1e.cajun.admin.v1.RelatedProcessR\x05child\x12'\n" +
+	"\x0fis_compensation\x18\x10 \x01(\bR\x0eisCompensation\x12\x14\n" +
+	"\x05depth\x18\x11 \x01(\rR\x05depth\x124\n" +
+	"\x06result\x18\x12 \x01(\v2\x1c.cajun.admin.v1.ProcessValueR\x06result\"\xc4\x01\n" +
+	"\x06Status\x12\x16\n" +
+	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x12\n" +
+	"\x0eSTATUS_RUNNING\x10\x01\x12\x12\n" +
+	"\x0eSTATUS_WAITING\x10\x02\x12\x12\n" +
+	"\x0eSTATUS_FAILING\x10\x03\x12\x0f\n" +
+	"\vSTATUS_DONE\x10\x04\x12\x11\n" +
+	"\rSTATUS_FAILED\x10\x05\x12\x14\n" +
+	"\x10STATUS_TIME_OVER\x10\x06\x12\x15\n" +
+	"\x11STATUS_NOT_NEEDED\x10\a\x12\x15\n" +
+	"\x11STATUS_UNFINISHED\x10\b\"\x95\x01\n" +
+	"\x04Type\x12\x14\n" +
+	"\x10TYPE_UNSPECIFIED\x10\x00\x12\r\n" +
+	"\tTYPE_STEP\x10\x01\x12\r\n" +
+	"\tTYPE_TURN\x10\x02\x12\r\n" +
+	"\tTYPE_WAIT\x10\x03\x12\x0e\n" +
+	"\n" +
+	"TYPE_SLEEP\x10\x04\x12\x0e\n" +
+	"\n" +
+	"TYPE_FIRST\x10\x05\x12\r\n" +
+	"\tTYPE_MARK\x10\x06\x12\f\n" +
+	"\bTYPE_ALL\x10\a\x12\r\n" +
+	"\tTYPE_CALL\x10\bB\x12\n" +
+	"\x10_deciding_branch\"\xc0\x02\n" +
 	"\rStoredMessage\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -7580,13 +8092,14 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x12TIMER_CHANGE_PAUSE\x10\x01\x12\x17\n" +
 	"\x13TIMER_CHANGE_RESUME\x10\x02\x12\x15\n" +
 	"\x11TIMER_CHANGE_SKIP\x10\x03\x12\x14\n" +
-	"\x10TIMER_CHANGE_RUN\x10\x04*\xa2\x01\n" +
+	"\x10TIMER_CHANGE_RUN\x10\x04*\xc1\x01\n" +
 	"\rProcessChange\x12\x1e\n" +
 	"\x1aPROCESS_CHANGE_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +
 	"\x14PROCESS_CHANGE_RETRY\x10\x02\x12\x1c\n" +
 	"\x18PROCESS_CHANGE_SKIP_WAIT\x10\x03\x12\x1e\n" +
-	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x042\xde\x12\n" +
+	"\x1aPROCESS_CHANGE_ALLOW_STEPS\x10\x04\x12\x1d\n" +
+	"\x19PROCESS_CHANGE_COMPENSATE\x10\x052\xde\x12\n" +
 	"\fAdminService\x12X\n" +
 	"\n" +
 	"GetCluster\x12!.cajun.admin.v1.GetClusterRequest\x1a\".cajun.admin.v1.GetClusterResponse\"\x03\x90\x02\x01\x12X\n" +
@@ -7632,8 +8145,8 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_admin_proto_rawDescData
 }
 
-var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 90)
+var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 92)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -7641,254 +8154,265 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(ProcessChange)(0),                  // 3: cajun.admin.v1.ProcessChange
 	(ReadRowsRequest_Format)(0),         // 4: cajun.admin.v1.ReadRowsRequest.Format
 	(Process_Status)(0),                 // 5: cajun.admin.v1.Process.Status
-	(*GetClusterRequest)(nil),           // 6: cajun.admin.v1.GetClusterRequest
-	(*GetClusterResponse)(nil),          // 7: cajun.admin.v1.GetClusterResponse
-	(*Member)(nil),                      // 8: cajun.admin.v1.Member
-	(*NodeLoad)(nil),                    // 9: cajun.admin.v1.NodeLoad
-	(*BusyHome)(nil),                    // 10: cajun.admin.v1.BusyHome
-	(*Lane)(nil),                        // 11: cajun.admin.v1.Lane
-	(*UnreachablePeer)(nil),             // 12: cajun.admin.v1.UnreachablePeer
-	(*Kind)(nil),                        // 13: cajun.admin.v1.Kind
-	(*Shard)(nil),                       // 14: cajun.admin.v1.Shard
-	(*ListActorsRequest)(nil),           // 15: cajun.admin.v1.ListActorsRequest
-	(*ListActorsResponse)(nil),          // 16: cajun.admin.v1.ListActorsResponse
-	(*Actor)(nil),                       // 17: cajun.admin.v1.Actor
-	(*ActorWait)(nil),                   // 18: cajun.admin.v1.ActorWait
-	(*ActorError)(nil),                  // 19: cajun.admin.v1.ActorError
-	(*GetActorRequest)(nil),             // 20: cajun.admin.v1.GetActorRequest
-	(*GetActorResponse)(nil),            // 21: cajun.admin.v1.GetActorResponse
-	(*ReadHistoryRequest)(nil),          // 22: cajun.admin.v1.ReadHistoryRequest
-	(*ReadHistoryResponse)(nil),         // 23: cajun.admin.v1.ReadHistoryResponse
-	(*Collection)(nil),                  // 24: cajun.admin.v1.Collection
-	(*ReadRowsRequest)(nil),             // 25: cajun.admin.v1.ReadRowsRequest
-	(*ReadRowsResponse)(nil),            // 26: cajun.admin.v1.ReadRowsResponse
-	(*CollectionRow)(nil),               // 27: cajun.admin.v1.CollectionRow
-	(*Process)(nil),                     // 28: cajun.admin.v1.Process
-	(*ProcessStep)(nil),                 // 29: cajun.admin.v1.ProcessStep
-	(*StoredMessage)(nil),               // 30: cajun.admin.v1.StoredMessage
-	(*RecentCall)(nil),                  // 31: cajun.admin.v1.RecentCall
-	(*Timer)(nil),                       // 32: cajun.admin.v1.Timer
-	(*ListTimersRequest)(nil),           // 33: cajun.admin.v1.ListTimersRequest
-	(*ListTimersResponse)(nil),          // 34: cajun.admin.v1.ListTimersResponse
-	(*DeadLetter)(nil),                  // 35: cajun.admin.v1.DeadLetter
-	(*ListDeadLettersRequest)(nil),      // 36: cajun.admin.v1.ListDeadLettersRequest
-	(*ListDeadLettersResponse)(nil),     // 37: cajun.admin.v1.ListDeadLettersResponse
-	(*ListFailingMessagesRequest)(nil),  // 38: cajun.admin.v1.ListFailingMessagesRequest
-	(*ListFailingMessagesResponse)(nil), // 39: cajun.admin.v1.ListFailingMessagesResponse
-	(*StoredWork)(nil),                  // 40: cajun.admin.v1.StoredWork
-	(*SlowStep)(nil),                    // 41: cajun.admin.v1.SlowStep
-	(*FailingMessages)(nil),             // 42: cajun.admin.v1.FailingMessages
-	(*DeadLetterSelection)(nil),         // 43: cajun.admin.v1.DeadLetterSelection
-	(*ResendDeadLettersRequest)(nil),    // 44: cajun.admin.v1.ResendDeadLettersRequest
-	(*ResendDeadLettersResponse)(nil),   // 45: cajun.admin.v1.ResendDeadLettersResponse
-	(*DiscardDeadLettersRequest)(nil),   // 46: cajun.admin.v1.DiscardDeadLettersRequest
-	(*DiscardDeadLettersResponse)(nil),  // 47: cajun.admin.v1.DiscardDeadLettersResponse
-	(*PassivateActorRequest)(nil),       // 48: cajun.admin.v1.PassivateActorRequest
-	(*PassivateActorResponse)(nil),      // 49: cajun.admin.v1.PassivateActorResponse
-	(*GetStateSchemasRequest)(nil),      // 50: cajun.admin.v1.GetStateSchemasRequest
-	(*GetStateSchemasResponse)(nil),     // 51: cajun.admin.v1.GetStateSchemasResponse
-	(*Schemas)(nil),                     // 52: cajun.admin.v1.Schemas
-	(*ResetStateSchemasRequest)(nil),    // 53: cajun.admin.v1.ResetStateSchemasRequest
-	(*ResetStateSchemasResponse)(nil),   // 54: cajun.admin.v1.ResetStateSchemasResponse
-	(*DeleteActorRequest)(nil),          // 55: cajun.admin.v1.DeleteActorRequest
-	(*DeleteActorResponse)(nil),         // 56: cajun.admin.v1.DeleteActorResponse
-	(*DrainNodeRequest)(nil),            // 57: cajun.admin.v1.DrainNodeRequest
-	(*DrainNodeResponse)(nil),           // 58: cajun.admin.v1.DrainNodeResponse
-	(*GetStatisticsRequest)(nil),        // 59: cajun.admin.v1.GetStatisticsRequest
-	(*GetStatisticsResponse)(nil),       // 60: cajun.admin.v1.GetStatisticsResponse
-	(*MethodStatistics)(nil),            // 61: cajun.admin.v1.MethodStatistics
-	(*Histogram)(nil),                   // 62: cajun.admin.v1.Histogram
-	(*WatchEventsRequest)(nil),          // 63: cajun.admin.v1.WatchEventsRequest
-	(*WatchEventsResponse)(nil),         // 64: cajun.admin.v1.WatchEventsResponse
-	(*Event)(nil),                       // 65: cajun.admin.v1.Event
-	(*ListIndexesRequest)(nil),          // 66: cajun.admin.v1.ListIndexesRequest
-	(*ListIndexesResponse)(nil),         // 67: cajun.admin.v1.ListIndexesResponse
-	(*KindIndexes)(nil),                 // 68: cajun.admin.v1.KindIndexes
-	(*ActorPass)(nil),                   // 69: cajun.admin.v1.ActorPass
-	(*FailedShard)(nil),                 // 70: cajun.admin.v1.FailedShard
-	(*RefreshActorsRequest)(nil),        // 71: cajun.admin.v1.RefreshActorsRequest
-	(*RefreshActorsResponse)(nil),       // 72: cajun.admin.v1.RefreshActorsResponse
-	(*ResumeClusterRequest)(nil),        // 73: cajun.admin.v1.ResumeClusterRequest
-	(*ResumeClusterResponse)(nil),       // 74: cajun.admin.v1.ResumeClusterResponse
-	(*ChangeTimerRequest)(nil),          // 75: cajun.admin.v1.ChangeTimerRequest
-	(*ChangeTimerResponse)(nil),         // 76: cajun.admin.v1.ChangeTimerResponse
-	(*ChangeProcessRequest)(nil),        // 77: cajun.admin.v1.ChangeProcessRequest
-	(*ChangeProcessResponse)(nil),       // 78: cajun.admin.v1.ChangeProcessResponse
-	(*ReadTableRequest)(nil),            // 79: cajun.admin.v1.ReadTableRequest
-	(*ReadTableResponse)(nil),           // 80: cajun.admin.v1.ReadTableResponse
-	(*TableColumn)(nil),                 // 81: cajun.admin.v1.TableColumn
-	(*TableRow)(nil),                    // 82: cajun.admin.v1.TableRow
-	(*ListMethodsRequest)(nil),          // 83: cajun.admin.v1.ListMethodsRequest
-	(*ListMethodsResponse)(nil),         // 84: cajun.admin.v1.ListMethodsResponse
-	(*MethodDescription)(nil),           // 85: cajun.admin.v1.MethodDescription
-	(*CallActorRequest)(nil),            // 86: cajun.admin.v1.CallActorRequest
-	(*CallActorResponse)(nil),           // 87: cajun.admin.v1.CallActorResponse
-	(*ListApprovalsRequest)(nil),        // 88: cajun.admin.v1.ListApprovalsRequest
-	(*ListApprovalsResponse)(nil),       // 89: cajun.admin.v1.ListApprovalsResponse
-	(*Approval)(nil),                    // 90: cajun.admin.v1.Approval
-	(*DecideApprovalRequest)(nil),       // 91: cajun.admin.v1.DecideApprovalRequest
-	(*DecideApprovalResponse)(nil),      // 92: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 93: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	nil,                                 // 94: cajun.admin.v1.MethodStatistics.CallsEntry
-	nil,                                 // 95: cajun.admin.v1.KindIndexes.FieldsEntry
-	(*timestamppb.Timestamp)(nil),       // 96: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 97: google.protobuf.Duration
-	(*Queue)(nil),                       // 98: cajun.admin.v1.Queue
-	(*v1.Entry)(nil),                    // 99: cajun.history.v1.Entry
-	(QueueStatus)(0),                    // 100: cajun.admin.v1.QueueStatus
-	(*v11.Effect)(nil),                  // 101: cajun.effect.v1.Effect
+	(ProcessStep_Status)(0),             // 6: cajun.admin.v1.ProcessStep.Status
+	(ProcessStep_Type)(0),               // 7: cajun.admin.v1.ProcessStep.Type
+	(*GetClusterRequest)(nil),           // 8: cajun.admin.v1.GetClusterRequest
+	(*GetClusterResponse)(nil),          // 9: cajun.admin.v1.GetClusterResponse
+	(*Member)(nil),                      // 10: cajun.admin.v1.Member
+	(*NodeLoad)(nil),                    // 11: cajun.admin.v1.NodeLoad
+	(*BusyHome)(nil),                    // 12: cajun.admin.v1.BusyHome
+	(*Lane)(nil),                        // 13: cajun.admin.v1.Lane
+	(*UnreachablePeer)(nil),             // 14: cajun.admin.v1.UnreachablePeer
+	(*Kind)(nil),                        // 15: cajun.admin.v1.Kind
+	(*Shard)(nil),                       // 16: cajun.admin.v1.Shard
+	(*ListActorsRequest)(nil),           // 17: cajun.admin.v1.ListActorsRequest
+	(*ListActorsResponse)(nil),          // 18: cajun.admin.v1.ListActorsResponse
+	(*Actor)(nil),                       // 19: cajun.admin.v1.Actor
+	(*ActorWait)(nil),                   // 20: cajun.admin.v1.ActorWait
+	(*ActorError)(nil),                  // 21: cajun.admin.v1.ActorError
+	(*GetActorRequest)(nil),             // 22: cajun.admin.v1.GetActorRequest
+	(*GetActorResponse)(nil),            // 23: cajun.admin.v1.GetActorResponse
+	(*ReadHistoryRequest)(nil),          // 24: cajun.admin.v1.ReadHistoryRequest
+	(*ReadHistoryResponse)(nil),         // 25: cajun.admin.v1.ReadHistoryResponse
+	(*Collection)(nil),                  // 26: cajun.admin.v1.Collection
+	(*ReadRowsRequest)(nil),             // 27: cajun.admin.v1.ReadRowsRequest
+	(*ReadRowsResponse)(nil),            // 28: cajun.admin.v1.ReadRowsResponse
+	(*CollectionRow)(nil),               // 29: cajun.admin.v1.CollectionRow
+	(*Process)(nil),                     // 30: cajun.admin.v1.Process
+	(*RelatedProcess)(nil),              // 31: cajun.admin.v1.RelatedProcess
+	(*ProcessValue)(nil),                // 32: cajun.admin.v1.ProcessValue
+	(*ProcessStep)(nil),                 // 33: cajun.admin.v1.ProcessStep
+	(*StoredMessage)(nil),               // 34: cajun.admin.v1.StoredMessage
+	(*RecentCall)(nil),                  // 35: cajun.admin.v1.RecentCall
+	(*Timer)(nil),                       // 36: cajun.admin.v1.Timer
+	(*ListTimersRequest)(nil),           // 37: cajun.admin.v1.ListTimersRequest
+	(*ListTimersResponse)(nil),          // 38: cajun.admin.v1.ListTimersResponse
+	(*DeadLetter)(nil),                  // 39: cajun.admin.v1.DeadLetter
+	(*ListDeadLettersRequest)(nil),      // 40: cajun.admin.v1.ListDeadLettersRequest
+	(*ListDeadLettersResponse)(nil),     // 41: cajun.admin.v1.ListDeadLettersResponse
+	(*ListFailingMessagesRequest)(nil),  // 42: cajun.admin.v1.ListFailingMessagesRequest
+	(*ListFailingMessagesResponse)(nil), // 43: cajun.admin.v1.ListFailingMessagesResponse
+	(*StoredWork)(nil),                  // 44: cajun.admin.v1.StoredWork
+	(*SlowStep)(nil),                    // 45: cajun.admin.v1.SlowStep
+	(*FailingMessages)(nil),             // 46: cajun.admin.v1.FailingMessages
+	(*DeadLetterSelection)(nil),         // 47: cajun.admin.v1.DeadLetterSelection
+	(*ResendDeadLettersRequest)(nil),    // 48: cajun.admin.v1.ResendDeadLettersRequest
+	(*ResendDeadLettersResponse)(nil),   // 49: cajun.admin.v1.ResendDeadLettersResponse
+	(*DiscardDeadLettersRequest)(nil),   // 50: cajun.admin.v1.DiscardDeadLettersRequest
+	(*DiscardDeadLettersResponse)(nil),  // 51: cajun.admin.v1.DiscardDeadLettersResponse
+	(*PassivateActorRequest)(nil),       // 52: cajun.admin.v1.PassivateActorRequest
+	(*PassivateActorResponse)(nil),      // 53: cajun.admin.v1.PassivateActorResponse
+	(*GetStateSchemasRequest)(nil),      // 54: cajun.admin.v1.GetStateSchemasRequest
+	(*GetStateSchemasResponse)(nil),     // 55: cajun.admin.v1.GetStateSchemasResponse
+	(*Schemas)(nil),                     // 56: cajun.admin.v1.Schemas
+	(*ResetStateSchemasRequest)(nil),    // 57: cajun.admin.v1.ResetStateSchemasRequest
+	(*ResetStateSchemasResponse)(nil),   // 58: cajun.admin.v1.ResetStateSchemasResponse
+	(*DeleteActorRequest)(nil),          // 59: cajun.admin.v1.DeleteActorRequest
+	(*DeleteActorResponse)(nil),         // 60: cajun.admin.v1.DeleteActorResponse
+	(*DrainNodeRequest)(nil),            // 61: cajun.admin.v1.DrainNodeRequest
+	(*DrainNodeResponse)(nil),           // 62: cajun.admin.v1.DrainNodeResponse
+	(*GetStatisticsRequest)(nil),        // 63: cajun.admin.v1.GetStatisticsRequest
+	(*GetStatisticsResponse)(nil),       // 64: cajun.admin.v1.GetStatisticsResponse
+	(*MethodStatistics)(nil),            // 65: cajun.admin.v1.MethodStatistics
+	(*Histogram)(nil),                   // 66: cajun.admin.v1.Histogram
+	(*WatchEventsRequest)(nil),          // 67: cajun.admin.v1.WatchEventsRequest
+	(*WatchEventsResponse)(nil),         // 68: cajun.admin.v1.WatchEventsResponse
+	(*Event)(nil),                       // 69: cajun.admin.v1.Event
+	(*ListIndexesRequest)(nil),          // 70: cajun.admin.v1.ListIndexesRequest
+	(*ListIndexesResponse)(nil),         // 71: cajun.admin.v1.ListIndexesResponse
+	(*KindIndexes)(nil),                 // 72: cajun.admin.v1.KindIndexes
+	(*ActorPass)(nil),                   // 73: cajun.admin.v1.ActorPass
+	(*FailedShard)(nil),                 // 74: cajun.admin.v1.FailedShard
+	(*RefreshActorsRequest)(nil),        // 75: cajun.admin.v1.RefreshActorsRequest
+	(*RefreshActorsResponse)(nil),       // 76: cajun.admin.v1.RefreshActorsResponse
+	(*ResumeClusterRequest)(nil),        // 77: cajun.admin.v1.ResumeClusterRequest
+	(*ResumeClusterResponse)(nil),       // 78: cajun.admin.v1.ResumeClusterResponse
+	(*ChangeTimerRequest)(nil),          // 79: cajun.admin.v1.ChangeTimerRequest
+	(*ChangeTimerResponse)(nil),         // 80: cajun.admin.v1.ChangeTimerResponse
+	(*ChangeProcessRequest)(nil),        // 81: cajun.admin.v1.ChangeProcessRequest
+	(*ChangeProcessResponse)(nil),       // 82: cajun.admin.v1.ChangeProcessResponse
+	(*ReadTableRequest)(nil),            // 83: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 84: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 85: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 86: cajun.admin.v1.TableRow
+	(*ListMethodsRequest)(nil),          // 87: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 88: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 89: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 90: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 91: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 92: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 93: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 94: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 95: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 96: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 97: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	nil,                                 // 98: cajun.admin.v1.MethodStatistics.CallsEntry
+	nil,                                 // 99: cajun.admin.v1.KindIndexes.FieldsEntry
+	(*timestamppb.Timestamp)(nil),       // 100: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 101: google.protobuf.Duration
+	(*Queue)(nil),                       // 102: cajun.admin.v1.Queue
+	(*v1.Entry)(nil),                    // 103: cajun.history.v1.Entry
+	(QueueStatus)(0),                    // 104: cajun.admin.v1.QueueStatus
+	(*v11.Effect)(nil),                  // 105: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
-	8,   // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
-	13,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
-	14,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
+	10,  // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
+	15,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
+	16,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
-	9,   // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	96,  // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	97,  // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
-	12,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
-	11,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
-	10,  // 9: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
-	97,  // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
-	96,  // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
-	17,  // 12: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
-	18,  // 13: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	96,  // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	96,  // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
-	19,  // 16: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
-	18,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
-	18,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	96,  // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	96,  // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	96,  // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
-	17,  // 22: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
-	32,  // 23: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
-	30,  // 24: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
-	30,  // 25: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
-	35,  // 26: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	31,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
-	28,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	24,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	98,  // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
-	99,  // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	11,  // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
+	100, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	101, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	14,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
+	13,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
+	12,  // 9: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
+	101, // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	100, // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	19,  // 12: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
+	20,  // 13: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
+	100, // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	100, // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	21,  // 16: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
+	20,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
+	20,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
+	100, // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	100, // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	100, // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	19,  // 22: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
+	36,  // 23: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
+	34,  // 24: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
+	34,  // 25: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
+	39,  // 26: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	35,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
+	30,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
+	26,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
+	102, // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
+	103, // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
 	4,   // 32: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	81,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	27,  // 34: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	96,  // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	85,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	29,  // 34: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
+	100, // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
 	5,   // 36: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	96,  // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	96,  // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	29,  // 39: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	100, // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
-	96,  // 41: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	96,  // 42: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	96,  // 43: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	96,  // 44: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	96,  // 45: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
-	96,  // 46: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	97,  // 47: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	97,  // 48: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	96,  // 49: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	97,  // 50: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	32,  // 51: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	96,  // 52: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	96,  // 53: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	35,  // 54: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	42,  // 55: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	41,  // 56: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	40,  // 57: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
-	96,  // 58: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	96,  // 59: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	96,  // 60: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	43,  // 61: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	43,  // 62: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	93,  // 63: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	40,  // 64: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
-	96,  // 65: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	61,  // 66: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	94,  // 67: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	62,  // 68: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	62,  // 69: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	65,  // 70: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	96,  // 71: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 72: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	68,  // 73: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	69,  // 74: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	95,  // 75: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
-	96,  // 76: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	96,  // 77: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	70,  // 78: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 79: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 80: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	81,  // 81: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	82,  // 82: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	85,  // 83: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	101, // 84: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	90,  // 85: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	96,  // 86: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	101, // 87: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	96,  // 88: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	90,  // 89: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	52,  // 90: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
-	6,   // 91: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	15,  // 92: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	79,  // 93: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	20,  // 94: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	33,  // 95: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	36,  // 96: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	38,  // 97: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	44,  // 98: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	46,  // 99: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	48,  // 100: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	50,  // 101: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	53,  // 102: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	55,  // 103: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	57,  // 104: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	66,  // 105: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	71,  // 106: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	73,  // 107: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	59,  // 108: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	63,  // 109: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	75,  // 110: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	77,  // 111: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	83,  // 112: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	86,  // 113: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	88,  // 114: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	91,  // 115: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	25,  // 116: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	22,  // 117: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	7,   // 118: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	16,  // 119: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	80,  // 120: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	21,  // 121: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	34,  // 122: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	37,  // 123: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	39,  // 124: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	45,  // 125: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	47,  // 126: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	49,  // 127: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	51,  // 128: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	54,  // 129: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	56,  // 130: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	58,  // 131: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	67,  // 132: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	72,  // 133: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	74,  // 134: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	60,  // 135: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	64,  // 136: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	76,  // 137: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	78,  // 138: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	84,  // 139: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	87,  // 140: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	89,  // 141: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	92,  // 142: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	26,  // 143: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	23,  // 144: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	118, // [118:145] is the sub-list for method output_type
-	91,  // [91:118] is the sub-list for method input_type
-	91,  // [91:91] is the sub-list for extension type_name
-	91,  // [91:91] is the sub-list for extension extendee
-	0,   // [0:91] is the sub-list for field type_name
+	100, // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	100, // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	33,  // 39: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	104, // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
+	100, // 41: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
+	31,  // 42: cajun.admin.v1.Process.parent:type_name -> cajun.admin.v1.RelatedProcess
+	100, // 43: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	100, // 44: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	100, // 45: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	6,   // 46: cajun.admin.v1.ProcessStep.status:type_name -> cajun.admin.v1.ProcessStep.Status
+	7,   // 47: cajun.admin.v1.ProcessStep.type:type_name -> cajun.admin.v1.ProcessStep.Type
+	100, // 48: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
+	31,  // 49: cajun.admin.v1.ProcessStep.child:type_name -> cajun.admin.v1.RelatedProcess
+	32,  // 50: cajun.admin.v1.ProcessStep.result:type_name -> cajun.admin.v1.ProcessValue
+	100, // 51: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	100, // 52: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
+	100, // 53: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	101, // 54: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	101, // 55: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	100, // 56: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	101, // 57: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	36,  // 58: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	100, // 59: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	100, // 60: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	39,  // 61: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	46,  // 62: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	45,  // 63: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	44,  // 64: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
+	100, // 65: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	100, // 66: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	100, // 67: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	47,  // 68: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	47,  // 69: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	97,  // 70: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	44,  // 71: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
+	100, // 72: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	65,  // 73: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	98,  // 74: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	66,  // 75: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	66,  // 76: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	69,  // 77: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	100, // 78: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 79: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	72,  // 80: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	73,  // 81: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	99,  // 82: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
+	100, // 83: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	100, // 84: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	74,  // 85: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 86: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 87: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	85,  // 88: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	86,  // 89: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	89,  // 90: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	105, // 91: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	94,  // 92: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	100, // 93: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	105, // 94: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	100, // 95: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	94,  // 96: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	56,  // 97: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
+	8,   // 98: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	17,  // 99: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	83,  // 100: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	22,  // 101: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	37,  // 102: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	40,  // 103: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	42,  // 104: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	48,  // 105: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	50,  // 106: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	52,  // 107: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	54,  // 108: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	57,  // 109: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	59,  // 110: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	61,  // 111: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	70,  // 112: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	75,  // 113: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	77,  // 114: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	63,  // 115: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	67,  // 116: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	79,  // 117: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	81,  // 118: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	87,  // 119: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	90,  // 120: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	92,  // 121: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	95,  // 122: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	27,  // 123: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	24,  // 124: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	9,   // 125: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	18,  // 126: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	84,  // 127: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	23,  // 128: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	38,  // 129: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	41,  // 130: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	43,  // 131: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	49,  // 132: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	51,  // 133: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	53,  // 134: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	55,  // 135: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	58,  // 136: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	60,  // 137: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	62,  // 138: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	71,  // 139: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	76,  // 140: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	78,  // 141: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	64,  // 142: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	68,  // 143: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	80,  // 144: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	82,  // 145: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	88,  // 146: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	91,  // 147: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	93,  // 148: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	96,  // 149: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	28,  // 150: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	25,  // 151: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	125, // [125:152] is the sub-list for method output_type
+	98,  // [98:125] is the sub-list for method input_type
+	98,  // [98:98] is the sub-list for extension type_name
+	98,  // [98:98] is the sub-list for extension extendee
+	0,   // [0:98] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -7897,16 +8421,17 @@ func file_cajun_admin_v1_admin_proto_init() {
 		return
 	}
 	file_cajun_admin_v1_queue_proto_init()
-	file_cajun_admin_v1_admin_proto_msgTypes[31].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[50].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[25].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[33].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[52].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[54].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
-			NumEnums:      6,
-			NumMessages:   90,
+			NumEnums:      8,
+			NumMessages:   92,
 			NumExtensions: 0,
 			NumServices:   2,
 		},

@@ -73,6 +73,61 @@ func (ReadHome_Purpose) EnumDescriptor() ([]byte, []int) {
 	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{13, 0}
 }
 
+type ProcessPosition_Part int32
+
+const (
+	// The processes that run or wait, and then the dead letters, both in ascending order.
+	ProcessPosition_PART_UNSPECIFIED ProcessPosition_Part = 0
+	ProcessPosition_PART_DEAD        ProcessPosition_Part = 1
+	// In descending order.
+	ProcessPosition_PART_ENDED ProcessPosition_Part = 2
+	// The position is behind the actor.
+	ProcessPosition_PART_BEHIND ProcessPosition_Part = 3
+)
+
+// Enum value maps for ProcessPosition_Part.
+var (
+	ProcessPosition_Part_name = map[int32]string{
+		0: "PART_UNSPECIFIED",
+		1: "PART_DEAD",
+		2: "PART_ENDED",
+		3: "PART_BEHIND",
+	}
+	ProcessPosition_Part_value = map[string]int32{
+		"PART_UNSPECIFIED": 0,
+		"PART_DEAD":        1,
+		"PART_ENDED":       2,
+		"PART_BEHIND":      3,
+	}
+)
+
+func (x ProcessPosition_Part) Enum() *ProcessPosition_Part {
+	p := new(ProcessPosition_Part)
+	*p = x
+	return p
+}
+
+func (x ProcessPosition_Part) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ProcessPosition_Part) Descriptor() protoreflect.EnumDescriptor {
+	return file_cajun_admin_v1_node_proto_enumTypes[1].Descriptor()
+}
+
+func (ProcessPosition_Part) Type() protoreflect.EnumType {
+	return &file_cajun_admin_v1_node_proto_enumTypes[1]
+}
+
+func (x ProcessPosition_Part) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ProcessPosition_Part.Descriptor instead.
+func (ProcessPosition_Part) EnumDescriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{19, 0}
+}
+
 // NodeEvents asks a node for its events.
 type NodeEvents struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1247,6 +1302,190 @@ func (x *HomeToken) GetBlankRounds() uint32 {
 	return 0
 }
 
+// ReadProcesses asks the owner of an actor for its next processes, as in ListProcesses. Since protocol 5.
+type ReadProcesses struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Position      *ProcessPosition       `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
+	Statuses      []Process_Status       `protobuf:"varint,3,rep,packed,name=statuses,proto3,enum=cajun.admin.v1.Process_Status" json:"statuses,omitempty"`
+	Limit         uint32                 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadProcesses) Reset() {
+	*x = ReadProcesses{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadProcesses) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadProcesses) ProtoMessage() {}
+
+func (x *ReadProcesses) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadProcesses.ProtoReflect.Descriptor instead.
+func (*ReadProcesses) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *ReadProcesses) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ReadProcesses) GetPosition() *ProcessPosition {
+	if x != nil {
+		return x.Position
+	}
+	return nil
+}
+
+func (x *ReadProcesses) GetStatuses() []Process_Status {
+	if x != nil {
+		return x.Statuses
+	}
+	return nil
+}
+
+func (x *ReadProcesses) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type ReadProcessesReply struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Processes []*Process             `protobuf:"bytes,1,rep,name=processes,proto3" json:"processes,omitempty"`
+	// Missing after the last process of the actor.
+	Next          *ProcessPosition `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadProcessesReply) Reset() {
+	*x = ReadProcessesReply{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadProcessesReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadProcessesReply) ProtoMessage() {}
+
+func (x *ReadProcessesReply) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadProcessesReply.ProtoReflect.Descriptor instead.
+func (*ReadProcessesReply) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *ReadProcessesReply) GetProcesses() []*Process {
+	if x != nil {
+		return x.Processes
+	}
+	return nil
+}
+
+func (x *ReadProcessesReply) GetNext() *ProcessPosition {
+	if x != nil {
+		return x.Next
+	}
+	return nil
+}
+
+// ProcessPosition is a position in the processes of a kind. A page token has it in encrypted form.
+type ProcessPosition struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Key   string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Part  ProcessPosition_Part   `protobuf:"varint,2,opt,name=part,proto3,enum=cajun.admin.v1.ProcessPosition_Part" json:"part,omitempty"`
+	// The number of the last process that was read in this part, or 0.
+	After         uint64 `protobuf:"varint,3,opt,name=after,proto3" json:"after,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProcessPosition) Reset() {
+	*x = ProcessPosition{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProcessPosition) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProcessPosition) ProtoMessage() {}
+
+func (x *ProcessPosition) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProcessPosition.ProtoReflect.Descriptor instead.
+func (*ProcessPosition) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *ProcessPosition) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *ProcessPosition) GetPart() ProcessPosition_Part {
+	if x != nil {
+		return x.Part
+	}
+	return ProcessPosition_PART_UNSPECIFIED
+}
+
+func (x *ProcessPosition) GetAfter() uint64 {
+	if x != nil {
+		return x.After
+	}
+	return 0
+}
+
 var File_cajun_admin_v1_node_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_node_proto_rawDesc = "" +
@@ -1347,7 +1586,25 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\afailure\x18\t \x01(\tR\afailure\x12$\n" +
 	"\x0ehas_found_data\x18\n" +
 	" \x01(\bR\fhasFoundData\x12!\n" +
-	"\fblank_rounds\x18\v \x01(\rR\vblankRoundsB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"\fblank_rounds\x18\v \x01(\rR\vblankRounds\"\xb2\x01\n" +
+	"\rReadProcesses\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12;\n" +
+	"\bposition\x18\x02 \x01(\v2\x1f.cajun.admin.v1.ProcessPositionR\bposition\x12:\n" +
+	"\bstatuses\x18\x03 \x03(\x0e2\x1e.cajun.admin.v1.Process.StatusR\bstatuses\x12\x14\n" +
+	"\x05limit\x18\x04 \x01(\rR\x05limit\"\x80\x01\n" +
+	"\x12ReadProcessesReply\x125\n" +
+	"\tprocesses\x18\x01 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\x123\n" +
+	"\x04next\x18\x02 \x01(\v2\x1f.cajun.admin.v1.ProcessPositionR\x04next\"\xc1\x01\n" +
+	"\x0fProcessPosition\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x128\n" +
+	"\x04part\x18\x02 \x01(\x0e2$.cajun.admin.v1.ProcessPosition.PartR\x04part\x12\x14\n" +
+	"\x05after\x18\x03 \x01(\x04R\x05after\"L\n" +
+	"\x04Part\x12\x14\n" +
+	"\x10PART_UNSPECIFIED\x10\x00\x12\r\n" +
+	"\tPART_DEAD\x10\x01\x12\x0e\n" +
+	"\n" +
+	"PART_ENDED\x10\x02\x12\x0f\n" +
+	"\vPART_BEHIND\x10\x03B6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_node_proto_rawDescOnce sync.Once
@@ -1361,51 +1618,62 @@ func file_cajun_admin_v1_node_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_node_proto_rawDescData
 }
 
-var file_cajun_admin_v1_node_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_cajun_admin_v1_node_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
+var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
 var file_cajun_admin_v1_node_proto_goTypes = []any{
-	(ReadHome_Purpose)(0),    // 0: cajun.admin.v1.ReadHome.Purpose
-	(*NodeEvents)(nil),       // 1: cajun.admin.v1.NodeEvents
-	(*NodeEventsReply)(nil),  // 2: cajun.admin.v1.NodeEventsReply
-	(*TakeTraffic)(nil),      // 3: cajun.admin.v1.TakeTraffic
-	(*TakeTrafficReply)(nil), // 4: cajun.admin.v1.TakeTrafficReply
-	(*KindTraffic)(nil),      // 5: cajun.admin.v1.KindTraffic
-	(*FindActors)(nil),       // 6: cajun.admin.v1.FindActors
-	(*FindActorsReply)(nil),  // 7: cajun.admin.v1.FindActorsReply
-	(*IndexProgress)(nil),    // 8: cajun.admin.v1.IndexProgress
-	(*FoundActor)(nil),       // 9: cajun.admin.v1.FoundActor
-	(*CountActors)(nil),      // 10: cajun.admin.v1.CountActors
-	(*CountActorsReply)(nil), // 11: cajun.admin.v1.CountActorsReply
-	(*ReadActors)(nil),       // 12: cajun.admin.v1.ReadActors
-	(*ReadActorsReply)(nil),  // 13: cajun.admin.v1.ReadActorsReply
-	(*ReadHome)(nil),         // 14: cajun.admin.v1.ReadHome
-	(*ReadHomeReply)(nil),    // 15: cajun.admin.v1.ReadHomeReply
-	(*HomePosition)(nil),     // 16: cajun.admin.v1.HomePosition
-	(*HomeToken)(nil),        // 17: cajun.admin.v1.HomeToken
-	(*Event)(nil),            // 18: cajun.admin.v1.Event
-	(*HomeKind)(nil),         // 19: cajun.admin.v1.HomeKind
+	(ReadHome_Purpose)(0),      // 0: cajun.admin.v1.ReadHome.Purpose
+	(ProcessPosition_Part)(0),  // 1: cajun.admin.v1.ProcessPosition.Part
+	(*NodeEvents)(nil),         // 2: cajun.admin.v1.NodeEvents
+	(*NodeEventsReply)(nil),    // 3: cajun.admin.v1.NodeEventsReply
+	(*TakeTraffic)(nil),        // 4: cajun.admin.v1.TakeTraffic
+	(*TakeTrafficReply)(nil),   // 5: cajun.admin.v1.TakeTrafficReply
+	(*KindTraffic)(nil),        // 6: cajun.admin.v1.KindTraffic
+	(*FindActors)(nil),         // 7: cajun.admin.v1.FindActors
+	(*FindActorsReply)(nil),    // 8: cajun.admin.v1.FindActorsReply
+	(*IndexProgress)(nil),      // 9: cajun.admin.v1.IndexProgress
+	(*FoundActor)(nil),         // 10: cajun.admin.v1.FoundActor
+	(*CountActors)(nil),        // 11: cajun.admin.v1.CountActors
+	(*CountActorsReply)(nil),   // 12: cajun.admin.v1.CountActorsReply
+	(*ReadActors)(nil),         // 13: cajun.admin.v1.ReadActors
+	(*ReadActorsReply)(nil),    // 14: cajun.admin.v1.ReadActorsReply
+	(*ReadHome)(nil),           // 15: cajun.admin.v1.ReadHome
+	(*ReadHomeReply)(nil),      // 16: cajun.admin.v1.ReadHomeReply
+	(*HomePosition)(nil),       // 17: cajun.admin.v1.HomePosition
+	(*HomeToken)(nil),          // 18: cajun.admin.v1.HomeToken
+	(*ReadProcesses)(nil),      // 19: cajun.admin.v1.ReadProcesses
+	(*ReadProcessesReply)(nil), // 20: cajun.admin.v1.ReadProcessesReply
+	(*ProcessPosition)(nil),    // 21: cajun.admin.v1.ProcessPosition
+	(*Event)(nil),              // 22: cajun.admin.v1.Event
+	(*HomeKind)(nil),           // 23: cajun.admin.v1.HomeKind
+	(Process_Status)(0),        // 24: cajun.admin.v1.Process.Status
+	(*Process)(nil),            // 25: cajun.admin.v1.Process
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
-	18, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	18, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
-	5,  // 2: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
-	9,  // 3: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	8,  // 4: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	6,  // 5: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
-	8,  // 6: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	6,  // 7: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
-	9,  // 8: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	8,  // 9: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	16, // 10: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
+	22, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
+	22, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
+	6,  // 2: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
+	10, // 3: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	9,  // 4: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	7,  // 5: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
+	9,  // 6: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	7,  // 7: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
+	10, // 8: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	9,  // 9: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	17, // 10: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
 	0,  // 11: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
-	19, // 12: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
-	16, // 13: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
-	16, // 14: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	23, // 12: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
+	17, // 13: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
+	17, // 14: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
+	21, // 15: cajun.admin.v1.ReadProcesses.position:type_name -> cajun.admin.v1.ProcessPosition
+	24, // 16: cajun.admin.v1.ReadProcesses.statuses:type_name -> cajun.admin.v1.Process.Status
+	25, // 17: cajun.admin.v1.ReadProcessesReply.processes:type_name -> cajun.admin.v1.Process
+	21, // 18: cajun.admin.v1.ReadProcessesReply.next:type_name -> cajun.admin.v1.ProcessPosition
+	1,  // 19: cajun.admin.v1.ProcessPosition.part:type_name -> cajun.admin.v1.ProcessPosition.Part
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
@@ -1420,8 +1688,8 @@ func file_cajun_admin_v1_node_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_node_proto_rawDesc), len(file_cajun_admin_v1_node_proto_rawDesc)),
-			NumEnums:      1,
-			NumMessages:   17,
+			NumEnums:      2,
+			NumMessages:   20,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3,16 +3,15 @@ import { useState } from "preact/hooks"
 import { useCall, useCommits } from "../data.js"
 import { keyText, number, seconds, span, time } from "../format.js"
 import { link } from "../route.js"
-import { ActorName, Ago, Badge, Problem, Section, Table, Until, since, useConfirm, usePages } from "../parts.js"
+import { ActorName, Ago, Badge, Fact, Problem, Section, Table, Until, since, useConfirm, usePages } from "../parts.js"
 import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
 import { History } from "./history.js"
 import { isStuck } from "./busy.js"
-import { queueColumns, queueStatus } from "./queues.js"
+import { ProcessActions, ProcessName, ProcessNow, StepNow } from "./processes.js"
+import { queueColumns } from "./queues.js"
 import { Collections } from "./rows.js"
 import { timerColumns } from "./timers.js"
-
-const Fact = ({ name, children }) => html`<div><dt>${name}</dt><dd>${children}</dd></div>`
 
 const For = ({ time }) => html`<span class="quiet">for ${span(since(time))}</span>`
 
@@ -83,95 +82,21 @@ const messageColumns = [
   { title: "Next attempt", cell: m => html`<${Until} time=${m.nextAttempt} />` },
 ]
 
-const processChanges = {
-  RETRY: ["Retry now", "It continues at the step that has failed."],
-  ALLOW_STEPS: ["Allow new steps", "It runs all new steps at places that it has passed, so they run late."],
-  SKIP_WAIT: ["Skip wait", "Its next wait ends as if the time were over."],
-  CANCEL: ["Cancel", "Its code does not run any more, also not to undo earlier steps. A running step may have had its effect."],
-}
-
-const changeProcess = (kind, key, process, to) => {
-  const [action, effect] = processChanges[to]
-  return {
-    title: `${action}: the process ${process.method} of ${keyText(key)}?`,
-    text: [effect],
-    action,
-    danger: to === "CANCEL",
-    method: "ChangeProcess",
-    request: { kind, key, id: process.id, change: `PROCESS_CHANGE_${to}` },
-    done: reply => (reply.found ? `${action}: done.` : `The process ${process.method} has ended meanwhile.`),
-  }
-}
-
-function ProcessActions({ kind, actorKey, process: p, ask }) {
-  if (!p || p.ended) return html`<span></span>`
-  const possible = {
-    RETRY: p.status === "STATUS_FAILING" || p.status === "STATUS_DEAD",
-    ALLOW_STEPS: p.canAllowSteps,
-    SKIP_WAIT: p.canSkipWait,
-    CANCEL: true,
-  }
-  return html`<span class="buttons">
-    ${Object.keys(processChanges)
-      .filter(to => possible[to])
-      .map(
-        to => html`<button onClick=${() => ask(changeProcess(kind, actorKey, p, to))}>${processChanges[to][0]}</button>`,
-      )}
-  </span>`
-}
-
-const processStatus = {
-  STATUS_QUEUED: ["", "waits for an earlier one"],
-  STATUS_RUNNING: ["good", "running"],
-  STATUS_WAITING: ["", "waiting"],
-  STATUS_HELD: ["warn", "held"],
-  STATUS_FAILING: ["bad", "failing"],
-  STATUS_DEAD: ["bad", "dead letter"],
-  STATUS_ENDED: ["", "ended"],
-  STATUS_CANCELLED: ["warn", "cancelled"],
-}
-
-function ProcessNow({ of: p }) {
-  const [tone, text] = processStatus[p.status] ?? ["", p.status]
-  return html`<${Badge} tone=${tone}>${text}<//>
-    ${p.heldBy && ` Its queue is ${queueStatus(p.heldBy)}.`}
-    ${p.ended && html` <${Ago} stored time=${p.ended} />`}
-    ${p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${p.nextRun && html`, next run <${Until} time=${p.nextRun} />`}`}`
-}
-
-function StepNow({ of: s, over }) {
-  if (s.error) return html`<${Badge} tone="bad">failed<//> ${s.error}`
-  if (s.elapsed) return "its time was over"
-  if (s.ended) return html`done <${Ago} stored time=${s.ended} />`
-  if (over) return "did not end"
-  if (s.due?.startsWith("2262-04-11T23:47:16")) return "waits without a limit" // the last time that nodes can store
-  return s.due ? html`waits, and ends at the latest <${Until} time=${s.due} />` : "running"
-}
-
 const processColumns = (kind, key, ask) => [
   {
     title: "Process",
-    cell: r => (r.step ? html`<span class="step">${r.step.name}</span>` : html`<b>${r.process.method}</b>`),
+    cell: r => (r.step ? html`<span class="step">${r.step.name}</span>` : html`<${ProcessName} of=${{ ...r.process, kind, key }} />`),
   },
   { title: "Began", cell: r => html`<${Ago} stored time=${r.step ? r.step.began : r.process.started} />` },
-  {
-    title: "Status",
-    style: "breaks",
-    cell: r => (r.step ? html`<${StepNow} of=${r.step} over=${r.over} />` : html`<${ProcessNow} of=${r.process} />`),
-  },
-  {
-    title: "Actions",
-    silent: true,
-    cell: r => html`<${ProcessActions} kind=${kind} actorKey=${key} process=${r.process} ask=${ask} />`,
-  },
+  { title: "Status", style: "breaks", cell: r => html`<${r.step ? StepNow : ProcessNow} of=${r.step ?? r.process} />` },
+  { title: "Actions", silent: true, cell: r => html`<${ProcessActions} of=${r.process && { ...r.process, kind, key }} ask=${ask} />` },
 ]
 
 // processRows returns a row for each process, and one for each of its steps.
 const processRows = processes =>
-  processes.toReversed().flatMap((process, n) => [
-    { id: `${n}`, process },
-    ...(process.steps ?? []).map(step => ({ id: `${n} ${step.name}`, step, over: !!process.ended || (!!process.heldBy && !step.due) })),
-  ])
+  processes
+    .toReversed()
+    .flatMap((process, n) => [{ id: `${n}`, process }, ...(process.steps ?? []).map(step => ({ id: `${n} ${step.name}`, step }))])
 
 const passivate = (kind, key) => ({
   title: `Passivate ${keyText(key)}?`,

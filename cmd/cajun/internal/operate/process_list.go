@@ -1,0 +1,91 @@
+package operate
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// This file lists the processes of a kind.
+
+// statusWords are the values of the flag --status.
+const statusWords = "running, waiting, in-line, failing, cancelling, dead, ended, cancelled"
+
+// statusFilter is the value of the flag --status.
+type statusFilter struct {
+	words    []string
+	statuses []adminv1.Process_Status
+}
+
+func (f *statusFilter) add(cmd *cobra.Command) {
+	cmd.Flags().Var(f, "status", "only processes with one of these `words`: "+statusWords)
+	words := cobra.FixedCompletions(strings.Split(statusWords, ", "), cobra.ShellCompDirectiveNoFileComp)
+	_ = cmd.RegisterFlagCompletionFunc("status", words) // fails only for an unknown flag
+}
+
+func (f *statusFilter) String() string { return strings.Join(f.words, ",") }
+func (f *statusFilter) Type() string   { return "words" }
+
+// Set also takes the names of the API, such as "held".
+func (f *statusFilter) Set(text string) error {
+	for word := range strings.SplitSeq(text, ",") {
+		switch status := adminv1.Process_Status_value["STATUS_"+strings.ToUpper(word)]; {
+		case word == "in-line":
+			f.statuses = append(f.statuses, adminv1.Process_STATUS_QUEUED, adminv1.Process_STATUS_HELD)
+		case status != 0:
+			f.statuses = append(f.statuses, adminv1.Process_Status(status))
+		default:
+			return errors.New("use " + statusWords)
+		}
+		f.words = append(f.words, word)
+	}
+	return nil
+}
+
+// oneKindOrActor accepts one argument, KIND or KIND/KEY.
+func oneKindOrActor(cmd *cobra.Command, args []string) error {
+	switch {
+	case len(args) != 1 || args[0] == "":
+		return errors.New("name one kind or one actor, such as Order or Order/17")
+	case strings.ContainsAny(args[0], "/:"):
+		return oneActor(cmd, args)
+	}
+	return nil
+}
+
+func printProcessList(s *session, request *adminv1.ListProcessesRequest, most limit) (err error) {
+	list := new(adminv1.ListProcessesResponse)
+	list.Processes, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Process, string, error) {
+		request.PageSize, request.PageToken = size, token
+		page, err := remote.Call(s.ctx, s.Client, s.ListProcesses, request)
+		return page.GetProcesses(), page.GetNextPageToken(), err
+	})
+	if remote.IsUnknownService(err) {
+		return fmt.Errorf("%w; only nodes since v0.5.0 list processes by kind or status: call a newer node, or name one actor", err)
+	} else if err != nil {
+		return err
+	}
+	c, t := s.clock(), human.NewTable("ACTOR", "PROCESS", "ID", "BEGAN", "STEPS", "STATUS").WithReasons()
+	for _, p := range list.GetProcesses() {
+		var names []string
+		for _, step := range p.GetSteps() {
+			names = append(names, step.GetName())
+		}
+		id := ""
+		if p.GetNumber() != 0 {
+			id = fmt.Sprint(p.GetNumber())
+		}
+		t.Row(actorName(p.GetKind(), p.GetKey()), p.GetMethod(), id, c.age(p.GetStarted())+" ago",
+			human.Cut(human.Clean(strings.Join(names, ", ")), 40), c.processStatus(p))
+	}
+	if s.output != asJSON && list.GetNextPageToken() != "" { // the token does not tell whether a further process matches
+		defer s.warn("There may be more than %d processes. Show more with --limit.", t.Len())
+	}
+	return s.printTable(list, t, "No process matches.")
+}

@@ -1,0 +1,180 @@
+package operate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// This file shows one process as a timeline.
+
+func newTimeline(g *globals) *cobra.Command {
+	var most limit
+	cmd := &cobra.Command{
+		Use:   "show KIND/KEY METHOD|ID",
+		Short: "Show one process as a timeline, with the results of its steps",
+		Long: `Show the last steps of one process with their times, attempts, branches, children and results. With
+a method, that is its first process that is not over, or else the latest one.
+
+Values have no fields with debug_redact. Those that might have some show only their size. A process
+that has ended has no results.`,
+		Example:           "  cajun processes show Order/17 Fulfil",
+		Args:              actorAndPart(oneProcess),
+		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),
+		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
+			reply, err := readTimeline(s, kind, key, args[1], most)
+			if err != nil {
+				return err
+			}
+			if s.output == asJSON {
+				return printJSON(s.out, reply)
+			}
+			return printTimeline(s, reply)
+		}),
+	}
+	most.add(cmd)
+	return cmd
+}
+
+// readTimeline returns the process with a method or an ID.
+func readTimeline(s *session, kind, key, name string, most limit) (*adminv1.GetProcessResponse, error) {
+	actor, err := s.actor(kind, key)
+	if actor == nil {
+		return nil, cmp.Or(err, unknownActor(kind, key))
+	}
+	number, noNumber := strconv.ParseUint(name, 10, 64) // the actor lacks older processes
+	shown := findProcess(actor.GetProcesses(), name)
+	if shown == nil && noNumber != nil {
+		return nil, fmt.Errorf("%s has no process %s: cajun processes lists them", actorName(kind, key), human.Clean(name))
+	} else if shown != nil {
+		shown.Kind, shown.Key, number = kind, key, shown.GetNumber()
+	}
+	if shown != nil && number == 0 { // it has ended on an older node
+		return &adminv1.GetProcessResponse{Process: shown, IsPartial: true}, nil
+	}
+	reply, err := readSteps(s, &adminv1.GetProcessRequest{Kind: kind, Key: key, Number: number}, most)
+	if shown != nil && remote.IsUnknownService(err) {
+		return &adminv1.GetProcessResponse{Process: shown, IsPartial: true}, nil
+	}
+	return reply, err
+}
+
+// findProcess returns the first process with a method or an ID that is not over, or else the latest one, or nil.
+func findProcess(all []*adminv1.Process, name string) (found *adminv1.Process) {
+	for _, p := range all {
+		if p.GetMethod() != name && (p.GetNumber() == 0 || fmt.Sprint(p.GetNumber()) != name) {
+			continue
+		}
+		if found = p; p.GetEnded() == nil {
+			break
+		}
+	}
+	return found
+}
+
+// readSteps returns a process with its last steps.
+func readSteps(s *session, request *adminv1.GetProcessRequest, most limit) (reply *adminv1.GetProcessResponse, err error) {
+	omitted := uint32(0)
+	steps, _, err := pages(most, func(uint32, string) ([]*adminv1.ProcessStep, string, error) {
+		page, err := remote.Call(s.ctx, s.Client, s.GetProcess, request)
+		p := page.GetProcess()
+		isLast := p.GetEnded() != nil || page.GetIsPartial() // these have no further steps
+		if reply == nil {
+			reply = page
+		} else if isLast {
+			return nil, "", err
+		}
+		slices.Reverse(p.GetSteps())
+		if omitted, request.StepsBefore = p.GetOmittedSteps(), p.GetOmittedSteps(); isLast || omitted == 0 {
+			return p.GetSteps(), "", err
+		}
+		return p.GetSteps(), fmt.Sprint(omitted), err
+	})
+	if err != nil {
+		return nil, err
+	}
+	kept := min(len(steps), int(most))
+	slices.Reverse(steps[:kept])
+	reply.Process.Steps, reply.Process.OmittedSteps = steps[:kept], omitted+uint32(len(steps)-kept)
+	return reply, nil
+}
+
+func printTimeline(s *session, reply *adminv1.GetProcessResponse) error {
+	c, p := s.clock(), reply.GetProcess()
+	fact := func(name, text string) {
+		if text != "" {
+			fmt.Fprintf(s.out, "%-11s%s\n", name+":", human.Clean(text))
+		}
+	}
+	fact("Process", p.GetMethod()+" of "+actorName(p.GetKind(), p.GetKey()))
+	fact("Began", c.age(p.GetStarted())+" ago")
+	fact("Status", c.processStatus(p))
+	if n := p.GetContinuations(); n > 0 {
+		fact("Continued", plural(n, "time", "times"))
+	}
+	if parent := p.GetParent(); parent != nil {
+		fact("Parent", fmt.Sprintf("%s %d, in its step %s", actorName(parent.GetKind(), parent.GetKey()), parent.GetNumber(), parent.GetStep()))
+	} else if p.GetHasCaller() {
+		fact("Reply", "for a caller")
+	}
+	fact("Request", valueText(reply.GetRequest()))
+	if reply.GetIsPartial() {
+		defer s.warn("A node runs release v0.4.0, which tells only the names and the times of steps.")
+	}
+	if len(p.GetSteps()) == 0 {
+		return nil
+	}
+	fmt.Fprintln(s.out)
+	return c.timelineTable(p).Print(s.out, "")
+}
+
+// timelineTable has a line for each step. A step in a branch has the number of that before its name.
+func (c clock) timelineTable(p *adminv1.Process) *human.Table {
+	t := human.NewTable("STEP", "TYPE", "AFTER", "TOOK", "STATUS").WithReasons()
+	if n := p.GetOmittedSteps(); n > 0 {
+		t.Row(fmt.Sprintf("(%s)", plural(n, "earlier step", "earlier steps")), "", "", "", "")
+	}
+	for _, s := range p.GetSteps() {
+		name, sort, took, status := s.GetName(), "", "", c.stepStatus(s)
+		if s.GetParent() != "" {
+			name = fmt.Sprintf("%s[%d] %s", strings.Repeat("  ", int(min(s.GetDepth(), 10))), s.GetBranch(), name)
+		}
+		if s.GetType() != adminv1.ProcessStep_TYPE_UNSPECIFIED {
+			sort = strings.ToLower(strings.TrimPrefix(s.GetType().String(), "TYPE_"))
+		}
+		if s.GetEnded() != nil {
+			took = human.Duration(s.GetEnded().AsTime().Sub(s.GetBegan().AsTime()))
+		}
+		switch {
+		case s.DecidingBranch != nil && s.GetType() == adminv1.ProcessStep_TYPE_ALL:
+			status += fmt.Sprintf("; branch %d has failed", s.GetDecidingBranch())
+		case s.DecidingBranch != nil:
+			status += fmt.Sprintf("; branch %d was first", s.GetDecidingBranch())
+		case s.GetResult() != nil:
+			status += "; result: " + valueText(s.GetResult())
+		}
+		t.Row(name, sort, human.Duration(max(0, s.GetBegan().AsTime().Sub(p.GetStarted().AsTime()))), took, status)
+	}
+	return t
+}
+
+// valueText returns a request or a result, or nothing for nil.
+func valueText(v *adminv1.ProcessValue) string {
+	switch {
+	case v == nil:
+		return ""
+	case v.GetJson() == "":
+		return "(" + plural(v.GetSize(), "byte", "bytes") + ", not shown)"
+	case v.GetIsCut():
+		return v.GetJson() + "…"
+	}
+	return v.GetJson()
+}

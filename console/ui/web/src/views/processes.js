@@ -1,0 +1,129 @@
+import { html } from "htm/preact"
+import { useCall } from "../data.js"
+import { keyText, number, plural } from "../format.js"
+import { go, link } from "../route.js"
+import { ActorName, Ago, Badge, KindSelect, List, Section, Until, useCluster, usePages } from "../parts.js"
+import { queueStatus } from "./queues.js"
+
+const changes = {
+  RETRY: ["Retry now", "It continues at the step that has failed."],
+  ALLOW_STEPS: ["Allow new steps", "It runs all new steps at places that it has passed, so they run late."],
+  SKIP_WAIT: ["Skip wait", "Its next wait ends as if the time were over."],
+  COMPENSATE: ["Cancel and compensate", "It begins no further attempt, and ends when its compensations have run."],
+  CANCEL: ["Cancel", "Its code does not run any more, also not to undo earlier steps. A running step may have had its effect."],
+}
+
+const change = ({ kind, key, id, method }, to) => {
+  const [action, effect] = changes[to]
+  return {
+    title: `${action}: the process ${method} of ${keyText(key)}?`,
+    text: [effect],
+    action,
+    danger: to === "CANCEL" || to === "COMPENSATE",
+    method: "ChangeProcess",
+    request: { kind, key, id, change: `PROCESS_CHANGE_${to}` },
+    done: reply => (reply.found ? `${action}: done.` : `The process ${method} has ended meanwhile.`),
+  }
+}
+
+export function ProcessActions({ of: p, ask }) {
+  if (!p || p.ended) return html`<span></span>`
+  const possible = {
+    RETRY: p.nextRun || p.status === "STATUS_FAILING" || p.status === "STATUS_DEAD",
+    ALLOW_STEPS: p.canAllowSteps,
+    SKIP_WAIT: p.canSkipWait,
+    COMPENSATE: !p.cancelled,
+    CANCEL: true,
+  }
+  return html`<span class="buttons">
+    ${Object.keys(changes)
+      .filter(to => possible[to])
+      .map(to => html`<button onClick=${() => ask(change(p, to))}>${changes[to][0]}</button>`)}
+  </span>`
+}
+
+export const timelineLink = p => link(["processes", p.kind, p.key], { id: p.number })
+
+// ProcessName links to the timeline of a process.
+export const ProcessName = ({ of: p }) =>
+  p.key && p.number ? html`<a href=${timelineLink(p)}><b>${p.method}</b></a>` : html`<b>${p.method}</b>`
+
+const statuses = {
+  RUNNING: ["good", "running"],
+  WAITING: ["", "waiting"],
+  QUEUED: ["", "waits for an earlier one"],
+  HELD: ["warn", "held"],
+  FAILING: ["bad", "failing"],
+  CANCELLING: ["warn", "cancelling"],
+  DEAD: ["bad", "dead letter"],
+  ENDED: ["", "ended"],
+  CANCELLED: ["warn", "cancelled"],
+}
+
+// word returns the value of an enum without its first word.
+export const word = (value = "") => `${value}`.replace(/^\w+?_/, "")
+
+export function ProcessNow({ of: p }) {
+  const [tone, text] = statuses[word(p.status)] ?? ["", p.status]
+  return html`<${Badge} tone=${tone}>${text}<//>
+    ${p.heldBy && ` Its queue is ${queueStatus(p.heldBy)}.`}
+    ${p.ended && html` <${Ago} stored time=${p.ended} />${p.error && ` with an error: ${p.error}`}`}
+    ${p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${p.nextRun && html`, next run <${Until} time=${p.nextRun} />`}`}`
+}
+
+function stepText(s) {
+  const text = { TIME_OVER: "its time was over", NOT_NEEDED: "not needed", UNFINISHED: "did not end", RUNNING: "running" }
+  const status = word(s.status)
+  if (status === "FAILED") return html`<${Badge} tone="bad">failed<//> ${s.error}`
+  if (status === "DONE") return html`done <${Ago} stored time=${s.ended} />`
+  if (status === "FAILING") {
+    const next = s.nextAttempt && html`, next attempt <${Until} time=${s.nextAttempt} />`
+    return html`<${Badge} tone="bad">failing<//> ${s.failures} × ${s.latestError}${next}`
+  }
+  if (text[status] || !s.due) return text[status] ?? "waits"
+  if (s.due.startsWith("2262-04-11T23:47:16")) return "waits without a limit" // the last time that nodes can store
+  return html`waits, and ${s.type ? "ends" : "wakes"} at the latest <${Until} time=${s.due} />` // an older node tells no type
+}
+
+export const StepNow = ({ of: s }) => html`${s.isCompensation && html`<${Badge} tone="warn">compensation<//> `}${stepText(s)}
+  ${s.failures > 0 && word(s.status) !== "FAILING" && `, after ${plural(s.failures, "failed attempt")}`}
+  ${s.child && html` · ${s.child.method} of <${ActorName} kind=${s.child.kind} actorKey=${s.child.key} short />`}`
+
+const columns = [
+  { title: "Actor", cell: p => html`<${ActorName} kind=${p.kind} actorKey=${p.key} short />` },
+  { title: "Process", cell: p => html`<${ProcessName} of=${p} />` },
+  { title: "Began", by: p => p.started, cell: p => html`<${Ago} stored time=${p.started} />` },
+  { title: "Steps", style: "cut", cell: p => p.steps?.map(s => s.name).join(", ") },
+  { title: "Status", style: "breaks", cell: p => html`<${ProcessNow} of=${p} />` },
+]
+
+function ProcessesOf({ kind, status }) {
+  const [pageToken, pages] = usePages(kind + status)
+  const wanted = status ? status.split(",").map(s => `STATUS_${s}`) : []
+  const list = useCall("ListProcesses", { kind, statuses: wanted, pageToken }, 30_000)
+  const next = list.data?.nextPageToken
+  return html`<${List} of=${list} label="Processes" columns=${columns} rows=${list.data?.processes}
+      empty=${next || pageToken ? "No process matches among the actors of this page." : "No process matches."} />
+    ${pages(next)}`
+}
+
+// filters has the statuses of each choice, with its text.
+const filters = [
+  ["", "not ended"],
+  ...Object.entries(statuses)
+    .filter(([name]) => name !== "HELD")
+    .map(([name, [, text]]) => (name === "QUEUED" ? ["QUEUED,HELD", "in line"] : [name, text])),
+]
+
+export function Processes({ query: { kind, status = "" } }) {
+  const { cluster } = useCluster()
+  kind ??= cluster.data?.kinds?.[0]?.name
+  const show = other => go(link(["processes"], { kind, status, ...other }))
+  const selects = html`<${KindSelect} value=${kind} all="" change=${kind => show({ kind })} />
+    <label>Status <select value=${status} onChange=${e => show({ status: e.target.value })}>
+      ${filters.map(([value, text]) => html`<option value=${value}>${text}</option>`)}
+    </select></label>`
+  return html`<${Section} id="processes" title="Processes" actions=${selects}>
+    ${kind && html`<${ProcessesOf} kind=${kind} status=${status} />`}
+  <//>`
+}

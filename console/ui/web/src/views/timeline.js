@@ -1,0 +1,84 @@
+import { html } from "htm/preact"
+import { clusterNow } from "../api.js"
+import { useCall, useCommits } from "../data.js"
+import { date, keyText, plural, span, split } from "../format.js"
+import { ActorName, Ago, Fact, Notice, Problem, Section, Table, useConfirm, usePages } from "../parts.js"
+import { ProcessActions, ProcessNow, StepNow, timelineLink, word } from "./processes.js"
+
+// Value shows a request or a result as text.
+const Value = ({ of: v }) =>
+  v.json
+    ? html`<code class="value" tabindex="0">${v.json}${v.isCut && "…"}</code>`
+    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because parts may be secret</div>`
+
+const tones = { FAILING: "bad", FAILED: "bad", NOT_NEEDED: "quiet", UNFINISHED: "quiet" }
+
+// columns returns the columns for the steps of a process. The bars cover the time from the first of them to the end, or until now.
+function columns(p) {
+  const end = s => (s.ended || p.ended ? Date.parse(s.ended ?? p.ended) : clusterNow())
+  const took = s => end(s) - Date.parse(s.began)
+  const isLost = s => !s.ended && tones[word(s.status)] === "quiet" // its end is unknown
+  const from = Math.min(...(p.steps ?? []).map(s => Date.parse(s.began)))
+  const share = ms => `${(99.5 * ms) / Math.max(end(p) - from, 1)}%`
+  return [
+    {
+      title: "Step",
+      cell: s => html`<span style=${{ paddingLeft: `${16 * (s.depth ?? 0)}px` }}>
+        ${s.parent && html`<span class="quiet" title=${`a branch of ${s.parent}`}>[${s.branch ?? 0}] </span>`}<b>${s.name}</b></span>`,
+    },
+    { title: "Type", cell: s => word(s.type).toLowerCase() },
+    {
+      title: "Began after",
+      num: true,
+      cell: s => html`<time title=${date(s.began)}>${span((Date.parse(s.began) - Date.parse(p.started)) / 1000)}</time>`,
+    },
+    { title: "Duration", num: true, cell: s => (isLost(s) ? "–" : span(took(s) / 1000)) },
+    {
+      title: "Time",
+      wide: true,
+      cell: s => html`<div class="track"><i class=${tones[word(s.status)] ?? (/STEP|TURN|^$/.test(word(s.type)) ? "" : "rests")}
+        style=${{ marginLeft: share(Date.parse(s.began) - from), width: isLost(s) ? 0 : share(took(s)) }} /></div>`,
+    },
+    {
+      title: "Status and result",
+      style: "breaks",
+      cell: s => html`<${StepNow} of=${s} />
+        ${s.decidingBranch != null && ` · branch ${s.decidingBranch} ${s.type === "TYPE_ALL" ? "has failed" : "was first"}`}
+        ${s.result && html`<${Value} of=${s.result} />`}`,
+    },
+  ]
+}
+
+function Details({ reply: { process: p, request, isPartial }, pages }) {
+  const { parent, omittedSteps } = p
+  return html`<dl class="facts">
+      <${Fact} name="Began"><${Ago} stored time=${p.started} /><//>
+      <${Fact} name="Status"><${ProcessNow} of=${p} /><//>
+      ${p.continuations && html`<${Fact} name="Continued">${plural(p.continuations, "time")}<//>`}
+      ${parent && html`<${Fact} name="Parent"><a href=${timelineLink(parent)}>${split(parent.kind)[1]} / ${keyText(parent.key)}</a>, step ${parent.step}<//>`}
+      ${p.hasCaller && html`<${Fact} name="Reply">for a caller<//>`}
+      ${request && html`<${Fact} name="Request"><${Value} of=${request} /><//>`}
+    </dl>
+    ${isPartial && html`<${Notice}>The node of the actor runs release v0.4.0, which tells only names and times.<//>`}
+    <div class="timeline"><${Section} id="steps" title="Steps" note=${omittedSteps && `without ${plural(omittedSteps, "earlier step")}`}>
+      <${Table} label="Steps" columns=${columns(p)} rows=${p.steps ?? []} id=${s => s.name} empty="No step has begun." />
+      ${pages(!p.ended && !isPartial && omittedSteps)}
+    <//></div>`
+}
+
+// Timeline is the page of one process.
+export function Timeline({ kind, name: key, id }) {
+  const [before, pages] = usePages(id)
+  const got = useCall("GetProcess", { kind, key, number: id, stepsBefore: before || 0 }, 3000)
+  useCommits(kind, key, got.refresh)
+  const [ask, dialog] = useConfirm(got.refresh)
+  const p = got.data?.process
+  return html`${dialog}
+    <header class="title">
+      <p><${ActorName} kind=${kind} actorKey=${key} /></p>
+      <h1>${p?.method ?? "Process"}</h1><span class="quiet">ID ${id}</span>
+      <div class="actions"><${ProcessActions} of=${p} ask=${ask} /></div>
+    </header>
+    <${Problem} of=${got} what="The process cannot be shown" />
+    ${p && html`<${Details} reply=${got.data} pages=${pages} />`}`
+}

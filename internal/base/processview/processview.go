@@ -1,0 +1,53 @@
+// Package processview has the rules for showing processes that nodes and the command share, because both get replies of older nodes.
+package processview
+
+import (
+	"slices"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// NoProcess is the method of a row that only has what ended processes have yet to send. Release v0.4.0 takes it for a process.
+const NoProcess = "(ended)"
+
+// Complete adds to the processes in a reply of release v0.4.0 what follows from their other fields, and removes those that are none.
+// It changes no others.
+func Complete(list []*adminv1.Process) []*adminv1.Process {
+	list = slices.DeleteFunc(list, func(p *adminv1.Process) bool { return p.GetMethod() == NoProcess })
+	for _, p := range list {
+		if p.GetNumber() == 0 {
+			p.Number = p.GetId()
+		}
+		for _, s := range p.GetSteps() {
+			if s.GetStatus() == adminv1.ProcessStep_STATUS_UNSPECIFIED {
+				s.Status = StatusOf(s, p)
+			}
+		}
+	}
+	return list
+}
+
+// StatusOf returns the status of a step of p, as far as the step itself tells it.
+func StatusOf(s *adminv1.ProcessStep, p *adminv1.Process) adminv1.ProcessStep_Status {
+	isAttempted := s.GetType() == adminv1.ProcessStep_TYPE_STEP || s.GetType() == adminv1.ProcessStep_TYPE_TURN ||
+		s.GetType() == adminv1.ProcessStep_TYPE_UNSPECIFIED && s.GetDue() == nil
+	switch {
+	case s.GetError() != "":
+		return adminv1.ProcessStep_STATUS_FAILED
+	case s.GetElapsed() && (s.GetEnded().AsTime().Before(s.GetDue().AsTime()) || s.GetType() == adminv1.ProcessStep_TYPE_SLEEP):
+		return adminv1.ProcessStep_STATUS_NOT_NEEDED // this is how release v0.4.0 stores a wait that has lost
+	case s.GetElapsed():
+		return adminv1.ProcessStep_STATUS_TIME_OVER
+	case s.GetEnded() != nil:
+		return adminv1.ProcessStep_STATUS_DONE
+	case p.GetEnded() != nil:
+		return adminv1.ProcessStep_STATUS_UNFINISHED
+	case s.GetLatestError() != "":
+		return adminv1.ProcessStep_STATUS_FAILING
+	case p.GetStatus() == adminv1.Process_STATUS_DEAD, p.GetStatus() == adminv1.Process_STATUS_HELD && isAttempted:
+		return adminv1.ProcessStep_STATUS_UNFINISHED
+	case isAttempted:
+		return adminv1.ProcessStep_STATUS_RUNNING
+	}
+	return adminv1.ProcessStep_STATUS_WAITING
+}

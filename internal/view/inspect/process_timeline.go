@@ -1,0 +1,126 @@
+package inspect
+
+import (
+	"context"
+	"encoding/binary"
+
+	"connectrpc.com/connect/v2"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/processview"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file shows one process.
+
+// maxTimelineSteps is the maximum number of steps in a reply of GetProcess.
+const maxTimelineSteps = 200
+
+// GetProcess implements the API.
+func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest) (*adminv1.GetProcessResponse, error) {
+	if r.GetNumber() == 0 {
+		return nil, unknownProcess(r).Err()
+	}
+	reply := new(adminv1.GetProcessResponse)
+	fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply)
+	if fail != nil && fail.Code == connect.CodeUnimplemented {
+		reply, fail = c.getFromOlder(ctx, r)
+	}
+	if fail != nil {
+		return nil, fail.Err()
+	}
+	reply.Process.Kind, reply.Process.Key = r.GetKind(), r.GetKey()
+	return reply, nil
+}
+
+func unknownProcess(r *adminv1.GetProcessRequest) *rpc.Failure {
+	return rpc.Refuse(connect.CodeNotFound, "the actor has no process %d: it may have ended long ago", r.GetNumber())
+}
+
+// getFromOlder is getProcess for an owner of release v0.4.0. That one does not tell the numbers of ended processes.
+func (l *Local) getFromOlder(ctx context.Context, r *adminv1.GetProcessRequest) (*adminv1.GetProcessResponse, *rpc.Failure) {
+	shown := new(adminv1.GetActorResponse)
+	if fail := l.askOwner(ctx, r.GetKind(), r.GetKey(), &adminv1.GetActorRequest{Kind: r.GetKind(), Key: r.GetKey()}, shown); fail != nil {
+		return nil, fail
+	}
+	for _, p := range processview.Complete(shown.GetProcesses()) {
+		if p.GetNumber() == r.GetNumber() {
+			return &adminv1.GetProcessResponse{Process: p, IsPartial: true}, nil
+		}
+	}
+	return nil, rpc.Refuse(connect.CodeNotFound, "the actor has no process %d that is not over, and its node runs release v0.4.0, which "+
+		"shows ended ones only with the actor", r.GetNumber())
+}
+
+// getProcess returns a process of an actor whose shard this node serves.
+func (l *Local) getProcess(ctx context.Context, r *adminv1.GetProcessRequest) (*adminv1.GetProcessResponse, *rpc.Failure) {
+	a, fail := l.readWork(ctx, r.GetKind(), r.GetKey())
+	if fail != nil {
+		return nil, fail
+	}
+	p, row, err := a.find(ctx, r.GetNumber())
+	switch {
+	case err != nil:
+		return nil, unreadProcesses(err)
+	case p == nil:
+		return nil, unknownProcess(r)
+	case p.GetEnded() != nil:
+		p.Steps = asTree(p.GetSteps())
+		return &adminv1.GetProcessResponse{Process: p}, nil
+	}
+	steps := a.steps(p, row)
+	if row.GetIsArchived() {
+		if err := a.readSteps(ctx, p.GetNumber(), steps.byName); err != nil {
+			return nil, unreadProcesses(err)
+		}
+	}
+	p.Steps = asTree(steps.describe())
+	if before := int64(r.GetStepsBefore()); before > 0 && before < int64(len(p.Steps)) {
+		p.Steps = p.Steps[:before]
+	}
+	if more := len(p.Steps) - maxTimelineSteps; more > 0 {
+		p.Steps, p.OmittedSteps = p.Steps[more:], uint32(more)
+	}
+	values := &processValues{Local: l}
+	for _, s := range p.GetSteps() {
+		s.Result = values.result(ctx, steps.byName[s.GetName()])
+	}
+	return &adminv1.GetProcessResponse{Process: p, Request: values.request(ctx, a.id, row.GetMessage())}, nil
+}
+
+// find returns the process with a number and its row, or nil. a may be nil.
+func (a *actorWork) find(ctx context.Context, number uint64) (*adminv1.Process, *statev1.StoredTask, error) {
+	if a == nil {
+		return nil, nil, nil
+	}
+	for part, after := range []uint64{number - 1, number - 1, number + 1} {
+		for row, err := range a.rows(ctx, adminv1.ProcessPosition_Part(part), after) {
+			if err != nil {
+				return nil, nil, err
+			}
+			if row.number == number {
+				return a.describeAny(row), row.StoredTask, nil
+			}
+			break
+		}
+	}
+	return nil, nil, nil
+}
+
+// readSteps adds the steps of a process in the archive.
+func (a *actorWork) readSteps(ctx context.Context, number uint64, to map[string]*statev1.Step) error {
+	stored, err := state.Peek(journal.WithFirstRows(ctx, a.store), a.store, a.id, new(state.Fence))
+	if err != nil {
+		return err
+	}
+	for task, err := range journal.ReadTasks(ctx, a.store, a.id, stored, string(binary.BigEndian.AppendUint64([]byte(journal.Step), number))) {
+		if err != nil || task.Sort != journal.Step || task.Number != number {
+			return err
+		}
+		to[task.Name] = task.GetStep()
+	}
+	return nil
+}
