@@ -210,7 +210,8 @@ type processShard struct{ *Shard }
 
 func newProcesses(s *Shard) *process.Processes {
 	n := s.node
-	return process.New(process.Config{Shard: processShard{s}, Kind: s.id.Kind, Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
+	return process.New(process.Config{Shard: processShard{s}, Kind: s.id.Kind, FirstNumber: s.outbox.Sequencer.Last(),
+		Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
 		Options: s.kind.processes, Logger: n.Logger, Trace: n.Tracer, DeadLetter: func(row *statev1.StoredTask) { s.outbox.LogDeadLetter(row, 1) }})
 }
 

@@ -202,8 +202,11 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	var w journal.Write
 	d.participant.Lock()
 	// The turn of a process writes its row again.
-	d.tasks().Cancel(&w, q, c.origin == originProcess || c.sort() == hookTurn || len(e.changes) > storedtask.MaxSends/2)
+	fail := d.tasks().Cancel(&w, q, c.origin == originProcess || c.sort() == hookTurn || len(e.changes) > storedtask.MaxSends/2)
 	d.participant.Unlock()
+	if fail != nil {
+		return fail
+	}
 	e.changes = append(e.changes, w.Changes...)
 	c.turn.mu.Lock()
 	defer c.turn.mu.Unlock()

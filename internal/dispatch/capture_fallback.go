@@ -20,7 +20,9 @@ func isCalledDirectly() bool {
 		frame, more := frames.Next()
 		if strings.HasSuffix(frame.Function, "cajun.(*Method[...]).Call") || strings.HasSuffix(frame.Function, "cajun.(*OneWay[...]).Send") {
 			frames.Next() // the method of the Pid
-			frames.Next() // the function that capture has got
+			// The loop ends at the function that capture has got. That of Cancel uses reflection.
+			for frame, _ = frames.Next(); strings.HasPrefix(frame.Function, "reflect.Value."); frame, _ = frames.Next() {
+			}
 			frame, _ = frames.Next()
 			return strings.HasSuffix(frame.Function, "dispatch.capture")
 		}

@@ -10,7 +10,6 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/feature/notices"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 )
@@ -73,7 +72,7 @@ func Cancel(ctx context.Context, method any) error {
 		q.Awaiter = &statev1.Awaiter{CallKey: key.key}
 	}
 	q.Method = queueName(Queue{c.pid, c.spec})
-	_, err := c.pid.invokeTask(ctx, rpc.TaskMethod(c.spec.Kind), notices.Request(q), link.Task{Kind: link.TaskChildRequest})
+	_, err := c.pid.invokeTask(ctx, rpc.TaskMethod(c.spec.Kind), process.TaskRequest(q), link.Task{Kind: link.TaskChildRequest})
 	return err
 }
 

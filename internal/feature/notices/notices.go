@@ -56,7 +56,7 @@ func sendSome(r storedtask.Rules, number uint64, replied Replied) journal.Write 
 		reply(&w, answers[0], replied)
 		answers = answers[1:]
 	case len(requests) > 0 && requests[0].GetKind() == "":
-		r.Cancel(&w, requests[0], false)
+		_ = r.Cancel(&w, requests[0], false) // a later program may lack the method
 		requests = requests[1:]
 	case r.RoomInOutbox(maxMessages) != nil:
 		return w
@@ -106,15 +106,9 @@ func request(r storedtask.Rules, w *journal.Write, q *statev1.ChildRequest) {
 
 // message returns a message between a step and its child.
 func message(kind, key string, task link.TaskKind, step *statev1.Awaiter, content proto.Message) *statev1.Message {
-	payload, _ := proto.Marshal(Request(content)) // it has only bytes
+	payload, _ := proto.Marshal(process.TaskRequest(content)) // it has only bytes
 	return &statev1.Message{Kind: kind, Key: key, Method: rpc.TaskMethodName, Task: uint32(task), Level: uint32(guarantee.ExactlyOnce),
 		Payload: payload, Headers: map[string]string{process.AwaiterHeader: process.EncodeAwaiter(step)}}
-}
-
-// Request returns the request of a task with an Answer or a ChildRequest.
-func Request(content proto.Message) *statev1.Message {
-	payload, _ := proto.MarshalOptions{Deterministic: true}.Marshal(content) // its texts were stored or checked before
-	return &statev1.Message{Payload: payload}
 }
 
 // Requests returns the requests that receive notices. fetch brings a process into memory if it is in the archive.
@@ -140,8 +134,7 @@ func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure) feature.R
 				return rpc.Unreadable(err)
 			}
 			w.Cause, w.UseReserve = journal.ByRequest, true
-			a.Tasks().Cancel(w, q, false)
-			return nil
+			return a.Tasks().Cancel(w, q, false)
 		}},
 	}
 }

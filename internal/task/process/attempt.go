@@ -68,7 +68,7 @@ func AttemptFrom(ctx context.Context) Attempt {
 // withAttempt returns the context for the function of a step.
 func (s *step) withAttempt(ctx context.Context) context.Context {
 	r, clock := s.run, s.run.process.Clock
-	a := attemptValue{Attempt{Number: int(s.row.GetFailures()) + 1}, r.process.NextNumber()}
+	a := attemptValue{Attempt{Number: int(s.row.GetFailures()) + 1}, r.process.FirstNumber + r.process.attempts.Add(1)}
 	if a.Number > 1 {
 		a.Elapsed = time.Duration(max(0, clock.Now()-s.row.GetBeganNanos()))
 	}

@@ -37,6 +37,12 @@ func DecodeAwaiter(text string) *statev1.Awaiter {
 	return a
 }
 
+// TaskRequest returns the request of a task with an Answer or a ChildRequest.
+func TaskRequest(content proto.Message) *statev1.Message {
+	payload, _ := proto.MarshalOptions{Deterministic: true}.Marshal(content) // its texts were stored or checked before
+	return &statev1.Message{Payload: payload}
+}
+
 // awaiter returns the part of an awaiter that names a process.
 func (s *Processes) awaiter(key string, number uint64) *statev1.Awaiter {
 	return &statev1.Awaiter{Kind: s.Kind, Key: key, Process: number}

@@ -11,12 +11,13 @@
 // The life of a run:
 //
 //  1. Run.execute starts the code (run.go).
-//  2. Branch.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
+//  2. step.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
 //     step does not run before stored ones (unknown.go).
-//  3. A step runs a function (attempt.go), waits (wait.go), or chooses a branch (first.go). Its result is stored (commit.go).
+//  3. A step runs a function (attempt.go), waits (wait.go), awaits a child (await.go), or runs branches (first.go, all.go, lane.go), which may
+//     be cancelled (cancel.go). Its result is stored (commit.go).
 //     The result of the last step needs no commit before the end (held.go). A step that fails waits for its next attempt (retry.go).
 //  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go).
-//  5. Run.conclude stores how it has ended (conclude.go).
+//  5. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
 //
 // A wait must not miss a change of the state. So the actor checks its waits in the turn that changes the state, and their
 // results are in the same commit (condition.go). After a wait has ended in this way, or its time is over, the process runs again.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -19,6 +20,8 @@ type Config struct {
 	Shard
 	// Kind is the identity of the kind.
 	Kind string
+	// FirstNumber is where Shard.NextNumber begins under this owner.
+	FirstNumber uint64
 	// Method returns the code of a process, or nil if this node does not have the method.
 	Method func(name string) *Method
 	// Context ends when the node loses the shard.
@@ -61,6 +64,8 @@ type Processes struct {
 	// draining is closed when the shard is about to move. No step begins after that.
 	draining chan struct{}
 	drain    sync.Once
+	// attempts counts those of all steps.
+	attempts atomic.Uint64
 	// running counts the runs. idle gets a token when the last one ends while the shard drains.
 	running int
 	idle    chan struct{}

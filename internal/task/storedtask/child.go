@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
@@ -20,7 +21,7 @@ import (
 const maxCancelled = 12
 
 // Cancel adds the cancellation of the processes that a request names to a write. If isLater is true, it leaves all of them to a notice.
-func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) (found bool) {
+func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *rpc.Failure {
 	var n process.Notices
 	var marked []uint64
 	q = proto.CloneOf(q)
@@ -29,7 +30,7 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) (
 	for number := range r.Journal.NextProcesses {
 		mayHaveBegun[number] = true
 	}
-	count := 0
+	count, found := 0, false
 	for number, row := range r.Journal.Processes {
 		if !r.isAbout(q, number, row) {
 			continue
@@ -48,13 +49,16 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) (
 			w.Change(r.Processes.Drop(r.Key, number, row, &n)...)
 		}
 	}
+	if !found && q.GetMethod() != "" && r.Processes.Method(q.GetMethod()) == nil {
+		return rpc.FailedPrecondition("nothing was cancelled, because the method %.100q of %s is no process on the actor's node", q.GetMethod(), r.Kind)
+	}
 	if a := q.GetAwaiter(); !found && q.GetIsDelivered() && !r.isAnswering(a) {
 		n.Answers = append(n.Answers, &statev1.Answer{Awaiter: a, Failure: &statev1.Failure{Code: uint32(connect.CodeNotFound),
 			Message: "the child does not exist, and it is unknown whether it has run: see the dead letters of both actors"}})
 	}
 	w.Change(r.Processes.Post(n)...)
 	w.OnStored(func() { r.Processes.NoteCancelled(r.Key, marked...) })
-	return found
+	return nil
 }
 
 // isAbout reports whether a request names a process.

@@ -45,7 +45,7 @@ var mistakes = map[string]struct{ code, where, wrong string }{
 	_, err := cajun.First(p, "due", f.paid, f.late)
 	return err`, "order.go:2", `the name "due"`},
 	"a name of All and Call": {`_ = cajun.All(p, "parts", 2, f.one, f.two)
-	_, err := cajun.Call(p, "parts", f.agent.Research, r)
+	_, err := cajun.Await(p, "parts", f.agent.Research, r)
 	return err`, "order.go:2", `the name "parts"`},
 	"a name with options": {`_ = p.With(f.quick).Step("mail", f.mail)
 	_, err := cajun.Step(p.With(f.slow), "mail", f.send)

@@ -127,7 +127,7 @@ func (f codeFile) step(call *ast.CallExpr, above []ast.Node) (s step, ok bool) {
 	switch s.kind {
 	case "Step", "Turn", "Wait":
 		s.signature, s.body = function(args[len(args)-1])
-	case "Sleep", "SleepUntil", "Call":
+	case "Sleep", "SleepUntil", "Await":
 	case "First", "All": // their branches are code of the process, which runs again
 	default:
 		return s, false

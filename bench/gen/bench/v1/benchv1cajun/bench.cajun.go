@@ -447,6 +447,7 @@ type tripPidMethods struct{}
 
 func (tripPidMethods) List() []any {
 	return []any{
+		TripPid{}.Book,
 		TripPid{}.Show,
 	}
 }

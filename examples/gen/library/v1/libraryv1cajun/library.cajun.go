@@ -439,9 +439,10 @@ func (UnimplementedPurchase) Approve(context.Context, *libraryv1.ApproveRequest)
 // as declared in library/v1/library.proto.
 var (
 	purchaseKind = &cajun.Kind{
-		Name:     PurchaseKind,
-		Schema:   &libraryv1.File_library_v1_library_proto,
-		Delivery: guarantee.ExactlyOnce,
+		Name:       PurchaseKind,
+		Schema:     &libraryv1.File_library_v1_library_proto,
+		PidMethods: purchasePidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"library.v1.Purchase":         "Purchase buys a new book for the library.",
 			"library.v1.Purchase.Approve": "Approve stores that a librarian agrees.",
@@ -451,3 +452,13 @@ var (
 	purchase_Buy     = cajun.NewOneWay[*libraryv1.BuyRequest](purchaseKind, "Buy", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	purchase_Approve = cajun.NewMethod[*libraryv1.ApproveRequest, *libraryv1.ApproveResponse](purchaseKind, "Approve", cajun.MethodOptions{})
 )
+
+// purchasePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of PurchasePid.
+type purchasePidMethods struct{}
+
+func (purchasePidMethods) List() []any {
+	return []any{
+		PurchasePid{}.Buy,
+	}
+}

@@ -171,6 +171,7 @@ type reportPidMethods struct{}
 
 func (reportPidMethods) List() []any {
 	return []any{
+		ReportPid{}.Produce,
 		ReportPid{}.Result,
 	}
 }

@@ -279,6 +279,7 @@ type departurePidMethods struct{}
 
 func (departurePidMethods) List() []any {
 	return []any{
+		DeparturePid{}.Run,
 		DeparturePid{}.Progress,
 	}
 }

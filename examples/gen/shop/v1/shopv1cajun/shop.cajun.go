@@ -179,6 +179,7 @@ type orderPidMethods struct{}
 
 func (orderPidMethods) List() []any {
 	return []any{
+		OrderPid{}.Fulfil,
 		OrderPid{}.Show,
 	}
 }
@@ -300,10 +301,11 @@ func (UnimplementedSales) Report(context.Context, *shopv1.ReportRequest) error {
 // declared in shop/v1/shop.proto.
 var (
 	salesKind = &cajun.Kind{
-		Name:     SalesKind,
-		Schema:   &shopv1.File_shop_v1_shop_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		Name:       SalesKind,
+		Schema:     &shopv1.File_shop_v1_shop_proto,
+		PidMethods: salesPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"shop.v1.Sales":        "Sales counts the money that a shop has earned since its last report.",
 			"shop.v1.Sales.Add":    "Add adds a payment, a refund with a negative amount, or a declined card with the amount 0.",
@@ -316,6 +318,16 @@ var (
 		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
 	})
 )
+
+// salesPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// SalesPid.
+type salesPidMethods struct{}
+
+func (salesPidMethods) List() []any {
+	return []any{
+		SalesPid{}.Report,
+	}
+}
 
 // EndpointKind is the full name of the service Endpoint.
 const EndpointKind = "shop.v1.Endpoint"

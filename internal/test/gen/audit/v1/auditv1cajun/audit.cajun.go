@@ -261,6 +261,7 @@ type accountPidMethods struct{}
 func (accountPidMethods) List() []any {
 	return []any{
 		AccountPid{}.Get,
+		AccountPid{}.Work,
 	}
 }
 

@@ -434,6 +434,7 @@ type roomPidMethods struct{}
 func (roomPidMethods) List() []any {
 	return []any{
 		RoomPid{}.Enqueue,
+		RoomPid{}.Work,
 		RoomPid{}.Get,
 		RoomPid{}.Messages,
 		RoomPid{}.Indexed,

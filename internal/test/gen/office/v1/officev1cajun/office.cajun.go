@@ -402,6 +402,7 @@ type deskPidMethods struct{}
 func (deskPidMethods) List() []any {
 	return []any{
 		DeskPid{}.Get,
+		DeskPid{}.Work,
 	}
 }
 

@@ -220,6 +220,7 @@ type shelfPidMethods struct{}
 func (shelfPidMethods) List() []any {
 	return []any{
 		ShelfPid{}.Read,
+		ShelfPid{}.Work,
 	}
 }
 

@@ -368,6 +368,7 @@ func (cellPidMethods) List() []any {
 		CellPid{}.Entries,
 		CellPid{}.Work,
 		CellPid{}.Line,
+		CellPid{}.Flow,
 		CellPid{}.Job,
 	}
 }

@@ -351,6 +351,7 @@ func (cellPidMethods) List() []any {
 		CellPid{}.Work,
 		CellPid{}.Single,
 		CellPid{}.Await,
+		CellPid{}.Flow,
 		CellPid{}.Run,
 	}
 }
@@ -450,12 +451,23 @@ func (UnimplementedDesk) Flow(context.Context, *seamsv1.Script) error {
 // declared in seams/v1/seams.proto.
 var (
 	deskKind = &cajun.Kind{
-		Name:     DeskKind,
-		Schema:   &seamsv1.File_seams_v1_seams_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
-		Comments: map[string]string{"seams.v1.Desk": "Desk is a Cell without a state."},
+		Name:       DeskKind,
+		Schema:     &seamsv1.File_seams_v1_seams_proto,
+		PidMethods: deskPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
+		Comments:   map[string]string{"seams.v1.Desk": "Desk is a Cell without a state."},
 	}
 	desk_Do   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](deskKind, "Do", cajun.MethodOptions{})
 	desk_Flow = cajun.NewOneWay[*seamsv1.Script](deskKind, "Flow", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// deskPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// DeskPid.
+type deskPidMethods struct{}
+
+func (deskPidMethods) List() []any {
+	return []any{
+		DeskPid{}.Flow,
+	}
+}

@@ -196,9 +196,10 @@ var (
 			{Name: "1:int", Fields: "cents"},
 			{Name: "!2:bytes", Fields: "number"},
 		},
-		Home:     "tenant",
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   4,
+		PidMethods: invoicePidMethods{},
+		Home:       "tenant",
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     4,
 		Comments: map[string]string{
 			"tenants.v1.Invoice":         "Invoice has everything that an actor can store. It had no homes under its earlier name.",
 			"tenants.v1.Invoice.Collect": "Collect makes a step, waits until the invoice is paid, and calls Run.",
@@ -210,6 +211,16 @@ var (
 	invoice_Tell    = cajun.NewOneWay[*tenantsv1.Request](invoiceKind, "Tell", cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 2}})
 	invoice_Collect = cajun.NewOneWay[*tenantsv1.Request](invoiceKind, "Collect", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// invoicePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of InvoicePid.
+type invoicePidMethods struct{}
+
+func (invoicePidMethods) List() []any {
+	return []any{
+		InvoicePid{}.Collect,
+	}
+}
 
 // VisitorKind is the full name of the service Visitor.
 const VisitorKind = "tenants.v1.Visitor"

@@ -272,6 +272,7 @@ type accountPidMethods struct{}
 func (accountPidMethods) List() []any {
 	return []any{
 		AccountPid{}.Get,
+		AccountPid{}.Ship,
 	}
 }
 

@@ -565,6 +565,7 @@ type clerkPidMethods struct{}
 
 func (clerkPidMethods) List() []any {
 	return []any{
+		ClerkPid{}.Order,
 		ClerkPid{}.Get,
 	}
 }

@@ -195,11 +195,22 @@ var (
 			{Name: "1:int", Fields: "cents"},
 			{Name: "!2:bytes", Fields: "number"},
 		},
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   4,
-		Comments: map[string]string{"tenants.before.v1.Invoice": "Invoice is tenants.v1.Invoice without homes."},
+		PidMethods: invoicePidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     4,
+		Comments:   map[string]string{"tenants.before.v1.Invoice": "Invoice is tenants.v1.Invoice without homes."},
 	}
 	invoice_Run     = cajun.NewMethod[*tenantsv1.Request, *tenantsv1.InvoiceState](invoiceKind, "Run", cajun.MethodOptions{})
 	invoice_Tell    = cajun.NewOneWay[*tenantsv1.Request](invoiceKind, "Tell", cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 2}})
 	invoice_Collect = cajun.NewOneWay[*tenantsv1.Request](invoiceKind, "Collect", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// invoicePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of InvoicePid.
+type invoicePidMethods struct{}
+
+func (invoicePidMethods) List() []any {
+	return []any{
+		InvoicePid{}.Collect,
+	}
+}

@@ -195,12 +195,14 @@ const file_golden_process_v1_process_proto_rawDesc = "" +
 	"\rFulfilRequest\x12\x14\n" +
 	"\x05cents\x18\x01 \x01(\x03R\x05cents\"\x0f\n" +
 	"\rStatusRequest\"\x0e\n" +
-	"\fBuildRequest2\xf8\x01\n" +
+	"\fBuildRequest2\xc4\x02\n" +
 	"\x05Order\x12K\n" +
 	"\x06Fulfil\x12\x19.process.v1.FulfilRequest\x1a\x16.google.protobuf.Empty\"\x0e\xb2\xfd\x1b\n" +
 	"\x12\x02\b<\"\x02\x18\x058\x01\x12@\n" +
 	"\x06Status\x12\x19.process.v1.StatusRequest\x1a\x16.process.v1.OrderState\"\x03\x90\x02\x01\x12C\n" +
-	"\x06Remind\x12\x19.process.v1.FulfilRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x1a\x1b\xaa\xfd\x1b\x17\n" +
+	"\x06Remind\x12\x19.process.v1.FulfilRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x12J\n" +
+	"\x05Quote\x12\x19.process.v1.FulfilRequest\x1a\x16.process.v1.OrderState\"\x0e\xb2\xfd\x1b\n" +
+	"\"\x02\x18\x018\x01B\x02\x10\x04\x1a\x1b\xaa\xfd\x1b\x17\n" +
 	"\x15process.v1.OrderState2Q\n" +
 	"\x06Report\x12A\n" +
 	"\x05Build\x12\x18.process.v1.BuildRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x1a\x04\xaa\xfd\x1b\x00BbZ`github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/process/v1;processv1b\x06proto3"
@@ -229,13 +231,15 @@ var file_golden_process_v1_process_proto_depIdxs = []int32{
 	1, // 0: process.v1.Order.Fulfil:input_type -> process.v1.FulfilRequest
 	2, // 1: process.v1.Order.Status:input_type -> process.v1.StatusRequest
 	1, // 2: process.v1.Order.Remind:input_type -> process.v1.FulfilRequest
-	3, // 3: process.v1.Report.Build:input_type -> process.v1.BuildRequest
-	4, // 4: process.v1.Order.Fulfil:output_type -> google.protobuf.Empty
-	0, // 5: process.v1.Order.Status:output_type -> process.v1.OrderState
-	4, // 6: process.v1.Order.Remind:output_type -> google.protobuf.Empty
-	4, // 7: process.v1.Report.Build:output_type -> google.protobuf.Empty
-	4, // [4:8] is the sub-list for method output_type
-	0, // [0:4] is the sub-list for method input_type
+	1, // 3: process.v1.Order.Quote:input_type -> process.v1.FulfilRequest
+	3, // 4: process.v1.Report.Build:input_type -> process.v1.BuildRequest
+	4, // 5: process.v1.Order.Fulfil:output_type -> google.protobuf.Empty
+	0, // 6: process.v1.Order.Status:output_type -> process.v1.OrderState
+	4, // 7: process.v1.Order.Remind:output_type -> google.protobuf.Empty
+	0, // 8: process.v1.Order.Quote:output_type -> process.v1.OrderState
+	4, // 9: process.v1.Report.Build:output_type -> google.protobuf.Empty
+	5, // [5:10] is the sub-list for method output_type
+	0, // [0:5] is the sub-list for method input_type
 	0, // [0:0] is the sub-list for extension type_name
 	0, // [0:0] is the sub-list for extension extendee
 	0, // [0:0] is the sub-list for field type_name

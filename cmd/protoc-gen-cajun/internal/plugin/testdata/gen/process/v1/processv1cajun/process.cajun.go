@@ -47,6 +47,14 @@ type Order interface {
 	// The method starts a process, which runs beside the actor. The call returns
 	// when the start is stored.
 	Remind(context.Context, *processv1.FulfilRequest) error
+
+	// Quote asks the suppliers.
+	//
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Quote(context.Context, *processv1.FulfilRequest) (*processv1.OrderState, error)
 }
 
 // OrderHandlers has the methods of [Order] that run in the actor.
@@ -59,6 +67,7 @@ type OrderHandlers interface {
 type OrderProcesses[A any] interface {
 	Fulfil(*cajun.Process[A], *processv1.FulfilRequest) error
 	Remind(*cajun.Process[A], *processv1.FulfilRequest) error
+	Quote(*cajun.Process[A], *processv1.FulfilRequest) (*processv1.OrderState, error)
 }
 
 // HostOrder returns the option for a node that hosts Order actors. The runtime
@@ -73,6 +82,7 @@ func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *processv1.OrderState) (
 		cajun.HandleProcess(order_Fulfil, processes.Fulfil),
 		cajun.Handle(order_Status, A.Status),
 		cajun.HandleProcess(order_Remind, processes.Remind),
+		cajun.HandleProcessWithReply(order_Quote, processes.Quote),
 	)
 }
 
@@ -114,6 +124,11 @@ func (p OrderPid) Remind(ctx context.Context, req *processv1.FulfilRequest) erro
 	return order_Remind.Send(ctx, p.Pid, req)
 }
 
+// Quote calls [Order.Quote] with exactly-once delivery.
+func (p OrderPid) Quote(ctx context.Context, req *processv1.FulfilRequest) (*processv1.OrderState, error) {
+	return order_Quote.Call(ctx, p.Pid, req)
+}
+
 // ListOrders returns the Order actors with a stored state, in the order of
 // their keys.
 //
@@ -147,6 +162,10 @@ func (UnimplementedOrder) Remind(context.Context, *processv1.FulfilRequest) erro
 	return cajun.Unimplemented(OrderKind, "Remind")
 }
 
+func (UnimplementedOrder) Quote(context.Context, *processv1.FulfilRequest) (*processv1.OrderState, error) {
+	return nil, cajun.Unimplemented(OrderKind, "Quote")
+}
+
 // These variables describe the actor Order and its methods to the runtime, as
 // declared in golden/process/v1/process.proto.
 var (
@@ -157,6 +176,7 @@ var (
 		Comments: map[string]string{
 			"process.v1.Order":        "Order is an order of a shop.",
 			"process.v1.Order.Fulfil": "Fulfil charges the card and sends the goods.",
+			"process.v1.Order.Quote":  "Quote asks the suppliers.",
 		},
 	}
 	order_Fulfil = cajun.NewOneWay[*processv1.FulfilRequest](orderKind, "Fulfil", cajun.MethodOptions{
@@ -166,6 +186,12 @@ var (
 	})
 	order_Status = cajun.NewMethod[*processv1.StatusRequest, *processv1.OrderState](orderKind, "Status", cajun.MethodOptions{NoSideEffects: true})
 	order_Remind = cajun.NewOneWay[*processv1.FulfilRequest](orderKind, "Remind", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	order_Quote  = cajun.NewMethod[*processv1.FulfilRequest, *processv1.OrderState](orderKind, "Quote", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxAttempts: 1},
+		Process:  true,
+		Queue:    &cajun.QueueOptions{AtOnce: 4},
+	})
 )
 
 // orderPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
@@ -174,7 +200,10 @@ type orderPidMethods struct{}
 
 func (orderPidMethods) List() []any {
 	return []any{
+		OrderPid{}.Fulfil,
 		OrderPid{}.Status,
+		OrderPid{}.Remind,
+		OrderPid{}.Quote,
 	}
 }
 
@@ -256,9 +285,20 @@ func (UnimplementedReport) Build(context.Context, *processv1.BuildRequest) error
 // declared in golden/process/v1/process.proto.
 var (
 	reportKind = &cajun.Kind{
-		Name:     ReportKind,
-		Schema:   &processv1.File_golden_process_v1_process_proto,
-		Comments: map[string]string{"process.v1.Report": "Report has no state, and nothing but a process."},
+		Name:       ReportKind,
+		Schema:     &processv1.File_golden_process_v1_process_proto,
+		PidMethods: reportPidMethods{},
+		Comments:   map[string]string{"process.v1.Report": "Report has no state, and nothing but a process."},
 	}
 	report_Build = cajun.NewOneWay[*processv1.BuildRequest](reportKind, "Build", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
+
+// reportPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ReportPid.
+type reportPidMethods struct{}
+
+func (reportPidMethods) List() []any {
+	return []any{
+		ReportPid{}.Build,
+	}
+}
