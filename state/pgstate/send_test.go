@@ -33,20 +33,17 @@ func TestRefusedForGood(t *testing.T) {
 	}
 }
 
-// TestFullDisk checks that a commit fails with ErrFull, also in one of its statements, and that it works again later.
+// TestFullDisk checks that a commit fails with ErrFull, and that it works again later.
 func TestFullDisk(t *testing.T) {
 	s := open(t, newSchema(t))
 	mustSeal(t, s, older)
 	failing(t, s.schema, "53100", 1)
-	plain, withSQL := aCommit(older, 0, "r"), aCommit(older, 0, "r")
-	withSQL.Statements = []state.Statement{{SQL: "do $$ begin raise disk_full; end $$"}}
-	for _, c := range []state.Commit{plain, withSQL} {
-		if err := s.Commit(deadline(t), []state.Commit{c}); !errors.Is(err, state.ErrFull) {
-			t.Errorf("Commit = %v, want ErrFull", err)
-		}
-		wantRecord(t, s, older, 0, "")
+	commits := []state.Commit{aCommit(older, 0, "r")}
+	if err := s.Commit(deadline(t), commits); !errors.Is(err, state.ErrFull) {
+		t.Errorf("Commit = %v, want ErrFull", err)
 	}
-	if err := s.Commit(deadline(t), []state.Commit{plain}); err != nil {
+	wantRecord(t, s, older, 0, "")
+	if err := s.Commit(deadline(t), commits); err != nil {
 		t.Error(err)
 	}
 }

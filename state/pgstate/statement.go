@@ -70,7 +70,7 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 	switch {
 	case later != nil:
 		return later
-	case pgclient.Code(err) != "" && pgclient.Code(err) != diskFull && b != nil && b.hasBegun():
+	case pgclient.Code(err) != "" && b != nil && b.hasBegun():
 		return b.statementError(err, all)
 	case err != nil:
 		return commitError(err)

@@ -165,3 +165,21 @@ func TestViewOfPastHistory(t *testing.T) {
 	s.show(declareHistory(t, "message State {"+shown+"int32 c = 4; }"))
 	s.want(s.db, query, "1\n4711")
 }
+
+// TestViewOfHistoryWithRemovedRows also has an older program, which takes a new collection for a removed one.
+func TestViewOfHistoryWithRemovedRows(t *testing.T) {
+	s := newSite(t)
+	const query = "select field || ' ' || new from {v}.room_history order by field"
+	without := declareHistory(t, "message State { int32 a = 1; }")
+	s.putRows(without, "go", `number: 1 changes {field: "a" new: "1"} changes {field: "cards[7]" new: "{\"pin\":1}"}`)
+	s.show(without)
+	without.Collection.RemovedNames = []string{"cards"}
+	s.wantRest(s.show(without), without)
+	s.want(s.db, query, "a 1\ncards (hidden)")
+	with := declareHistory(t, `message State { int32 a = 1; } message Card { int32 n = 1; int32 pin = 2 [debug_redact = true]; }
+message Rows { repeated Card cards = 1 [(cajun.v1.rows).key = "n"]; }`)
+	running := s.show(with)
+	s.wantRest(s.show(without), without)
+	s.check(running, with)
+	s.want(s.db, query, "a 1\ncards[7] {\"pin\":(hidden)}")
+}

@@ -100,6 +100,9 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	} else if added := without(own.Hidden, m.Hidden); isStart && len(without(added, m.Shown)) < len(added) {
 		m.Hidden, isStale = append(slices.Clone(m.Hidden), added...), true
 	}
+	if added := without(view.Removed(t), m.Hidden); (isStart || isNew) && len(added) > 0 {
+		m.Hidden, isStale = slices.Concat(m.Hidden, added), true
+	}
 	d := own
 	if others := without(m.Hidden, own.Hidden); len(others) > 0 {
 		d = c.Define(t, others)

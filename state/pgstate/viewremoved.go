@@ -25,7 +25,7 @@ func (v *views) hideInRemoved(ctx context.Context, c *catalog, tables []state.Ta
 			err = v.update(ctx, t, (*catalog).planRemoved)
 			if results = append(results, err); err == nil && t.Collection.IsHidden {
 				v.log.Warn("the view of a removed collection is now empty, because it showed a field with debug_redact; declare the "+
-					"collection again to see its other fields", "kind", t.Name, "collection", t.Collection.Number)
+					"collection again to see its other fields", "kind", t.Name, "view", c.viewsOf(id)[0].Name)
 			}
 		}
 		v.found[id] = v.warn(ctx, id, text, err) == nil || v.found[id]
@@ -48,7 +48,9 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 		t.HasCopy = false
 		if m, _ := c.markOf(r.origin.Kind); number == rowspec.HistoryNumber {
 			t.State, t.Collection = rowspec.HistoryWith(0).Row, t.PastHistory
-		} else if len(without(m.Shown, view.HiddenNear(messagesOf(tables)))) < len(m.Shown) {
+		} else if slices.ContainsFunc(t.HiddenInRemoved[uint32(number)], func(f protoreflect.FieldDescriptor) bool {
+			return slices.Contains(m.Shown, view.FieldName(f))
+		}) {
 			t.Collection = &state.CollectionTable{Number: uint32(number), Name: "removed", IsHidden: true}
 		}
 		if t.Collection != nil {
@@ -58,19 +60,6 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 	return removed
 }
 
-// messagesOf returns the messages that some tables name.
-func messagesOf(tables []state.Table) (messages []protoreflect.MessageDescriptor) {
-	for _, t := range tables {
-		messages = append(messages, t.State)
-		for _, c := range []*state.CollectionTable{t.Collection, t.PastHistory} {
-			if c != nil {
-				messages = append(messages, c.Recorded...)
-			}
-		}
-	}
-	return messages
-}
-
 // planRemoved is plan for a result of removed. The node cannot tell whether its program is newer than the one that has made the
 // view, so it only hides more. It then counts as the newest program, so that nodes of release v0.4.0 leave the view alone.
 func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
@@ -78,11 +67,12 @@ func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
 		return nil
 	}
 	m, _ := c.markOf(view.Identity(t))
-	own, d := c.Define(t, nil), c.Define(t, m.Hidden)
-	added := without(own.Hidden, m.Hidden)
-	if len(own.Hidden) == 0 || len(added) == 0 && m.Used == d.ID {
+	own := c.Define(t, nil)
+	hidden := slices.Concat(own.Hidden, view.Removed(t))
+	added := without(hidden, m.Hidden)
+	if len(hidden) == 0 || len(added) == 0 && (view.HidesInChanges(m.Shown) || m.Used == c.Define(t, m.Hidden).ID) {
 		return nil
 	}
 	m.Definitions, m.Hidden = withNewest(m.Definitions, own.ID), slices.Concat(m.Hidden, added)
-	return c.change(t, m, d, false)
+	return c.change(t, m, c.Define(t, m.Hidden), false)
 }

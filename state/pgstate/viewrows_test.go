@@ -182,17 +182,17 @@ func TestViewOfRemovedRows(t *testing.T) {
 	s := newSite(t)
 	const all = "select coalesce(string_agg(text, ''), 'none') from {v}.report"
 	rows := declareRows(t, 1, "messages", "int64 card = 1; string text = 2;")
-	kind := func(option string) state.Table { // the file still has the message of the rows
-		table := declare(t, rows.Kind, "int64 card = 1; string text = 2"+option+"; message Room { int32 n = 1 [debug_redact = true]; }")
-		table.State = table.State.Messages().Get(0)
+	kind := func(hidden ...protoreflect.FieldDescriptor) state.Table {
+		table := declare(t, rows.Kind, "string secret = 2 [debug_redact = true];") // the name and the number are equal by chance
+		table.HiddenInRemoved = map[uint32][]protoreflect.FieldDescriptor{1: hidden}
 		return table
 	}
 	s.putRows(rows, "go", `card: 4711 text: "a"`)
 	running := s.show(rows)
 	s.db.exec(fmt.Sprintf("create view %s.report as select text from %[1]s.room_messages", s.views))
-	s.show(kind(""))
+	s.show(kind())
 	s.want(s.db, all, "a")
-	s.show(kind(" [debug_redact = true]"))
+	s.show(kind(rows.State.Fields().ByName("text")))
 	s.wantRest(running, rows)
 	s.want(s.db, all, "none")
 	s.want(s.db, "select count(*)::text from {v}.room_messages", "0")

@@ -24,6 +24,8 @@ type Hider struct {
 	specs []*rowspec.Spec
 	// earlier has the present fields by the full names that they have had.
 	earlier map[protoreflect.FullName][]protoreflect.FieldDescriptor
+	// removed has the fields and collections that the program lacks, and whose values have hidden fields.
+	removed []column.Removed
 }
 
 // NewHider returns the Hider of a kind. state may be nil. The schemas are those that programs have declared for the state and the rows.
@@ -32,9 +34,12 @@ func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofSta
 	if state != nil {
 		h.addRoot(state, ofState)
 	}
+	var rows protoreflect.MessageDescriptor
 	if i := slices.IndexFunc(specs, func(s *rowspec.Spec) bool { return s.Field != nil }); i >= 0 {
-		h.addRoot(specs[i].Field.ContainingMessage(), ofRows)
+		rows = specs[i].Field.ContainingMessage()
+		h.addRoot(rows, ofRows)
 	}
+	h.removed = append(column.RemovedFrom(state, ofState), column.RemovedFrom(rows, ofRows)...)
 	return h
 }
 
@@ -116,7 +121,10 @@ func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescripto
 		if rest[0] == '[' { // an extension
 			end = valueEnd(rest)
 		}
-		if f = h.find(rest[:end], in...); f == nil {
+		f = h.find(rest[:end], in...)
+		if f == nil && rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] }) {
+			return name[:end], nil, true
+		} else if f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")
 		}
 		before := name[:len(name)-len(rest)+end]

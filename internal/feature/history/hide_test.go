@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
-	_ "github.com/cajun-go/cajun/internal/test/gen/audit/v1" // for the content of an Any
+	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
@@ -25,6 +26,20 @@ message Rows { repeated State cards = 1; repeated State secrets = 2 [debug_redac
 	key := []protoreflect.FieldDescriptor{state.Fields().Get(0), state.Fields().Get(1)}
 	return NewHider(state, []*rowspec.Spec{{Field: rows.Get(0), Key: key}, {Field: rows.Get(1), Key: key[:1]}},
 		[]*statev1.StateSchema{stateschema.Describe(old.Get(0))}, nil)
+}
+
+// TestHideRemoved has a program without the collections and the fields of the state, which still has their messages.
+func TestHideRemoved(t *testing.T) {
+	schemas := func(m proto.Message) []*statev1.StateSchema {
+		return []*statev1.StateSchema{stateschema.Describe(m.ProtoReflect().Descriptor())}
+	}
+	h := NewHider(nil, nil, schemas(new(auditv1.AccountState)), schemas(new(auditv1.AccountRows)))
+	for field, want := range map[string]string{`by_token["§"]`: "by_token (hidden)", "address.door_code": "address (hidden)", "owner": "owner 1"} {
+		c := &historyv1.Change{Field: field, New: new("1")}
+		if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetField()+" "+c.GetNew() != want {
+			t.Errorf("%s becomes %v, want %s", field, c, want)
+		}
+	}
 }
 
 func TestHide(t *testing.T) {

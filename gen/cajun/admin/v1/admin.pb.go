@@ -837,7 +837,7 @@ type NodeLoad struct {
 	Lanes []*Lane `protobuf:"bytes,11,rep,name=lanes,proto3" json:"lanes,omitempty"`
 	// The homes with the most calls on the node, at most 10. The busiest one is the first. Nodes before v0.4.0 send none.
 	BusiestHomes []*BusyHome `protobuf:"bytes,12,rep,name=busiest_homes,json=busiestHomes,proto3" json:"busiest_homes,omitempty"`
-	// The error with which a full state store has refused a commit of the node, until it has stored one again. Nodes up to v0.4.0 send
+	// The error with which a full state store has refused a commit of the node, until one of its databases has stored one again. Nodes up to v0.4.0 send
 	// none.
 	FullStore     string `protobuf:"bytes,13,opt,name=full_store,json=fullStore,proto3" json:"full_store,omitempty"`
 	unknownFields protoimpl.UnknownFields

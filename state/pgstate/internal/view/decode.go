@@ -44,7 +44,7 @@ func (g *generator) newName() string {
 // fields returns the fields of a message that the view shows, and notes them and the others.
 func (g *generator) fields(m protoreflect.MessageDescriptor) (shown []protoreflect.FieldDescriptor) {
 	for _, f := range column.AllFields(m) {
-		name := fmt.Sprintf("%s:%d", m.Name(), f.Number())
+		name := FieldName(f)
 		if !column.IsShown(f) || slices.Contains(g.alsoHidden, name) {
 			g.hidden = append(g.hidden, name)
 		} else {

@@ -65,6 +65,13 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 	for _, key := range slices.Sorted(maps.Keys(p)) {
 		g.hidden = append(g.hidden, pathPrefix+key+" "+p[key])
 	}
+	for _, entry := range g.alsoHidden {
+		name, isRemoved := strings.CutPrefix(entry, removedPrefix)
+		if isRemoved && !slices.ContainsFunc(steps, func(s step) bool { return s.isRoot && s.field.TextName() == name }) {
+			p.add("", name, toHidden)
+			fields += entry + "\n"
+		}
+	}
 	if len(p) == 0 {
 		return change, fields
 	}
@@ -158,29 +165,26 @@ func pathsOf(all []step, history *state.CollectionTable) paths {
 	return p
 }
 
-// HiddenNear returns the hidden fields in the files of some messages and in their imports, in the form of Definition.Shown.
-func HiddenNear(messages []protoreflect.MessageDescriptor) []string {
-	g, seen := new(generator), make(map[string]bool)
-	var addAll func(protoreflect.MessageDescriptors)
-	addAll = func(all protoreflect.MessageDescriptors) {
-		for i := range all.Len() {
-			g.fields(all.Get(i))
-			addAll(all.Get(i).Messages())
+// removedPrefix begins an entry of Definition.Removed.
+const removedPrefix = "removed "
+
+// Removed returns the entries for alsoHidden that hide the removed fields of a history. They are not in Definition.Hidden, because an
+// older program also takes the new fields for removed ones, and must keep its ID.
+func Removed(t state.Table) (entries []string) {
+	if t.Collection != nil {
+		for _, name := range t.Collection.RemovedNames {
+			entries = append(entries, removedPrefix+name)
 		}
 	}
-	var addFile func(protoreflect.FileDescriptor)
-	addFile = func(f protoreflect.FileDescriptor) {
-		if seen[f.Path()] {
-			return
-		}
-		seen[f.Path()] = true
-		addAll(f.Messages())
-		for i := range f.Imports().Len() {
-			addFile(f.Imports().Get(i))
-		}
-	}
-	for _, m := range messages {
-		addFile(m.ParentFile())
-	}
-	return g.hidden
+	return slices.Compact(slices.Sorted(slices.Values(entries)))
+}
+
+// FieldName returns a field in the form of Definition.Shown.
+func FieldName(f protoreflect.FieldDescriptor) string {
+	return fmt.Sprintf("%s:%d", f.ContainingMessage().Name(), f.Number())
+}
+
+// HidesInChanges reports whether a definition of a history with these shown fields is from a release that hides values in changes.
+func HidesInChanges(shown []string) bool {
+	return slices.ContainsFunc(shown, func(name string) bool { return strings.HasPrefix(name, "in ") })
 }
