@@ -1,13 +1,8 @@
 package bench
 
 import (
-	"bufio"
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"net/http"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -105,18 +100,16 @@ func (t *trip) Show(context.Context, *benchv1.ShowRequest) (*benchv1.TripState, 
 // trips has the code of Trip.
 type trips struct{}
 
-// Book stores its result in the state, where callers watch it.
-func (trips) Book(p *cajun.Process[*trip], r *benchv1.BookRequest) error {
+// Book replies with the results of its steps.
+func (trips) Book(p *cajun.Process[*trip], r *benchv1.BookRequest) (*benchv1.TripState, error) {
 	booked, err := bookAll(r.GetTo(), func(what string, work func() (string, error)) (string, error) {
 		return cajun.Step(p, what, func(context.Context, string) (string, error) { return work() })
 	})
-	if err != nil {
-		return err
-	}
-	return p.Turn("result", func(_ context.Context, t *trip) error {
-		t.state.Booked = booked
-		return nil
-	})
+	return &benchv1.TripState{Booked: booked}, err
+}
+
+func hostOfTrips() cajun.Option {
+	return benchv1cajun.HostTrip(func(_ *cajun.Self, s *benchv1.TripState) (*trip, error) { return &trip{s}, nil }, trips{})
 }
 
 // bookAll is the process in all systems. step runs some work, and stores its result.
@@ -136,8 +129,7 @@ func book(what, to string) string { return what + " to " + to + ";" }
 
 // hostTrips starts a node that has claimed its shards.
 func hostTrips(postgres string, opts ...cajun.Option) (*cajun.Node, error) {
-	node, err := cajun.Start(context.Background(), cajunpg.With(postgres), cajun.WithLogger(quiet()), cajun.Options(opts...),
-		benchv1cajun.HostTrip(func(_ *cajun.Self, s *benchv1.TripState) (*trip, error) { return &trip{s}, nil }, trips{}))
+	node, err := cajun.Start(context.Background(), cajunpg.With(postgres), cajun.WithLogger(quiet()), cajun.Options(opts...), hostOfTrips())
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +145,7 @@ func hostTrips(postgres string, opts ...cajun.Option) (*cajun.Node, error) {
 	return node, err
 }
 
-// startTrips starts a node. Its callers start a process, and watch its actor until that has the result.
+// startTrips starts a node. Its callers wait for the reply of a process.
 func startTrips(b *testing.B) booking {
 	node, err := hostTrips(ownPostgres(b))
 	if err != nil {
@@ -161,20 +153,10 @@ func startTrips(b *testing.B) booking {
 	}
 	b.Cleanup(func() { node.Close() })
 	return func(to string) (string, error) {
-		pid := benchv1cajun.NewTripPid(node, to)
-		if err := pid.Book(b.Context(), &benchv1.BookRequest{To: to}); err != nil {
-			return "", err
-		}
-		for trip, err := range cajun.Watch(b.Context(), pid.Show, &benchv1.ShowRequest{}) {
-			if err != nil || trip.GetBooked() != "" {
-				return trip.GetBooked(), err
-			}
-		}
-		return "", errNoResult
+		reply, err := benchv1cajun.NewTripPid(node, to).Book(b.Context(), &benchv1.BookRequest{To: to})
+		return reply.GetBooked(), err
 	}
 }
-
-var errNoResult = errors.New("the watch has ended without a result")
 
 // serveTrips runs a node with the trips, and returns the address of its gateway.
 func serveTrips(postgres string) (address string, stop func(), err error) {
@@ -188,35 +170,13 @@ func serveTrips(postgres string) (address string, stop func(), err error) {
 	return address, func() { node.Close() }, err
 }
 
-// startGatewayTrips is like startTrips, with the node in another process. The watch has server-sent events over HTTP/2, because
-// its end would close a connection of HTTP/1.1.
+// startGatewayTrips is like startTrips, with the node in another process.
 func startGatewayTrips(b *testing.B) booking {
-	address := mustSpawn(b, "trips", ownPostgres(b))
-	client, streams := httpClient(b), http2Transports(b, 1)[0]
+	address, client := mustSpawn(b, "trips", ownPostgres(b)), httpClient(b)
 	return func(to string) (string, error) {
-		url := "http://" + address + "/keys/" + to + "/bench.v1.Trip/"
-		if err := postJSON(client, url+"Book", fmt.Sprintf(`{"to":%q}`, to), new(struct{})); err != nil {
-			return "", err
-		}
-		req, err := http.NewRequestWithContext(b.Context(), http.MethodGet, url+"Show", nil)
-		if err != nil {
-			return "", err
-		}
-		req.Header.Set("Accept", "text/event-stream")
-		res, err := streams.RoundTrip(req)
-		if err != nil {
-			return "", err
-		}
-		defer res.Body.Close()
-		for lines := bufio.NewScanner(res.Body); lines.Scan(); {
-			var trip struct{ Booked string }
-			if data, isData := bytes.CutPrefix(lines.Bytes(), []byte("data:")); isData {
-				if err := json.Unmarshal(data, &trip); err != nil || trip.Booked != "" {
-					return trip.Booked, err
-				}
-			}
-		}
-		return "", fmt.Errorf("%s: %w", res.Status, errNoResult)
+		var reply struct{ Booked string }
+		err := postJSON(client, "http://"+address+"/keys/"+to+"/bench.v1.Trip/Book", fmt.Sprintf(`{"to":%q}`, to), &reply)
+		return reply.Booked, err
 	}
 }
 

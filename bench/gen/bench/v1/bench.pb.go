@@ -12,7 +12,7 @@ import (
 	_ "github.com/cajun-go/cajun/gen/cajun/v1"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
-	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	_ "google.golang.org/protobuf/types/known/emptypb"
 	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
 	sync "sync"
@@ -344,7 +344,7 @@ func (x *TransferRequest) GetCents() int64 {
 
 type TripState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The results of all steps. It is empty while the process runs.
+	// The results of all steps.
 	Booked        string `protobuf:"bytes,1,opt,name=booked,proto3" json:"booked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -423,6 +423,68 @@ func (*ShowRequest) Descriptor() ([]byte, []int) {
 	return file_bench_v1_bench_proto_rawDescGZIP(), []int{8}
 }
 
+type TalkRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The rounds have the numbers from first up to end.
+	First int64 `protobuf:"varint,1,opt,name=first,proto3" json:"first,omitempty"`
+	End   int64 `protobuf:"varint,2,opt,name=end,proto3" json:"end,omitempty"`
+	// The process uses Continue.
+	Continues     bool `protobuf:"varint,3,opt,name=continues,proto3" json:"continues,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TalkRequest) Reset() {
+	*x = TalkRequest{}
+	mi := &file_bench_v1_bench_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TalkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TalkRequest) ProtoMessage() {}
+
+func (x *TalkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_bench_v1_bench_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TalkRequest.ProtoReflect.Descriptor instead.
+func (*TalkRequest) Descriptor() ([]byte, []int) {
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *TalkRequest) GetFirst() int64 {
+	if x != nil {
+		return x.First
+	}
+	return 0
+}
+
+func (x *TalkRequest) GetEnd() int64 {
+	if x != nil {
+		return x.End
+	}
+	return 0
+}
+
+func (x *TalkRequest) GetContinues() bool {
+	if x != nil {
+		return x.Continues
+	}
+	return false
+}
+
 type BookRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
@@ -432,7 +494,7 @@ type BookRequest struct {
 
 func (x *BookRequest) Reset() {
 	*x = BookRequest{}
-	mi := &file_bench_v1_bench_proto_msgTypes[9]
+	mi := &file_bench_v1_bench_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -444,7 +506,7 @@ func (x *BookRequest) String() string {
 func (*BookRequest) ProtoMessage() {}
 
 func (x *BookRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[9]
+	mi := &file_bench_v1_bench_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -457,7 +519,7 @@ func (x *BookRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BookRequest.ProtoReflect.Descriptor instead.
 func (*BookRequest) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{9}
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *BookRequest) GetTo() string {
@@ -485,7 +547,7 @@ type VisitState struct {
 
 func (x *VisitState) Reset() {
 	*x = VisitState{}
-	mi := &file_bench_v1_bench_proto_msgTypes[10]
+	mi := &file_bench_v1_bench_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -497,7 +559,7 @@ func (x *VisitState) String() string {
 func (*VisitState) ProtoMessage() {}
 
 func (x *VisitState) ProtoReflect() protoreflect.Message {
-	mi := &file_bench_v1_bench_proto_msgTypes[10]
+	mi := &file_bench_v1_bench_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -510,7 +572,7 @@ func (x *VisitState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VisitState.ProtoReflect.Descriptor instead.
 func (*VisitState) Descriptor() ([]byte, []int) {
-	return file_bench_v1_bench_proto_rawDescGZIP(), []int{10}
+	return file_bench_v1_bench_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *VisitState) GetDoctor() string {
@@ -606,7 +668,11 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\x05cents\x18\x02 \x01(\x03R\x05cents\"#\n" +
 	"\tTripState\x12\x16\n" +
 	"\x06booked\x18\x01 \x01(\tR\x06booked\"\r\n" +
-	"\vShowRequest\"\x1d\n" +
+	"\vShowRequest\"S\n" +
+	"\vTalkRequest\x12\x14\n" +
+	"\x05first\x18\x01 \x01(\x03R\x05first\x12\x10\n" +
+	"\x03end\x18\x02 \x01(\x03R\x03end\x12\x1c\n" +
+	"\tcontinues\x18\x03 \x01(\bR\tcontinues\"\x1d\n" +
 	"\vBookRequest\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\"\x96\x02\n" +
 	"\n" +
@@ -632,9 +698,10 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\aAccount\x12E\n" +
 	"\bTransfer\x12\x19.bench.v1.TransferRequest\x1a\x16.bench.v1.AccountState\"\x06\xb2\xfd\x1b\x02\b\x03\x12;\n" +
 	"\x03Add\x12\x14.bench.v1.AddRequest\x1a\x16.bench.v1.AccountState\"\x06\xb2\xfd\x1b\x02\b\x03\x1a\x1b\xaa\xfd\x1b\x17\n" +
-	"\x15bench.v1.AccountState2\x98\x01\n" +
-	"\x04Trip\x12=\n" +
-	"\x04Book\x12\x15.bench.v1.BookRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x127\n" +
+	"\x15bench.v1.AccountState2\xd1\x01\n" +
+	"\x04Trip\x12:\n" +
+	"\x04Book\x12\x15.bench.v1.BookRequest\x1a\x13.bench.v1.TripState\"\x06\xb2\xfd\x1b\x028\x01\x12:\n" +
+	"\x04Talk\x12\x15.bench.v1.TalkRequest\x1a\x13.bench.v1.TripState\"\x06\xb2\xfd\x1b\x028\x01\x127\n" +
 	"\x04Show\x12\x15.bench.v1.ShowRequest\x1a\x13.bench.v1.TripState\"\x03\x90\x02\x01\x1a\x18\xaa\xfd\x1b\x14\n" +
 	"\x12bench.v1.TripState2W\n" +
 	"\x05Visit\x123\n" +
@@ -653,7 +720,7 @@ func file_bench_v1_bench_proto_rawDescGZIP() []byte {
 	return file_bench_v1_bench_proto_rawDescData
 }
 
-var file_bench_v1_bench_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_bench_v1_bench_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_bench_v1_bench_proto_goTypes = []any{
 	(*EchoRequest)(nil),           // 0: bench.v1.EchoRequest
 	(*EchoReply)(nil),             // 1: bench.v1.EchoReply
@@ -664,31 +731,33 @@ var file_bench_v1_bench_proto_goTypes = []any{
 	(*TransferRequest)(nil),       // 6: bench.v1.TransferRequest
 	(*TripState)(nil),             // 7: bench.v1.TripState
 	(*ShowRequest)(nil),           // 8: bench.v1.ShowRequest
-	(*BookRequest)(nil),           // 9: bench.v1.BookRequest
-	(*VisitState)(nil),            // 10: bench.v1.VisitState
-	(*timestamppb.Timestamp)(nil), // 11: google.protobuf.Timestamp
-	(*emptypb.Empty)(nil),         // 12: google.protobuf.Empty
+	(*TalkRequest)(nil),           // 9: bench.v1.TalkRequest
+	(*BookRequest)(nil),           // 10: bench.v1.BookRequest
+	(*VisitState)(nil),            // 11: bench.v1.VisitState
+	(*timestamppb.Timestamp)(nil), // 12: google.protobuf.Timestamp
 }
 var file_bench_v1_bench_proto_depIdxs = []int32{
-	11, // 0: bench.v1.VisitState.starts:type_name -> google.protobuf.Timestamp
+	12, // 0: bench.v1.VisitState.starts:type_name -> google.protobuf.Timestamp
 	0,  // 1: bench.v1.Echo.Echo:input_type -> bench.v1.EchoRequest
 	0,  // 2: bench.v1.Echo.EchoShared:input_type -> bench.v1.EchoRequest
 	3,  // 3: bench.v1.Counter.Add:input_type -> bench.v1.AddRequest
 	6,  // 4: bench.v1.Account.Transfer:input_type -> bench.v1.TransferRequest
 	3,  // 5: bench.v1.Account.Add:input_type -> bench.v1.AddRequest
-	9,  // 6: bench.v1.Trip.Book:input_type -> bench.v1.BookRequest
-	8,  // 7: bench.v1.Trip.Show:input_type -> bench.v1.ShowRequest
-	10, // 8: bench.v1.Visit.Merge:input_type -> bench.v1.VisitState
-	1,  // 9: bench.v1.Echo.Echo:output_type -> bench.v1.EchoReply
-	1,  // 10: bench.v1.Echo.EchoShared:output_type -> bench.v1.EchoReply
-	4,  // 11: bench.v1.Counter.Add:output_type -> bench.v1.AddReply
-	5,  // 12: bench.v1.Account.Transfer:output_type -> bench.v1.AccountState
-	5,  // 13: bench.v1.Account.Add:output_type -> bench.v1.AccountState
-	12, // 14: bench.v1.Trip.Book:output_type -> google.protobuf.Empty
-	7,  // 15: bench.v1.Trip.Show:output_type -> bench.v1.TripState
-	10, // 16: bench.v1.Visit.Merge:output_type -> bench.v1.VisitState
-	9,  // [9:17] is the sub-list for method output_type
-	1,  // [1:9] is the sub-list for method input_type
+	10, // 6: bench.v1.Trip.Book:input_type -> bench.v1.BookRequest
+	9,  // 7: bench.v1.Trip.Talk:input_type -> bench.v1.TalkRequest
+	8,  // 8: bench.v1.Trip.Show:input_type -> bench.v1.ShowRequest
+	11, // 9: bench.v1.Visit.Merge:input_type -> bench.v1.VisitState
+	1,  // 10: bench.v1.Echo.Echo:output_type -> bench.v1.EchoReply
+	1,  // 11: bench.v1.Echo.EchoShared:output_type -> bench.v1.EchoReply
+	4,  // 12: bench.v1.Counter.Add:output_type -> bench.v1.AddReply
+	5,  // 13: bench.v1.Account.Transfer:output_type -> bench.v1.AccountState
+	5,  // 14: bench.v1.Account.Add:output_type -> bench.v1.AccountState
+	7,  // 15: bench.v1.Trip.Book:output_type -> bench.v1.TripState
+	7,  // 16: bench.v1.Trip.Talk:output_type -> bench.v1.TripState
+	7,  // 17: bench.v1.Trip.Show:output_type -> bench.v1.TripState
+	11, // 18: bench.v1.Visit.Merge:output_type -> bench.v1.VisitState
+	10, // [10:19] is the sub-list for method output_type
+	1,  // [1:10] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name
@@ -705,7 +774,7 @@ func file_bench_v1_bench_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_bench_v1_bench_proto_rawDesc), len(file_bench_v1_bench_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   11,
+			NumMessages:   12,
 			NumExtensions: 0,
 			NumServices:   5,
 		},

@@ -332,9 +332,19 @@ const TripKind = "bench.v1.Trip"
 type Trip interface {
 	// Book handles calls of the method bench.v1.Trip.Book.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
-	Book(context.Context, *benchv1.BookRequest) error
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Book(context.Context, *benchv1.BookRequest) (*benchv1.TripState, error)
+
+	// Talk is a conversation with many rounds.
+	//
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Talk(context.Context, *benchv1.TalkRequest) (*benchv1.TripState, error)
 
 	// Show handles calls of the method bench.v1.Trip.Show.
 	//
@@ -351,7 +361,8 @@ type TripHandlers interface {
 // TripProcesses has the processes of Trip actors of the Go type A. They run
 // beside the actor: see [cajun.Process].
 type TripProcesses[A any] interface {
-	Book(*cajun.Process[A], *benchv1.BookRequest) error
+	Book(*cajun.Process[A], *benchv1.BookRequest) (*benchv1.TripState, error)
+	Talk(*cajun.Process[A], *benchv1.TalkRequest) (*benchv1.TripState, error)
 }
 
 // HostTrip returns the option for a node that hosts Trip actors. The runtime
@@ -363,7 +374,8 @@ type TripProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, benchv1cajun.HostTrip(newTrip, processes), ...)
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *benchv1.TripState) (A, error), processes TripProcesses[A]) cajun.Option {
 	return cajun.HostWithState(tripKind, spawn,
-		cajun.HandleProcess(trip_Book, processes.Book),
+		cajun.HandleProcessWithReply(trip_Book, processes.Book),
+		cajun.HandleProcessWithReply(trip_Talk, processes.Talk),
 		cajun.Handle(trip_Show, A.Show),
 	)
 }
@@ -383,15 +395,19 @@ var _ Trip = TripPid{}
 // NewTripPid returns the address of the actor with the given key. The argument
 // from is a node, or the [cajun.Self] of the actor that makes the calls.
 //
-//	err := benchv1cajun.NewTripPid(node, key).Book(ctx, req)
+//	reply, err := benchv1cajun.NewTripPid(node, key).Book(ctx, req)
 func NewTripPid(from cajun.Caller, key string) TripPid {
 	return TripPid{cajun.NewPid(from, tripKind, key)}
 }
 
-// Book calls [Trip.Book] with exactly-once delivery, without waiting for the
-// handler.
-func (p TripPid) Book(ctx context.Context, req *benchv1.BookRequest) error {
-	return trip_Book.Send(ctx, p.Pid, req)
+// Book calls [Trip.Book] with exactly-once delivery.
+func (p TripPid) Book(ctx context.Context, req *benchv1.BookRequest) (*benchv1.TripState, error) {
+	return trip_Book.Call(ctx, p.Pid, req)
+}
+
+// Talk calls [Trip.Talk] with exactly-once delivery.
+func (p TripPid) Talk(ctx context.Context, req *benchv1.TalkRequest) (*benchv1.TripState, error) {
+	return trip_Talk.Call(ctx, p.Pid, req)
 }
 
 // Show calls [Trip.Show].
@@ -420,8 +436,12 @@ func TripsByKey(from cajun.Caller) cajun.StateQuery[TripPid, string, *benchv1.Tr
 // the service gets new methods.
 type UnimplementedTrip struct{}
 
-func (UnimplementedTrip) Book(context.Context, *benchv1.BookRequest) error {
-	return cajun.Unimplemented(TripKind, "Book")
+func (UnimplementedTrip) Book(context.Context, *benchv1.BookRequest) (*benchv1.TripState, error) {
+	return nil, cajun.Unimplemented(TripKind, "Book")
+}
+
+func (UnimplementedTrip) Talk(context.Context, *benchv1.TalkRequest) (*benchv1.TripState, error) {
+	return nil, cajun.Unimplemented(TripKind, "Talk")
 }
 
 func (UnimplementedTrip) Show(context.Context, *benchv1.ShowRequest) (*benchv1.TripState, error) {
@@ -435,9 +455,21 @@ var (
 		Name:       TripKind,
 		Schema:     &benchv1.File_bench_v1_bench_proto,
 		PidMethods: tripPidMethods{},
-		Comments:   map[string]string{"bench.v1.Trip": "Trip is booked in steps."},
+		Comments: map[string]string{
+			"bench.v1.TalkRequest.continues": "The process uses Continue.",
+			"bench.v1.TalkRequest.first":     "The rounds have the numbers from first up to end.",
+			"bench.v1.Trip":                  "Trip is booked in steps.",
+			"bench.v1.Trip.Talk":             "Talk is a conversation with many rounds.",
+		},
 	}
-	trip_Book = cajun.NewOneWay[*benchv1.BookRequest](tripKind, "Book", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	trip_Book = cajun.NewMethod[*benchv1.BookRequest, *benchv1.TripState](tripKind, "Book", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
+	})
+	trip_Talk = cajun.NewMethod[*benchv1.TalkRequest, *benchv1.TripState](tripKind, "Talk", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
+	})
 	trip_Show = cajun.NewMethod[*benchv1.ShowRequest, *benchv1.TripState](tripKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )
 
@@ -448,6 +480,7 @@ type tripPidMethods struct{}
 func (tripPidMethods) List() []any {
 	return []any{
 		TripPid{}.Book,
+		TripPid{}.Talk,
 		TripPid{}.Show,
 	}
 }
